@@ -24,6 +24,18 @@ export function timeStandsStill(): void {
   })
 }
 
+/**
+ * As long as the test lasts, the clocks jump to the next timer and otherwise stand still. Waiting then takes no time,
+ * and a busy host changes no order. Not for tests that wait for a process or a socket: its timeout would pass at once.
+ */
+export function simulateTime(): void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance', 'hrtime'], fakeNodeBuiltins: true })
+  vi.setTimerTickMode('nextTimerAsync')
+  onTestFinished(() => {
+    vi.useRealTimers()
+  })
+}
+
 /** A limit of exactly that many ms in the code that is tested: it passes when the test says so, and not before. */
 export function limitThatPasses(ms: number): { now(): void } {
   const { setTimeout: really } = globalThis

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { commandPorts } from '../../harness/access/ports.ts'
 
-const signal = AbortSignal.timeout(60_000)
+const { signal } = new AbortController()
 const ports = (commands: object): ReturnType<typeof commandPorts> =>
   commandPorts({ driver: 'commands', status: 'echo up', cut: 'true', mend: 'true', ...commands }, 'node-1', '5s')
 
@@ -32,7 +32,7 @@ test('a refusal is ignored if the port already has the wanted state', async () =
   await ports({ status: 'echo cut', cut: 'echo it is down >&2; exit 1' }).cut('public', signal)
 })
 
-test.each([
+test.concurrent.each([
   [
     'refuses',
     { cut: 'echo wrong community >&2; exit 3' },

@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { createInterface } from 'node:readline'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 
 const child = JSON.stringify(new URL('../../bootstrap/child.mjs', import.meta.url).href)
@@ -54,5 +54,5 @@ test.skipIf(!existsSync('/usr/bin/setpriv'))('a child does not outlive a parent 
   parent.kill('SIGKILL')
   expect((await lines.next()).done).toBe(true)
   // The kernel closes its end of the pipe a moment before the process itself is gone.
-  await vi.waitFor(() => expect(identity && isAlive(identity)).toBe(false))
+  await expect.poll(() => identity && isAlive(identity)).toBe(false)
 })

@@ -1,6 +1,6 @@
 // No history, however odd, makes a check throw or pass for want of evidence; and a long one is judged quickly.
 import { checks } from './literal.ts'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
 import {
   convergences,
@@ -10,9 +10,6 @@ import {
 } from '../../harness/systems/checks.ts'
 import { parseHistory, type HistoryEvent } from '../../harness/history/history.ts'
 import { isolatedActive, plannedHandover, staleStandby, standbyLost, stories as everyStory, tell } from './story.ts'
-
-// Hundreds of whole runs are judged here: seconds of work, on a busy host more.
-vi.setConfig({ testTimeout: 60_000 })
 
 const every = Object.keys(checks)
 const stories = [plannedHandover, isolatedActive, standbyLost, staleStandby].map(story => ({

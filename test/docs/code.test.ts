@@ -1,16 +1,13 @@
 // Every TypeScript block in the manual type-checks against the entry points, and every scenario among them is planned.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { runCommand } from '../../app/cli/run.ts'
+import { ran } from '../reports/verdict/commands.ts'
 import { blocksOf, parsePage, writtenPages, type Block } from './pages.ts'
 import { targetFileOf } from './target-files.ts'
-
-interface Ended {
-  code: number | null
-  output: string
-}
 
 const languages = ['ts', 'typescript']
 const blocks = writtenPages.flatMap(page => blocksOf(page, languages))
@@ -60,7 +57,8 @@ beforeAll(() => {
   }
   const project = { extends: resolve('tsconfig.json'), compilerOptions, include: ['**/*.ts'] }
   write(join(folder, 'tsconfig.json'), JSON.stringify(project))
-  compilerLines = node(folder, resolve('node_modules/typescript/bin/tsc'), '--pretty', 'false').output.split('\n')
+  const tsc = [resolve('node_modules/typescript/bin/tsc'), '--pretty', 'false']
+  compilerLines = spawnSync(process.execPath, tsc, { cwd: folder, encoding: 'utf8' }).stdout.split('\n')
 })
 
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -76,14 +74,14 @@ test('a wrong method or option in a block is a type error', () => {
   ])
 })
 
-test.for([...blocks.filter(isScenario), samples[3]!])('the scenario at $place is planned', block => {
-  const { code, output } = plan(block)
+test.for([...blocks.filter(isScenario), samples[3]!])('the scenario at $place is planned', async block => {
+  const { code, output } = await plan(block)
   expect(output).not.toMatch(/^skipped:/m)
   expect(code, output).toBe(0)
 })
 
-test('a scenario that cannot be planned is found', () => {
-  expect(plan(samples[4]!)).toEqual({ code: 2, output: expect.stringContaining('pwoer') })
+test('a scenario that cannot be planned is found', async () => {
+  expect(await plan(samples[4]!)).toEqual({ code: 2, output: expect.stringContaining('pwoer') })
 })
 
 /** The blocks of one page share a folder, so that they can import each other by their titles. */
@@ -118,14 +116,17 @@ function isScenario({ text }: Block): boolean {
   return /^export default\b/m.test(text)
 }
 
-function plan(block: Block): Ended {
+async function plan(block: Block): Promise<{ code: number; output: string }> {
   const [, product] = /from 'haywire\/(ssm|zstack|expressway)'/.exec(block.text) ?? []
   const target = block.marks.target ?? (product ? `${product}-twin` : 'patroni')
   const file = fileOf(block)
-  return node(dirname(file), resolve('app/cli/main.ts'), 'run', file, '--target', target, '--plan')
-}
-
-function node(cwd: string, ...args: string[]): Ended {
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, encoding: 'utf8' })
-  return { code: status, output: stdout + stderr }
+  const beside = join(dirname(file), target)
+  const { code, stdout, stderr } = await ran(
+    runCommand(),
+    file,
+    '--target',
+    existsSync(beside) ? beside : target,
+    '--plan',
+  )
+  return { code, output: stdout + stderr }
 }

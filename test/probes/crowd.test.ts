@@ -22,6 +22,6 @@ test('a burst of 3 s does not count, nor does what is over for 10 s', () => {
 test('trials are reported until the signal aborts', async () => {
   const stop = new AbortController()
   const crowd = watchCrowd(stop.signal)
-  await expect.poll(() => crowd.waitMs(), { timeout: 10_000 }).toBeGreaterThan(0)
+  await expect.poll(() => crowd.waitMs()).toBeGreaterThan(0)
   stop.abort()
 })

@@ -83,7 +83,7 @@ describe.skipIf(missing)(`an endpoint behind a jump host${missing ? ` (skipped: 
     const samples: Sample[] = []
     const probe = probesOf(target, samples)
     await probe()
-    await expect.poll(() => samples.length, { timeout: 5000 }).toBe(1)
+    await expect.poll(() => samples.length).toBe(1)
     lab.gate[fail]()
     await probe()
     // The next attempt ends after the first has been judged.

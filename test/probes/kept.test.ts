@@ -91,4 +91,4 @@ test('a client that has no short timeout goes on waiting, although new connectio
   expect([reused(), hanging[0]?.readyState]).toEqual([1, 'open'])
   hanging[0]?.resetAndDestroy()
   expect(await round()).toMatchObject(served)
-}, 30_000)
+})

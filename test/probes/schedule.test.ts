@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { now, startClock } from '../../harness/time/clock.ts'
 import { afterTick, everyPeriod, percentile99, type Punctuality, type Tick } from '../../harness/probes/schedule.ts'
+import { simulateTime } from '../until-end.ts'
 
 describe('after a sample that was due at 100 ms, every 10 ms', () => {
   test.each([
@@ -45,6 +46,7 @@ test('a process that was busy resumes on schedule, and reports what it missed', 
 })
 
 test('a probe that is aborted before it starts takes no sample', async () => {
+  simulateTime()
   const clock = startClock()
   let polls = 0
   everyPeriod(1, () => void (polls += 1), { clock, signal: AbortSignal.abort() })

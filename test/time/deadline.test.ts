@@ -1,8 +1,11 @@
 // Time limits end what they limit, whatever the garbage collector does meanwhile.
 import { spawnSync } from 'node:child_process'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { either, limited } from '../../harness/time/deadline.ts'
+import { simulateTime } from '../until-end.ts'
+
+beforeEach(simulateTime)
 
 test('the time ends it, and says so', async () => {
   using limit = limited(20, new AbortController().signal)

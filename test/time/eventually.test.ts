@@ -1,7 +1,10 @@
 // A wait ends when its condition holds, at its timeout or when aborted, and reports what it observed.
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { AccessError } from '../../harness/access.ts'
 import { always, eventually, observeOnce, type PollResult } from '../../harness/time/eventually.ts'
+import { simulateTime } from '../until-end.ts'
+
+beforeEach(simulateTime)
 
 const signal = new AbortController().signal
 
@@ -93,7 +96,7 @@ test('a change triggers the next poll immediately', async () => {
     signal,
     changed: async () => undefined,
   })
-  expect(tookMs).toBeLessThan(4000)
+  expect(tookMs).toBe(0)
 })
 
 test('always polls to the end, and fails at the first poll that does not satisfy', async () => {

@@ -2,14 +2,16 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, afterEach, describe, expect, test, vi } from 'vitest'
+import { afterAll, afterEach, describe, expect, test } from 'vitest'
 import type { Access } from '../../harness/access.ts'
 import { startClock } from '../../harness/time/clock.ts'
+import { limited } from '../../harness/time/deadline.ts'
 import { HistoryWriter, readHistory, type OpEvent } from '../../harness/history/history.ts'
 import { Journal } from '../../harness/leases/journal.ts'
 import { note, NoteTaker } from '../../harness/steps/notes.ts'
 import type { Target } from '../../harness/target.ts'
 import { readerOf, Workload, type CreateAnswer, type Writer } from '../../harness/workload/workload.ts'
+import { simulateTime, until } from '../until-end.ts'
 
 const target: Target = {
   name: 'local',
@@ -126,6 +128,7 @@ describe('the workload', () => {
   })
 
   test('a product with little capacity is filled slowly, and never completely', async () => {
+    simulateTime()
     const at: number[] = []
     const workload = workloadWith(
       {
@@ -139,7 +142,7 @@ describe('the workload', () => {
       400,
     )
     await workload.start(signal)
-    await vi.waitFor(() => expect(at).toHaveLength(8), 5000)
+    await until(() => at.length >= 8)
     // The first four at 100 a second, the others at 10.
     expect((at[7] ?? 0) - (at[4] ?? 0)).toBeGreaterThan(250)
     await new Promise(resolve => setTimeout(resolve, 300))
@@ -156,14 +159,14 @@ describe('the workload', () => {
         }),
     })
     await workload.start(signal)
-    await vi.waitFor(() => expect(open).toHaveLength(4))
+    await until(() => open.length === 4)
     let seen = false
     const acknowledged = workload.acknowledgedOnce(signal).then(() => {
       seen = true
     })
     // Those that were under way before do not count: a stalled write that ends says nothing of the next one.
     open.splice(0).forEach(answer => answer({ phase: 'ok' }))
-    await vi.waitFor(() => expect(open.length).toBeGreaterThan(0))
+    await until(() => open.length > 0)
     expect(seen).toBe(false)
     open.splice(0).forEach(answer => answer({ phase: 'ok' }))
     await acknowledged
@@ -173,6 +176,7 @@ describe('the workload', () => {
   })
 
   test('a step that waits for an acknowledged account has the last attempt as its evidence', async () => {
+    simulateTime()
     let says: CreateAnswer = { phase: 'ok', node: 'primary-node' }
     const workload = workloadWith({
       create: async () => {
@@ -180,9 +184,9 @@ describe('the workload', () => {
         return says
       },
     })
-    const evidence = async (until: AbortSignal): Promise<string[]> => {
+    const evidence = async (limit: AbortSignal): Promise<string[]> => {
       using taker = new NoteTaker()
-      await taker.during(() => workload.acknowledgedOnce(until)).catch(() => undefined)
+      await taker.during(() => workload.acknowledgedOnce(limit)).catch(() => undefined)
       return taker.notes.map(({ title, text }) => `${title}: ${text().replaceAll(/[\d.]+ m?s\b/g, '…')}`)
     }
     await workload.start(signal)
@@ -192,11 +196,9 @@ describe('the workload', () => {
       ),
     ])
     says = { phase: 'fail', error: 'http 400' }
-    expect(await evidence(AbortSignal.timeout(200))).toEqual([
-      expect.stringMatching(/\nrefused \(http 400\) after …\n/),
-    ])
+    expect(await evidence(limited(200).signal)).toEqual([expect.stringMatching(/\nrefused \(http 400\) after …\n/)])
     await workload.stop(signal)
-    expect(await evidence(AbortSignal.timeout(1))).toEqual([
+    expect(await evidence(limited(1).signal)).toEqual([
       'account of accounts: (no write has finished since the step began)',
     ])
   })

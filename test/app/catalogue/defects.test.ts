@@ -1,7 +1,18 @@
 // Every planted defect still finds what it changes: the twin it was written for may have changed under it. What it
 // breaks is for `haywire test-checks` to see.
 import { execFileSync } from 'node:child_process'
-import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  cpSync,
+  globSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
@@ -97,14 +108,36 @@ afterAll(() => {
   for (const folder of [root, pristine]) rmSync(folder, { recursive: true })
 })
 
+const pristineEntries = entriesOf(pristine)
+
+/** Each path in the folder, with its mode and content. */
+function entriesOf(folder: string): Map<string, string> {
+  const entries = readdirSync(folder, { recursive: true, withFileTypes: true }).map(entry => {
+    const path = join(entry.parentPath, entry.name)
+    return [
+      path.slice(folder.length),
+      `${lstatSync(path).mode} ${entry.isFile() ? readFileSync(path, 'latin1') : ''}`,
+    ] as const
+  })
+  return new Map(entries)
+}
+
+/** Undoes only what the last script changed, which is much quicker than copying every file. */
+function restore(): void {
+  for (const [path, state] of entriesOf(root))
+    if (pristineEntries.get(path) !== state) rmSync(root + path, { recursive: true, force: true })
+  for (const path of pristineEntries.keys())
+    if (!lstatSync(root + path, { throwIfNoEntry: false }))
+      cpSync(pristine + path, root + path, { recursive: true, verbatimSymlinks: true })
+}
+
 /** One that speaks to the running database, or to the kernel, finds out there. */
 const inFiles = ['ssm', 'expressway', 'zstack']
   .flatMap(plantedDefects)
   .filter(({ dir }) => !/local_sql |^ip /m.test(readFileSync(join(dir, 'apply.sh'), 'utf8')))
 
 test.each(inFiles.map(({ name, dir }) => [name, dir]))('%s', (_, dir) => {
-  rmSync(root, { recursive: true })
-  cpSync(pristine, root, { recursive: true, verbatimSymlinks: true })
+  restore()
   const script = elsewhere(root, readFileSync(join(dir, 'apply.sh'), 'utf8'))
   expect(() =>
     execFileSync('/bin/sh', [], {

@@ -5,9 +5,14 @@ import { expect, test } from 'vitest'
 
 const main = join(import.meta.dirname, '../../../app/cli/main.ts')
 const run = (before: string) =>
-  spawnSync(process.execPath, ['--import', `data:text/javascript,${encodeURIComponent(before)}`, main, 'list'], {
-    encoding: 'utf8',
-  })
+  spawnSync(
+    process.execPath,
+    ['--import', `data:text/javascript,${encodeURIComponent(before)}`, main, 'parse', 'zstack', 'migrate'],
+    {
+      input: 'error: Requested operation is not valid\n',
+      encoding: 'utf8',
+    },
+  )
 
 test.each([
   ['thrown by a command', 'process.stdout.write = () => { throw new Error("oops") }'],

@@ -25,7 +25,7 @@ import { shrink } from '../../../app/explore/shrink.ts'
 import { twins } from '../../../app/targets/twins.ts'
 import { openScreen } from '../../../reports/terminal/screen.ts'
 import { clusterOf, pair } from '../../systems/described/pair.ts'
-import { untilEnd } from '../../until-end.ts'
+import { simulateTime, untilEnd } from '../../until-end.ts'
 
 let folder = ''
 beforeAll(() => (folder = mkdtempSync(join(tmpdir(), 'haywire-explore-'))))
@@ -281,6 +281,7 @@ test('a failure is kept if time runs out before it is shrunk', async () => {
 })
 
 test('a run that lasts longer than there is time for is waited for, and counts', async () => {
+  simulateTime()
   let isOver = false
   const untilMs = performance.now() + 500
   const shortest = await shrink({

@@ -16,7 +16,7 @@ import { powerOff, powerOffKind } from '../../../harness/faults/power-off.ts'
 import { context, doomed, killed, stateHome } from '../../doomed.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
-import { until } from '../../until-end.ts'
+import { simulateTime, until } from '../../until-end.ts'
 
 const kinds = { 'power-off': powerOffKind }
 
@@ -47,6 +47,7 @@ test('if the harness hangs past a deadline, the guardian heals only that fault a
 })
 
 test('a closed pipe does not count as a crash while the harness is alive', async () => {
+  simulateTime()
   const run = await watched()
   await run.leases.inject(powerOff('primary-node'))
   const { ended } = run.guard()

@@ -12,6 +12,7 @@ import { systems } from '../../../harness/systems/index.ts'
 import { systemWith } from '../../../harness/systems/system.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
+import { simulateTime } from '../../until-end.ts'
 
 const bare = { ...memoryTarget, surroundings: undefined, databaseDisk: undefined, clocks: undefined }
 const target = {
@@ -108,6 +109,7 @@ test('a body that breaks off: its fault is healed, and it is no pass', async () 
 })
 
 test('a body that hangs is ended by its limit', async () => {
+  simulateTime()
   const result = await conduct(
     scenario(() => new Promise(() => undefined), { limit: '50ms' }),
     session(),

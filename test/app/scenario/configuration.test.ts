@@ -2,11 +2,14 @@
 // back.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { compareConfiguration, configurationLeft, noteConfiguration } from '../../../app/scenario/configuration.ts'
 import { systemOf } from '../../../harness/systems/index.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
+import { simulateTime } from '../../until-end.ts'
+
+beforeEach(simulateTime)
 
 const signal = new AbortController().signal
 const cib = ({ constraints = '', policy = 'stop', maintenance = 'false' } = {}) => `<cib>

@@ -5,6 +5,7 @@ import { readHistory } from '../../../harness/history/history.ts'
 import { paceChannel } from '../../../harness/run-context.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { runFiles } from '../../run-files.ts'
+import { simulateTime } from '../../until-end.ts'
 
 const fault = { kind: 'power-off', node: 'a', title: 'power off a', parameters: {} }
 const people = new BroadcastChannel(paceChannel)
@@ -73,12 +74,13 @@ test('there is no pause while a step with a time limit is in progress', async ()
 })
 
 test('it goes on by itself before a fault in force has used up its time', async () => {
+  simulateTime()
   const { pace, pauses } = paced()
   await pace.before({ does: 'fault', fault, leftMs: 9000 })
   expect(pauses()).toEqual([])
   await pace.before({ does: 'fault', fault, leftMs: 10_100 })
   expect(pauses()[1]).toMatchObject({ by: 'limit' })
-}, 20_000)
+})
 
 test('Ctrl-C ends it', async () => {
   const interrupt = new AbortController()

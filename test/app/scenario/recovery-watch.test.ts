@@ -1,10 +1,12 @@
 // A fault that follows a recovery waits until the probes have recorded that recovery.
-import { expect, test, vi } from 'vitest'
+import { beforeEach, expect, test, vi } from 'vitest'
 import { RecoveryWatch } from '../../../app/scenario/recovery-watch.ts'
 import { fault, heal, sample, step } from '../../checks/literal.ts'
 import { runFiles } from '../../run-files.ts'
 import { trioWith } from '../../systems/described/trio.ts'
-import { untilEnd } from '../../until-end.ts'
+import { simulateTime, untilEnd } from '../../until-end.ts'
+
+beforeEach(simulateTime)
 
 const words = (seconds, whole) => ['n1', 'n2'].map(node => sample(seconds, 'word', { whole }, { node }))
 
@@ -30,8 +32,8 @@ test('the next fault waits for the probes if the scenario has seen a healthy clu
   it.append([words(20, true), words(22, true)])
   const since = performance.now()
   await waiting
-  // It would give up after 10 s.
-  expect(performance.now() - since).toBeLessThan(5000)
+  // One poll. It would give up after 10 s.
+  expect(performance.now() - since).toBeLessThanOrEqual(500)
 })
 
 test('it does not wait if the scenario means it to come before the recovery', () => {

@@ -1,9 +1,12 @@
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import { expect, test } from 'vitest'
+import { beforeEach, expect, test } from 'vitest'
 import { Foregone, foregone } from '../../../app/scenario/stop-early.ts'
 import type { Outcome } from '../../../harness/history/history.ts'
 import { runFiles, type RunFiles } from '../../run-files.ts'
+import { simulateTime } from '../../until-end.ts'
+
+beforeEach(simulateTime)
 
 const scenario = 'ssm/told'
 const fault = { type: 'fault', id: 'a1b2', fault: 'power-off', node: 'primary-node' } as const

@@ -10,6 +10,7 @@ import { faultContract } from '../../faults/contract.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { certificate, key } from '../../probes/misbehaving-server.ts'
 import { untilEnd } from '../../until-end.ts'
+import { noBrowser } from '../../no-browser.ts'
 
 const node = 'primary-node'
 let logs = false
@@ -43,13 +44,14 @@ function access() {
 }
 
 faultContract({
+  skip: noBrowser,
   title: 'started on the page of a peer',
   kind: diagnosticLoggingKind,
   open: async () => ({ access: access(), fault: diagnosticLogging(node), inForce: async () => logs && dumps }),
   timeoutMs: 120_000,
 })
 
-test('refuses to replace a log that an administrator has started', { timeout: 120_000 }, async () => {
+test.skipIf(noBrowser)('refuses to replace a log that an administrator has started', { timeout: 120_000 }, async () => {
   logs = true
   const context = { access: access(), lease: 'x', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
   await expect(diagnosticLoggingKind.prepare?.({}, node, context)).rejects.toThrow(

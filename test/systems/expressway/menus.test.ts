@@ -3,12 +3,13 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { PageReader } from '../../../harness/access/page-reader.ts'
 import { choose } from '../../../harness/systems/expressway/menus.ts'
+import { noBrowser } from '../../no-browser.ts'
 
 const browser = new KeptBrowser()
 let page
 beforeAll(async () => {
   page = await (await browser.launched()).newPage({ viewport: { width: 1280, height: 900 } })
-}, 60_000)
+})
 afterAll(() => browser.close())
 
 const entry = (name, more = '') => `<li><a href="#${name}">${name}</a>${more && `<ul>${more}</ul>`}`
@@ -20,7 +21,7 @@ const style = `#menu, #menu ul { list-style: none; margin: 0; padding: 0 } #menu
   a { display: block; padding: 8px 20px } #menu ul { display: none; position: absolute; background: white; z-index: 1 }
   #menu ul ul { left: 100%; top: 0 }`
 
-test.each([
+test.skipIf(noBrowser).each([
   ['under the mouse', 'li:hover > ul { display: block !important }', ''],
   [
     'at a click',
@@ -29,7 +30,7 @@ test.each([
        event.stopPropagation(); for (const other of document.querySelectorAll('.open')) if (!other.contains(li)) other.className = ''
        li.className = 'open' })`,
   ],
-])('menus that open %s, two of one name', { timeout: 60_000 }, async (_, opens, script) => {
+])('menus that open %s, two of one name', async (_, opens, script) => {
   const reader = new PageReader(page, { within: '10s' })
   const go = async (...names) => {
     await page.goto('about:blank')

@@ -10,12 +10,13 @@ import {
   readTrusted,
   saidOn,
 } from '../../../harness/systems/expressway/pages.ts'
+import { noBrowser } from '../../no-browser.ts'
 
 const browser = new KeptBrowser()
 let page
 beforeAll(async () => {
   page = await (await browser.launched()).newPage()
-}, 60_000)
+})
 afterAll(() => browser.close())
 
 async function seen(html) {
@@ -26,7 +27,7 @@ async function seen(html) {
 const active = "✔ Certificate: Valid ✔ Clustering: Active as expc01 (Resolved 'expc01.apolo.local' as '10.15.13.15')"
 const own = '✔ Certificate: Valid ✔ Clustering: This system'
 
-test.each([
+test.skipIf(noBrowser).each([
   [
     'a form in a table',
     `<h1>Clustering</h1><form><table>
@@ -42,7 +43,7 @@ test.each([
       <div style="display:flex"><div style="width:200px">Peer 2 address *</div><div>† 10.15.13.16 ${own}</div></div>
       <div style="display:flex"><div style="width:200px">Cluster database status</div><div>Active</div></div>`,
   ],
-])('System > Clustering, made of %s', { timeout: 60_000 }, async (_, html) => {
+])('System > Clustering, made of %s', async (_, html) => {
   expect(readClustering(await seen(html))).toEqual({
     peers: {
       'expc01.apolo.local': "Active as expc01 (Resolved 'expc01.apolo.local' as '10.15.13.15')",
@@ -53,14 +54,14 @@ test.each([
   })
 })
 
-test('IPv6 addresses of peers are read whole', { timeout: 60_000 }, async () => {
+test.skipIf(noBrowser)('IPv6 addresses of peers are read whole', async () => {
   const html = `<p>Peer 1 address <input value="2001:db8::15"> ${own}
     <p>Peer 2 address <input value="2001:db8::16"> ${own}
     <p>Cluster database status: Active`
   expect(Object.keys(readClustering(await seen(html)).peers)).toEqual(['2001:db8::15', '2001:db8::16'])
 })
 
-test('which states mean that a peer is connected', () => {
+test.skipIf(noBrowser)('which states mean that a peer is connected', () => {
   expect(['This system', 'Active as expc01', 'Failed', 'Unknown', 'Inactive', 'not told'].map(isInTouch)).toEqual([
     true,
     true,
@@ -74,7 +75,7 @@ test('which states mean that a peer is connected', () => {
 const alarm = id =>
   `<tr><td><input type=checkbox><td>Cluster failure<td>Raised<td>Warning<td>expc01<td><a href=#>${id}</a>`
 
-test('Status > Alarms: each id once, none if there is no table', { timeout: 60_000 }, async () => {
+test.skipIf(noBrowser)('Status > Alarms: each id once, none if there is no table', async () => {
   const table = `<table><tr><th><th>Alarm<th>State<th>Severity<th>Peer<th>ID${alarm(20006)}${alarm(20004)}${alarm(20004)}</table>`
   expect(readAlarms(await seen(`<h1>Alarms</h1>${table}`))).toEqual(['20004', '20006'])
   expect(readAlarms(await seen(`<h1>Alarms</h1>${table.replace('>ID', '>Alarm ID')}`))).toEqual(['20004', '20006'])
@@ -84,13 +85,13 @@ test('Status > Alarms: each id once, none if there is no table', { timeout: 60_0
   expect(readAlarms(await seen('<h1>Overview</h1><a href=#>Alarms</a>'))).toBeUndefined()
 })
 
-test('Configuration > Registration > Deny List: the names', { timeout: 60_000 }, async () => {
+test.skipIf(noBrowser)('Configuration > Registration > Deny List: the names', async () => {
   const table =
     '<table><tr><th>Description<th>Pattern type<th>Pattern string<tr><td>one<td>Exact<td>hw-1<tr><td>two<td>Exact<td>hw-2</table>'
   expect(readDenied(await seen(table))).toEqual(['hw-1', 'hw-2'])
 })
 
-test('Maintenance > Security > Trusted CA certificate: the subjects', { timeout: 60_000 }, async () => {
+test.skipIf(noBrowser)('Maintenance > Security > Trusted CA certificate: the subjects', async () => {
   const head = '<h1>Trusted CA certificate</h1>'
   const table = `<table><thead><tr><th scope=col><th scope=col>Subject<th scope=col>Issuer<th scope=col>Expiration date<tbody>
     <tr><td><input type=checkbox aria-label="Select CN=Lab CA"><td>CN=Lab CA<td>CN=Lab CA<td>Jan 1 2036
@@ -100,7 +101,7 @@ test('Maintenance > Security > Trusted CA certificate: the subjects', { timeout:
   expect(readTrusted(await seen('<h1>Server certificate</h1>'))).toBeUndefined()
 })
 
-test('a page of plain cells, without a heading, a label or a head of a column', { timeout: 60_000 }, async () => {
+test.skipIf(noBrowser)('a page of plain cells, without a heading, a label or a head of a column', async () => {
   const bar = said => `<table><tr><td>${said}</table>`
   const table = `<div>Alarms</div><table><tr><th colspan=4>Alarms<tr><td><b>Alarm</b><td><b>Severity</b><td><b>Peer</b><td><b>ID</b>
     <tr><td>Cluster failure<td>Warning<td>expc01<td><a href=#>20004</a><tr><td>Database failure<td>Warning<td>expc01<td><a href=#>20006</a></table>`
@@ -112,7 +113,7 @@ test('a page of plain cells, without a heading, a label or a head of a column', 
   expect(readDenied(await seen('<div>Registration Deny List</div><p>Records: 0'))).toEqual([])
 })
 
-test('content below an empty list is not read as entries', { timeout: 60_000 }, async () => {
+test.skipIf(noBrowser)('content below an empty list is not read as entries', async () => {
   const table = '<h1>Deny List</h1><table><tr><th>Description<th>Pattern type<th>Pattern string</table>'
   expect(readDenied(await seen(`${table}<dl><dt>User<dd>admin<dt>System host name<dd>expc01</dl>`))).toEqual([])
 })

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { PeerPages } from '../../../harness/systems/expressway/pages.ts'
 import { certificate, key } from '../../probes/misbehaving-server.ts'
+import { noBrowser } from '../../no-browser.ts'
 
 /** multiplies the page timeouts, because these tests are about sessions and not speed */
 const slowHost = 10
@@ -57,7 +58,7 @@ afterAll(async () => {
   peer.closeAllConnections()
 })
 
-test('logs out of a session whose last page never loaded', { timeout: 120_000 }, async () => {
+test.skipIf(noBrowser)('logs out of a session whose last page never loaded', { timeout: 120_000 }, async () => {
   expect(await pages.overview(signal)).toContain('all is well')
   expect(sessions.size).toBe(1)
   const impatient = new AbortController()
@@ -68,23 +69,27 @@ test('logs out of a session whose last page never loaded', { timeout: 120_000 },
   expect(sessions.size).toBe(0)
 })
 
-test('a login that finishes after its page was abandoned is reused, and logged out', { timeout: 120_000 }, async () => {
-  const { promise, resolve } = Promise.withResolvers<void>()
-  answer = promise
-  const before = begun
-  const impatient = new AbortController()
-  const seen = pages.overview(impatient.signal)
-  while (begun === before) await new Promise(setImmediate)
-  impatient.abort(new Error('given up'))
-  await expect(seen).rejects.toThrow('given up')
-  resolve()
-  expect(await pages.overview(signal)).toContain('all is well')
-  expect(begun).toBe(before + 1)
-  await pages.close()
-  expect(sessions.size).toBe(0)
-})
+test.skipIf(noBrowser)(
+  'a login that finishes after its page was abandoned is reused, and logged out',
+  { timeout: 120_000 },
+  async () => {
+    const { promise, resolve } = Promise.withResolvers<void>()
+    answer = promise
+    const before = begun
+    const impatient = new AbortController()
+    const seen = pages.overview(impatient.signal)
+    while (begun === before) await new Promise(setImmediate)
+    impatient.abort(new Error('given up'))
+    await expect(seen).rejects.toThrow('given up')
+    resolve()
+    expect(await pages.overview(signal)).toContain('all is well')
+    expect(begun).toBe(before + 1)
+    await pages.close()
+    expect(sessions.size).toBe(0)
+  },
+)
 
-test.for([
+test.skipIf(noBrowser).for([
   ['the login', ({ method }: IncomingMessage) => method === 'POST'],
   ['the page', ({ url }: IncomingMessage) => url === '/overview'],
 ] as const)('starts over as soon as %s fails to load', { timeout: 120_000 }, async ([, fails]) => {

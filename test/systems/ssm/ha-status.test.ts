@@ -756,7 +756,7 @@ describe('ha_status is not understood', () => {
     }
     // About 7 MB, or one second of CPU time. A pattern that backtracks would take minutes.
     expect(process.cpuUsage(before).user / 1e6).toBeLessThan(30)
-  }, 60_000)
+  })
 })
 
 function recorded(name: string): string {
