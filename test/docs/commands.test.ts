@@ -27,6 +27,7 @@ test('a wrong command, subcommand, flag or script is found, in a block and in a 
     '```',
     '```console',
     '$ npx haywire lab up --repeat 2',
+    '$ npx haywire container --evn A run --plan --env B',
     'haywire prints this',
     '```',
   ].join('\n')
@@ -36,6 +37,8 @@ test('a wrong command, subcommand, flag or script is found, in a block and in a 
     'npm run dmeo: package.json has no such script',
     'haywire run ssm --plna: there is no flag --plna',
     'haywire lab up --repeat 2: there is no flag --repeat',
+    'haywire container --evn A run --plan --env B: there is no flag --evn',
+    'haywire container --evn A run --plan --env B: there is no flag --env',
   ])
 })
 
@@ -83,6 +86,10 @@ function mistakesInArguments(command: Command, args: string[]): string[] {
   const called = (name?: string): Command | undefined => command.commands.find(one => one.name() === name)
   const subcommand = called(first)
   if (subcommand) return mistakesInArguments(subcommand, rest)
+  // `container` is followed by its own options, and then by another command.
+  const inner = args.findIndex(word => program.commands.some(one => one.name() === word))
+  if (command.name() === 'container' && inner >= 0)
+    return [...mistakesInArguments(command, args.slice(0, inner)), ...mistakesInArguments(program, args.slice(inner))]
   // Commander has no public way to ask for the default subcommand.
   const byDefault = called((command as { _defaultCommandName?: string })._defaultCommandName)
   if (byDefault) return mistakesInArguments(byDefault, args)
