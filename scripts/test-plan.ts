@@ -34,7 +34,7 @@ export type Work =
   | { kind: 'scenarios'; target: string; words: string[] }
 
 /** The contracts of the faults that any cluster can suffer. The others run nightly. */
-const generalContracts = ['boot', 'containers', 'vitest', 'plain', 'systemd']
+const generalContracts = ['boot', 'containers', 'vitest', 'plain']
 const contractNeeds: Record<string, Need[]> = { containers: ['compose'], compose: ['compose'], expressway: ['browser'] }
 
 /** If this machine has PostgreSQL, the integration tests use that. */
@@ -55,7 +55,6 @@ export const testStages: TestStage[] = [
   { ...project('integration'), tier: 'integration', lane: 'first', partlyNeeds: ['root', 'programs', 'browser'] },
   { ...project('exhaustive'), tier: 'integration', lane: 'cpu', partlyNeeds: ['programs'] },
   { name: 'API reference', tier: 'integration', lane: 'cpu', work: command('node scripts/api-docs.ts --check') },
-  { name: 'package', tier: 'integration', lane: 'cpu', work: command('node scripts/try-package.ts') },
   ...Object.entries(contractLabs).map(([file, twin]) => contractStage(file, twin)),
   ...(globSync('/usr/lib/postgresql/*/bin').length > 0 ? [] : [fleetInContainer]),
   ...Object.keys(twins).map((twin): TestStage => ({
@@ -73,10 +72,10 @@ export const testStages: TestStage[] = [
     image: undefined,
   },
   {
-    name: "the package's Vitest example",
+    name: 'package',
     tier: 'nightly',
     lane: 'alone',
-    work: command('node scripts/try-package.ts --example'),
+    work: command('node scripts/try-package.ts'),
     needs: ['containers', 'compose'],
   },
   {

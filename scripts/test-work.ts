@@ -1,7 +1,7 @@
 // Does the work of one test stage, and counts what passed.
 import { mkdtempSync, rmSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { tmpdir } from 'node:os'
+import { availableParallelism, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { ExitCode } from '../app/exit.ts'
 import { findEngine } from '../harness/engine/open.ts'
@@ -20,7 +20,9 @@ export async function perform({ name, work }: TestStage, typed: string[]): Promi
       return { counts: await command(name, work.words) }
     case 'vitest': {
       const installed = `${installedVariable}=${whyNoTestPrograms() ? '' : 'yes'}`
-      return vitest(name, ['env', installed], ['--project', work.project])
+      // The integration tests wait for about half of their time.
+      const workers = work.project === 'integration' ? [`--maxWorkers=${availableParallelism() + 2}`] : []
+      return vitest(name, ['env', installed], ['--project', work.project, ...workers])
     }
     case 'contracts': {
       const lab = work.twin ? ['node', 'scripts/with-lab.ts', work.twin] : []

@@ -1,5 +1,5 @@
-// The package, packed and installed in an empty folder, has every scenario, entry point and released path.
-// With `--example` it also passes the README's Vitest example, which starts containers.
+// The package, packed and installed in an empty folder, has every scenario, entry point and released path,
+// and passes the README's Vitest example.
 import { deepEqual } from 'node:assert/strict'
 import { globSync } from 'node:fs'
 import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises'
@@ -50,10 +50,8 @@ try {
   await there`${resolve('node_modules/.bin/tsc')} ${options} ${nodeTypes} types.mts scenario.mts`
 
   // Last, so that the cluster does not compete with the steps above for CPU.
-  if (process.argv.includes('--example')) {
-    await cp(join(folder, 'node_modules/haywire/examples/compose'), join(folder, 'compose'), { recursive: true })
-    await there`${process.execPath} node_modules/vitest/vitest.mjs run compose/failover.test.ts`
-  }
+  await cp(join(folder, 'node_modules/haywire/examples/compose'), join(folder, 'compose'), { recursive: true })
+  await there`${process.execPath} node_modules/vitest/vitest.mjs run compose/failover.test.ts`
 } finally {
   await rm(folder, { recursive: true, force: true })
 }

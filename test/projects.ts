@@ -16,7 +16,9 @@ const exhaustive = [
   'test/api/copied-scenarios.test.ts',
   'test/app/catalogue/defects.test.ts',
   'test/checks/robustness.test.ts',
-  'test/docs/code.test.ts',
+  'test/docs/{code,target-files}.test.ts',
+  'test/history/{reader,schema}.test.ts',
+  'test/reports/{outputs-agree,trends/chance}.test.ts',
 ]
 
 export function filesByProject(): Partial<Record<Project, string[]>> {
