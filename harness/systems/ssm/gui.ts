@@ -13,7 +13,7 @@ import { highAvailability, readHaPage, type HaPage } from './pages/high-availabi
 import { networkInterface, readNetworkPage, type NetworkPage } from './pages/network.ts'
 import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } from './words.ts'
 import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
-import { productTrial, type PasswordTrial } from '../../access/password-trial.ts'
+import { loginComplaint, productTrial, type PasswordTrial } from '../../access/password-trial.ts'
 
 /** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
 export type Way = readonly TextPattern[]
@@ -299,6 +299,8 @@ export class SsmGui {
       using deadline = limited(pageLimitMs * this.#timeoutFactor, signal)
       const seen = isLate ? await reader.look(deadline.signal).catch(() => undefined) : undefined
       if (!seen?.field(this.#label('password')) || this.#sentStatus >= 500) throw error
+      const isRejection = this.#sentStatus === 401 || seen.phrases.some(({ text }) => loginComplaint.test(text))
+      if (trial.isFirst && isRejection) this.#refuse('the username or the password is wrong', trial)
       // A server that failed at that moment leaves the same page, so blame the password only the second time.
       this.#unexplained += 1
       if (this.#unexplained > 1) this.#refuse('it asks for the password again', trial)

@@ -16,7 +16,7 @@ import type { PageStep, Source } from './keys.ts'
 import { readLimitS, type Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
-import { noTrial, passwordTrial, type PasswordTrial } from '../../../access/password-trial.ts'
+import { loginComplaint, noTrial, passwordTrial, type PasswordTrial } from '../../../access/password-trial.ts'
 
 /** The default export of a source's `module`. */
 type PageFunction = (page: Page, about: { node?: string; primary?: string }) => unknown
@@ -26,9 +26,6 @@ const stepLimitS = 8
 const idleLimitMs = 3000
 /** A login that was cut short may have been rejected, and a product may lock an account after a few of those. */
 const mostUnansweredLogins = 2
-/** The usual words of a page that rejects a login. */
-const complaint =
-  /(?:log ?[io]n|sign.?in|authentication) failed|(?:invalid|incorrect|wrong) (?:user|password|credential|login)|access denied/i
 
 /** One tab that keeps its login from one read to the next. */
 export class PageSession {
@@ -95,7 +92,7 @@ export class PageSession {
   /** An error page may have no form. So if the page is not as expected, a new tab shows whether there is a session. */
   async #wasRejected({ text, failure }: Output, place: Place, signal: AbortSignal): Promise<boolean> {
     const isExpected = this.#source.expect?.every(words => hasWords(text, filledIn(words, place))) ?? true
-    if (failure === undefined && isExpected && !complaint.test(text)) return false
+    if (failure === undefined && isExpected && !loginComplaint.test(text)) return false
     const isOut = await this.#tab.attempt(async () => {
       await using page = await (await this.#tab.page()).context().newPage()
       await page.goto(this.#url, { signal, timeout: readLimitS * 1000 })
