@@ -24,13 +24,13 @@ const checkout = '/home/dev/haywire'
 /** The mirror that Debian's official image uses. */
 const usualMirror = 'http://deb.debian.org/debian/'
 
-/** What a nested Docker needs, and what it passes on to the nodes: loop devices and /dev/net/tun. */
+/** What a nested Docker needs, and what it passes on to the nodes: loop devices, FUSE and /dev/net/tun. */
 const rights = [
   ...'SYS_ADMIN NET_ADMIN SYS_PTRACE SYS_NICE SYS_BOOT IPC_LOCK DAC_READ_SEARCH'
     .split(' ')
     .map(it => `--cap-add=${it}`),
   ...['seccomp=unconfined', 'apparmor=unconfined', 'label=disable'].map(it => `--security-opt=${it}`),
-  ...['b 7:* rwm', 'c 10:237 rwm'].map(it => `--device-cgroup-rule=${it}`),
+  ...['b 7:* rwm', 'c 10:237 rwm', 'c 10:229 rwm'].map(it => `--device-cgroup-rule=${it}`),
   '--device=/dev/net/tun',
 ]
 
