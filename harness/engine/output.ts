@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import type Docker from 'dockerode'
 import type { OutputLine } from '../access.ts'
+import { withoutSecrets } from '../text/secrets-in-text.ts'
 
 const lastLines = 15
 
@@ -48,7 +49,7 @@ export async function exitOf(container: Docker.Container): Promise<string | unde
   if (lines.length === 0) return `${exited} and printed nothing`
   return [
     `${exited}. Its last output:`,
-    ...lines.map(({ text }) => stripVTControlCharacters(text).replaceAll(/\p{Cc}/gu, ' ')),
+    ...lines.map(({ text }) => withoutSecrets(stripVTControlCharacters(text).replaceAll(/\p{Cc}/gu, ' '))),
   ].join('\n  ')
 }
 

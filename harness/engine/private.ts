@@ -86,6 +86,7 @@ export async function startPrivate(say: (line: string) => void, answers: () => P
       ),
     )
   } catch (cause) {
+    if (!runningDaemon()) removeDefaultBridge()
     if (!(cause instanceof NotObserved)) throw cause
     throw new EngineUnfit(
       `Haywire's own engine does not answer after ${startsWithin}; the end of its log:\n${endOfLog(folder)}`,
@@ -199,13 +200,13 @@ export async function stopPrivate({ purge, say }: { purge: boolean; say(line: st
   if (daemon) {
     process.kill(daemon.pid, 'SIGTERM')
     await saying('stopping the engine', say, () => ended(daemon))
-    removeDefaultBridge()
     done.push('stopped the engine')
   }
   const folder = privateDir()
   unmountBelow(folder)
   for (const name of ['exec', 'docker.sock', 'pid']) rmSync(join(folder, name), { recursive: true, force: true })
   removeCgroups()
+  removeDefaultBridge()
   if (purge) done.push(...removeNamespaces())
   if (purge && existsSync(folder)) {
     rmSync(folder, { recursive: true, force: true })
