@@ -37,7 +37,7 @@ test('existing data is used only with consent, by one server, which is stopped g
   expect(existsSync(join(data, 'log'))).toBe(false)
   {
     await using _first = await start('first-server', compose, async () => true)
-    await expect(start('second-server', compose)).rejects.toThrow(`uses the folder ${data}, and a second server`)
+    await expect(start('second-server', compose)).rejects.toThrow(`uses ${data}, and a second server`)
   }
   expect(readFileSync(join(data, 'log'), 'utf8')).toBe('started\nstopped\n')
 })

@@ -49,7 +49,8 @@ export async function newFromCompose(
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
   const dataDirectories = answers.get('dataDirectories')
   const bare = { ...head, dataDirectories, endpoints: { none: { command: ':' } } }
-  await using attached = await attach(read(textOf(bare)), { say, signal })
+  const confirm = answers.asker?.confirm.bind(answers.asker)
+  await using attached = await attach(read(textOf(bare)), { say, signal, confirm })
   const access = accessTo(attached.target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }
   await addWhatRuns(answers, access, signal)

@@ -99,7 +99,11 @@ test.each([
   ['bounds.outage', { bounds: { outage: 3 } }, '3 has no unit; add one, as in 40s (units: ms, s, min, h, d)'],
   ['mayLoose', { mayLoose: 'one node' }, 'unknown key; did you mean blastRadius?'],
   ['mayLose', { mayLose: 'one' }, 'must be "single-node" or "full-outage"'],
-  ['capabilities.root', { capabilities: { root: true } }, 'unknown key; valid keys: iptables, kernel, nft, recorder, sql'],
+  [
+    'capabilities.root',
+    { capabilities: { root: true } },
+    'unknown key; valid keys: iptables, kernel, nft, recorder, sql',
+  ],
   ['power.bmcs.nfs-1.hots', { power: ipmi({ host: 'a', hots: 'a' }) }, 'unknown key; did you mean host?'],
   ['workload', { workload: 5 }, 'must have the keys prefix, perSecond, cleanUp'],
 ])('a mistake is told with its line and what is wanted: %s', (place, part, message) => {
