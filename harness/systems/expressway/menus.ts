@@ -60,7 +60,8 @@ async function opens(reader: PageReader, name: RegExp, before: Seen, signal: Abo
     )
     return true
   } catch (error) {
-    if (error instanceof NotObserved) return false
-    throw error
+    if (!(error instanceof NotObserved)) throw error
+    // On a busy host no look may have ended in time, and a click on an open menu could leave the page.
+    return entryIn(await reader.look(signal), name, before) !== undefined
   }
 }
