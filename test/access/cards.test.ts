@@ -69,7 +69,7 @@ function machine(state: Partial<Machine> = {}): { now: Machine; did: string[]; c
     if (script.startsWith('cat /sys')) return `${now.mac}\n`
     if (script.startsWith('cat /etc/hosts')) return now.hosts
     if (script === 'ip route show default') return now.elsewhere ?? now.routes.replace(' \n', ` dev ${now.device} \n`)
-    if (script.startsWith('ip route show')) return now.routes
+    if (script.startsWith('ip -4 route show')) return now.routes
     if (script.startsWith('grep -lx')) return now.device ? `/sys/class/net/${now.device}/address\n` : ''
     did.push(script.split('\n')[0] ?? '')
     if (script.startsWith('ip link delete')) now.device = undefined
