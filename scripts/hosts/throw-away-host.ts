@@ -55,7 +55,7 @@ export async function startThrowAwayHost(): Promise<ThrowAwayHost> {
   writeFileSync(join(folder, 'trusted.pem'), getCACertificates().join('\n'))
   const own = { [labels.ours]: 'container', ...ownLabels({ name, owner: identityOf(process.pid) }) }
   const options = [
-    ...['--detach', '--name', name, '--network=none', '--cgroupns=private', '--tmpfs=/run:exec', '--shm-size=1g'],
+    ...`--detach --name=${name} --network=none --cgroupns=private --tmpfs=/run:exec --shm-size=1g`.split(' '),
     ...Object.entries(own).map(label => `--label=${label.join('=')}`),
     `--volume=${folder}:/relays`,
     `--env=npm_config_registry=${registry}`,
