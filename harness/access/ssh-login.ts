@@ -5,7 +5,7 @@ import { AccessError } from '../access.ts'
 import type { SshAccess } from '../target.ts'
 import { privateKeyOf } from './private-key.ts'
 import { fileOf, readSecret } from './secrets.ts'
-import { passwordTrial } from './password-trial.ts'
+import { withTrial, type Turn } from './password-trial.ts'
 
 /** PAM prompts for a password change or a second factor, which must not be answered with the password. */
 const notOurs =
@@ -62,23 +62,11 @@ export const notReady = /System is (?:booting up|going down)/
 /** Logs in, unless the login's password has been rejected before. */
 export async function withPasswordTrial<T>(
   { user, host, port, password }: SshAccess,
-  logIn: () => Promise<T>,
+  logIn: (turn?: Turn) => Promise<T>,
   signal: AbortSignal,
 ): Promise<T> {
   if (password === undefined) return logIn()
-  using trial = await passwordTrial(
-    { account: `ssh ${user}`, place: `${host}:${port}`, password: readSecret(password) },
-    signal,
-  )
-  if (trial.refusal !== undefined) throw new AccessError('refused-login', trial.refusal)
-  try {
-    const login = await logIn()
-    trial.accepted()
-    return login
-  } catch (error) {
-    if (error instanceof AccessError && error.kind === 'refused-login') trial.rejected(error.message)
-    throw error
-  }
+  return withTrial({ account: `ssh ${user}`, place: `${host}:${port}`, password: readSecret(password) }, logIn, signal)
 }
 
 function agentHere(name: string): string {

@@ -1,9 +1,16 @@
 // Keeps one SSH connection per node and user, with its host key verified. It opens on demand, and reopens if it broke.
 import { connect, type Socket } from 'node:net'
-import ssh2, { type AuthHandlerMiddleware, type Client, type ClientChannel, type ServerHostKeyAlgorithm } from 'ssh2'
+import ssh2, {
+  type AnyAuthMethod,
+  type AuthHandlerMiddleware,
+  type Client,
+  type ClientChannel,
+  type ServerHostKeyAlgorithm,
+} from 'ssh2'
 import { AccessError } from '../access.ts'
 import type { SshAccess } from '../target.ts'
 import { openSshLogin } from './openssh/sessions.ts'
+import type { Turn } from './password-trial.ts'
 import { unexpected } from './questions.ts'
 import { readSecret } from './secrets.ts'
 import { adviceOnName, nextWayOf, notReady, tooManyKeys, waysIn, whyRefused, withPasswordTrial } from './ssh-login.ts'
@@ -102,7 +109,7 @@ export class SshConnection {
   #connect(): Promise<Login> {
     const { signal } = this.#closed
     const logIn = this.#to.openSsh ? openSshLogin : builtInLogin
-    const dialling = withPasswordTrial(this.#to, () => logIn(this.name, this.#to, signal), signal)
+    const dialling = withPasswordTrial(this.#to, turn => logIn(this.name, this.#to, signal, turn), signal)
     this.#client = dialling
     dialling.then(
       client => client.closed.then(() => this.#forget(dialling)),
@@ -121,8 +128,8 @@ export function short(command: string): string {
   return first.length < command.trim().length || first.length > 80 ? `${first.slice(0, 80)}…` : first
 }
 
-async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal): Promise<Login> {
-  const client = await dial(name, to, closed)
+async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal, turn?: Turn): Promise<Login> {
+  const client = await dial(name, to, closed, turn)
   return {
     start: (command, pty) => exec(client, command, pty),
     close: () => client.destroy(),
@@ -132,7 +139,7 @@ async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal): P
   }
 }
 
-async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<Client> {
+async function dial(name: string, to: SshAccess, closed: AbortSignal, turn?: Turn): Promise<Client> {
   const [type = '', key = ''] = to.hostKey?.split(/\s+/) ?? []
   // Each command that is starting has its own listeners.
   const client = new ssh2.Client().setMaxListeners(0)
@@ -165,9 +172,14 @@ async function dial(name: string, to: SshAccess, closed: AbortSignal): Promise<C
     client.connect({
       sock: socket,
       username: to.user,
-      authHandler: ((methods: string[] | null, partly: boolean | null) => {
+      authHandler: ((methods: string[] | null, partly: boolean | null, next: (way: AnyAuthMethod | false) => void) => {
         taken = methods ?? taken
-        return nextWay(methods, partly)
+        const way = nextWay(methods, partly)
+        if (turn && way && ['password', 'keyboard-interactive'].includes(way.type))
+          turn()
+            .then(() => next(way))
+            .catch(failed)
+        else next(way)
       }) as AuthHandlerMiddleware,
       algorithms: { serverHostKey: hostKeyAlgorithms(type) },
       hostVerifier: (offered: Buffer) => {

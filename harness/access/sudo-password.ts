@@ -20,11 +20,14 @@ export function answeringSudo(connection: Transport, password: SecretRef): Trans
   // A connection is named USER@NODE.
   const account = `sudo ${connection.name.replace(/@[^@]*$/, '')}`
   let isKnown = false
+  /** Set if a password that was right has been changed. The guardian still has its own try. */
+  let changed: { text: string; rejection: string } | undefined
   return {
     name: connection.name,
     close: () => connection.close(),
     async channel(command, options) {
       const text = readSecret(password)
+      if (changed?.text === text) throw new AccessError('refused-login', changed.rejection)
       // Connect first, so that a node that is down does not keep the others waiting for their turn.
       if (!isKnown) await run(connection, 'exit', options.signal)
       using trial = await passwordTrial({ account, place: connection.name, password: text }, options.signal)
@@ -39,6 +42,7 @@ export function answeringSudo(connection: Transport, password: SecretRef): Trans
       const cannot = `${connection.name} cannot become root with sudo`
       const rejection = `${cannot}: it rejects the password at ${password}`
       if (outcome === 'rejected') trial.rejected(rejection)
+      if (outcome === 'rejected' && !trial.isFirst) changed = { text, rejection }
       // PAM counts the end of the input at a prompt as another failure.
       if (waiting) await run(connection, `kill -9 ${waiting}`, options.signal).catch(() => undefined)
       channel.close()

@@ -3,7 +3,7 @@ import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
 import { jumpHostAt } from '../access/openssh/jump-host.ts'
 import { tlsContext } from '../access/tls-context.ts'
-import { answerIn, isElsewhere, type Endpoint, type EndpointHttp } from '../endpoints/endpoint.ts'
+import { answerIn, isElsewhere, isServed, type Endpoint, type EndpointHttp } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { answerMs, samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
 import { routed, type Place } from './connect.ts'
@@ -111,8 +111,13 @@ async function unlessRejected(request: Request, sendOne: (request: Request) => P
   if (trial.refusal !== undefined) return { error: 'refused login' }
   const response = await sendOne(request)
   if ('error' in response) return response
-  if (response.status === 401) trial.rejected('http 401')
-  else trial.accepted()
+  const { status } = response
+  const serves = http.serves?.includes(status) ? true : undefined
+  if (isServed({ status, serves }) && !redirected(request, response)) trial.accepted()
+  else if (status === 401) trial.rejected('http 401')
+  // Some servers answer a wrong password with 403, and some standbys answer every request with it.
+  else if (status === 403) trial.doubted('http 403')
+  else trial.undecided()
   return response
 }
 

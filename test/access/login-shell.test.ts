@@ -80,3 +80,13 @@ test('a password that sudo rejects is tried only once', async () => {
     })
   expect(typed()).toBe('wrong\n')
 })
+
+test('a sudo password that is changed during the run is tried only once more', async () => {
+  sudoTaking('right')
+  await using server = await startSshServer()
+  const shell = rootShell(new SshConnection('node', server.to), { ...server.to, sudo: true })
+  await shell.run('id', { stdin: '' })
+  const typed = sudoTaking('changed')
+  for (const command of ['id', 'id']) expect((await failure(shell.run(command))).kind).toBe('refused-login')
+  expect(typed()).toBe('right\n')
+})

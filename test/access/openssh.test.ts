@@ -1,6 +1,7 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { createServer } from 'node:net'
 import { join } from 'node:path'
 import ssh2 from 'ssh2'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
@@ -11,6 +12,7 @@ import { plainShell, promptShell } from '../../harness/access/shell.ts'
 import { SshConnection } from '../../harness/access/ssh.ts'
 import type { SshAccess, Target } from '../../harness/target.ts'
 import { missingPrograms } from '../../scripts/test-programs.ts'
+import { portOf } from '../probes/listening.ts'
 import { untilEnd } from '../until-end.ts'
 import { startOpenSshLab } from './openssh-lab.ts'
 import { failure, transportContract } from './transport-contract.ts'
@@ -90,6 +92,31 @@ describe.skipIf(missing)(`through a jump host${missing ? ` (skipped: ${missing})
     })
     await run(other.login(written))
     expect(other.node.typed).toEqual(['Password:  right', 'Code:  '])
+  })
+
+  test.each(['OpenSSH', 'built-in'])(
+    '%s: a silent node blocks no login, and a wrong password is sent once',
+    async client => {
+      vi.stubEnv('HAYWIRE_TEST_PASSWORD', 'wrong')
+      await using lab = await startOpenSshLab({ takes: ['password'] })
+      const to = client === 'OpenSSH' ? lab.login({ host: 'node', password: 'env:HAYWIRE_TEST_PASSWORD' }) : lab.node.to
+      const silent = createServer(socket => socket.on('error', () => undefined).resume())
+      const port = await portOf(silent)
+      lab.behind.set(`node.lab.invalid:${port}`, port)
+      const hanging = failure(run({ ...to, port }))
+      await once(silent, 'connection')
+      const others = Promise.all([to, to].map(async login => (await failure(run(login))).kind))
+      expect(await Promise.race([hanging, others])).toEqual(['refused-login', 'refused-login'])
+      expect(lab.node.passwords).toEqual(['wrong'])
+    },
+  )
+
+  test("a jump host's refusal does not count against the node's password", async () => {
+    vi.stubEnv('HAYWIRE_TEST_PASSWORD', 'right')
+    await using lab = await startOpenSshLab({ takes: ['password'], config: 'PubkeyAuthentication no' })
+    const { message } = await failure(run(lab.login({ host: 'node', password: 'env:HAYWIRE_TEST_PASSWORD' })))
+    expect(message).toContain('Permission denied (publickey)')
+    expect((await run(lab.node.to)).stdout).toBe('in\n')
   })
 
   test('the jump host tells whether the SSH port answers, but not if it is gone itself', async () => {

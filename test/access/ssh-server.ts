@@ -9,6 +9,8 @@ export interface TestServer extends AsyncDisposable {
   to: SshAccess
   /** lines at its consoles */
   typed: string[]
+  /** those that logins have sent */
+  passwords: string[]
   /** how many connections were logged in */
   logins(): number
   /** ends every connection, as a node does that loses its memory */
@@ -34,7 +36,9 @@ export async function startSshServer({
   rcFile = '',
   launcher = [],
   forwards,
+  password = 'right',
 }: {
+  password?: string
   /** as a jump host: the port on loopback to which it forwards a destination, or undefined if that is silent */
   forwards?: (host: string, port: number) => number | undefined
   /** words before each command's shell, to run it in a sandbox */
@@ -62,6 +66,7 @@ export async function startSshServer({
   console?: { greeting: string; answer(line: string): string }
 } = {}): Promise<TestServer> {
   let logins = 0
+  const passwords: string[] = []
   const typedLines: string[] = []
   const sockets = new Set<Socket>()
   const server = new ssh2.Server({ hostKeys: [privateKey] }, client => {
@@ -78,8 +83,9 @@ export async function startSshServer({
         }
         return ask(question, more)
       }
+      if (attempt.method === 'password') passwords.push(attempt.password)
       const right =
-        (attempt.method === 'password' && attempt.password === 'right') ||
+        (attempt.method === 'password' && attempt.password === password) ||
         (attempt.method === 'publickey' && (attempt.signature === undefined || isSigned(attempt)))
       if (right && takes.includes(attempt.method as 'password')) attempt.accept()
       else attempt.reject(takes)
@@ -206,6 +212,7 @@ export async function startSshServer({
       password: 'env:HAYWIRE_TEST_PASSWORD',
     },
     typed: typedLines,
+    passwords,
     logins: () => logins,
     hangUp,
     freeze: () => sockets.forEach(socket => socket.pause()),

@@ -10,7 +10,9 @@ case $1 in
       kill -s KILL "$PPID"
       exit 1
     fi
-    touch "$HAYWIRE_SSH_FOLDER/answered"
+    # Haywire creates the file when it is this login's turn, or kills ssh and this script.
+    echo haywire-asked-for-password >&2
+    until [ -e "$HAYWIRE_SSH_FOLDER/answered" ]; do sleep 0.02; done
     printf '%s\n' "$HAYWIRE_SSH_PASSWORD" ;;
   *) printf 'It asks: %s\n' "$1" >&2; exit 1 ;;
 esac

@@ -16,6 +16,9 @@ export interface RunningClient {
   process: ChildProcessWithoutNullStreams
   /** the end of what it has printed on stderr */
   said(): string
+  /** Resolves if the node asks for the password. The client then waits for `sendPassword`. */
+  askedForPassword: Promise<void>
+  sendPassword(): void
   /** Deletes its private folder, which it needs only until it has logged in. */
   removeFolder(): void
   stop(): void
@@ -47,6 +50,8 @@ exec ssh "$@" </dev/null 3<&-`
 
 /** A file of the package, because the temporary folder may be mounted `noexec`. */
 const askpass = join(import.meta.dirname, 'askpass.sh')
+/** What it prints at the node's password prompt. */
+const asking = 'haywire-asked-for-password\n'
 
 const keptCharacters = 8192
 
@@ -89,7 +94,11 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
   const removeFolder = (): void => rmSync(folder, { recursive: true, force: true })
   return {
     process: child,
-    said: () => said,
+    said: () => said.replace(asking, ''),
+    askedForPassword: new Promise(resolve => {
+      child.stderr.on('data', () => said.includes(asking) && resolve())
+    }),
+    sendPassword: () => void file('answered', ''),
     removeFolder,
     stop() {
       child.stdin.destroy()

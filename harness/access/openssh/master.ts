@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import { AccessError } from '../../access.ts'
+import type { Turn } from '../password-trial.ts'
 import { startClient, type OpenSshLogin } from './client.ts'
 import { loginFailure } from './login-failure.ts'
 import { Mux } from './mux.ts'
@@ -13,7 +14,7 @@ const loginLimitMs = 15_000
 const ready = 'haywire-logged-in'
 
 /** Rejects with an AccessError, or with the reason of `signal`. Closing the result ends the client. */
-export async function logIn(name: string, to: OpenSshLogin, signal?: AbortSignal): Promise<Mux> {
+export async function logIn(name: string, to: OpenSshLogin, signal?: AbortSignal, turn?: Turn): Promise<Mux> {
   signal?.throwIfAborted()
   let socketPath = ''
   const client = startClient(to, folder => {
@@ -35,6 +36,7 @@ export async function logIn(name: string, to: OpenSshLogin, signal?: AbortSignal
   }, loginLimitMs)
   signal?.addEventListener('abort', stop, { once: true })
   ssh.stdout.setEncoding('utf8').on('data', (text: string) => text.includes(ready) && resolve())
+  client.askedForPassword.then(turn).then(client.sendPassword).catch(reject)
   ssh.once('close', () => reject(loginFailure(name, to, client.said())))
   try {
     await loggedIn

@@ -1,11 +1,12 @@
 // Runs commands on a host that OpenSSH's client has logged in to.
+import type { Turn } from '../password-trial.ts'
 import { terminal, type Login, type Opened } from '../ssh-session.ts'
 import type { OpenSshLogin } from './client.ts'
 import { logIn } from './master.ts'
 import type { Mux } from './mux.ts'
 
-export async function openSshLogin(name: string, to: OpenSshLogin, signal: AbortSignal): Promise<Login> {
-  const mux = await logIn(name, to, signal)
+export async function openSshLogin(name: string, to: OpenSshLogin, signal: AbortSignal, turn?: Turn): Promise<Login> {
+  const mux = await logIn(name, to, signal, turn)
   return { start: (command, pty) => start(mux, command, pty), close: () => mux.close(), closed: mux.closed }
 }
 

@@ -2,6 +2,7 @@
 import { z } from 'zod'
 import { AccessError, type Power } from '../../access.ts'
 import { readSecret, secretRef } from '../secrets.ts'
+import { withBmcTrial } from './bmc-trial.ts'
 import type { Driver } from './driver.ts'
 import { runProgram } from './program.ts'
 import { settleMs, switchedBy } from './switching.ts'
@@ -92,7 +93,11 @@ function ipmiPower({ bmcs, cipherSuite, settleMs, ...login }: z.infer<typeof sch
     {
       called,
       async state(signal) {
-        const printed = await chassisPower('status', signal)
+        const printed = await withBmcTrial(
+          { address: `${host}:${port}`, username, password },
+          () => chassisPower('status', signal),
+          signal,
+        )
         const [, state] = /^Chassis Power is (on|off)$/m.exec(printed) ?? []
         if (state === 'on' || state === 'off') return state
         throw new AccessError('broken', `${called} does not say whether it is on: ${JSON.stringify(printed)}`)

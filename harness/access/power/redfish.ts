@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import { readSecret, secretRef } from '../secrets.ts'
 import { plainHex, type BmcAnswer } from './bmc-request.ts'
+import { withBmcTrial } from './bmc-trial.ts'
 import type { Driver } from './driver.ts'
 import { RedfishLogin } from './redfish-login.ts'
 import { settleMs, switchedBy, type MachineState } from './switching.ts'
@@ -137,8 +138,11 @@ function redfishPower({ bmcs, settleMs, ...login }: z.infer<typeof schema>, node
   }
 
   async function system(signal: AbortSignal): Promise<z.infer<typeof systemAnswer>> {
-    systemPath ??= await findSystem(signal)
-    return read(systemPath, systemAnswer, signal)
+    return withBmcTrial(
+      { address: url, username, password },
+      async () => read((systemPath ??= await findSystem(signal)), systemAnswer, signal),
+      signal,
+    )
   }
 
   /** The reset request for the wanted state, using a type that the BMC allows. */

@@ -261,3 +261,10 @@ async function freePort(): Promise<number> {
   socket.close()
   return port
 }
+
+test('a wrong password is sent once', async () => {
+  const { calls } = ipmitool(`*) echo '> RAKP 2 HMAC is invalid' >&2; exit 1 ;;`)
+  for (const action of ['status', 'on'] as const)
+    await expect(openPower(settings(), 'node-1')[action](untilEnd())).rejects.toMatchObject({ kind: 'refused-login' })
+  expect(calls().trim().split('\n')).toHaveLength(1)
+})
