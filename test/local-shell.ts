@@ -1,14 +1,18 @@
 // This host in place of a node: each command in a shell of its own.
 import { execFile } from 'node:child_process'
 import type { Shell } from '../harness/access.ts'
+import { withEnvAsInput } from '../harness/user-environment.ts'
 
 export const localShell: Shell = {
-  run: (command, { signal, timeoutMs } = {}) =>
+  run: (asked, options = {}) =>
     new Promise(resolve => {
+      const [command, { signal, timeoutMs, stdin }] = withEnvAsInput(asked, options)
       const started = performance.now()
       execFile('sh', ['-c', command], { signal, timeout: timeoutMs }, (error, stdout, stderr) => {
         resolve({ code: error ? Number(error.code ?? -1) : 0, stdout, stderr, tookMs: performance.now() - started })
       })
+        .stdin?.on('error', () => undefined)
+        .end(stdin)
     }),
   stream: () => Promise.reject(new Error('no streams')),
 }

@@ -3,11 +3,13 @@ import { AccessError } from '../access.ts'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import { message } from '../message.ts'
+import { nodeEnvOf } from '../own-commands.ts'
 import { eventually } from '../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../fault.ts'
 import type { ServiceClock } from '../target.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from './armed-undo.ts'
 import { asRoot, proofOf, unlessOff } from './on-node.ts'
+import { savedEnvironment } from './saved-environment.ts'
 
 /** The service may pick up the offset only periodically, and an overloaded server answers slowly. */
 const seenWithin = '10s'
@@ -70,9 +72,14 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
   async inject(parameters, node, context) {
     const { set, unset } = clockOf(parameters, context)
     const { lease, deadlineMs } = context
-    await asRoot(node, arm({ lease, undo: unset, afterMs: deadlineMs }), context)
+    const undo = `${await savedEnvironment(node, context)}\n${unset}`
+    await asRoot(node, arm({ lease, undo, afterMs: deadlineMs }), context)
     context.armed(`the node corrects the clock of ${parameters.service} automatically after ${deadlineMs} ms`)
-    await asRoot(node, `${onlyIfArmed(lease)}\nexport HAYWIRE_OFFSET_S=${signed(parameters.offsetS)}\n${set}`, context)
+    await withNodeEnv(
+      node,
+      `${onlyIfArmed(lease)}\nexport HAYWIRE_OFFSET_S=${signed(parameters.offsetS)}\n${set}`,
+      context,
+    )
   },
 
   prove: (parameters, node, context) => proofOf(becomes(parameters.offsetS, parameters, node, context)),
@@ -88,7 +95,7 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
 
   async heal(parameters, node, context) {
     await unlessOff(node, context, () =>
-      asRoot(node, `(${clockOf(parameters, context).unset}) || exit 1\n${disarm(context.lease)}`, context),
+      withNodeEnv(node, `(${clockOf(parameters, context).unset}) || exit 1\n${disarm(context.lease)}`, context),
     )
   },
 
@@ -131,7 +138,7 @@ async function offsetOf(
   const { service } = parameters
   const { show } = clockOf(parameters, context)
   const [said = '', right = ''] = (
-    await asRoot(node, `said=$(${show}); echo "\${said:--}"; date +%s.%N`, context)
+    await withNodeEnv(node, `said=$(${show}); echo "\${said:--}"; date +%s.%N`, context)
   ).split('\n')
   if (said === '-') return { offsetS: undefined, said: `${service} on ${node} reports no time: it is not running` }
   const offsetS = Number(said) - Number(right)
@@ -141,6 +148,10 @@ async function offsetOf(
     offsetS,
     said: `${service} on ${node} reports a clock that is off by ${signed(Math.round(offsetS * 10) / 10)} s`,
   }
+}
+
+function withNodeEnv(node: string, command: string, context: FaultContext): Promise<string> {
+  return asRoot(node, command, { ...context, userEnv: nodeEnvOf(context.access.target) })
 }
 
 function isAbout(offsetS: number, wantedS: number): boolean {

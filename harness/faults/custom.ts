@@ -8,7 +8,7 @@ import type { Effect } from '../history/history.ts'
 import { eventually, type PollResult } from '../time/eventually.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from './armed-undo.ts'
 import { proofOf } from './on-node.ts'
-import { exporting, nodeLocale } from '../user-environment.ts'
+import { environmentFile, savedEnvironment } from './saved-environment.ts'
 import { nodeEnvOf } from '../own-commands.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 
@@ -145,18 +145,6 @@ type ProofField = 'prove' | 'proveUndone'
 
 /** Holds the process group of an `inject` that is still running. */
 const injectingFile = (lease: string): string => `/run/haywire-${lease}.injecting`
-
-const environmentFile = (lease: string): string => `/run/haywire-${lease}.env`
-
-/** Returns the line that loads `onNodes.env`. The undo timer outlives the session, so it reads a file in memory. */
-async function savedEnvironment(node: string, { access, lease, signal }: FaultContext): Promise<string> {
-  const env = nodeEnvOf(access.target)
-  if (Object.keys(env).length === 0) return nodeLocale
-  const file = environmentFile(lease)
-  const { code, stderr } = await access.root(node).run(`umask 077; cat > ${file}`, { stdin: exporting(env), signal })
-  if (code !== 0) throw new Error(`${node}: \`onNodes.env\` cannot be saved for the undo: ${stderr.trim()}`)
-  return `. ${file} || exit`
-}
 
 /** As the user wrote it, if it needs no variables and another command can follow it on the same line. */
 const forPeople = (command: string, env: CustomFault['env']): string =>

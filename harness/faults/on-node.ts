@@ -1,5 +1,5 @@
 // Helpers for all faults: run a root command on a node, and handle a node that is powered off.
-import { AccessError, type Access } from '../access.ts'
+import { AccessError, type Access, type CommandOptions } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
 import { NotObserved } from '../time/eventually.ts'
 import type { FaultContext, Proof } from '../fault.ts'
@@ -25,10 +25,10 @@ export interface NodeAccess {
 export async function asRoot(
   node: string,
   command: string,
-  { access, signal, lastsMs = 0 }: NodeAccess & { lastsMs?: number },
+  { access, signal, lastsMs = 0, userEnv }: NodeAccess & Pick<CommandOptions, 'userEnv'> & { lastsMs?: number },
 ): Promise<string> {
   const timeoutMs = commandLimitMs + lastsMs
-  const { code, stdout, stderr } = await access.root(node).run(command, { signal, timeoutMs })
+  const { code, stdout, stderr } = await access.root(node).run(command, { signal, timeoutMs, userEnv })
   if (code !== 0) throw new Error(`${node}: ${(stderr || stdout).trim() || `exited ${code}`}`)
   return stdout
 }

@@ -162,12 +162,13 @@ for (const by of [{ ahead: '10min' }, { behind: '2min' }] as const) {
     open: async () => {
       const file = join(folder, 'offset')
       const clock = {
-        set: `echo $HAYWIRE_OFFSET_S > ${file}`,
-        unset: `rm -f ${file}`,
-        show: `date -d "$(cat ${file} 2>/dev/null || echo 0) seconds" +%s`,
+        set: 'echo $HAYWIRE_OFFSET_S > ${FILE:?}',
+        unset: 'rm -f ${FILE:?}',
+        show: 'date -d "$(cat "$FILE" 2>/dev/null || echo 0) seconds" +%s',
       }
+      const target = { ...memoryTarget, clocks: { product: clock }, onNodes: { env: { FILE: file } } }
       return {
-        access: new MemoryCluster({ root: localShell, target: { ...memoryTarget, clocks: { product: clock } } }),
+        access: new MemoryCluster({ root: localShell, target }),
         fault: clockOffset('primary-node', 'product', by),
         inForce: async () => existsSync(file),
       }
