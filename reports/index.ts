@@ -12,7 +12,6 @@ import { stableTarget } from './ci/stable-names.ts'
 import { markdownSummary } from './ci/summary.ts'
 import { reportOf, type Glossary, type Report } from './model.ts'
 import type { Counting } from './ci/run-entries.ts'
-import { redactFolder } from './redact.ts'
 import type { RunFile } from './run-file.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { openConcluded, type Opening } from './verdict/open-run.ts'
@@ -27,15 +26,12 @@ interface WrittenReports {
   allureResults: string
   /** settles when the Allure report is generated, which takes a few seconds */
   allure: Promise<AllureReport>
-  /** files in which a secret was found, and removed */
-  redacted: string[]
 }
 
-/** Redacts the whole folder first, so that no secret can reach a report. */
+/** Redact the folder first, so that no secret can reach a report. */
 export async function writeReports(
   runDir: string,
   {
-    secrets,
     glossary,
     earlier = [],
     baselines,
@@ -43,7 +39,6 @@ export async function writeReports(
     allureReport = true,
     ...opening
   }: Opening & {
-    secrets: string[]
     glossary: Glossary
     /** earlier nightly runs, for the trend chart */
     earlier?: RunFile[]
@@ -53,7 +48,6 @@ export async function writeReports(
     /** whether to generate Allure's HTML report, which takes a few seconds */ allureReport?: boolean
   },
 ): Promise<WrittenReports> {
-  const redacted = redactFolder(runDir, secrets)
   const { run, report, counting, page } = read(runDir, glossary, opening)
   const html = join(runDir, 'report.html')
   const junit = join(runDir, 'junit.xml')
@@ -67,13 +61,13 @@ export async function writeReports(
   const target = stableTarget(report.target)
   writeFileSync(join(runDir, 'summary.md'), markdownSummary(run, target))
   writeFileSync(join(runDir, 'metrics.prom'), prometheusText(run, target))
-  return { run, html, junit, allureResults: join(runDir, 'allure-results'), allure, redacted }
+  return { run, html, junit, allureResults: join(runDir, 'allure-results'), allure }
 }
 
 /** Writes the reports again for a run that has several parts, so that they show the verdict of all parts together. */
 export async function writeConcludedReports(runDir: string, glossary: Glossary): Promise<void> {
   const allureReport = existsSync(join(runDir, 'allure-report'))
-  const { allure } = await writeReports(runDir, { secrets: [], glossary, allureReport })
+  const { allure } = await writeReports(runDir, { glossary, allureReport })
   // CI servers look for all files of these names, and would count each part twice.
   for (const file of globSync('retakes/**/{junit.xml,summary.md,metrics.prom}', { cwd: runDir }))
     rmSync(join(runDir, file))

@@ -137,7 +137,6 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
   const { baselines, unreadable } = baselinesFor(endingIn(folder), nights, glossary())
   const redacted = redactAgain(folder)
   const written = await writeReports(folder, {
-    secrets: [],
     glossary: glossary(),
     earlier: nights.map(({ run }) => run),
     baselines,

@@ -204,12 +204,7 @@ export async function runOnce(options: RunOptions): Promise<{
     await writeFile(join(runDir, 'run.json'), `${JSON.stringify(result, null, 2)}\n`)
     await shown?.end()
     const redacted = redactRun(runDir)
-    const { allure } = await writeReports(runDir, {
-      secrets: [],
-      glossary: glossary(),
-      allureReport,
-      alone: true,
-    })
+    const { allure } = await writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
     return {
       result,
       messages: [...(lost ? [lost] : []), ...redacted.map(file => `a secret was removed from ${file}`)],

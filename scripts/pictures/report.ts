@@ -27,7 +27,7 @@ export async function failureStill(page: Page, runDir: string): Promise<Buffer> 
 }
 
 async function open(page: Page, runDir: string, viewport: { width: number; height: number }): Promise<void> {
-  const { html } = await writeReports(runDir, { secrets: [], glossary: glossary(), allureReport: false })
+  const { html } = await writeReports(runDir, { glossary: glossary(), allureReport: false })
   await page.setViewportSize(viewport)
   await page.emulateMedia({ colorScheme: 'light' })
   await page.goto(pathToFileURL(html).href)
