@@ -21,7 +21,7 @@ import { holdLab } from '../run/hold-lab.ts'
 import { readTargetFile } from '../targets/target-file.ts'
 import { labDir } from '../targets/twins.ts'
 import { readyForHealing } from '../targets/containers/heal-containers.ts'
-import { dropOriginals, healingFilesOf, redactRun } from '../run/redaction.ts'
+import { dropOriginals, healingFilesOf, redactRun } from '../targets/redaction.ts'
 import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { removeAbandoned } from '../targets/abandoned.ts'
 

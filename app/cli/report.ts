@@ -15,7 +15,7 @@ import { runsDir } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
 import { examples, strictHelp } from './help.ts'
 import { parseKnown, unusedKnown } from './report/known.ts'
-import { redactRun } from '../run/redaction.ts'
+import { redactRun } from '../targets/redaction.ts'
 
 interface Options {
   compare?: boolean

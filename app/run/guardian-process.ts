@@ -9,12 +9,16 @@ import { guard } from '../../harness/leases/guardian.ts'
 import { noted } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { plain } from '../../reports/redact.ts'
+import { hideSecretsOf, redactWrites } from '../targets/console-secrets.ts'
 import { healingOf } from './healing.ts'
-import { redactRun } from './redaction.ts'
+import { redactRun } from '../targets/redaction.ts'
 
 const [contextPath = '', pid = '', startTime = ''] = process.argv.slice(2)
 const context = readRunContext(contextPath)
 const harness = { pid: Number(pid), startTime }
+// `haywire container` shows this log before the folder is redacted.
+hideSecretsOf(context.target)
+redactWrites(process.stderr)
 const access = accessTo(context.target)
 const say = (text: string): void => noted(() => process.stderr.write(`${new Date().toISOString()} ${text}\n`))
 

@@ -34,7 +34,7 @@ import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
-import { redactRun } from './redaction.ts'
+import { redactRun } from '../targets/redaction.ts'
 import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
 
 export interface RunOptions {

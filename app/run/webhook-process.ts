@@ -3,7 +3,7 @@
 import { readRunContext } from '../../harness/run-context.ts'
 import { Webhook } from './webhook.ts'
 import { registeredRuns } from '../../harness/host/run-registry.ts'
-import { healingFilesOf } from './redaction.ts'
+import { healingFilesOf } from '../targets/redaction.ts'
 
 const contextPath = process.argv[2] ?? ''
 // The redacted context no longer tells which passwords are written in commands.

@@ -30,7 +30,8 @@ export function redactWrites(stream: NodeJS.WriteStream): void {
     write(typeof text === 'string' ? withoutHidden(text) : text, ...rest)
 }
 
-function withoutHidden(text: string): string {
+/** For a text that leaves by another way, such as an error that a test runner prints. */
+export function withoutHidden(text: string): string {
   const replaced = redact(text)
   return replaced !== text && /^[[{]\s*["{]/.test(text) ? redactJson(text, redact) : replaced
 }

@@ -2,12 +2,13 @@
 import { existsSync } from 'node:fs'
 import { hostKeyOf } from '../../containers/twin-lab.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
-import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
+import { registeredRuns, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { endOwners, endProcesses } from '../../harness/leases/heal.ts'
 import { Journal, openLeases } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { forgetRun, healingFilesOf } from './redaction.ts'
 import { labDir } from './twins.ts'
 
 /**
@@ -18,10 +19,10 @@ export function runsOnLab(lab: string): RegisteredRun[] {
   const key = hostKeyOf(labDir(lab))
   // Containers have no host key either.
   if (key === undefined) return []
-  return registeredRuns().filter(
-    ({ contextPath }) =>
-      existsSync(contextPath) && readRunContext(contextPath).target.nodes.every(({ ssh }) => ssh?.hostKey === key),
-  )
+  return registeredRuns().filter(run => {
+    const { contextPath } = healingFilesOf(run)
+    return existsSync(contextPath) && readRunContext(contextPath).target.nodes.every(({ ssh }) => ssh?.hostKey === key)
+  })
 }
 
 /** Throws ExitError 3 if one of the runs is still running or healing. */
@@ -40,14 +41,15 @@ export function requireEnded(runs: RegisteredRun[], lab: string): void {
 /** Call once the lab is gone: its faults went with it, and its addresses may soon belong to another lab. */
 export async function closeJournals(runs: RegisteredRun[], say: (line: string) => void): Promise<void> {
   for (const run of runs.filter(run => liveProcessOf(run) === undefined)) {
-    const journal = new Journal(run.journalPath)
+    const { contextPath, journalPath } = healingFilesOf(run)
+    const journal = new Journal(journalPath)
     await endOwners(journal)
-    const access = accessTo(readRunContext(run.contextPath).target)
+    const access = accessTo(readRunContext(contextPath).target)
     const { left } = await endProcesses({ journal, access, by: 'heal' }, { only: ({ node }) => node === undefined })
     for (const text of left) say(`${run.run}: ${text}`)
     for (const { id } of openLeases(journal.read()))
       journal.append({ type: 'lease', id, phase: 'proven-healed', by: 'heal', detail: 'its lab was removed' })
-    unregisterRun(run)
+    forgetRun(run)
     say(`${run.run}: its journal is closed; its faults are gone with the lab`)
   }
 }

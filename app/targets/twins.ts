@@ -15,11 +15,12 @@ import { findEngine, openEngine } from '../../harness/engine/open.ts'
 import { joinEngine } from '../../harness/engine/share.ts'
 import { EngineUnfit } from '../../harness/engine/unfit.ts'
 import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
-import { registeredRuns, unregisterRun } from '../../harness/host/run-registry.ts'
+import { registeredRuns } from '../../harness/host/run-registry.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import type { Target } from '../../harness/target.ts'
 import { hasScript, withDefectiveClients, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { forgetRun } from './redaction.ts'
 import { clusterIn } from './cluster-folder.ts'
 import { withProvenDisks } from './data-disks.ts'
 import { exampleClusters } from './example-clusters.ts'
@@ -238,7 +239,7 @@ async function isGone(engine: Engine, error: unknown): Promise<boolean> {
 
 /** Faults that this process could not heal are gone with the twin. */
 function forgetRuns(lab: string): void {
-  for (const run of registeredRuns()) if (run.target === lab && run.harness.pid === process.pid) unregisterRun(run)
+  for (const run of registeredRuns()) if (run.target === lab && run.harness.pid === process.pid) forgetRun(run)
 }
 
 /** Switches the mains power of a lab's node, including its BMC. Throws ExitError 2 if there is no such node. */

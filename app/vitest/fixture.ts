@@ -2,6 +2,7 @@
 import type { TestContext } from 'vitest'
 import type { ScenarioOptions } from '../../harness/systems/any-cluster.ts'
 import type { ScenarioContext } from '../../harness/systems/scenario-context.ts'
+import { withoutHidden } from '../targets/console-secrets.ts'
 import { openContent, openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { startTestRun, testRuns, type TestRun } from './test-run.ts'
 
@@ -68,5 +69,7 @@ async function requirePass(run: TestRun, error: Error | undefined): Promise<void
   if (verdict === 'pass' || (error && verdict !== 'unhealed')) return
   if (verdict === 'fail' && failures.length > 0 && unasked.length === 0 && endedEarly === undefined) return
   const reasons = verdict === 'fail' ? unasked.map(({ check, why }) => `${check}: ${why}`) : []
-  throw new Error(`Haywire's verdict is ${verdict}: ${reasons.join('\n') || why}\nEvidence: ${run.runDir}`)
+  throw new Error(
+    `Haywire's verdict is ${verdict}: ${withoutHidden(reasons.join('\n') || why)}\nEvidence: ${run.runDir}`,
+  )
 }

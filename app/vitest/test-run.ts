@@ -17,6 +17,7 @@ import type { Runner } from '../run/start-runner.ts'
 import { conduct } from '../scenario/conduct.ts'
 import { unfinished, type RunResult, type ScenarioResult } from '../scenario/result.ts'
 import { openSession } from '../scenario/session.ts'
+import { withoutHidden } from '../targets/console-secrets.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 
 export interface TestRun {
@@ -54,7 +55,7 @@ export async function startTestRun(target: OpenTarget, options: TestOptions): Pr
   const runDir = makeRunFolder({ name: 'test', out: options.out })
   const ended = perform({ ...found, file: found.id }, target, runDir, options)
   const t = await Promise.race([begun.promise, ended.then(() => undefined)])
-  if (!t) throw new Error(`Haywire could not begin (${(await ended).verdict}): ${(await ended).why}`)
+  if (!t) throw new Error(`Haywire could not begin (${(await ended).verdict}): ${withoutHidden((await ended).why)}`)
   return {
     t,
     runDir,
@@ -73,7 +74,7 @@ async function perform(
   runDir: string,
   { signal }: TestOptions,
 ): Promise<RunResult['scenarios'][number]> {
-  const screen = openScreen({ write: text => process.stderr.write(text) })
+  const screen = openScreen({ write: text => process.stderr.write(withoutHidden(text)) })
   const { say } = screen
   await using _held = await holdLab(target.real, { doing: entry.title, say, signal })
   const up = await target.up({ defects: [], wanted: askedOfTwin([entry]), say, signal })

@@ -10,16 +10,23 @@ const variable = String.raw`\w*(?:passw(?:or)?d|passphrase|secret|token|_pass|_p
 export const secretVariable = new RegExp(`^${variable}$`, 'i')
 
 const optionOf = (programs: string, option: string): string =>
-  String.raw`\b(?:${programs})\b[^\n|;&]{0,200}?[ \t]${option}`
+  String.raw`\b(?:${programs})(?![\w/])[^\n|;&]{0,200}?[ \t]${option}`
+
+/** In `find /var/lib/mysql -print`, mysql is not the program. */
+const findOption = String.raw`(?:rint[0f]?|ath|erm|rune)(?![^\s;|&)'"])`
+
+/** In `grep requirepass redis.conf`, a file follows the name of the setting. */
+const notSearchedFor = String.raw`(?<!grep(?: +-[\w-]+(?: \d+)?){0,5} +\^?)`
 
 /** What precedes a password in the commands and settings of common cluster software. */
 const beforePassword = [
   optionOf('(?:redis|valkey|keydb)-cli', '(?:-a|--pass) +'),
-  optionOf(String.raw`mysql(?:admin|dump|sh)?|mariadb`, '-p'),
+  optionOf(String.raw`mysql(?:admin|dump|sh)?|mariadb`, `-p(?!${findOption})`),
+  optionOf(String.raw`pcs\b[^\n|;&]{0,80}? (?:local-)?auth`, '-p +'),
   optionOf('sshpass|mongo(?:sh)?|cqlsh|rabbitmqadmin|fence_[a-z]+', '-p +'),
   optionOf('ipmitool', '-P +'),
   optionOf('curl|etcdctl', String.raw`(?:-[a-zA-Z]*u|--user)[ =]*["']?[\w.@-]+:`),
-  String.raw`\b(?:requirepass|masterauth|auth_pass|sentinel-pass|auth-pass[ \t]+\S+)[ \t]+`,
+  String.raw`\b${notSearchedFor}(?:requirepass|masterauth|auth_pass|sentinel-pass|auth-pass[ \t]+\S+)[ \t]+`,
   String.raw`\b(?:wsrep_sst_auth|default_pass|MYSQL_PWD|REDISCLI_AUTH|\w{0,20}ERLANG_COOKIE)[ \t]*=[ \t]*`,
   String.raw`\b[Aa]uthorization: (?:Bearer|Basic) `,
 ].join('|')
@@ -52,7 +59,11 @@ export function withoutSecrets(text: string): string {
 
 const inCommands = [
   new RegExp(`(?:${beforePassword})(${value})`, 'g'),
-  new RegExp(String.raw`(?:\b${variable}=|--(?!no-)[\w-]*(?:password|passphrase|secret|token) +)(${value})`, 'gi'),
+  // Corosync's `token=3000` is a timeout, and `--skip-password` takes no value.
+  new RegExp(
+    String.raw`(?:\b(?!token=\d{1,6}(?![^\s,;&|)'"]))${variable}=|--(?!no-|skip-|ask-|connect-expired-)[\w-]*(?:password|passphrase|secret|token) +)(${value})`,
+    'gi',
+  ),
   /:\/\/[^\s/:@]*:([^\s/@]+)@/g,
 ]
 

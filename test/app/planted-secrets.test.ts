@@ -1,25 +1,27 @@
 // A password is planted in every place of a generic cluster's target file. No output has one, and the run still heals.
 import { execFile } from 'node:child_process'
-import { globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { createPrivateKey } from 'node:crypto'
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { readdir, readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { unzipSync } from 'fflate'
+import ssh2 from 'ssh2'
 import { expect, onTestFinished, test } from 'vitest'
 import { projectRoot } from '../../app/project.ts'
 import { findBrowser } from '../../harness/access/browser.ts'
-import { readIfThere } from '../../harness/host/read-file.ts'
 import type { SshAccess } from '../../harness/target.ts'
 import { startSshServer } from '../access/ssh-server.ts'
 import { noSandbox, sandbox, type Sandbox } from '../faults/sandbox.ts'
 import { portOf } from '../probes/listening.ts'
+import { certificate, key } from '../probes/misbehaving-server.ts'
 import { temporaryFolder } from '../reports/literal.ts'
 
 /** A `referred` password must appear nowhere. A `written` one is in a command, and so on that command's own line. */
 const planted = /(?:referred|written)-4711-\w+/g
-const variables = Object.fromEntries(
-  ['SUDO', 'NODE', 'LOGIN', 'HEADER', 'BODY', 'FORM', 'PGPASSWORD'].map(name => [name, `referred-4711-${name}`]),
-)
+const referred = ['SSH', 'KEY', 'TLS', 'SUDO', 'BMC', 'BMC2', 'NODE', 'LOGIN', 'HEADER', 'BODY', 'FORM', 'PGPASSWORD']
+const variables = Object.fromEntries(referred.map(name => [name, `referred-4711-${name}`]))
 
 const scenario = `import { scenario } from 'haywire'
 import { targetFault } from 'haywire/faults'
@@ -33,6 +35,10 @@ export default scenario({ title: 'Stuck', needs: ['target-faults', 'root-shell']
 /** It fails without `onNodes.env`, prints every password that it has, and saves the node's process list. */
 const careless = (place: string): string =>
   `export DB_PASSWORD=written-4711-${place}; echo "\${A:?} \${B:?} $DB_PASSWORD"; cat /proc/[0-9]*/cmdline >>/run/ps 2>&- || :`
+
+/** For a command whose output Haywire reads. */
+const aside = (place: string, command: string): string =>
+  `DB_PASSWORD=written-4711-${place}; echo $DB_PASSWORD $PGPASSWORD $SSH $KEY $A >&2; ${command}`
 
 function targetAt(logins: Record<string, SshAccess>, url: string): object {
   const login = { user: 'admin', password: 'env:LOGIN' }
@@ -57,6 +63,15 @@ function targetAt(logins: Record<string, SshAccess>, url: string): object {
     },
     versionCommand: careless('version'),
     power: { driver: 'commands', status: 'echo on # ipmitool -P written-4711-power', on: ':', off: ':' },
+    upgrade: { command: careless('upgrade'), rollback: { local: aside('rollback', ':') }, version: careless('old') },
+    clocks: { web: { set: careless('set'), unset: careless('unset'), show: aside('show', 'date +%s') } },
+    workload: { prefix: 'hw', perSecond: 2, cleanUp: 'remove' },
+    clientCommands: {
+      setup: aside('setup', 'touch records'),
+      write: aside('write', 'echo $HAYWIRE_NAME >>records'),
+      read: aside('read', 'touch records; cat records'),
+      remove: aside('remove', 'sed -i "/^$HAYWIRE_PREFIX/d" records'),
+    },
     onNodes: {
       // The password in C is also the name of the node, and of a file that the undo removes.
       env: { A: 'env:NODE', B: 'file:~/password', C: 'env:WEAK', D: 'env:COPIED' },
@@ -73,10 +88,20 @@ function targetAt(logins: Record<string, SshAccess>, url: string): object {
     inSync: { settings: { command: `${careless('sync')}; cat /run/redis.conf` } },
     checks: {
       cli: { command: careless('check') },
-      client: { clientCommand: 'echo $PGPASSWORD $SUDO $HAYWIRE_WEBHOOK' },
+      client: { clientCommand: 'echo $PGPASSWORD $SSH $KEY $SUDO $HAYWIRE_WEBHOOK' },
       api: { url, login },
       gui: { page: `${url}form`, loginSteps: [{ fill: 'Password', with: 'env:FORM', enter: true }], expect: 'Hello' },
     },
+  }
+}
+
+/** The places that the run's target has no room for. The BMCs fail, and repeat their passwords. */
+function otherPlacesAt(url: string): object {
+  const clientCertificate = { certificate: 'file:~/tls.crt', privateKey: 'file:~/tls.key', passphrase: 'env:TLS' }
+  const bmcs = { vagrant: { url, system: '1' }, standby: { url, system: '2', password: 'env:BMC2' } }
+  return {
+    endpoints: { web: { url: url.replace('http', 'https'), clientCertificate } },
+    power: { driver: 'redfish', username: 'admin', password: 'env:BMC', bmcs },
   }
 }
 
@@ -87,7 +112,16 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
   const posts: string[] = []
   const url = await startSite(posts)
   writeFileSync(join(home, 'password'), '\uFEFFreferred-4711-file\r\n', 'utf16le')
-  writeFileSync(join(home, 'lab.yaml'), JSON.stringify(targetAt({ vagrant: node.ssh, standby: standby.ssh }, url)))
+  writeKeys(home)
+  const target = targetAt(
+    {
+      vagrant: { ...node.ssh, password: 'env:SSH' },
+      standby: { ...standby.ssh, password: undefined, privateKey: 'file:~/id', passphrase: 'env:KEY' },
+    },
+    url,
+  )
+  writeFileSync(join(home, 'lab.yaml'), JSON.stringify(target))
+  writeFileSync(join(home, 'other.yaml'), JSON.stringify({ ...target, ...otherPlacesAt(url) }))
   writeFileSync(join(home, 'stuck.ts'), scenario)
   const env = {
     ...process.env,
@@ -95,8 +129,10 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
     COPIED: 'written-4711-copy',
     WEAK: 'vagrant',
     HOME: home,
+    NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? join(home, 'compiled'),
+    // Allure's page is slow to generate, and only encodes allure-results/, which is searched.
+    JAVA_HOME: join(home, 'no-java'),
     XDG_STATE_HOME: join(home, 'state'),
-    HAYWIRE_TEST_PASSWORD: 'right',
     HAYWIRE_WEBHOOK: `${url}hook/referred-4711-hook`,
   }
   const outputs = new Map<string, string>()
@@ -116,6 +152,8 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
   }
   const onThisHost = watchCommandLines()
 
+  await haywire('target check other.yaml', 3)
+  expect(outputs.get('target check other.yaml')).toContain('admin:[redacted] [redacted]')
   await haywire('target check lab.yaml --json', 0)
   await haywire('run stuck.ts --target lab.yaml --plan', 0)
   await haywire('run stuck.ts --target lab.yaml --yes lab --out out/run --json', 5)
@@ -142,13 +180,32 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
   ).toEqual([])
 })
 
+function writeKeys(home: string): void {
+  const ssh = ssh2.utils.generateKeyPairSync('ecdsa', {
+    bits: 256,
+    passphrase: 'referred-4711-KEY',
+    cipher: 'aes256-ctr',
+    rounds: 1,
+  })
+  writeFileSync(join(home, 'id'), ssh.private, { mode: 0o600 })
+  writeFileSync(join(home, 'tls.crt'), certificate)
+  const encrypted = { type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: variables.TLS } as const
+  writeFileSync(join(home, 'tls.key'), createPrivateKey(key).export(encrypted))
+}
+
 /** Its sudo asks for a password, and drops the environment. */
 async function startNode(host: string): Promise<Sandbox & { ssh: SshAccess }> {
   const node = await sandbox()
   await node.sh(`mount -t tmpfs lib /var/lib; echo requirepass referred-4711-redis >/run/redis.conf
 printf '%s\\n' '#!/bin/sh' 'printf %s "$3" >&2; read -r _; shift 3; exec env -i PATH="$PATH" "$@"' >/run/bin/sudo
 chmod +x /run/bin/sudo`)
-  const server = await startSshServer({ host, launcher: node.launcher, rcFile: 'PATH=/run/bin:$PATH' })
+  const server = await startSshServer({
+    host,
+    password: variables.SSH,
+    takes: ['password', 'publickey'],
+    launcher: node.launcher,
+    rcFile: 'PATH=/run/bin:$PATH',
+  })
   onTestFinished(async () => server[Symbol.asyncDispose]())
   return { ...node, ssh: server.to }
 }
@@ -159,12 +216,15 @@ async function startSite(posts: string[]): Promise<string> {
     void text(request).then(
       body => {
         if (request.url?.startsWith('/hook')) posts.push(body)
-        response
+        const login = atob(request.headers.authorization?.slice(6) ?? '')
+        if (request.url?.startsWith('/redfish'))
+          return response.writeHead(500).end(JSON.stringify({ error: { message: `${login} ${variables.TLS}` } }))
+        return response
           .setHeader('content-type', 'text/html')
           .end(
             request.url === '/form' && body === ''
               ? '<form method=post><label>Password <input type=password name=p></label></form>'
-              : `Hello ${body} ${String(request.headers['x-token'])} ${atob(request.headers.authorization?.slice(6) ?? '')}`,
+              : `Hello ${body} ${String(request.headers['x-token'])} ${login}`,
           )
       },
       () => response.destroy(),
@@ -176,11 +236,15 @@ async function startSite(posts: string[]): Promise<string> {
 /** Collects the command lines with a planted password until the test ends. */
 function watchCommandLines(): Set<string> {
   const seen = new Set<string>()
-  const timer = setInterval(() => {
-    for (const pid of readdirSync('/proc').filter(Number))
-      for (const found of readIfThere(`/proc/${pid}/cmdline`)?.match(planted) ?? []) seen.add(found)
-  }, 1000)
-  onTestFinished(() => clearInterval(timer))
+  // Reading the command line of a busy process can block, and this process also runs the SSH servers.
+  const look = async (): Promise<void> => {
+    for (const pid of (await readdir('/proc')).filter(Number))
+      for (const found of (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')).match(planted) ?? [])
+        seen.add(found)
+    timer.refresh()
+  }
+  const timer = setTimeout(() => void look(), 1000)
+  onTestFinished(() => clearTimeout(timer))
   return seen
 }
 

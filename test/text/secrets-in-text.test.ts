@@ -74,6 +74,13 @@ test.each([
   ['psql "host=db password=hunter2"', ['hunter2']],
   ['PGPASSWORD=postgres psql', ['PGPASSWORD=postgres']],
   ['PGPASSWORD="$PW" psql --no-password db-host; redis-cli -a $PW | grep -a role:master', []],
+  ['pcs host auth a b -u hacluster -p hunter2', ['hunter2']],
+  ['/usr/bin/mysql -printer7; redis-server --requirepass hunter2; token=3000-abc', ['rinter7', 'hunter2', '3000-abc']],
+  ["grep -q 'requirepass hunter2' redis.conf", ['hunter2']],
+  ['grep requirepass redis.conf; grep -i ^masterauth redis.conf', []],
+  ['mysql --skip-password app_main', []],
+  ['pcs cluster config update totem token=3000', []],
+  ['find /var/lib/mysql -print; cp /etc/mysql/my.cnf -pr backup', []],
   ['mysql --port=3306; mkdir -p data-dir; etcdctl --key=client.key', []],
 ])('the passwords in %s are %j', (command, passwords) => {
   expect(passwordsIn(command)).toEqual(passwords)

@@ -84,6 +84,15 @@ test('kill -9 of the harness: the guardian heals, says so in the history and its
   expect(registeredRuns()).toEqual([])
 })
 
+test('the guardian redacts its log as it writes, because `haywire container` shows it at once', async () => {
+  vi.stubEnv('DB_PASSWORD', 'SIGTERM ignored')
+  const run = await doomed()
+  const log = (): string => readFileSync(join(run.folder, 'guardian.log'), 'utf8')
+  process.kill(run.guardian.pid, 'SIGTERM')
+  await until(() => log().includes('the guardian ends'))
+  expect(log()).toContain('[redacted]: the guardian ends')
+})
+
 test('signals to the guardian change nothing; the end of the run ends it', async () => {
   const run = await doomed()
   process.kill(run.guardian.pid, 'SIGTERM')

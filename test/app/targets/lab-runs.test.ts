@@ -1,13 +1,15 @@
 // A lab is not removed under a live run, and its removal closes the journals of its own dead runs, and no others.
-import { mkdirSync } from 'node:fs'
-import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { mkdirSync, readdirSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { expect, test, vi } from 'vitest'
 import { labCommand } from '../../../app/cli/lab.ts'
+import { redactRun } from '../../../app/targets/redaction.ts'
 import { closeJournals, runsOnLab } from '../../../app/targets/lab-runs.ts'
 import { labDir } from '../../../app/targets/twins.ts'
 import { makeKeys } from '../../../containers/twin-lab.ts'
 import { identityOf, type ProcessIdentity } from '../../../harness/host/process-identity.ts'
 import { registeredRuns, registerRun } from '../../../harness/host/run-registry.ts'
+import { stateDir } from '../../../harness/host/state.ts'
 import { Journal, openLeases } from '../../../harness/leases/journal.ts'
 import { powerOff } from '../../../harness/faults/power-off.ts'
 import { context, stateHome } from '../../doomed.ts'
@@ -59,6 +61,16 @@ test('the journal of a crashed run is closed; that of a real cluster with the sa
   expect(said).toEqual(['on-lab: its journal is closed; its faults are gone with the lab'])
   expect(journals.map(journal => openLeases(journal.read()).length)).toEqual([0, 1])
   expect(registeredRuns().map(({ run }) => run)).toEqual(['on-real'])
+})
+
+test('a redacted run is closed from its originals, which are then deleted', async () => {
+  // A part of the host key, by which the run is recognized.
+  vi.stubEnv('DB_PASSWORD', 'ssh-ed25519')
+  const journal = runOn('redacted', labUp(), dead)
+  expect(redactRun(dirname(journal.path)).join()).toContain('context.json')
+  await closeJournals(runsOnLab(lab), () => undefined)
+  expect(openLeases(journal.read())).toEqual([])
+  expect(readdirSync(join(stateDir(), 'unhealed'))).toEqual([])
 })
 
 test.for(['', '.', '..', '../my-cluster'])(

@@ -3,12 +3,12 @@
 // A password may equal a user's or a service's name, or be part of an undo command.
 import { createHash } from 'node:crypto'
 import { existsSync, globSync, mkdirSync, readFileSync, realpathSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { dirname, join, resolve } from 'node:path'
 import { passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
-import { registeredRuns, type RegisteredRun } from '../../harness/host/run-registry.ts'
+import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { stateDir } from '../../harness/host/state.ts'
-import { Journal } from '../../harness/leases/journal.ts'
+import { Journal, noted } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { redactFolder } from '../../reports/redact.ts'
 import { readIfThere } from '../../harness/host/read-file.ts'
@@ -35,6 +35,13 @@ export function healingFilesOf(run: RegisteredRun): Pick<RegisteredRun, 'context
   return existsSync(folder)
     ? { contextPath: join(folder, 'context.json'), journalPath: join(folder, 'journal.jsonl') }
     : run
+}
+
+/** For a run whose faults are gone with its lab: brings its folder up to date, and keeps nothing unredacted. */
+export function forgetRun(run: RegisteredRun): void {
+  noted(() => redactRun(dirname(run.contextPath)))
+  unregisterRun(run)
+  dropOriginals()
 }
 
 /** Deletes the originals of the runs that need no more healing. */
