@@ -5,6 +5,7 @@ import { dirname } from 'node:path'
 import { Command, Option } from 'commander'
 import { saying } from '../../harness/engine/progress.ts'
 import { openDocker, type DockerCommand } from './container/docker.ts'
+import { healHint } from './container/heal-hint.ts'
 import { inputsOf } from './container/inputs.ts'
 import { runSession } from './container/session.ts'
 import { collect } from './options.ts'
@@ -37,7 +38,14 @@ export function containerCommand(): Command {
       const docker = await openDocker(say)
       const image = options.image ?? (await buildImage(docker, options.base))
       const socket = options.socket ?? docker.socket ?? '/var/run/docker.sock'
-      process.exitCode = await runSession({ docker, image, socket, inputs, say })
+      process.exitCode = await runSession({
+        docker,
+        image,
+        socket,
+        inputs,
+        heal: healHint(inputs, { ...options }),
+        say,
+      })
     })
 }
 

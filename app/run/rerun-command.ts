@@ -21,7 +21,7 @@ export function rerunCommand(names: readonly string[], options: RerunArguments):
   const { target, variant, handBack, destroy, short, yes, defect = [], without = [], build, seed } = options
   const given = (option: string, value: string | number | undefined): string[] =>
     value === undefined ? [] : [option, String(value)]
-  return [
+  return commandLine([
     'npx',
     'haywire',
     'run',
@@ -37,7 +37,10 @@ export function rerunCommand(names: readonly string[], options: RerunArguments):
     ...without.flatMap(check => ['--without', check]),
     ...given('--build', build),
     ...given('--seed', seed),
-  ]
-    .map(word => (/^[\w./:@%+,-]+$/.test(word) ? word : quote(word)))
-    .join(' ')
+  ])
+}
+
+/** Quotes only the words that a shell would change. */
+export function commandLine(words: string[]): string {
+  return words.map(word => (/^[\w./:@%+,-]+$/.test(word) ? word : quote(word))).join(' ')
 }

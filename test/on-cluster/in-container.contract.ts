@@ -26,6 +26,7 @@ const web = `web-${randomBytes(4).toString('hex')}`
 const token = randomBytes(12).toString('hex')
 const files = {
   '../key': 'from-outside-the-project',
+  'data.db': 'intact',
   'compose.yaml': `services: { web: { image: '${python.tag}' } }`,
   'target.yaml': `name: ${web}
 system: described
@@ -128,13 +129,15 @@ test('the exit code and the message of the command come out', async () => {
   expect([exitCode, stderr]).toEqual([2, expect.stringContaining("unknown option '--no-such-option'")])
 })
 
-test('Ctrl-C heals and brings the reports out, and no command line has the secret', async () => {
+test('Ctrl-C heals and brings only the reports out, and no command line has the secret', async () => {
   const { run, name } = await pausedRun(join(project, 'runs/interrupted'))
+  await docker('exec', name, 'sh', '-c', 'echo faulted > data.db')
   const commandLines = (await shell`ps -eww -o args`).stdout
   run.child?.kill('SIGINT')
   const { exitCode, stdall } = await run
   expect([exitCode, isPaused(), await containersOf(name)], stdall).toEqual([130, false, ''])
   expect(existsSync(join(project, 'runs/interrupted/junit.xml'))).toBe(true)
+  expect(readFileSync(join(project, 'data.db'), 'utf8')).toBe('intact')
   expect(commandLines.includes(token)).toBe(false)
 })
 
@@ -153,11 +156,12 @@ test('if the command itself is killed, the run heals and ends', async () => {
   expect(isPaused()).toBe(false)
 })
 
-test('if both containers are killed, it exits 5, and `container heal` heals', async () => {
+test('if both containers are killed, it exits 5, and the command that it prints heals', async () => {
   const { run, name } = await pausedRun('runs/unguarded')
   await docker('kill', `${name}-guardian`)
   await docker('kill', name)
   expect([(await run).exitCode, isPaused()]).toEqual([5, true])
-  const { exitCode, stdall } = await inContainer('--image=haywire/cli', 'heal', 'target.yaml')
+  const hint = /Run: npx haywire (container .*)/.exec((await run).stderr)?.[1] ?? ''
+  const { exitCode, stdall } = await haywire(...hint.split(' '))
   expect([exitCode, isPaused()], stdall).toEqual([0, false])
 })

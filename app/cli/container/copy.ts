@@ -51,10 +51,20 @@ async function fill(archive: Pack, { files, links }: Content): Promise<void> {
   archive.finalize()
 }
 
-/** Copies new and changed files into the current folder. `run` starts a container in the project's copy. */
-export async function copyOut(docker: DockerCommand, run: string[]): Promise<void> {
-  const script = `find . -cnewer ${startMark} -type f,l -print0 | tar --create --null --files-from=-`
-  const from = docker.spawn([...run, 'bash', '-o', 'pipefail', '-c', script])
+/** The new and changed files of the project's copy. With the arguments `inProject`, `docker run` starts there. */
+export async function changedFiles(docker: DockerCommand, inProject: string[]): Promise<string[]> {
+  const found = await docker.run(['run', ...inProject, 'find', '.', '-cnewer', startMark, '-type', 'f,l', '-print0'])
+  return found
+    .split('\0')
+    .slice(0, -1)
+    .map(path => path.slice('./'.length))
+}
+
+/** Copies these files of the project's copy into the current folder. */
+export async function copyOut(docker: DockerCommand, inProject: string[], paths: string[]): Promise<void> {
+  if (paths.length === 0) return
+  const from = docker.spawn(['run', '--interactive', ...inProject, 'tar', '--create', '--null', '--files-from=-'])
+  from.stdin?.on('error', () => undefined).end(paths.map(path => `./${path}\0`).join(''))
   // With -o the files belong to this user, in the tar of GNU, macOS and BusyBox.
   const to = spawn('tar', ['-xof', '-'], { detached: true })
   // tar may exit before it has read the padding at the end.

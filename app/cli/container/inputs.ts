@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'n
 import { isAbsolute, join, relative, resolve } from 'node:path'
 import { decoded } from '../../../harness/text/saved-text.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { typedValue } from '../typed-value.ts'
 
 export interface Inputs {
   /** with paths relative to the project */
@@ -41,6 +42,8 @@ export function inputsOf(typed: string[], { env, copy }: { env: string[]; copy: 
     if (environment[name] === undefined) refuse(`--env ${name}: that variable is not set`)
   }
   const words = typed.map(word => withRelativePath(word, folder))
+  if (below(folder, typedValue(words, 'out') ?? 'runs') === '.')
+    refuse("--out must not be the current folder, because the nodes' data would be copied back with the results")
   const named = words.map(word => resolve(folder, valueOf(word))).filter(path => existsSync(path))
   const variables = new Set([...alwaysPassed, ...env, ...named.flatMap(variablesOf)])
   const project = new Map<string, string>()

@@ -8,9 +8,10 @@ import { stoppedSince } from '../../../harness/host/stopped.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { listenForInterrupts, type Interrupts } from '../../run/interrupts.ts'
-import { copyIn, copyOut } from './copy.ts'
+import { changedFiles, copyIn, copyOut } from './copy.ts'
 import type { DockerCommand } from './docker.ts'
 import type { Inputs } from './inputs.ts'
+import { isOutput } from './outputs.ts'
 
 interface Plan {
   docker: DockerCommand
@@ -18,6 +19,8 @@ interface Plan {
   /** the engine's socket on its own host */
   socket: string
   inputs: Inputs
+  /** the command that heals what this one leaves */
+  heal: string
   say: (line: string) => void
 }
 
@@ -43,9 +46,11 @@ export async function runSession(plan: Plan): Promise<number> {
   const name = `haywire-cli-${randomBytes(4).toString('hex')}`
   const project = join(root, name, basename(process.cwd()))
   const session = { ...plan, name, guardian: `${name}-guardian`, root, project }
-  const inProject = ['run', '--network=none', ...optionsOf(session), image]
+  const inProject = ['--network=none', ...optionsOf(session), image]
   const removeCopy = (): Promise<unknown> =>
-    docker.run([...inProject, 'rm', '-rf', dirname(project)]).catch((error: unknown) => plan.say(messageOf(error)))
+    docker
+      .run(['run', ...inProject, 'rm', '-rf', dirname(project)])
+      .catch((error: unknown) => plan.say(messageOf(error)))
 
   // The command in the container announces an interrupt itself.
   const interrupts =
@@ -58,14 +63,23 @@ export async function runSession(plan: Plan): Promise<number> {
   })
   const code = exitCodeOf(await runCommand(session, interrupts), await endGuardian(), interrupts)
   const unhealed = code === exitCodes.unhealed
-  if (unhealed) plan.say(`${name} may have left faults. Run: npx haywire container heal TARGET`)
-  await copyOut(docker, inProject).catch((cause: unknown) => {
+  if (unhealed) plan.say(`${name} may have left faults. Run: ${plan.heal}`)
+  await copyResults(session, inProject).catch((cause: unknown) => {
     const message = `the results were not copied back, and are in ${project} on the engine's host: ${messageOf(cause)}`
     throw new ExitError(unhealed ? exitCodes.unhealed : exitCodes.inconclusive, message, { cause })
   })
-  plan.say(`any new files of ${project} are now in the current folder`)
   if (!unhealed) await removeCopy()
   return code
+}
+
+/** A node may have mounted a part of the copy. What it wrote during faults must not replace the user's data. */
+async function copyResults({ docker, inputs, project, say }: Session, inProject: string[]): Promise<void> {
+  const changed = await changedFiles(docker, inProject)
+  const { own = [], other = [] } = Object.groupBy(changed, path => (isOutput(path, inputs) ? 'own' : 'other'))
+  await copyOut(docker, inProject, own)
+  if (own.length > 0) say(`Haywire's output in ${project} is now in the current folder`)
+  if (other.length > 0)
+    say(`changed files that were not copied back: ${other.length}, such as ${JSON.stringify(other[0])}`)
 }
 
 /** The options of every container of the session. The engine keeps no log, because output may be a whole archive. */
