@@ -205,7 +205,7 @@ test('a planned switchover, as every check words it', () => {
       "no-write-refused-in-service: none of 686 accounts was refused in 35.0 s of service",
       "no-read-refused-in-service: none of 6905 attempts outside an outage was refused; all were answered",
       "replication-runs-from-active-to-standby: the active server streamed to the standby over the heartbeat network at all 2 fault-free checkpoints: primary-node at 10 s, secondary-node at 41.46 s",
-      "views-agree: the GUI, consoles, SQL and network agree on the active server, cluster health and replication; none lagged longer than 8 s (statusLag)",
+      "views-agree: all views that were read agree on the active server, cluster health and replication; none lagged longer than 8 s (statusLag)",
       "no-automatic-failback: each change of the active server followed a fault: primary-node → secondary-node at 10.4 s (ha-stop on primary-node)",
       "standby-serves-no-gui: while not active primary-node refused 112 connections, secondary-node refused 28 connections; active servers accepted 166",
       "cluster-converges: healthy again at most 4.46 s after the heal; limit 30 s (convergence), 15 % of it used",

@@ -56,3 +56,11 @@ test('without the page, the consoles must still show a recovery', () => {
   const silent = sample('console', event => (event.t > 50_000 ? { ...event, value: undefined, error: 'down' } : event))
   expect(red(event => silent(ruledOut(noPages(event))))).toHaveProperty('cluster-converges')
 })
+
+test('without the page, the other views must still agree', () => {
+  const bothActive = sample('console', event => ({
+    ...event,
+    value: { ...event.value, replication: event.value.replication && { ...event.value.replication, role: 'master' } },
+  }))
+  expect(red(event => bothActive(ruledOut(noPages(event))))).toMatchObject({ 'views-agree': 'fail' })
+})

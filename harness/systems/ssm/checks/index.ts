@@ -31,7 +31,7 @@ import { accounts, registrations } from '../writes.ts'
 import { activeServer } from './active-server.ts'
 import { vip } from './endpoints.ts'
 import { nothingStalePromoted } from './nothing-stale-promoted.ts'
-import { activeServers, readHaPage, stoppedServers, vipOwners, whyNoHaPages } from './readings.ts'
+import { activeServers, readHaPage, stoppedServers, vipOwners } from './readings.ts'
 import { recordChecks } from './records.ts'
 import { replicationRunsFromActiveToStandby } from './replication-runs-from-active-to-standby.ts'
 import { leakedState } from './leaked-state.ts'
@@ -98,7 +98,7 @@ export const ssmChecks: Check[] = [
     page: { probe: 'gui', called: 'High Availability Status', read: readHaPage },
   }),
   replicationRunsFromActiveToStandby,
-  { ...viewsAgree(views), unwatched: whyNoHaPages },
+  viewsAgree(views),
   givesUpBeforeTakeover({
     statement:
       'The old active server releases the VIP and stops accepting writes before the new one takes the VIP, accepts ' +

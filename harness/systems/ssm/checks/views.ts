@@ -23,6 +23,7 @@ import {
   vipAnswersOf,
   vipClaimsOf,
   waitedFor,
+  whyNoHaPages,
   type Sql,
 } from './readings.ts'
 
@@ -34,9 +35,13 @@ export const views: ViewsFacts = {
     'The GUI, consoles, SQL and network never disagree for longer than the limit on which server is active, ' +
     "whether the cluster is healthy, and whether the standby has all acknowledged writes on the active server's " +
     'timeline.',
-  agreed: 'the GUI, consoles, SQL and network agree on the active server, cluster health and replication',
+  agreed: 'all views that were read agree on the active server, cluster health and replication',
   bounds: ['convergenceMs'],
-  applies: view => ['gui', 'console', 'sql'].filter(probe => evidenceOf(view).samples.has(probe)).length > 1,
+  // If the page is ruled out, the consoles are still compared with each other and with the network.
+  applies: view =>
+    whyNoHaPages(view) !== undefined
+      ? evidenceOf(view).samples.has('console')
+      : ['gui', 'console', 'sql'].filter(probe => evidenceOf(view).samples.has(probe)).length > 1,
   questions(view) {
     const { nodes, gui, consoles, sql, wire, arp } = surfacesOf(view)
     const active: View[] = [
@@ -124,10 +129,11 @@ export const views: ViewsFacts = {
   },
   missing(view, limit) {
     const { nodes, gui, consoles, sql, wire, arp } = surfacesOf(view)
+    const readsGui = whyNoHaPages(view) === undefined
     const spoke = wire.some(({ readings }) => readings.some(({ value }) => value !== undefined))
     return [
       ...[gui, arp, ...consoles, ...sql, ...wire].flatMap(({ odd }) => odd),
-      ...unspoken(view, 'the GUI', gui.readings, gapMs.gui),
+      ...(readsGui ? unspoken(view, 'the GUI', gui.readings, gapMs.gui) : []),
       ...consoles.flatMap(({ node, readings }) =>
         unspoken(view, `the console of ${node}`, readings, gapMs.console, outOfReach(view, node, readings)),
       ),
@@ -135,7 +141,7 @@ export const views: ViewsFacts = {
         unspoken(view, `the database of ${node}`, readings, gapMs.sql, outOfReach(view, node, readings)),
       ),
       ...(spoke ? [] : [finding('there is no HTTPS response from the VIP')]),
-      ...wire.slice(0, 1).flatMap(({ readings }) =>
+      ...(readsGui ? wire.slice(0, 1) : []).flatMap(({ readings }) =>
         silentPage(gui.readings, readings, {
           door: 'the VIP',
           watch: watchOf(view),
