@@ -2,7 +2,7 @@
 import type { FaultContext } from '../harness/fault.ts'
 import type { Cut } from '../harness/faults/cut/firewall.ts'
 import { nft } from '../harness/faults/cut/nft.ts'
-import { packets, sendTo } from '../harness/faults/cut/survey.ts'
+import { packets, sendTo } from '../harness/faults/cut/test-packets.ts'
 import { isolate, isolateKind } from '../harness/faults/isolate.ts'
 import { asRoot } from '../harness/faults/on-node.ts'
 import { roles, type Bench } from './bench.ts'

@@ -1,5 +1,6 @@
 // Partitions with iptables, for nodes without nft. It adds its own chains before all other rules and changes no
 // existing rule.
+import { isLinkLocal } from './addresses.ts'
 import {
   byFamily,
   cardsOf,
@@ -51,7 +52,7 @@ export const iptables: Firewall = {
       'set -e',
       ...chains('ip'),
       // Block IPv6 even if the target knows no IPv6 address with which to prove it.
-      ...(named.includes('ip6') || cut.plan.peers
+      ...(named.includes('ip6') || chains('ip6').length === 0
         ? chains('ip6')
         : ['if command -v ip6tables >/dev/null && ip6tables -w -nL >/dev/null 2>&1; then', ...chains('ip6'), 'fi']),
     ].join('\n')
@@ -105,10 +106,10 @@ ${program} -w -F ${probe}; ${program} -w -X ${probe}
 [ $able = 0 ] || exit $able`
 }
 
-/** Always IPv4, and IPv6 if there is an IPv6 address to block. */
+/** Always IPv4, and IPv6 if there is an IPv6 address to block. Even IPv4-only clusters have link-local ones. */
 function namedFamilies({ plan: { links, peers } }: Cut): Family[] {
   const addresses = [...links.flatMap(({ known }) => known?.own ?? []), ...(peers?.addresses ?? [])]
-  return byFamily(addresses).ip6.length > 0 ? ['ip', 'ip6'] : ['ip']
+  return byFamily(addresses).ip6.some(address => !isLinkLocal(address)) ? ['ip', 'ip6'] : ['ip']
 }
 
 function rulesOf(cut: Cut, way: 'in' | 'out', family: Family, card: Card): string[] {

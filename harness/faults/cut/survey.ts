@@ -11,8 +11,6 @@ import { inspectPeer, selectPeers, type Path, type Peer, type PeerSelection } fr
 import { peerLimitMs, pings, sendTo } from './test-packets.ts'
 import { showTopology, Topology } from './topology.ts'
 
-export { packets, sendTo } from './test-packets.ts'
-
 /** Runs before all other rules on a card. A later partition precedes earlier ones, so that each counts its packets. */
 const firstPriority = -500
 

@@ -1,7 +1,8 @@
 // The script that flaps links. It runs and is timed on the node, because SSH commands are not exact to the millisecond.
 import { undoFile } from '../armed-undo.ts'
 import { nft, ruleset, nftTable } from './nft.ts'
-import { packets, type Plan } from './survey.ts'
+import type { Plan } from './survey.ts'
+import { packets } from './test-packets.ts'
 
 /**
  * A single nft process serves all flaps, since starting one takes longer than the shortest flap. It is fed line by

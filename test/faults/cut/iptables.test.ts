@@ -146,3 +146,17 @@ test('EL 7 has iptables 1.4.21: it waits for others without being told how long,
   expect(calls.length).toBeGreaterThan(30)
   expect(calls.filter(([, first, second = '']) => first !== '-w' || !/^-[A-Z]|^-nv?x?L$/.test(second))).toEqual([])
 })
+
+test("a peer's link-local address is blocked if ip6tables works, and does not require it", () => {
+  const from = (...addresses: string[]): Cut => ({
+    lease: 'a1b2',
+    direction: 'in',
+    manner: 'drop',
+    plan: { ...plan, peers: { addresses, macs: [] } },
+  })
+  const cut = from('10.10.10.10', 'fe80::10')
+  expect(iptables.check(cut)).not.toContain('ip6tables')
+  const [always, guarded] = iptables.begin(cut).split('\nif command -v ip6tables')
+  expect(always).toBe(iptables.begin(from('10.10.10.10')))
+  expect(guarded).toContain('-s fe80::10 -j DROP')
+})
