@@ -200,9 +200,9 @@ function compare(
       addresses.filter(address => !moving.some(one => address === one || address.startsWith(`${one}/`)))
     compareSection('addresses', { read: listOf, problem: (was, is) => changed('addresses', own(was), own(is)) })
     const hasMoved = moved('routes')
-    // A route may name a floating address as its source.
+    // A route may name a floating address as its source. If routes are known to move, it must arrive on another node.
     const ownRoutes = (routes: string[]): string[] =>
-      routes.filter(route => !hasMoved(route) && !moving.some(one => route.split(' ').includes(one)))
+      routes.filter(route => (rulesMove ? !hasMoved(route) : !moving.some(one => route.split(' ').includes(one))))
     if (told('routes'))
       compareSection('routes', { read: listOf, problem: (was, is) => changed('routes', ownRoutes(was), ownRoutes(is)) })
   }

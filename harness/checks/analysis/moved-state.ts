@@ -29,12 +29,16 @@ export function linesOf(state: RecordedNodeState | undefined, field: MovableFiel
   return Array.isArray(lines) ? lines.map(String) : []
 }
 
-/** Removes from a line what differs between nodes: the name of the device, and the node's own addresses. */
+/**
+ * Removes from a line what differs between nodes: the name of the device, the node's own addresses, and the gateway and
+ * metric of a route from a floating address.
+ */
 function portableOn({ before, after }: Audit): (line: string) => string {
   const kept = linesOf(before, 'addresses').filter(address => linesOf(after, 'addresses').includes(address))
   const own = new Set(kept.map(address => address.split('/')[0]))
+  const isFloating = (line: string): boolean => line.match(/(?<= src )\S+/)?.some(source => !own.has(source)) ?? false
   return line =>
-    line
+    (isFloating(line) ? line.replaceAll(/ (?:via|metric) \S+/g, '') : line)
       .replaceAll(/ (?:dev|[io]if|[io]ifname) \S+/g, '')
       .replaceAll(/(?<= src )\S+/g, address => (own.has(address) ? 'self' : address))
 }

@@ -37,6 +37,14 @@ const ownRoute = (host: number): string => route.replace(/9$/, String(host))
 test.each([
   ['a route moves', 'routes', [[route], []], [[], [route.replace('eth0', 'ens3')]], 'pass'],
   ['the source of a route moves', 'routes', [[route], [ownRoute(2)]], [[ownRoute(1)], [route]], 'pass'],
+  [
+    'its route gets the gateway of another site',
+    'routes',
+    [[route], []],
+    [[], [`${route.replace('0.254', '1.254')} metric 5`]],
+    'pass',
+  ],
+  ['a route changes its gateway', 'routes', [[route], []], [[route.replace('254', '253')], []], 'fail'],
   ['a route also stays behind', 'routes', [[route], []], [[route], [route]], 'fail'],
   ['a route is lost', 'routes', [[route], []], [[], []], 'fail'],
   ['a route changes its device', 'routes', [[route], []], [[route.replace('eth0', 'eth1')], []], 'fail'],
