@@ -2,8 +2,9 @@
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { needsOfTargets } from '../../app/cli/doctor/for-targets.ts'
+import { describeExamined, examine, type Prerequisite } from '../../app/cli/doctor/need.ts'
 
 const ofInterest = ['container engine', 'Chromium', 'ssh', 'virsh']
 const required = (target: string): string[] =>
@@ -38,4 +39,16 @@ test.each([
   const keys = { endpoints: { web: 'http://NODE/' }, onNodes: { isPrimary: 'true' }, ...more }
   writeFileSync(file, JSON.stringify({ name: 'pair', system: 'described', nodes, ...keys }))
   expect(required(file)).toEqual(names)
+})
+
+test('Compose is checked only for a target with a compose file', async () => {
+  const composeOf = (target: string): Prerequisite[] =>
+    needsOfTargets([target], { vm: false }).filter(({ name }) => name === 'Compose')
+  expect(composeOf('keepalived')).toEqual([])
+  vi.stubEnv('PATH', '/no/programs')
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const examined = await Promise.all(composeOf('examples/compose/target.yaml').map(examine))
+  expect(examined.map(one => describeExamined(one, { root: true, apt: true, family: 'ubuntu' }))).toEqual([
+    expect.stringContaining('fix: apt-get install --no-install-recommends docker-compose-v2'),
+  ])
 })

@@ -5,7 +5,7 @@ import { readTargetFile } from '../../targets/target-file.ts'
 import { findTwin } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
 import type { Prerequisite } from './need.ts'
-import { engineNeeds, needs } from './needs.ts'
+import { composeNeed, engineNeeds, needs } from './needs.ts'
 import { withVmNeeds } from './vm.ts'
 
 const ofEveryRun = ['Node 24', 'Java', 'a clean start']
@@ -22,6 +22,7 @@ export function needsOfTargets(names: string[], { vm }: { vm: boolean }): Prereq
     const target = twin?.described() ?? readTargetFile(name)
     inVms ||= twin?.inVms === true
     if (twin || hasContainers(target)) for (const need of ofContainers) relevant.add(need)
+    if (target.compose !== undefined) relevant.add(composeNeed.name)
     // A twin has a choice of power drivers. The workload of a cluster folder calls ssh.
     if (twin) relevant.add('openssl').add('ipmitool')
     else required.add(programOfDriver[target.power?.driver ?? ''] ?? '')
@@ -30,7 +31,7 @@ export function needsOfTargets(names: string[], { vm }: { vm: boolean }): Prereq
   }
   if (required.has('Chromium')) relevant.add('Chinese font')
   if (inVms) for (const need of [...ofContainers, 'ssh', 'virsh']) relevant.add(need)
-  const chosen = needs
+  const chosen = [...needs, composeNeed]
     .filter(({ name }) => required.has(name) || relevant.has(name))
     .map(need => (required.has(need.name) ? { name: need.name, check: need.check } : need))
   return inVms ? withVmNeeds(chosen) : chosen

@@ -4,6 +4,7 @@ import { statfs } from 'node:fs/promises'
 import { dirname } from 'node:path'
 import { $ } from 'zx/core'
 import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
+import { composeCommand } from '../../../harness/engine/attached/compose.ts'
 import { baseSource, loadBaseAdvice } from '../../../harness/engine/base.ts'
 import { mmdebstrapObstacle } from '../../../harness/engine/mmdebstrap.ts'
 import { findEngine, openOwnEngine, requireWorking } from '../../../harness/engine/open.ts'
@@ -33,6 +34,16 @@ export const browserNeed: Prerequisite = {
   name: 'Chromium',
   without: "Haywire cannot read a product's web pages or write a PDF",
   check: chromium,
+}
+
+export const composeNeed: Prerequisite = {
+  name: 'Compose',
+  without: 'Haywire cannot start a compose project, and can test only one that is already running',
+  check: () =>
+    composeCommand().then(
+      command => ({ state: 'found', what: command.join(' ') }),
+      () => ({ state: 'missing', what: 'not installed', fix: { packages: ['docker-compose'] } }),
+    ),
 }
 
 export const needs: Prerequisite[] = [
