@@ -1,9 +1,11 @@
 // `npm run demo`: sets everything up, runs an SSM failover and failback, writes the reports, and offers the replay.
 // A machine that cannot run the twin gets the simulator, and one that cannot run that either gets a recording.
+import { typedValue } from '../app/cli/typed-value.ts'
 import { exitCodes } from '../app/exit.ts'
+import { commandLine } from '../app/run/rerun-command.ts'
 import { whyNoBrowser, whyNoContainers } from './container-engine.ts'
+import { unpackLabelledRecording } from './demo/recording.ts'
 import { startSimulator } from './demo/simulator.ts'
-import { unpackRecording } from './pictures/recording.ts'
 import { runArguments } from './run-arguments.ts'
 import { quiet, say, script, shown } from './stages.ts'
 import { codeOf, haywire, run, setUp } from './steps.ts'
@@ -39,10 +41,14 @@ async function onSimulator(options: { browser: boolean }): Promise<Ending> {
 }
 
 async function withReport(verdict: number): Promise<Ending> {
-  const report = codeOf(await shown('acceptance report')`${haywire} acceptance-report latest`)
+  // Nothing ran, so the folder could hold only an earlier run.
+  if (verdict === exitCodes.usage || verdict === exitCodes.unfit) return { code: verdict }
+  const out = typedValue(typed, 'out')
+  const folder = out === undefined ? [] : [out]
+  const replay = commandLine(['npx', 'haywire', 'dashboard', ...folder])
+  const report = codeOf(await shown('acceptance report')`${haywire} acceptance-report ${folder}`)
   // Without an acceptance report there is no run to replay. The demo must end by itself, so it starts no server.
-  const next =
-    report === 0 ? 'To watch this failover again in your browser, run:\n\n  npx haywire dashboard' : undefined
+  const next = report === 0 ? `To watch this failover again in your browser, run:\n\n  ${replay}` : undefined
   return { code: verdict || report, next }
 }
 
@@ -50,7 +56,7 @@ async function withReport(verdict: number): Promise<Ending> {
 async function offerRecording(why: string): Promise<Ending> {
   say(`The simulator cannot run either: ${why}`)
   // Outside runs/, so that no summary or acceptance report of that folder counts it.
-  const folder = unpackRecording('failover', 'recordings')
+  const folder = unpackLabelledRecording('recordings')
   const { ok } = await quiet('report of a recorded run')`${haywire} report ${folder}`
   const next = [
     'Nothing was tested on this machine. You can look at a recording: a Patroni failover that ran on another one.\n',
