@@ -75,7 +75,8 @@ export function clusterTwin(
     readdress: (lab, text) => readdressed(text, target, lab),
     node: (lab, node) => ({
       name: node,
-      networks: networksOfNode(node),
+      // Engines that cannot name an interface number them in this order.
+      networks: vm ? networksOfNode(node) : networksOfNode(node).sort(),
       needs: { ...nodeNeeds, ...fence.nodeNeeds, ...(dataDirectories && { deviceRules: ownDiskNeeds.deviceRules }) },
       files: [...files(node, lab), ...fence.nodeFiles, ...(dataDirectories ? diskFiles(dataDirectories) : [])],
     }),
