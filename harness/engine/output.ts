@@ -4,7 +4,7 @@ import type { Duplex } from 'node:stream'
 import { stripVTControlCharacters } from 'node:util'
 import type Docker from 'dockerode'
 import type { OutputLine } from '../access.ts'
-import { withoutSecrets } from '../text/secrets-in-text.ts'
+import { isDistinctive, secretVariable, withoutSecrets } from '../text/secrets-in-text.ts'
 
 const lastLines = 15
 
@@ -40,17 +40,22 @@ export async function startUntilReady(
 
 /** How a container has exited, with its last output, as the end of a sentence. Undefined if it has not. */
 export async function exitOf(container: Docker.Container): Promise<string | undefined> {
-  const { State } = await container.inspect()
+  const { State, Config } = await container.inspect()
   if (State.Status !== 'exited' && State.Status !== 'restarting') return undefined
   const exited = `exited with code ${State.ExitCode}${State.OOMKilled ? ' (out of memory)' : ''}`
   // Not every logging driver can be read.
   const lines = await outputOf(container, { tail: lastLines }).catch(() => undefined)
   if (!lines) return exited
   if (lines.length === 0) return `${exited} and printed nothing`
-  return [
-    `${exited}. Its last output:`,
-    ...lines.map(({ text }) => withoutSecrets(stripVTControlCharacters(text).replaceAll(/\p{Cc}/gu, ' '))),
-  ].join('\n  ')
+  const shown = lines.map(({ text }) => stripVTControlCharacters(text).replaceAll(/\p{Cc}/gu, ' ')).join('\n  ')
+  const redacted = passwordsAmong(Config.Env ?? []).reduce((text, password) => text.replaceAll(password, '…'), shown)
+  return `${exited}. Its last output:\n  ${withoutSecrets(redacted)}`
+}
+
+function passwordsAmong(variables: string[]): string[] {
+  return variables
+    .map(entry => entry.split(/=(.*)/s, 2))
+    .flatMap(([name = '', value = '']) => (secretVariable.test(name) && isDistinctive(value) ? value : []))
 }
 
 /** Without a terminal, each piece of output has a header of 8 bytes that ends with its length. */

@@ -7,7 +7,7 @@ import { basename, dirname, isAbsolute, join } from 'node:path'
 import { promisify } from 'node:util'
 import type Docker from 'dockerode'
 import { ignoring } from './docker.ts'
-import { existingData, lastingMounts } from './existing-data.ts'
+import { existingData, lastingMounts, withBoundFolders } from './existing-data.ts'
 import { findProgram } from '../../host/programs.ts'
 
 export const composeLabels = {
@@ -95,8 +95,9 @@ export async function startProject(file: string, start: Start): Promise<void> {
 /** Names the user's data that a project would write to once it starts. Rejects if a running container uses it. */
 export async function existingDataOf(docker: Docker, project: string): Promise<string[]> {
   const own = await volumesOf(docker, project)
-  const mounts = (await containersOf(docker, project)).flatMap(container => lastingMounts(container, own))
-  return existingData(mounts, await docker.listContainers())
+  const containers = await resolved(docker, await containersOf(docker, project))
+  const mounts = containers.flatMap(container => lastingMounts(container, own))
+  return existingData(mounts, await resolved(docker, await docker.listContainers()))
 }
 
 /**
@@ -109,7 +110,9 @@ export async function removeProject(docker: Docker, project: string): Promise<vo
   const containers = await docker.listContainers({ all: true, filters })
   const volumes = await volumesOf(docker, project)
   // A forced removal is a crash, which must not happen to data that stays.
-  const withData = containers.filter(container => lastingMounts(container, volumes).length > 0)
+  const withData = (await resolved(docker, containers)).filter(
+    container => lastingMounts(container, volumes).length > 0,
+  )
   await Promise.all(withData.map(({ Id }) => docker.getContainer(Id).stop().catch(ignoring(304, 404))))
   await Promise.all(containers.map(({ Id }) => docker.getContainer(Id).remove({ force: true, v: true }).catch(gone)))
   for (const { Id } of await docker.listNetworks({ filters })) await docker.getNetwork(Id).remove().catch(gone)
@@ -121,6 +124,10 @@ export async function removeProject(docker: Docker, project: string): Promise<vo
 }
 
 const gone = ignoring(404)
+
+async function resolved(docker: Docker, containers: Docker.ContainerInfo[]): Promise<Docker.ContainerInfo[]> {
+  return withBoundFolders(containers, (await docker.listVolumes()).Volumes ?? [])
+}
 
 async function volumesOf(docker: Docker, project: string): Promise<string[]> {
   const { Volumes } = await docker.listVolumes({ filters: { label: [`${composeLabels.project}=${project}`] } })

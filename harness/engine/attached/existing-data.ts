@@ -10,6 +10,18 @@ type Listed = Pick<Docker.ContainerInfo, 'Names' | 'Mounts'>
 const systemFolders = /^\/(?:(?:dev|etc|proc|sys|run|var\/run|(?:usr\/)?lib\/modules)(?:\/|$)|tmp$|$)/
 const anonymousVolume = /^[0-9a-f]{64}$/
 
+/** Turns each volume that is only another name for a folder of the host into a mount of that folder. */
+export function withBoundFolders<T extends Listed>(
+  containers: T[],
+  volumes: Pick<Docker.VolumeInspectInfo, 'Name' | 'Options'>[],
+): T[] {
+  const resolved = (mount: Mount): Mount => {
+    const { o = '', device } = volumes.find(({ Name }) => Name === mount.Name)?.Options ?? {}
+    return device && /\br?bind\b/.test(o) ? { ...mount, Type: 'bind', Source: device } : mount
+  }
+  return containers.map(container => ({ ...container, Mounts: container.Mounts.map(resolved) }))
+}
+
 /** The writable mounts that outlast the project. `ownVolumes` are those that it has created. */
 export function lastingMounts({ Mounts }: Listed, ownVolumes: string[]): Mount[] {
   return Mounts.filter(({ RW, Type, Name = '', Source }) =>
