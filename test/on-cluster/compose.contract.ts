@@ -11,6 +11,7 @@ import { inject, output } from '../faults/sandbox.ts'
 import { untilEnd } from '../until-end.ts'
 
 const image = '${HAYWIRE_BASE_IMAGE}'
+const idle = { image, command: ['sleep', '600'], stop_signal: 'SIGKILL' }
 
 function newFolder() {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-test-'))
@@ -18,7 +19,11 @@ function newFolder() {
   return folder
 }
 
-function start(name: string, compose: { services: object; networks?: object }, confirm?: AttachOptions['confirm']) {
+function start(
+  name: string,
+  compose: { services: object; networks?: object; volumes?: object },
+  confirm?: AttachOptions['confirm'],
+) {
   const folder = newFolder()
   const nodes = Object.keys(compose.services).map(service => ({ service }))
   const target = { name, system: 'described', compose: 'c.yml', nodes, endpoints: { none: { command: 'true' } } }
@@ -32,18 +37,21 @@ test('existing data is used only with consent, by one server, which is stopped g
   mkdirSync(join(data, 'tables'))
   const server = 'trap "echo stopped >> /data/log; exit" TERM; echo started >> /data/log; sleep 600 & wait'
   const compose = { services: { db: { image, command: ['sh', '-c', server], volumes: [`${data}:/data`] } } }
+  const byVolume = {
+    services: { db: { ...compose.services.db, volumes: ['old:/data'] } },
+    volumes: { old: { driver_opts: { type: 'none', o: 'bind', device: data } } },
+  }
 
   await expect(start('declined', compose, async () => false)).rejects.toThrow('c.yml was not started')
   expect(existsSync(join(data, 'log'))).toBe(false)
   {
     await using _first = await start('first-server', compose, async () => true)
-    await expect(start('second-server', compose)).rejects.toThrow(`uses ${data}, and a second server`)
+    await expect(start('second-server', byVolume)).rejects.toThrow(`uses ${data}, and a second server`)
   }
   expect(readFileSync(join(data, 'log'), 'utf8')).toBe('started\nstopped\n')
 })
 
 test('on an internal network, a node can be partitioned, and is silent once it is off', async () => {
-  const idle = { image, command: ['sleep', '600'], stop_signal: 'SIGKILL' }
   await using attached = await start('internal', {
     services: { node: idle, peer: idle },
     networks: { default: { internal: true } },
@@ -61,4 +69,26 @@ test('on an internal network, a node can be partitioned, and is silent once it i
   const replies = [...(await onPeer('cat /run/pings')).matchAll(/icmp_seq=(\d+) ttl/g)].map(([, seq]) => Number(seq))
   const silences = replies.filter((seq, index) => seq > (replies[index - 1] ?? seq) + 1)
   expect(silences).toHaveLength(1)
+})
+
+test('a node that loses power cannot tell its peer over a second network that the first is down', async () => {
+  const onBoth = { ...idle, networks: ['a', 'b'] }
+  await using attached = await start('two-links', {
+    services: { node: onBoth, peer: onBoth },
+    networks: { a: {}, b: {} },
+  })
+  const access = accessTo(attached.target)
+  onTestFinished(() => access.close())
+  const count = 'table ip heard { chain input { type filter hook input priority 0; udp dport 9 counter; }; }'
+  const heard = async () => /packets (\d+)/.exec(await output(access.root('peer'), 'nft list table ip heard'))?.[1]
+  await output(access.root('peer'), `nft '${count}'`)
+  const tell = Object.values(attached.target.nodes[1]!.addresses)
+    .map(address => `echo > /dev/udp/${address}/9`)
+    .join('; ')
+  const untilDown = 'while read -r flags < /sys/class/net/eth0/flags && ((flags & 1)); do :; done'
+  await output(access.root('node'), `setsid bash -c '${tell}; ${untilDown}; ${tell}' > /dev/null 2>&1 &`)
+  await expect.poll(heard, { timeout: 60_000 }).toBe('2')
+
+  await access.power('node').off(untilEnd())
+  expect(await heard()).toBe('2')
 })

@@ -20,11 +20,14 @@ const reinstallCommand = '/usr/lib/haywire/reinstall'
 const eachLink = 'for link in /sys/class/net/*; do name=${link##*/}; [ "$name" = lo ] && continue;'
 // Take the links down first: killed processes would close their connections, which a real power loss does not do.
 const linksDown = `${eachLink} ip link set dev "$name" down || exit 1; done`
-const losePower = `${linksDown}; [ ! -e ${losePowerPath} ] || exec ${losePowerPath}`
 const anyLinkDown = `${eachLink} [ $(($(cat "$link/flags") & 1)) = 0 ] && exit 1; done; exit 0`
 // A frozen container shares the host's running kernel, which would still answer for the VIP. So drop all its packets.
 const muteTable = 'netdev haywire_frozen'
-const mute = `set -e; nft add table ${muteTable}; ${eachLink} for hook in ingress egress; do nft "add chain ${muteTable} ${'$'}{hook}_$name { type filter hook $hook device \\"$name\\" priority -600; policy drop; }"; done; done`
+const muteChain = `add chain ${muteTable} \${hook}_$name { type filter hook $hook device \\"$name\\" priority -600; policy drop; }`
+const mute = `rules='add table ${muteTable}'; ${eachLink} for hook in ingress egress; do rules="$rules; ${muteChain}"; done; done; nft "$rules"`
+// Mute all links at once: a node that sees its first link go down would hand its role over through the second.
+const muteAnyhow = `{ ${mute} || iptables -I OUTPUT ! -o lo -j DROP; } 2>/dev/null`
+const losePower = `${muteAnyhow}; ${linksDown}; [ ! -e ${losePowerPath} ] || exec ${losePowerPath}`
 const unmute = `nft delete table ${muteTable} 2>/dev/null; exit 0`
 
 const schema = z.strictObject({
