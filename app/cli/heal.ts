@@ -1,7 +1,7 @@
 // `haywire heal`: undoes the faults that crashed runs left behind, and reports what it did.
 import { messageOf } from '../../harness/text/error-text.ts'
-import { existsSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { existsSync, statSync } from 'node:fs'
+import { dirname, sep } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { Command } from 'commander'
 import { removeAbandonedBrowserFolders } from '../../harness/access/browser-folder.ts'
@@ -38,13 +38,18 @@ export function healCommand(): Command {
       const report = await healRuns(target, say)
       // Also heal what a run on another machine left. If the lab is in use, report the local results first.
       const refused =
-        target !== undefined && existsSync(target)
+        target !== undefined && isPath(target)
           ? await healShared(readTargetFile(target), say).catch((error: unknown) => error)
           : undefined
       if (json) toStdout(JSON.stringify(report, null, 2))
       requireHealed(report)
       if (refused !== undefined) throw refused
     })
+}
+
+/** A folder may have the name of a cluster, as after `lab up ./NAME`. No name has a slash or a leading dot. */
+function isPath(target: string): boolean {
+  return existsSync(target) && (target.includes(sep) || target.startsWith('.') || !statSync(target).isDirectory())
 }
 
 /** Acquiring a lab heals it. */
@@ -65,7 +70,7 @@ export function requireHealed({ left }: HealReport): void {
 
 /** Heals every registered run whose processes are gone. */
 export async function healRuns(target: string | undefined, say: (line: string) => void): Promise<HealReport> {
-  const name = target !== undefined && existsSync(target) ? readTargetFile(target).name : target
+  const name = target !== undefined && isPath(target) ? readTargetFile(target).name : target
   const runs = registeredRuns().filter(run => name === undefined || run.target === name)
   const reports: HealReport[] = []
   // If the private engine was killed, its twins can only be found and healed once it runs again. If it cannot start,

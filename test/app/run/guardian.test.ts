@@ -178,6 +178,12 @@ test("a twin's faults are gone once the twin is removed", async () => {
   expect(registeredRuns()).toEqual([])
 })
 
+test('a name is not mistaken for the folder of that name', async () => {
+  await doomed()
+  expect((await heal('docs')).said).toEqual(['Nothing to heal: no run on docs left anything behind.'])
+  await expect(heal('./docs')).rejects.toThrow('./docs is a folder')
+})
+
 async function heal(target?: string): Promise<{ report: Awaited<ReturnType<typeof healRuns>>; said: string[] }> {
   const said: string[] = []
   const report = await healRuns(target, line => said.push(line))
