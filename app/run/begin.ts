@@ -43,6 +43,7 @@ export function beginRun(
       system,
       twin,
       ...(target.simulator && { simulator: true }),
+      ...(target.ignoreFirewallRules && { ignoreFirewallRules: target.ignoreFirewallRules }),
       ...systemOf(target).noted(target),
       client: client !== undefined,
       lacks: lackedBy(target),

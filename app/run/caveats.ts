@@ -11,6 +11,7 @@ export function caveatsOf(view: ScenarioView): string[] {
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...durability(view),
     ...startedByHaywire(view),
+    ...ignoredRules(view),
     ...(view.begin?.lessEvidence ?? []).map(lacking => `less evidence: ${lacking}`),
   ]
 }
@@ -29,4 +30,9 @@ function startedByHaywire({ events }: ScenarioView): string[] {
   return events.some(event => event.type === 'power' && event.action === 'after-boot')
     ? ['Haywire ran `afterBoot` on each node that booted, so it was not tested that a node rejoins by itself']
     : []
+}
+
+function ignoredRules({ run }: ScenarioView): string[] {
+  const pattern = run?.target?.ignoreFirewallRules
+  return pattern ? [`changes to firewall rules that match \`${pattern}\` were ignored (\`ignoreFirewallRules\`)`] : []
 }

@@ -24,6 +24,8 @@ export type RunEvent = {
     twin: boolean
     /** whether the target file says that the product is only simulated */
     simulator?: boolean
+    /** the pattern of the firewall rules that the snapshots of the nodes leave out */
+    ignoreFirewallRules?: string
     vip?: string
     /** the endpoints, if the target file defines them */
     doors?: NotedEndpoint[]

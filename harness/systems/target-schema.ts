@@ -7,7 +7,7 @@ import { folder } from '../access/power/own-command.ts'
 import { secretRef } from '../access/secrets.ts'
 import { longestMs, tooLong } from '../time/duration.ts'
 import type { SshNode, Target } from '../target.ts'
-import { pattern } from './described/field-schemas.ts'
+import { selectivePattern } from './described/field-schemas.ts'
 import { hostKey, rootAccess, ssh, withRootLogin } from './ssh-schema.ts'
 
 export { hostKey, secretRef, ssh }
@@ -193,7 +193,7 @@ const common = {
   dataDirectories: dataDirectories.optional(),
   clocks: z.record(z.string(), serviceClock).optional(),
   versionCommand: z.string().min(1).optional(),
-  ignoreFirewallRules: pattern.optional(),
+  ignoreFirewallRules: selectivePattern.optional(),
   upgrade: upgrade.optional(),
   capabilities: z
     .strictObject({

@@ -31,6 +31,7 @@ export function endText(runDir: string, run: JudgedRun): string {
       subject(run),
       ...(run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`),
       ...whyLines(run),
+      ...(run.verdict === 'unhealed' ? ['Run `haywire heal` to try again.'] : []),
       ...outageLines(run),
       ...run.made.flatMap(dataLossLine),
       ...run.made.filter(tally => triedIn(tally) > 0).map(tallyLine),

@@ -5,6 +5,15 @@ export const command = z.string().min(1, 'must be a command')
 
 export const pattern = z.string().min(1).refine(isPattern, 'must be a regular expression')
 
+/** A pattern for what a check ignores. One that matches everything would switch the check off. */
+export const selectivePattern = z
+  .string()
+  .refine(
+    text => !isPattern(text) || !new RegExp(text).test(''),
+    'must not match the empty string, because it could then match everything (look for a stray `|`, `*` or `?`)',
+  )
+  .pipe(pattern)
+
 /** Names in one string, as `target new` gets them. */
 export function listed(names: string): string[] {
   return names.split(/[\s,]+/).filter(name => name !== '')

@@ -191,6 +191,13 @@ test.each([
   }
 })
 
+test('`ignoreFirewallRules` must be a pattern that leaves rules to compare', () => {
+  const ignoring = (pattern: string): unknown => read(`${good}ignoreFirewallRules: '${pattern}'`).ignoreFirewallRules
+  for (const pattern of ['f2b-|', '', '.*']) expect(() => ignoring(pattern)).toThrow('must not match the empty string')
+  expect(() => ignoring('(')).toThrow('must be a regular expression')
+  expect(ignoring('f2b-|KUBE-')).toBe('f2b-|KUBE-')
+})
+
 test('a file that is not there: the twins are named', () => {
   expect(() => readTargetFile('clusters/redis')).toThrow(
     'clusters/redis is a folder, not a target file. Run `haywire lab up',

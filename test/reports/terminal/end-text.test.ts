@@ -105,6 +105,7 @@ test('failed checks are shown beside an incomplete heal, and stay text', () => {
     ...['a', 'b', 'c', 'd'].flatMap(check => [`✗ ${check.toUpperCase()}`, `  ${check}: two … for 3 s`]),
     'and 1 more check, in the report',
     ...why.split('\n'),
+    'Run `haywire heal` to try again.',
     outage,
   ])
 })
@@ -178,6 +179,13 @@ test('durability counts as tested if the containers had data disks', () => {
   const target = { ...runEvent.target, dataDirectories: ['/data'] }
   const events = [{ ...runEvent, target }, scenarioBegin, ...healed, ended]
   expect(scenariosOf(events).flatMap(caveatsOf)).toEqual([])
+})
+
+test('a note names the pattern of the ignored firewall rules', () => {
+  const target = { ...runEvent.target, ignoreFirewallRules: 'f2b-|KUBE-' }
+  expect(scenariosOf([{ ...runEvent, target }, scenarioBegin, ended]).flatMap(caveatsOf)).toEqual([
+    'changes to firewall rules that match `f2b-|KUBE-` were ignored (`ignoreFirewallRules`)',
+  ])
 })
 
 test('tolerances that were applied are in run.json, on the console and in the report', () => {
