@@ -179,7 +179,7 @@ test("a twin's faults are gone once the twin is removed", async () => {
 })
 
 test('a name is not mistaken for the folder of that name', async () => {
-  await doomed()
+  stateHome(runFiles().folder)
   expect((await heal('docs')).said).toEqual(['Nothing to heal: no run on docs left anything behind.'])
   await expect(heal('./docs')).rejects.toThrow('./docs is a folder')
 })
