@@ -117,12 +117,14 @@ const onNode: LastingKind<Isolation> = {
   },
 
   async inForce(parameters, node, context) {
-    const { tool, manner } = known(parameters)
-    const said = await unlessOff(node, context, () => asRoot(node, tool.whetherThere(context.lease, manner), context))
+    const { plan, tool, direction, manner } = known(parameters)
+    const { lease } = context
+    const command = `${tool.whetherThere(lease, manner)}\n${tool.bypass?.list ?? ''}`
+    const said = await unlessOff(node, context, () => asRoot(node, command, context))
     if (said === 'off') return { proven: true, evidence: `${node} is powered off, so no traffic passes` }
-    return said.trim() === 'there'
-      ? { proven: true, evidence: `${node} is partitioned` }
-      : { proven: false, why: `${node} is no longer partitioned (lease ${context.lease})` }
+    if (!/^there$/m.test(said)) return { proven: false, why: `${node} is no longer partitioned (lease ${lease})` }
+    const bypass = tool.bypass?.find(said, { lease, direction, manner, plan })
+    return bypass ? { proven: false, why: `${node}, ${bypass}` } : { proven: true, evidence: `${node} is partitioned` }
   },
 
   async heal(parameters, node, context) {

@@ -27,6 +27,13 @@ export interface Firewall {
   end(lease: string, manner: Manner): string
   /** prints `there` while the rules are in force, and fails if it cannot tell */
   whetherThere(lease: string, manner: Manner): string
+  /** absent if no rule of another program can override ours */
+  bypass?: {
+    /** prints all rules, for `find` */
+    list: string
+    /** how packets can get around the partition, or undefined; it ignores lines that `list` did not print */
+    find(text: string, cut: Cut): string | undefined
+  }
   /** prints the counters, for `counted` */
   counters(lease: string, manner: Manner): string
   /** test packets by counter name: `packets_in_0`, and `questions_in_0` for ARP */

@@ -1,6 +1,7 @@
 // Partitions with iptables, for nodes without nft. It adds its own chains before all other rules and changes no
 // existing rule.
 import { isLinkLocal } from './addresses.ts'
+import { findBypass } from './bypass.ts'
 import {
   byFamily,
   cardsOf,
@@ -71,6 +72,10 @@ fi`,
   // A chain that nothing jumps to cuts nothing.
   whetherThere: lease => `rules=$(iptables -w -S && { ip6tables -w -S 2>/dev/null || :; }) || exit 1
 if printf '%s\\n' "$rules" | grep -qE '^-A (INPUT|OUTPUT|FORWARD) -j HAYWIRE_${lease}_'; then echo there; fi`,
+  bypass: {
+    list: 'for tool in iptables ip6tables; do $tool -w -S 2>/dev/null | sed "s/^/$tool /"; done',
+    find: (text, cut) => bypassOf(text, cut, 'ip') ?? bypassOf(text, cut, 'ip6'),
+  },
   counters: lease =>
     `for tool in iptables ip6tables; do $tool -w -nvxL 2>/dev/null | sed -n '/^Chain HAYWIRE_${lease}_/,/^$/p'; done`,
   counted: text => {
@@ -90,6 +95,19 @@ const hooks = { in: ['INPUT', 'FORWARD'], out: ['OUTPUT', 'FORWARD'] } as const
 /** A chain's name may have 28 characters. */
 function chain(lease: string, way: 'in' | 'out' | 'check'): string {
   return `HAYWIRE_${lease}_${way.toUpperCase()}`
+}
+
+function bypassOf(text: string, cut: Cut, family: Family): string | undefined {
+  const program = programs[family]
+  const listing = text
+    .split('\n')
+    .flatMap(line => (line.startsWith(`${program} `) ? line.slice(program.length + 1) : []))
+  // A node without IPv6 needs no ip6tables.
+  if (listing.length === 0 && !namedFamilies(cut).includes(family)) return undefined
+  const [bypass] = ways(cut.direction)
+    .filter(way => cardsOf(cut.plan).some(card => rulesOf(cut, way, family, card).length > 0))
+    .flatMap(way => hooks[way].flatMap(hook => findBypass(listing, { hook, own: chain(cut.lease, way) }) ?? []))
+  return bypass && `${program}: ${bypass}`
 }
 
 /** Tests the kernel's support in a separate chain that nothing jumps to. */

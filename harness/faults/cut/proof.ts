@@ -21,7 +21,7 @@ export async function proveCut(tool: Firewall, cut: Cut, node: string, context: 
   const { plan, direction, manner } = cut
   const known = plan.links.flatMap(({ known }) => known ?? [])
   const inbound = direction === 'out' ? [] : known
-  const count = `${packets(direction === 'in' ? [] : destinations(plan))}; sleep 0.001; ${tool.counters(cut.lease, manner)}`
+  const count = `${packets(direction === 'in' ? [] : destinations(plan))}; sleep 0.001; ${tool.counters(cut.lease, manner)}\n${tool.bypass?.list ?? ''}`
   // The rounds below do not wait for these links.
   await Promise.allSettled(
     sendTo(
@@ -32,6 +32,7 @@ export async function proveCut(tool: Firewall, cut: Cut, node: string, context: 
   )
   const busyPeers = new Set<string>()
   let rounds = 0
+  let bypass: string | undefined
   const send = (to: string[]): string => (rounds > roundsWithoutPings ? `${packets(to)}\n${pings(to)}` : packets(to))
   const proof = await proofOf(
     eventually(
@@ -44,17 +45,20 @@ export async function proveCut(tool: Firewall, cut: Cut, node: string, context: 
           Promise.allSettled(sendTo(inbound, !plan.peers, context, busyPeers, send)),
           pause(sentWithinMs, undefined, { signal: context.signal }),
         ])
-        const counted = tool.counted(await asRoot(node, count, context))
+        const said = await asRoot(node, count, context)
+        const counted = tool.counted(said)
+        bypass = tool.bypass?.find(said, cut)
         const parts = plan.links.map((link, index) => describeLink(link, index, cut, counted))
         return {
           value: counted,
-          satisfied: parts.every(({ satisfied }) => satisfied),
+          satisfied: bypass !== undefined || parts.every(({ satisfied }) => satisfied),
           observed: parts.map(({ observed }) => observed).join('; '),
         }
       },
       { within: countedWithin, every: '20ms', signal: context.signal },
     ),
   )
+  if (bypass) return { proven: false, why: `${node}, ${bypass}` }
   if (!proof.proven) return direction === 'out' ? proof : { ...proof, why: `${proof.why}\n${filterAdvice}` }
   const spared = plan.peers?.spared?.join(', ')
   const limits = [
