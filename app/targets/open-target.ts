@@ -87,7 +87,8 @@ function openReal(name: string, written: Target): OpenTarget {
     real,
     described: real,
     async up({ say, signal, wanted = [] }) {
-      joinEngine()
+      // A simulator is outside the engine's group. From inside it, the run would not see the simulator wait for a CPU.
+      if (!real.simulator) joinEngine()
       requireFree(real.name, heldEpoch(real.name))
       // A real cluster stays as it is. Only what Haywire has added to a user's containers is removed.
       const attached = await attach(real, { say, signal })
