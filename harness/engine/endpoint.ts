@@ -1,5 +1,6 @@
 // The settings that give a container the same network card after each start, as a machine has. Without them, Docker 28
-// numbers the cards in a random order (moby/moby#49935) and gives them random MAC addresses (moby/moby#48808).
+// numbers the cards in a random order (moby/moby#49935) and gives them random MAC addresses (moby/moby#48808). It
+// honours the MAC address only on the network that the container is created with.
 import type Docker from 'dockerode'
 
 export interface CardIdentity {
