@@ -5,15 +5,17 @@ import { EngineUnfit } from '../../harness/engine/unfit.ts'
 import { ExitError, exitCodes, type ExitCode } from '../exit.ts'
 import { withCurrentCommand } from './old-names.ts'
 import { buildProgram } from './program.ts'
-import { redactWrites } from '../targets/console-secrets.ts'
-import { forgetPasswordTrials } from '../../harness/access/password-trial.ts'
-
-redactWrites(process.stdout)
-redactWrites(process.stderr)
-forgetPasswordTrials()
 
 const args = withCurrentCommand(process.argv.slice(2))
 const program = await buildProgram(args)
+// Loaded on demand, so that --help stays quick.
+program.hook('preAction', async () => {
+  const { redactWrites } = await import('../targets/console-secrets.ts')
+  const { forgetPasswordTrials } = await import('../../harness/access/password-trial.ts')
+  redactWrites(process.stdout)
+  redactWrites(process.stderr)
+  forgetPasswordTrials()
+})
 
 /** An internal error says nothing about the cluster, so it is inconclusive and not a failure. */
 function ownError(error: unknown): ExitCode {
