@@ -5,8 +5,11 @@ import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { attach, type AttachOptions } from '../../app/targets/containers/attach.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
+import { untilAddressesHeld } from '../../harness/engine/attached/addresses.ts'
+import { attachmentLabel, dockerAt } from '../../harness/engine/attached/docker.ts'
 import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
 import { accessTo } from '../../harness/systems/index.ts'
+import { attachedContainerOf } from '../../harness/target.ts'
 import { inject, output } from '../faults/sandbox.ts'
 import { untilEnd } from '../until-end.ts'
 
@@ -91,4 +94,17 @@ test('a node that loses power cannot tell its peer over a second network that th
 
   await access.power('node').off(untilEnd())
   expect(await heard()).toBe('2')
+})
+
+test('no placeholder is left if Haywire detaches right after a power-off', async () => {
+  const attached = await start('detached', { services: { node: idle } })
+  const access = accessTo(attached.target)
+  await access.power('node').off(untilEnd())
+  await access.close()
+  await attached[Symbol.asyncDispose]()
+
+  await untilAddressesHeld()
+  const { socket, attachment } = attachedContainerOf(attached.target.nodes[0]!)!
+  const filters = { label: [`${attachmentLabel}=${attachment}`] }
+  expect(await dockerAt(socket).listContainers({ all: true, filters })).toEqual([])
 })

@@ -29,8 +29,8 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
       return { code: code ?? -1, output: stdout + stderr }
     },
     async kill(id) {
-      await plain.kill(id)
-      await holdAddresses(node)
+      const killed = plain.kill(id)
+      await Promise.all([killed, holdAddresses(node, killed)])
     },
     async start() {
       await remountDisks(node)

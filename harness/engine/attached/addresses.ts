@@ -10,11 +10,20 @@ import { poolOf } from './pool.ts'
 const role = 'placeholder'
 const mostPlaceholders = 16
 
-/** Occupies the free addresses up to the node's own: nothing else can take that, and the node gets no lower one. */
-export function holdAddresses(node: ContainerAccess): Promise<void> {
+/**
+ * Occupies the free addresses up to the node's own: nothing else can take that, and the node gets no lower one. It
+ * takes its turn at once, and begins when `freed` has resolved.
+ */
+export function holdAddresses(node: ContainerAccess, freed?: Promise<void>): Promise<void> {
   return inTurn(async () => {
+    await freed
     for (const network of dynamicNetworks(node)) await occupyUpTo(numberOf(network.address), network, node)
   })
+}
+
+/** A power-off does not wait for its placeholders, so wait for this before you remove them. */
+export async function untilAddressesHeld(): Promise<void> {
+  await turn
 }
 
 /** Rejects if a placeholder would take an address of the physical network that is not a node's own. */

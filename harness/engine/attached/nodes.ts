@@ -2,7 +2,7 @@
 import type Docker from 'dockerode'
 import type { ContainerAccess, ContainerDisk, TargetNode } from '../../target.ts'
 import { exitOf } from '../output.ts'
-import { holdAddresses, refuseLanAddresses } from './addresses.ts'
+import { holdAddresses, refuseLanAddresses, untilAddressesHeld } from './addresses.ts'
 import { composeLabels } from './compose.ts'
 import { requireNoVolumeInside } from './disks.ts'
 import { attachmentLabel, dockerAt, ignoring } from './docker.ts'
@@ -47,6 +47,7 @@ export async function detachNodes({
   attachment,
 }: Pick<ContainerAccess, 'socket' | 'attachment'>): Promise<void> {
   const docker = dockerAt(socket)
+  await untilAddressesHeld()
   const added = await docker.listContainers({ all: true, filters: { label: [`${attachmentLabel}=${attachment}`] } })
   await Promise.all(
     added.map(async ({ Id }) => {
