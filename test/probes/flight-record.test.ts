@@ -106,7 +106,8 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
       const script = recorderScript(system.record.script)
       const started = execFileSync('sh', ['-c', runFromStdin(script, 'x.py', { ...own, folder, lifeS: 60 })], {
         input: script,
-        env: { ...process.env, PATH: pathWith(temporaryFolder(), program) },
+        // A node's root shell finds runuser, which is not on an ordinary user's PATH.
+        env: { ...process.env, PATH: `${pathWith(temporaryFolder(), program)}:/usr/sbin:/sbin` },
       })
       const { pid, boot, ns } = JSON.parse(started.toString()) as { pid: number; boot: string; ns: number }
       onTestFinished(() => {
