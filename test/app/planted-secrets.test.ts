@@ -98,10 +98,13 @@ function targetAt(logins: Record<string, SshAccess>, url: string): object {
 /** The places that the run's target has no room for. The BMCs fail, and repeat their passwords. */
 function otherPlacesAt(url: string): object {
   const clientCertificate = { certificate: 'file:~/tls.crt', privateKey: 'file:~/tls.key', passphrase: 'env:TLS' }
+  const failing = (...keys: string[]) => Object.fromEntries(keys.map(name => [name, aside(name, 'false')]))
   const bmcs = { vagrant: { url, system: '1' }, standby: { url, system: '2', password: 'env:BMC2' } }
   return {
     endpoints: { web: { url: url.replace('http', 'https'), clientCertificate } },
     power: { driver: 'redfish', username: 'admin', password: 'env:BMC', bmcs },
+    network: { driver: 'commands', ...failing('status', 'disconnect', 'reconnect') },
+    clientCommands: failing('write', 'read', 'readContent', 'remove', 'logIn', 'useLogin', 'logOut'),
   }
 }
 
