@@ -5,7 +5,7 @@ import { getCACertificates } from 'node:tls'
 import { $ } from 'zx/core'
 import { labDir } from '../../app/targets/twins.ts'
 import { ownLabels } from '../../containers/twin-up.ts'
-import { debianArchives, ensureBase } from '../../harness/engine/base.ts'
+import { ensureBase } from '../../harness/engine/base.ts'
 import { labels } from '../../harness/engine/engine.ts'
 import { openEngine } from '../../harness/engine/open.ts'
 import { identityOf } from '../../harness/host/process-identity.ts'
@@ -21,8 +21,6 @@ export interface ThrowAwayHost extends AsyncDisposable {
 
 const image = 'haywire/host:testing'
 const checkout = '/home/dev/haywire'
-/** The mirror that Debian's official image uses. */
-const usualMirror = 'http://deb.debian.org/debian/'
 
 /** What a nested Docker needs, and what it passes on to the nodes: loop devices, FUSE and /dev/net/tun. */
 const rights = [
@@ -39,8 +37,11 @@ export async function startThrowAwayHost(): Promise<ThrowAwayHost> {
   const engine = await openEngine(say)
   const base = await ensureBase(engine, say)
   const docker = ['docker', '--host', `unix://${engine.socket}`]
-  const mirrors = [...(await debianArchives()), usualMirror]
-  await build(docker, { BASE: base.tag, MIRROR: mirrors.find(url => !url.includes('security')) ?? usualMirror })
+  const indexes = await $`${docker} run --rm --network=none ${base.tag} apt-get update --print-uris`.text()
+  const mirrors: string[] = indexes.match(/(?<=^')\S+\/(?=dists\/)/gm) ?? []
+  const archive = mirrors.find(url => !url.includes('security'))
+  if (!archive) throw new Error(`the image ${base.tag} names no Debian mirror`)
+  await build(docker, { BASE: base.tag, MIRROR: archive })
 
   const name = `host-${process.pid}`
   const folder = labDir(name)
