@@ -5,10 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { systems } from '../../harness/systems/index.ts'
 import { defects, onOverloadedHost } from './defects.ts'
 import { harmless } from './harmless.ts'
-import { judged, recordings } from './recording.ts'
-
-const seed = Number(process.env.HAYWIRE_MUTATION_SEED ?? 1)
-const numRuns = Number(process.env.HAYWIRE_MUTATION_RUNS ?? 3)
+import { judged, numRuns, recordings, seed } from './recording.ts'
 
 const shares = await sample(noBias(integer({ min: 0, max: 1000 }).map(thousandths => thousandths / 1000)), {
   seed,

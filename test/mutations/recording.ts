@@ -21,6 +21,9 @@ export interface Recording {
   recovered: Span
 }
 
+export const seed = Number(process.env.HAYWIRE_MUTATION_SEED ?? 1)
+export const numRuns = Number(process.env.HAYWIRE_MUTATION_RUNS ?? 3)
+
 export const recordings: Recording[] = globSync(join(import.meta.dirname, 'passing/*.jsonl.gz'))
   .sort()
   .map(path => {
