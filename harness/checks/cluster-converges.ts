@@ -5,47 +5,23 @@ import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, targetNodes, type ProbeReading } from './analysis/evidence.ts'
 import { faultFreePeriods, ended, faultsOf, isUnsettled, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
+import type { HealthFacts, HealthSample } from './analysis/health.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
 import { atTime, limitOf, listed, margin, missingLimit, type AppliedLimit } from './analysis/say.ts'
 import { during } from './analysis/sorted.ts'
 import { watchOf } from './analysis/watch.ts'
 
-export interface ConvergenceFacts<T> {
-  statement: string
-  /** the probe that reports each node's status; `limitMs` is the longest allowed gap between its samples */
-  probe: string
-  limitMs: number
-  /**
-   * Why the cluster is unhealthy, given each node's latest value (undefined if its probe failed); undefined if healthy.
-   */
-  wrong(latest: [node: string, value: T | undefined][]): string | undefined
-  looks(view: ScenarioView): {
-    nodes: Map<string, ProbeReading<T>[]>
-    others: Witness[]
-    odd: Finding[]
-  }
-}
+export type { HealthSample, Witness } from './analysis/health.ts'
 
-/** A source outside the nodes that may contradict them: a page, or the answers to clients. */
-export interface Witness {
-  /** the reason if it has no samples: `the web UI did not answer` */
-  absent: string
-  /** its samples by location; one location is enough */
-  places: ProbeReading<unknown>[][]
-  /** the longest allowed gap between samples */
-  limitMs: number
-  objections: HealthSample[]
+export interface ConvergenceFacts<T> extends HealthFacts<T> {
+  statement: string
+  wrong(latest: [node: string, value: T | undefined][]): string | undefined
 }
 
 /** The cluster's health at one time. `why` is undefined if it was healthy. */
 interface HealthObservation {
   t: number
   why: string | undefined
-}
-
-export interface HealthSample extends HealthObservation {
-  /** when it was answered */
-  end: number
 }
 
 type FaultFreePeriod = { from: number; to: number }

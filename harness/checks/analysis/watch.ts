@@ -32,7 +32,11 @@ export function watchOf(view: ScenarioView): TimeWindow {
 export const recordGapMs = 1000
 
 /** The periods longer than `limitMs` that have no sample. */
-export function gapsIn(readings: ProbeReading<unknown>[], { from, to }: TimeWindow, limitMs: number): TimeWindow[] {
+export function gapsIn(
+  readings: Pick<ProbeReading<unknown>, 't' | 'end'>[],
+  { from, to }: TimeWindow,
+  limitMs: number,
+): TimeWindow[] {
   const gaps: TimeWindow[] = []
   let seenUntil = from
   for (const { t, end } of readings) {

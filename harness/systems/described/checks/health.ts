@@ -1,6 +1,8 @@
 // A cluster is healthy if every health check passes, one node is primary, and clients are served. The number of
 // primaries is not judged from the history, because a failover may happen between the samples of two nodes.
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
+import { healthBy } from '../../../checks/analysis/health.ts'
+import { defineHealth } from '../../../checks/analysis/phases.ts'
 import { adviceOnPrimaries, holdsService, type NodeWord } from '../on-nodes.ts'
 import { endpoints } from './endpoints.ts'
 import { wordProbe, wordsOf } from './readings.ts'
@@ -13,6 +15,7 @@ export const health: ConvergenceFacts<NodeWord> = {
   probe: wordProbe,
   limitMs: gapMs.word,
   wrong: missed,
+  isPrimary: ({ holds }) => holds,
   looks: view => {
     const words = wordsOf(view)
     return {
@@ -24,10 +27,12 @@ export const health: ConvergenceFacts<NodeWord> = {
           absent: `there is no answer at ${endpoint.called}`,
           places: surfaces.map(({ readings }) => readings),
           limitMs: gapMs.door,
+          servesClients: endpoint.node === undefined,
           objections: surfaces.flatMap(({ name, readings }) =>
             readings.map(({ t, end, value }) => ({
               t,
               end,
+              source: name,
               why: value?.ok ? undefined : `${name} got no good answer`,
             })),
           ),
@@ -36,6 +41,8 @@ export const health: ConvergenceFacts<NodeWord> = {
     }
   },
 }
+
+defineHealth('described', view => healthBy(health, view))
 
 type Words = readonly (readonly [node: string, word: NodeWord | undefined])[]
 

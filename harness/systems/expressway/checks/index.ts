@@ -24,15 +24,15 @@ import { readsSeeNoGap } from '../../../checks/reads-see-no-gap.ts'
 import { recoveryInterruptsNobody } from '../../../checks/recovery-interrupts-nobody.ts'
 import { showsTheSameAsBefore } from '../../../checks/shows-the-same-as-before.ts'
 import { unspoken, viewOf, viewsAgree } from '../../../checks/views-agree.ts'
-import type { ConsoleSample } from '../probes/console.ts'
 import { settings } from '../writes.ts'
 import { alarmsComeOnce } from './alarms-come-once.ts'
 import { endpointsAreServed, endpointsStayRegistered } from './endpoints-are-served.ts'
 import { withHalfLink } from './half-link.ts'
+import { health } from './health.ts'
 import { joinedPeersKeepUp } from './joined-peers-keep-up.ts'
 import { runningCallsGoOn } from './running-calls-go-on.ts'
 import { unlessOfTwoVersions } from './two-versions.ts'
-import { complaintOf, consolesOf, gapMs, lossesShownBy, lostBy, pagesAreRead, pagesOf, surfacesOf } from './readings.ts'
+import { complaintOf, gapMs, lossesShownBy, lostBy, pagesOf, surfacesOf } from './readings.ts'
 import { recordChecks } from './records.ts'
 import { lostPeer } from './lost-peer.ts'
 
@@ -130,23 +130,7 @@ export const expresswayChecks: Check[] = [
     }),
     needs: ['clustering-page', 'alarms-by-page', 'cluster-by-xml'],
   },
-  clusterConverges<ConsoleSample>({
-    statement:
-      'After each heal, all peers are connected and free of cluster alarms within the limit, until the next fault.',
-    probe: 'console',
-    limitMs: gapMs,
-    wrong: latest => latest.map(([node, sample]) => complaintOf(node, sample)).find(why => why !== undefined),
-    looks: view => ({
-      nodes: new Map(consolesOf(view).map(({ node, readings }) => [node, readings])),
-      odd: (pagesAreRead(view) ? surfacesOf(view) : consolesOf(view)).flatMap(({ odd }) => odd),
-      others: (pagesAreRead(view) ? pagesOf(view) : []).map(({ node, name, readings }) => ({
-        absent: `${name} did not answer`,
-        places: [readings],
-        limitMs: gapMs,
-        objections: readings.flatMap(({ t, end, value }) => (value ? [{ t, end, why: complaintOf(node, value) }] : [])),
-      })),
-    }),
-  }),
+  clusterConverges(health),
   ...recordChecks,
   { ...lostNodesAreTold(lostPeer), needs: ['peers-by-console'] },
   survivorsAnswer,

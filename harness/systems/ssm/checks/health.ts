@@ -2,6 +2,8 @@
 import type { Check, ScenarioView } from '../../../check.ts'
 import { clusterConverges, type ConvergenceFacts } from '../../../checks/cluster-converges.ts'
 import { lacks, type Readings } from '../../../checks/analysis/evidence.ts'
+import { healthBy } from '../../../checks/analysis/health.ts'
+import { defineHealth } from '../../../checks/analysis/phases.ts'
 import {
   consolesOf,
   databasesOf,
@@ -19,7 +21,7 @@ const statement =
   'Within the limit after each heal, and until the next fault, one server is active, the standby replicates, the ' +
   'VIP answers and the GUI shows Normal.'
 
-const byDatabases = clusterConverges<Sql>({
+const databases: ConvergenceFacts<Sql> = {
   statement,
   probe: 'sql',
   limitMs: gapMs.sql,
@@ -35,10 +37,11 @@ const byDatabases = clusterConverges<Sql>({
     return idle ? `${idle[0]} was not receiving replication` : undefined
   },
   looks: view => samplesOf(view, databasesOf(view)),
-})
+  isPrimary: ({ inRecovery }) => !inRecovery,
+}
 
 /** For targets without SQL access. */
-const byConsoles = clusterConverges<ConsoleClaim>({
+const consoles: ConvergenceFacts<ConsoleClaim> = {
   statement,
   probe: 'console',
   limitMs: gapMs.console,
@@ -54,8 +57,13 @@ const byConsoles = clusterConverges<ConsoleClaim>({
     return idle ? `${idle[0]} was not replicating` : undefined
   },
   looks: view => samplesOf(view, consolesOf(view)),
-})
+  isPrimary: ({ role }) => role === 'master',
+}
 
+defineHealth('ssm', view => (lacks(view, 'sql') ? healthBy(consoles, view) : healthBy(databases, view)))
+
+const byDatabases = clusterConverges(databases)
+const byConsoles = clusterConverges(consoles)
 const judgeOf = (view: ScenarioView): Check => (lacks(view, 'sql') ? byConsoles : byDatabases)
 
 export const clusterIsHealthy: Check = {
@@ -88,10 +96,12 @@ function samplesOf<T>(
         absent: 'there is no HTTPS response',
         places: wire.map(({ readings }) => readings),
         limitMs: gapMs['vip-https'],
+        servesClients: true,
         objections: wire.flatMap(({ from, readings }) =>
           readings.map(({ t, end, value }) => ({
             t,
             end,
+            source: from,
             why: value?.ok ? undefined : `requests to the VIP from ${from} failed`,
           })),
         ),

@@ -1,6 +1,8 @@
 // A ZStack cluster is healthy if the API responds and every console reports HA services on all nodes and one VM.
 import type { ScenarioView } from '../../../check.ts'
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
+import { healthBy } from '../../../checks/analysis/health.ts'
+import { defineHealth } from '../../../checks/analysis/phases.ts'
 import type { ZshaWord } from '../console.ts'
 import { apiAnswersOf, consolesOf, gapMs } from './readings.ts'
 
@@ -16,6 +18,7 @@ export const health: ConvergenceFacts<ZshaWord> = {
     }
     return undefined
   },
+  isPrimary: ({ runsOn }, node) => runsOn.includes(node),
   looks(view: ScenarioView) {
     const consoles = consolesOf(view)
     const api = apiAnswersOf(view)
@@ -27,10 +30,12 @@ export const health: ConvergenceFacts<ZshaWord> = {
           absent: 'there is no sample of the API',
           places: api.map(({ readings }) => readings),
           limitMs: gapMs['api-http'],
+          servesClients: true,
           objections: api.flatMap(({ from, readings }) =>
             readings.map(({ t, end, value }) => ({
               t,
               end,
+              source: from,
               why: value?.ok ? undefined : `the API did not respond successfully to ${from}`,
             })),
           ),
@@ -39,6 +44,8 @@ export const health: ConvergenceFacts<ZshaWord> = {
     }
   },
 }
+
+defineHealth('zstack', view => healthBy(health, view))
 
 /** Says what is unhealthy in a console's status, or returns undefined if it is healthy. */
 export function lacking({ runsOn, services, alive }: ZshaWord, nodes: number): string | undefined {
