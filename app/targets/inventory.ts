@@ -81,9 +81,12 @@ function hostOf(name: string, own: Record<string, unknown>): InventoryHost {
   const text = (...keys: string[]): string | undefined => {
     const key = keys.map(one => `ansible_${one}`).find(one => own[one] !== undefined && own[one] !== null)
     if (key === undefined) return undefined
-    const value = own[key]
+    const value = resolved(own[key], { inventory_hostname: name, ...own })
     if (typeof value === 'number' || (typeof value === 'string' && !/\{[{%]/.test(value))) return String(value)
-    throw unusable(`${key} of ${name} is a template or is encrypted, and only a playbook can evaluate it`)
+    throw unusable(
+      `${key} of ${name} is a template or is encrypted, and only a playbook can evaluate it. ` +
+        'Save the output of `ansible-inventory --list` as a .json file, put the value in, and pass that file',
+    )
   }
   const connection = text('connection') ?? 'ssh'
   if (!/(?:^|\.)(?:ssh|smart|paramiko(?:_ssh)?)$/.test(connection))
@@ -106,6 +109,15 @@ function hostOf(name: string, own: Record<string, unknown>): InventoryHost {
     },
     ignored,
   }
+}
+
+/** Fills in each `{{ NAME }}` that is a plain variable of the host. The depth ends variables that refer to each other. */
+function resolved(value: unknown, variables: Record<string, unknown>, depth = 3): unknown {
+  if (typeof value !== 'string' || depth === 0) return value
+  return value.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (template, name: string) => {
+    const found = resolved(variables[name], variables, depth - 1)
+    return typeof found === 'string' || typeof found === 'number' ? String(found) : template
+  })
 }
 
 /** Takes the jump host and the configuration file from options of `ssh`. No option is passed on. */

@@ -55,7 +55,15 @@ test('connection variables become the keys of a login, and no password is copied
   await expect(readInventory(inventory, 'cache')).rejects.toThrow('groups with hosts: all, db, web')
 })
 
+test("a host's own variables are filled in", async () => {
+  const variables = { ansible_user: '{{ admin }}', admin: 'ops', ansible_host: '{{inventory_hostname}}.example.com' }
+  expect(await readInventory(inventoryOf({ 'db-1': variables }), 'db')).toMatchObject([
+    { ssh: { host: 'db-1.example.com', user: 'ops' } },
+  ])
+})
+
 test.each([
+  [{ ansible_host: '{{ ansible_host }}' }, 'ansible_host of db-1 is a template'],
   [{ ansible_host: '-oProxyCommand=id' }, '"db-1": ssh: must be a host name'],
   [{ ansible_ssh_common_args: '-o ProxyJump=-v' }, '"db-1": ssh.jump: must be a jump host'],
   [{ ansible_ssh_common_args: "-o 'ProxyCommand nc %h %p'" }, 'names no plain jump host'],
