@@ -6,13 +6,16 @@ export const nodeLocale =
   'unset LC_ALL; [ -n "$LANG" ] || for haywire_file in /etc/locale.conf /etc/default/locale; do ' +
   'if [ -r $haywire_file ]; then . $haywire_file; export LANG; fi; done'
 
+/** In a sidecar, `sh` and `bash` then have the node's files, and `/bin/sh` still has those of the sidecar. */
+const nodeFiles = 'PATH=${HAYWIRE_USER_SHELLS:+$HAYWIRE_USER_SHELLS:}$PATH'
+
 /** One line for `sh`. It contains the values, so send it only as input. */
 export function exporting(env: Record<string, string>): string {
   const exports = Object.entries(env).map(
     ([name, value]) => `export ${name}=${quote(value).replaceAll('\n', `'"\${haywire_break%.}"'`)}`,
   )
   const hasBreaks = Object.values(env).some(value => value.includes('\n'))
-  return [nodeLocale, ...(hasBreaks ? ['haywire_break=$(echo; echo .)'] : []), ...exports].join('; ')
+  return [nodeLocale, ...(hasBreaks ? ['haywire_break=$(echo; echo .)'] : []), ...exports, nodeFiles].join('; ')
 }
 
 /** The same call for a session of its own, which gets `userEnv` as the first line of its input. */

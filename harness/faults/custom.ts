@@ -157,7 +157,7 @@ code=$?
 rm -f ${injectingFile(lease)}
 [ $code = 0 ] || echo "\\\`inject\\\` exited $code" >&2
 exit $code`
-  return `setsid sh -c ${quote(script)} || exit`
+  return `setsid /bin/sh -c ${quote(script)} || exit`
 }
 
 /** If Haywire was killed during `inject`, that command still runs and could cause the fault after the undo. */

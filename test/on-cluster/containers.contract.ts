@@ -19,6 +19,7 @@ import { breakDns, nameServerKind } from '../../harness/faults/name-server.ts'
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/pause-process.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/power-off.ts'
 import { shutDown, shutDownKind } from '../../harness/faults/shut-down.ts'
+import { runFor } from '../../harness/own-commands.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { attachedContainerOf, type ContainerAccess } from '../../harness/target.ts'
 import { transportContract } from '../access/transport-contract.ts'
@@ -58,6 +59,17 @@ test("the image's programs run with its files, user and environment, and without
   const inside = 'id -un; echo $GREETING; ls /usr/lib/haywire 2>&- || echo own files; grep CapEff /proc/self/status'
   const { stdout } = await open().root('node').run(`in-container sh -c '${inside}'`)
   expect(stdout).toBe('nobody\nhello\nown files\nCapEff:\t0000000000000000\n')
+})
+
+test.each([
+  ['test -e /usr/lib/haywire || echo absent', 'absent'],
+  ['in-container sh -c "echo 7 >/tmp/own"; cat /tmp/own; read -r n </tmp/own; echo $n /tmp/ow*', '7\n7 /tmp/own'],
+  ['echo [1] >/tmp/list; jq .[0] /tmp/list | awk 1 | egrep 1; cat /proc/1/root/tmp/list', '1\n[1]'],
+  [`python3 -c 'import json, os; print(json.dumps(os.path.exists("/usr/lib/haywire")))'`, 'false'],
+  ['bash -c "cat /proc/self/comm"; curl -s file:///usr/lib/haywire/main.py; echo $?', 'cat\n37'],
+  ['id -un; in-container id -un', 'root\nnobody'],
+])("a user's command has the node's files and the sidecar's tools: %s", async (command, output) => {
+  expect(await runFor('node', 'command', command, { access: open(), signal: untilEnd() })).toBe(output)
 })
 
 test("the node's main process inherits no orphan, not even when its sidecar stops", async () => {

@@ -27,6 +27,7 @@ export async function createSidecar(node: ContainerAccess): Promise<void> {
   const { Config, AppArmorProfile } = await docker.getContainer(node.id).inspect()
   const variables = (Config.Env ?? []).map(entry => entry.split(/=(.*)/s, 2) as [string, string?])
   const environment = Object.fromEntries(variables.filter(([name]) => ofImage.test(name) && name !== 'LD_PRELOAD'))
+  const image = { user: Config.User, directory: Config.WorkingDir, environment: { PATH: usualPath, ...environment } }
   const [main] = node.networks
   const [kind = '', ...words] = Config.Healthcheck?.Test ?? []
   const healthCheck = { CMD: words, 'CMD-SHELL': ['sh', '-c', ...words] }[kind]
@@ -35,7 +36,7 @@ export async function createSidecar(node: ContainerAccess): Promise<void> {
     name: sidecarName(node),
     Env: [
       ...variables.flatMap(([name, value = '']) => (ofImage.test(name) ? [] : `${name}=${value}`)),
-      `HAYWIRE_IMAGE=${JSON.stringify({ user: Config.User, environment: { PATH: usualPath, ...environment } })}`,
+      `HAYWIRE_IMAGE=${JSON.stringify(image)}`,
       // A target file refers to it instead of copying it, because it may contain a password.
       ...(healthCheck ? [`HAYWIRE_HEALTH_CHECK=in-container ${healthCheck.map(quote).join(' ')}`] : []),
       'HAYWIRE_CGROUPS=/proc/1/root/sys/fs/cgroup',
