@@ -10,6 +10,7 @@ import { codeEnding } from '../../harness/host/code-ending.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { watchCrowd } from '../../harness/probes/crowd.ts'
+import { watchNodeStalls } from '../../harness/engine/node-stalls.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { watchFromHere } from '../../harness/probes/from-here.ts'
 
@@ -37,6 +38,7 @@ raisePriority()
 const watching = watchFromHere({
   doors: systemOf(context.target).doors(context.target),
   crowd,
+  nodeStalls: watchNodeStalls(context.target),
   clock: clockOf(context),
   emit: samples.emit,
   signal: stop.signal,

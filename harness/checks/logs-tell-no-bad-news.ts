@@ -6,7 +6,7 @@ import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, nodesOf, readingsOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
 import { conclude, finding, type Finding } from './analysis/findings.ts'
-import { explainedBy, explainedByHost } from './tolerances/overloaded-host.ts'
+import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overloaded-host.ts'
 import { floodsIn, logVolume } from './analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from './analysis/logs.ts'
 import { atTime, fromTo } from './analysis/say.ts'
@@ -29,18 +29,13 @@ const kernelErrors: Tolerance = {
   allows: 'an error of the kernel that is not listed as fatal',
   reason: 'Most servers log some errors about their hardware at every boot.',
 }
-const errorUnderOverload: Tolerance = {
-  name: 'error-under-overload',
-  allows: 'an unexpected error counts as unknown if the test host was overloaded when it was first and last logged',
-  reason: 'A twin that gets no CPU misses its own timeouts and logs that. This never applies to a fatal line.',
-}
 
 export const noFatalLogLines: Check = {
   name: 'logs-tell-no-bad-news',
   title: 'No unexpected errors in logs',
   statement: 'The product logs no fatal line, and no error that is not listed as expected.',
   bounds: [],
-  tolerances: [lateStart, expectedLines, kernelErrors, errorUnderOverload, logVolume],
+  tolerances: [lateStart, expectedLines, kernelErrors, logVolume],
   needs: ['root-shell', 'python'],
   applies: view => evidenceOf(view).samples.has('logs'),
   judge(view) {
@@ -125,16 +120,17 @@ function judge(
         `(${sinceFault(view, line.t)}): ${inOneLine(line.text)}`,
       line.t,
     )
+    // A node that gets no CPU misses its own timeouts, and logs that at about the same time.
     const moments = [line.t, line.last ?? (line.times > 1 ? Infinity : line.t)]
     const busy =
       !bad &&
       explainedByHost(
         view,
-        moments.map(t => ({ byMs: 0, from: t, to: t })),
+        moments.map(t => ({ byMs: 0, from: t - soonMs, to: t + soonMs })),
       )
     if (busy) {
       missing.push(explainedBy(busy, told))
-      tolerated.push(errorUnderOverload)
+      tolerated.push(overloadedHost)
     } else broken.push(told)
   }
   // The last seconds of a log may not have reached the disk before the power loss.

@@ -13,12 +13,15 @@ const hostPeriodMs = 1000
 export async function watchFromHere({
   doors: endpoints,
   crowd,
+  nodeStalls,
   clock,
   emit,
   signal,
 }: {
   doors: Endpoint[]
   crowd: Crowd
+  /** how long each node has had no CPU since the previous call, in ms */
+  nodeStalls?: () => Record<string, number>
   clock: RunClock
   emit: Emit
   signal: AbortSignal
@@ -53,6 +56,7 @@ export async function watchFromHere({
   everyPeriod(
     hostPeriodMs,
     ({ t }) => {
+      const stalledMs = nodeStalls?.() ?? {}
       emit({
         t,
         probe: 'host',
@@ -60,6 +64,7 @@ export async function watchFromHere({
         value: {
           lateMs: rounded(percentile99(punctuality.slipsMs)),
           waitMs: rounded(crowd.waitMs()),
+          ...(Object.keys(stalledMs).length > 0 && { stalledMs }),
           missed: punctuality.missed,
           load: loadavg()[0],
         },

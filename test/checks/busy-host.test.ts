@@ -82,12 +82,12 @@ test('it explains only assertions that timed out or observed nothing', () => {
 })
 
 test('an overloaded host explains what was late, and does not affect what was on time', () => {
-  // For a tenth of the time; the client says how late it is as well, and nothing about CPUs.
+  // The client says how late it is as well, and nothing about CPUs.
   const crowded = (events: HistoryEvent[]): HistoryEvent[] =>
     events.flatMap(event =>
       event.type === 'sample' && event.probe === 'host'
         ? [
-            { ...event, value: { lateMs: 3, waitMs: event.t % 10_000 < 1000 ? 700 : 20, load: 30 } },
+            { ...event, value: { lateMs: 3, waitMs: 700, stalledMs: { [secondary]: 900 }, load: 30 } },
             { ...event, from: 'client' },
           ]
         : event,
@@ -98,20 +98,6 @@ test('an overloaded host explains what was late, and does not affect what was on
   ).toEqual([['unknown', 'the test host was overloaded']])
   expect(late.spoiled).toContain('the test host was overloaded')
   expect(judged(crowded(tell(plannedHandover))).verdicts.every(({ verdict }) => verdict === 'pass')).toBe(true)
-})
-
-test('a host that was overloaded for a moment explains what was late then, and nothing else', () => {
-  const slow = { ...plannedHandover, bounds: { ...plannedHandover.bounds, hostCrowdedMs: 150, convergenceMs: 2000 } }
-  const crowded = (from: number, to: number): string | undefined =>
-    judged(
-      tell(slow).map(event =>
-        event.type === 'sample' && event.probe === 'host'
-          ? { ...event, value: { lateMs: 3, waitMs: event.t >= from && event.t <= to ? 200 : 20, load: 30 } }
-          : event,
-      ),
-    ).verdicts.find(verdict => (verdict as { check?: string }).check === 'cluster-converges')?.verdict
-  expect(crowded(0, 0)).toBe('fail')
-  expect(crowded(27_000, 28_000)).toBe('unknown')
 })
 
 test('answers that come late on a busy host are no refusals; a service that hangs is', () => {

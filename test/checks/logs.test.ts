@@ -238,7 +238,7 @@ test("an error that came while the host stood still is not known to be the produ
 
 test('nor is one on a host that was overloaded throughout; a fatal line still fails', () => {
   const crowded = sampleSeries(0, 30, 1000, seconds =>
-    sample(seconds, 'host', { lateMs: 3, waitMs: 900 }, { from: 'harness' }),
+    sample(seconds, 'host', { lateMs: 3, waitMs: 900, stalledMs: { [secondary]: 800 } }, { from: 'harness' }),
   )
   const told = (line: object): unknown =>
     verdictOn({ logs: lists, bounds: { hostLateMs: 500 } }, [

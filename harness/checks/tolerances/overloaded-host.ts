@@ -7,10 +7,8 @@ import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
 import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/say.ts'
+import { hostPeriodMs, stallsOf } from '../analysis/stalls.ts'
 import { watchOf } from '../analysis/watch.ts'
-
-/** The time between two samples of the host. */
-const periodMs = 1000
 
 /** The default if the history has no `hostLateMs`. */
 const usualLateMs = 500
@@ -43,14 +41,14 @@ export const busyHost = memoized((view): Finding | undefined => {
   return lateHost(view) ?? (p95 && p95.lateMs > crowdLimit(view).limit ? crowded(view, p95) : undefined)
 })
 
-/** Like `busyHost`, but also set if the host was late or overloaded at each of these moments. */
+/** Set if the host was late or overloaded at each of these moments. Without any, it is the same as `busyHost`. */
 export function lateWithHost(view: ScenarioView, moments: readonly number[]): Finding | undefined {
-  const busy = busyHost(view)
-  if (busy || moments.length === 0) return busy
+  if (moments.length === 0) return busyHost(view)
   const crowds = crowdedSamples(view)
   const around = (moment: number): Lateness | undefined =>
     crowds.find(({ t }) => moment >= t - crowdLastsMs && moment <= t + aroundMs)
   if (!moments.every(moment => stoodStill(view, moment) || around(moment))) return undefined
+  if (lateHost(view)) return lateHost(view)
   const crowd = moments.map(around).find(sample => sample !== undefined)
   return crowd
     ? crowded(view, crowd)
@@ -62,35 +60,35 @@ export function lateWithHost(view: ScenarioView, moments: readonly number[]): Fi
       )
 }
 
-/** Serving a page, or one step of a failover, waits for a CPU a few dozen times. */
-const turns = 60
-
 export const overloadedHost: Tolerance = {
   name: 'overloaded-host',
   allows:
-    `a missed time limit counts as unknown if it was missed by no more than the test host's measured delay: ` +
-    `the time that probes stalled, plus ${turns} times the wait for a CPU`,
+    'a missed time limit counts as unknown if it was missed by no more than the time for which the probes, ' +
+    'or a node on the test host, stood still meanwhile; so does an error that is not fatal and was logged then',
   reason:
     'Probes and twins run late on an overloaded host. This never produces a pass, and never explains a wrong result.',
 }
 
-/** Why the host explains all of these missed limits; undefined if one was missed by more than the host's delay. */
+/** Why the host explains all of these missed limits; undefined if one was missed by more than the measured stall. */
 export function explainedByHost(view: ScenarioView, missed: readonly MissedLimit[]): Finding | undefined {
   const reasons = missed.map(({ byMs, from, to }) => {
-    const during = (samples: Lateness[]): Lateness[] =>
-      samples.filter(({ t, lateMs }) => t >= from - aroundMs && t <= to + lateMs + aroundMs)
-    const stalls = during(lateSamples(view))
-    const [crowd] = during(crowdedSamples(view)).toSorted((a, b) => b.lateMs - a.lateMs)
-    const stoodMs = stalls.reduce((sum, { lateMs }) => sum + lateMs, 0)
-    if (byMs > stoodMs + turns * (crowd?.lateMs ?? 0)) return undefined
-    if (crowd) return crowded(view, crowd)
-    return (
-      stalls[0] &&
-      finding(`the test host stalled for ${sayMs(stoodMs)} in total; limit ${lateLimit(view).said}`, stalls[0].t)
-    )
+    const stalls = overloadsOf(view).filter(stall => stall.to >= from && stall.from <= to)
+    const stoodMs = stalls.reduce((sum, { ms }) => sum + ms, 0)
+    if (!stalls[0] || byMs > stoodMs) return undefined
+    const who = stalls.every(({ ofProbes }) => ofProbes) ? 'the probes' : 'a node'
+    return finding(`the test host was overloaded: ${who} had no CPU for ${sayMs(stoodMs)} in total`, stalls[0].to)
   })
   return reasons.includes(undefined) ? undefined : reasons[0]
 }
+
+/** The stalls beyond the limits. A node waits a little on any host, and its usual times include that. */
+const overloadsOf = memoized(view =>
+  stallsOf(view).flatMap(({ from, to, probesMs, nodeMs, waitMs }) => {
+    const late = probesMs > lateLimit(view).limit ? probesMs : 0
+    const starved = waitMs > crowdLimit(view).limit || nodeMs > hostPeriodMs / 2 ? nodeMs : 0
+    return late + starved > 0 ? [{ from, to, ms: Math.max(late, starved), ofProbes: late >= starved }] : []
+  }),
+)
 
 /** The host's largest delay around these moments, in ms: a late probe or a wait for a CPU. */
 export function delayOfHost(view: ScenarioView, moments: readonly number[]): number {
@@ -147,20 +145,25 @@ export function explainedBy(busy: Finding, { why, at, short }: Finding): Finding
  */
 const aroundMs = 5000
 
-/**
- * Why a scenario may be rerun: no check failed, and the host was overloaded throughout, or at the times of every
- * unknown verdict. Undefined otherwise.
- */
+/** Why a scenario may be rerun: no check failed, and the host was overloaded at the times of every unknown verdict. */
 export function hostOverloadIn(view: ScenarioView, verdicts: readonly Verdict[]): string | undefined {
   const unknowns = verdicts.filter(({ verdict }) => verdict === 'unknown')
   if (unknowns.length === 0 || verdicts.some(({ verdict }) => verdict === 'fail')) return undefined
-  const moments = unknowns.every(({ at }) => at.length > 0) ? unknowns.flatMap(({ at }) => at) : []
-  return lateWithHost(view, moments)?.why
+  const earlyEnd = view.end?.error === undefined ? [] : [view.end.t]
+  const reasons = unknowns.map(({ at, undecided }) => {
+    // An unknown that names no time, such as a missing limit, would come again on an idle host.
+    const moments = undecided === 'ended early' || at.length === 0 ? earlyEnd : at
+    const overload = moments.length > 0 ? lateWithHost(view, moments)?.why : undefined
+    return overload ?? (undecided === 'late host' ? 'the test host was overloaded' : undefined)
+  })
+  return reasons.includes(undefined) ? undefined : reasons[0]
 }
 
 /** Whether the host's probes were later than their limit around that moment. */
 export function stoodStill(view: ScenarioView, moment: number): boolean {
-  return lateSamples(view).some(({ t, lateMs }) => moment >= t - periodMs - lateMs - aroundMs && moment <= t + aroundMs)
+  return lateSamples(view).some(
+    ({ t, lateMs }) => moment >= t - hostPeriodMs - lateMs - aroundMs && moment <= t + aroundMs,
+  )
 }
 
 const lateSamples = memoized((view): Lateness[] => {

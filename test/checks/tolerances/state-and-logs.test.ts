@@ -133,7 +133,7 @@ describe('logs-tell-no-bad-news', () => {
   const error = (program: string, text: string) => ({
     told: [{ t: 12_000, last: 12_000, log: 'journal', program, priority: 3, text, times: 1 }],
   })
-  const overload = (seconds: number) => [sample(seconds, 'host', { lateMs: 1, waitMs: 900 })]
+  const overload = (seconds: number) => [sample(seconds, 'host', { lateMs: 900 })]
   const booted = { startedAt: 20_000 }
 
   test.each<[string, object, string[], HistoryEvent[]?]>([
@@ -143,7 +143,7 @@ describe('logs-tell-no-bad-news', () => {
     ['the same from another program', error('postgres', 'link down'), ['fail']],
     ['an error of the kernel', error('kernel', 'ACPI Error'), ['pass', 'kernel-errors']],
     ['a fatal one', error('kernel', 'Out of memory'), ['fail']],
-    ['an error during an overload', error('pcs', 'timeout'), ['unknown', 'error-under-overload'], overload(17)],
+    ['an error during an overload', error('pcs', 'timeout'), ['unknown', 'overloaded-host'], overload(17)],
     ['an error before an overload', error('pcs', 'timeout'), ['fail'], overload(19)],
     ['a fatal line during an overload', error('pcs', 'Out of memory'), ['fail'], overload(12)],
     ['80 lines a second after 10', log({ lines: 2400, usualPerSecond: 10 }), ['pass', 'log-volume']],

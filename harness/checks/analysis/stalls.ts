@@ -1,0 +1,33 @@
+// How long the probes, or the nodes that run on the test host, stood still. Only that can lengthen a measured time.
+import { isRecord, memoized, readingsOf } from './evidence.ts'
+import { wasHit } from './faults.ts'
+
+/** What one sample of the test host says about the time from `from` to `to`. All values are in ms. */
+export interface Stall {
+  from: number
+  to: number
+  /** how late the probes ran */
+  probesMs: number
+  /** how long the slowest node had no CPU */
+  nodeMs: number
+  /** how long a 50 ms task waited for a CPU */
+  waitMs: number
+}
+
+/** The time between two samples of the test host. */
+export const hostPeriodMs = 1000
+
+export const stallsOf = memoized((view): Stall[] =>
+  readingsOf(view, { probe: 'host' }, value => (isRecord(value) ? value : undefined)).readings.map(({ t, value }) => {
+    const [probesMs, waitMs] = [numberIn(value?.lateMs), numberIn(value?.waitMs)]
+    const period = { from: t - Math.max(hostPeriodMs, probesMs), to: t }
+    const nodes = isRecord(value?.stalledMs) ? Object.entries(value.stalledMs) : []
+    // A fault may take a node's CPU on purpose.
+    const unharmed = nodes.filter(([node]) => !wasHit(view, { node, ...period }, 0))
+    return { ...period, probesMs, waitMs, nodeMs: Math.max(0, ...unharmed.map(([, ms]) => numberIn(ms))) }
+  }),
+)
+
+function numberIn(value: unknown): number {
+  return typeof value === 'number' ? value : 0
+}
