@@ -15,6 +15,7 @@ import { addressOf } from '../../target.ts'
 import type { SlowProbe } from '../system.ts'
 import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { DescribedTarget } from './target.ts'
+import { displayed } from '../../text/displayed-text.ts'
 
 /** Each run starts processes on this host. */
 const everyMs = 1000
@@ -58,7 +59,9 @@ export function commandSampler(
     const ended = await runHere(command, { env, folder, limitMs: answerMs, ...(signal ? { signal } : {}) })
     if (signal?.aborted) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
-    return ended.stdout.includes(expect) ? replied : wrongReply('without the expected text')
+    return [ended.stdout, displayed(ended.stdout)].some(text => text.includes(expect))
+      ? replied
+      : wrongReply('without the expected text')
   }
   return samplerFor(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)
 }

@@ -1,9 +1,18 @@
 // The kinds of text that several parts of a generic cluster's target file share.
 import { z } from 'zod'
+import { dialectMistakeIn, inJavaScriptSyntax } from '../../text/pattern-dialects.ts'
 
 export const command = z.string().min(1, 'must be a command')
 
-export const pattern = z.string().min(1).refine(isPattern, 'must be a regular expression')
+export const pattern = z
+  .string()
+  .min(1)
+  .overwrite(inJavaScriptSyntax)
+  .refine(isPattern, 'must be a regular expression')
+  .superRefine((text, context) => {
+    const message = dialectMistakeIn(text)
+    if (message !== undefined) context.addIssue({ code: 'custom', message })
+  })
 
 /** A pattern for what a check ignores. One that matches everything would switch the check off. */
 export const selectivePattern = z

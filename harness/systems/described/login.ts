@@ -4,6 +4,7 @@ import { heldLogin } from '../../workload/held-login.ts'
 import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { required } from './records.ts'
 import type { DescribedTarget } from './target.ts'
+import { displayed } from '../../text/displayed-text.ts'
 
 const limitMs = 10_000
 
@@ -27,7 +28,7 @@ export function heldLogins({ onThisHost }: Pick<DescribedTarget, 'onThisHost'>):
         const ended = await run(useLogin, signal)
         if (ended.cutShort !== undefined) throw new Error(`\`useLogin\`: ${ended.cutShort}`)
         if (ended.code === 0) return { state: 'works', observed: 'exit code 0' }
-        const hasEnded = loginEnded !== undefined && new RegExp(loginEnded, 'm').test(ended.printed)
+        const hasEnded = loginEnded !== undefined && new RegExp(loginEnded, 'm').test(displayed(ended.printed))
         return { state: hasEnded ? 'ended' : 'broken', observed: said(ended) }
       },
       async close() {

@@ -15,6 +15,7 @@ import { clientVariables, userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
+import { displayed } from '../../text/displayed-text.ts'
 
 /** The sources of record lists, by their names in a history. */
 export const readBackBy = 'clients'
@@ -151,7 +152,8 @@ export class CommandWriter implements Writer {
 export function writeAnswerOf(ended: CommandExit, refused: string | undefined): CreateAnswer {
   if (ended.code === 0) return { phase: 'ok' }
   // A write that was killed here may still reach the cluster.
-  const said = ended.cutShort === undefined && refused !== undefined && new RegExp(refused, 'm').exec(ended.printed)
+  const said =
+    ended.cutShort === undefined && refused !== undefined && new RegExp(refused, 'm').exec(displayed(ended.printed))
   return said ? { phase: 'fail', error: said[0] } : { phase: 'info', error: sayEnded(ended) }
 }
 
