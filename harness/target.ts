@@ -187,6 +187,8 @@ export interface Target {
   versionCommand?: string
   /** a regular expression for the firewall rules that may change during a scenario */
   ignoreFirewallRules?: string
+  /** by the id of a check, why it does not apply to this cluster */
+  notApplicable?: Record<string, string>
   upgrade?: OwnUpgrade | SoftwarePackage
   capabilities: {
     /** the nodes can be partitioned with nft; otherwise iptables is used, if allowed */

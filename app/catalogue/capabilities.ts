@@ -181,6 +181,8 @@ function obstaclesOn(
   const changesNodes = upgradesForGood(target, { needs })
   const meets = needsMetBy(target)
   return concerning(target, checkNames, meets).map(check => {
+    const declared = target.notApplicable?.[check]
+    if (declared !== undefined) return [check, () => `not applicable: ${declared}`]
     const waiver = waived[check]
     if (waiver !== undefined) return [check, () => waiver]
     if (changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check))

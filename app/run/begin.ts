@@ -44,6 +44,7 @@ export function beginRun(
       twin,
       ...(target.simulator && { simulator: true }),
       ...(target.ignoreFirewallRules && { ignoreFirewallRules: target.ignoreFirewallRules }),
+      ...(target.notApplicable && { notApplicable: target.notApplicable }),
       ...systemOf(target).noted(target),
       client: client !== undefined,
       lacks: lackedBy(target),

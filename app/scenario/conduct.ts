@@ -79,7 +79,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     history,
     evidenceDir,
     signal,
-    without,
+    without: [...without, ...Object.keys(target.notApplicable ?? {})],
     changed: facts.changed,
     unwatched: needs => lackingFor(target, { needs }),
   })

@@ -10,6 +10,7 @@ import type { DescribedTarget } from '../../harness/systems/described/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target.ts'
 import { targetAliases } from '../aliases.ts'
+import { everyFaultProvenAndHealed } from '../../harness/checks/every-fault-proven-and-healed.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { documentContentOf, type Format } from '../input/content.ts'
 import { readAs, type ParseResult } from '../input/read.ts'
@@ -106,6 +107,13 @@ function formatFor(content: unknown): Format<Target> {
         path: ['words', label],
         message: `${name} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
       })
+    for (const check of Object.keys(target.notApplicable ?? {})) {
+      const path = ['notApplicable', check]
+      if (check === everyFaultProvenAndHealed.name)
+        context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
+      else if (!checks.some(known => known.name === check))
+        context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
+    }
   })
   const limits = [...new Set(checks.flatMap(({ bounds: limits }) => limits))]
   return { schema, aliases: targetAliases, kindOf: textKindOf, keysOf: { bounds: limits } }

@@ -21,9 +21,8 @@ export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: re
   const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
     name => checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
   )
-  const called = checks.flatMap(check =>
-    isCalledFor(check, view) && !view.run?.plan?.without?.includes(check.name) ? check.name : [],
-  )
+  const leftOut = [...(view.run?.plan?.without ?? []), ...Object.keys(view.run?.target?.notApplicable ?? {})]
+  const called = checks.flatMap(check => (isCalledFor(check, view) && !leftOut.includes(check.name) ? check.name : []))
   const wanted = names ?? [...new Set([...selected, ...called, ...namesInSteps(view)])]
   return wanted.map(name => ({
     ...(view.scenario === undefined ? {} : { scenario: view.scenario }),

@@ -26,6 +26,8 @@ export type RunEvent = {
     simulator?: boolean
     /** the pattern of the firewall rules that the snapshots of the nodes leave out */
     ignoreFirewallRules?: string
+    /** by the id of a check, why the target file says that it does not apply */
+    notApplicable?: Record<string, string>
     vip?: string
     /** the endpoints, if the target file defines them */
     doors?: NotedEndpoint[]

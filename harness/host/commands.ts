@@ -1,4 +1,5 @@
 // Runs a user's command on the test host. If it hangs or prints too much, it is killed with all its children.
+import { gistOf } from '../text/gist.ts'
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
 
@@ -63,6 +64,6 @@ export function runHere(
 
 /** Describes how the command ended, in one line. */
 export function sayEnded({ code, printed, cutShort }: CommandExit): string {
-  const last = printed.split('\n').at(-1)?.slice(0, 200) ?? ''
+  const last = gistOf(printed)
   return cutShort ?? `exit code ${code ?? 'none'}${last === '' ? '' : `: ${last}`}`
 }

@@ -211,6 +211,7 @@ const common = {
   // The system defines which labels and readings exist.
   words: z.record(z.string(), z.string().min(1)).optional(),
   unwatched: z.record(z.string(), z.string()).optional(),
+  notApplicable: z.record(z.string(), z.string().trim().min(1, 'must give the reason')).optional(),
   workload: workload.optional(),
 }
 

@@ -8,6 +8,7 @@ import type { JudgedRun } from '../verdict/conclusion.ts'
 import {
   combinedScope,
   countedScope,
+  lacking,
   notCheckedName,
   notCheckedTitle,
   sayNoLimit,
@@ -180,7 +181,7 @@ function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
 /** A check that was disabled with `--without` has a reason of its own. */
 function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
   const takenOut = runs.flatMap(({ report }) => report.without)
-  const titles = scope.notChecked
+  const titles = lacking(scope.notChecked)
     .filter(item => !takenOut.includes(notCheckedName(item)))
     .toSorted((a, b) => byImportance(notCheckedName(a), notCheckedName(b)))
     .map(notCheckedTitle)

@@ -1,17 +1,20 @@
 // What a run prints when it ends: the verdict with its scope, the reasons, the figures, and where the report is.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
+import { cutAtWord } from '../../harness/text/gist.ts'
 import { sayMs } from '../../harness/time/duration.ts'
-import type { Tally } from '../../harness/presentation.ts'
+import type { Glossary } from '../glossary.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending, ScenarioEnd } from '../run-file.ts'
-import { count, inShort, precise, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
+import { count, inShort, sayFirst } from '../say.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
-import { sayBreakdown } from '../verdict/figures.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
 import { notCheckedTitle, sayScope, type Scope } from '../verdict/scope.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
+import { figureLines } from './figure-lines.ts'
+import { logQuotesOf } from './log-quotes.ts'
+import { atMost, findingIn, reasonLines } from './reason-lines.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -23,23 +26,23 @@ export const words: Record<Ending, string> = {
   interrupted: 'INTERRUPTED',
 }
 
-export function endText(runDir: string, run: JudgedRun): string {
-  return [
-    '',
-    headline(run),
-    ...[
-      subject(run),
-      ...(run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`),
-      ...whyLines(run),
-      ...(run.verdict === 'unhealed' ? ['Run `haywire heal` to try again.'] : []),
-      ...outageLines(run),
-      ...run.made.flatMap(dataLossLine),
-      ...run.made.filter(tally => triedIn(tally) > 0).map(tallyLine),
-      ...scopeLines(run.scope),
-    ].map(line => `  ${line}`),
-    ...reportLines(runDir, run),
-    ...(run.verdict === 'pass' || run.again === undefined ? [] : [`rerun   ${run.again}`]),
-  ].join('\n')
+/** The length of the summary of one scenario, in lines. Instructions for healing by hand may exceed it. */
+const mostLines = { pass: 8, other: 15 }
+
+/** With a glossary, a failure quotes the nodes' logs. */
+export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): string {
+  const passed = run.verdict === 'pass'
+  const head = ['', headline(run), indented(subject(run))]
+  const facts = [
+    ...(run.verdict === 'unhealed' ? ['Run `haywire heal` to try again.'] : []),
+    ...figureLines(run),
+    ...plantedLine(run),
+  ]
+  const links = [...reportLines(runDir, run), ...(passed || run.again === undefined ? [] : [`rerun   ${run.again}`])]
+  const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
+  const why = whyLines(run, { room, quotes: glossary ? quoteLines(runDir, run, glossary) : [] })
+  const notes = passed ? noteLines(run.scope, room) : []
+  return [...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n')
 }
 
 /** `PASSED: 7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
@@ -49,7 +52,9 @@ export function headline({ verdict, scope, damage }: RunVerdict): string {
 
 /** One line for a scenario among several, once it has ended. */
 export function endingLine(scenario: ScenarioEnd): string {
-  const why = reasonsOf(scenario).slice(0, 1).map(inOneLine)
+  const reasons = reasonsOf(scenario)
+  const first = reasons[0]?.check === undefined ? reasons[0] : findingIn(reasons)
+  const why = first ? [inOneLine(first)] : []
   return [`${signs[scenario.verdict]} ${titleOf(scenario)}`, ...why].join(': ')
 }
 
@@ -79,41 +84,45 @@ function titleOf({ id, title }: ScenarioEnd): string {
   return oneLine(title ?? id)
 }
 
+function plantedLine({ planted = [] }: JudgedRun): string[] {
+  const defects = planted.map(({ name, what }) => `${name}: ${what}`)
+  return defects.length > 0 ? [oneLine(`planted defect: ${defects.join('; ')}`)] : []
+}
+
 /** The reasons of the run as a whole, then those of each scenario that did not pass. */
-function whyLines({ reasons, scenarios }: RunVerdict): string[] {
-  const ofRun = reasonLines(reasons.filter(({ scenario }) => scenario === undefined))
+function whyLines({ verdict, reasons, scenarios }: RunVerdict, options: { room: number; quotes: string[] }): string[] {
+  const fitted = (ending: Ending, all: Reason[]): string[] =>
+    ending === 'fail' ? atMost(options.room, reasonLines(all, options)) : reasonLines(all, options)
+  const ofRun = fitted(
+    verdict,
+    reasons.filter(({ scenario }) => scenario === undefined),
+  )
   if (scenarios.length === 1) return ofRun
   return [
     ...ofRun,
     ...scenarios
-      .filter(({ verdict }) => verdict !== 'pass')
+      .filter(scenario => scenario.verdict !== 'pass')
       .flatMap(scenario => [
         `${words[scenario.verdict]}  ${titleOf(scenario)}`,
-        ...reasonLines(reasonsOf(scenario)).map(line => `  ${line}`),
+        ...fitted(scenario.verdict, reasonsOf(scenario)).map(indented),
       ]),
   ]
 }
 
-const shownChecks = 4
-const shownLines = 8
-
-/** Every reason that is not a check's, and the first few that are. */
-function reasonLines(reasons: Reason[]): string[] {
-  const hidden = reasons.filter(({ check }) => check !== undefined).slice(shownChecks)
-  return reasons.flatMap(reason => {
-    if (hidden.includes(reason)) return reason === hidden[0] ? rest(hidden.length, 'check') : []
-    if (reason.check !== undefined) return checkLines(reason)
-    const lines = plain(reason.why).trim().split('\n')
-    return [...lines.slice(0, shownLines), ...rest(lines.length - shownLines, 'line')]
-  })
+function quoteLines(runDir: string, { reasons, scenarios, takes }: JudgedRun, glossary: Glossary): string[] {
+  const [only, ...more] = scenarios
+  const finding = findingIn(reasons)
+  if (!finding || !only || more.length > 0) return []
+  return logQuotesOf(join(runDir, takes?.[only.id] ?? '.'), finding.check, glossary).map(
+    ({ t, node, text }) => `${node} logged at ${sayMs(t)}: ${cutAtWord(text, 200)}`,
+  )
 }
 
-function checkLines(reason: Reason): string[] {
-  const { check, title, verdict, details = [] } = reason
-  const more = [...details.slice(0, shownLines).map(oneLine), ...rest(details.length - shownLines, 'line')]
-  const lines = [oneLine(`${check}: ${inShort(reason)}`), ...more.map(indented)]
-  if (title === undefined) return lines
-  return [`${verdict === 'fail' ? signs.fail : signs.inconclusive} ${oneLine(title)}`, ...lines.map(indented)]
+/** How a pass is weaker than it looks. The remedy that ends a note in parentheses is left to the report. */
+function noteLines({ caveats }: Scope, room: number): string[] {
+  const shown = caveats.slice(0, Math.max(1, room)).map(caveat => oneLine(caveat.replace(/ \([^()]*`[^()]*\)$/, '')))
+  const more = rest(caveats.length - shown.length, 'note')
+  return shown.map((note, index) => [`note: ${note}`, ...(index === shown.length - 1 ? more : [])].join('; '))
 }
 
 function indented(line: string): string {
@@ -122,40 +131,6 @@ function indented(line: string): string {
 
 function rest(number: number, thing: string): string[] {
   return number > 0 ? [`and ${count(number, `more ${thing}`)}, in the report`] : []
-}
-
-/** The outage of each fault if there are few, otherwise the longest. */
-function outageLines({ outages, sightings }: RunVerdict): string[] {
-  const longest = outages.toSorted((a, b) => b.ms - a.ms).slice(0, 1)
-  const few = outages.length <= 4
-  return (few ? outages : longest).flatMap(outage => {
-    const { id, fault, node, alsoFaults = [], ms, errorMs, boundMs } = outage
-    const length = `${few || ms === 0 ? '' : 'at most '}${sayOutage(ms, errorMs)}`
-    const others = alsoFaults.length > 0 ? ` and ${count(alsoFaults.length, 'simultaneous fault')}` : ''
-    const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
-    const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
-    return [
-      oneLine(`outage: ${length} after ${fault} on ${node}${others}${sayCounted(outage)}${limit}`),
-      ...(breakdown === '' ? [] : [`  ${breakdown}`]),
-    ]
-  })
-}
-
-function dataLossLine({ thing, lost, dataLoss }: Tally): string[] {
-  if (!dataLoss) return []
-  const amount = lost?.length ? `${precise(dataLoss.ms)}, ${count(lost.length, thing)}` : 'none'
-  return [`data loss: ${amount} (limit ${sayMs(dataLoss.limitMs)})`]
-}
-
-function tallyLine({ thing, acknowledged, refused, unknown, lost, staleCopies, dataLoss }: Tally): string {
-  const fate =
-    lost === null
-      ? 'not read back'
-      : lost.length === 0
-        ? 'none lost'
-        : `${lost.length} ${dataLoss?.accepted ? 'lost within the limit' : 'LOST'} (${sayFirst(lost.map(oneLine), 5)})`
-  const stale = staleCopies ? `, but some are MISSING on ${oneLine(staleCopies.join(', '))}` : ''
-  return `${thing}s: ${acknowledged} acknowledged, ${fate}${stale}; ${refused} refused, ${unknown} unknown`
 }
 
 const shownGroups = 6

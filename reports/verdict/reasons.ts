@@ -36,7 +36,9 @@ export function reasonsOf(scenario: ScenarioEnd): Reason[] {
   if (verdict !== 'fail' && verdict !== 'inconclusive') return [...first, ...own, ...host]
   const cutShort = unknown('ended early').length
   const because = cutShort === 0 ? '' : `${count(cutShort, 'check')} inconclusive because `
-  const early = endedEarly === undefined ? [] : [{ why: `${because}the scenario ended early: ${endedEarly}` }]
+  // The polls below the first line repeat the assertion that failed.
+  const ending = failed.length > 0 ? endedEarly?.split('\n')[0] : endedEarly
+  const early = endedEarly === undefined ? [] : [{ why: `${because}the scenario ended early: ${ending}` }]
   const unexplained = failures.length === 0 && early.length === 0
   return [...first, ...(unexplained ? own : []), ...early, ...unknown(undefined), ...host]
 }

@@ -32,25 +32,30 @@ export interface RunScope extends Scope {
 }
 
 /** A whole check, or one assertion of a check that was otherwise judged. */
-export type NotChecked = { scenario?: string; why: string } & (
-  | { check: string; title?: string }
-  | { assertion: string }
-)
+export type NotChecked = {
+  scenario?: string
+  why: string
+  /** the target file says so, and `--strict` accepts it */
+  notApplicable?: true
+} & ({ check: string; title?: string } | { assertion: string })
 
 /** Whether `--strict` refuses a run, and an acceptance report accepts it only with reservations. */
 export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial<RunScope>): boolean {
-  return notChecked.length + noLimit.length + skipped.length > 0
+  return lacking(notChecked).length + noLimit.length + skipped.length > 0
 }
 
 /** `7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
 export function sayScope(scope: Scope & Partial<RunScope>): string {
-  const { passed, failed, undecided, notChecked } = scope
+  const { passed, failed, undecided } = scope
+  const notChecked = lacking(scope.notChecked)
+  const declared = scope.notChecked.filter(({ notApplicable }) => notApplicable)
   const counts = (
     [
       [failed, 'failed'],
       [undecided, 'inconclusive'],
       [passed, 'passed'],
       [notChecked.length, `not checked (${sayTopics(notChecked)})`],
+      [declared.length, `not applicable (${sayTopics(declared)})`],
     ] as const
   )
     .filter(([number]) => number > 0)
@@ -63,7 +68,7 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
 
 /** The part of `sayScope` that is about what was left out. */
 export function sayLeftOut(scope: Scope & Partial<RunScope>): string {
-  const { notChecked } = scope
+  const notChecked = lacking(scope.notChecked)
   const checks = notChecked.length > 0 ? [`${notChecked.length} not checked (${sayTopics(notChecked)})`] : []
   return [...checks, ...sayGaps(scope)].join('; ')
 }
@@ -72,6 +77,11 @@ export function sayLeftOut(scope: Scope & Partial<RunScope>): string {
 export function sayNoLimit({ noLimit }: Scope): string {
   const longest = roughly(Math.max(0, ...noLimit.map(({ ms }) => ms)))
   return `no limit set for ${noLimit.length === 1 ? `the ${longest} outage` : `${noLimit.length} outages of up to ${longest}`}`
+}
+
+/** What was not checked although it applies. */
+export function lacking(notChecked: NotChecked[]): NotChecked[] {
+  return notChecked.filter(({ notApplicable }) => !notApplicable)
 }
 
 export function notCheckedName(item: NotChecked): string {
@@ -181,6 +191,11 @@ function notCheckedIn(
   const judged = new Set(verdicts.map(({ check }) => check))
   const steps = view.outline.filter(isLeftOut)
   const unjudged = [
+    ...Object.entries(view.run?.target?.notApplicable ?? {}).map(([check, reason]) => ({
+      check,
+      why: `not applicable: ${reason}`,
+      notApplicable: true as const,
+    })),
     ...(view.begin?.unseen ?? []),
     ...(view.begin?.promises ?? []).flatMap(name => {
       const why = judged.has(name) ? undefined : view.unwatched.get(name)

@@ -59,6 +59,16 @@ export function byImportance(one: string, other: string): number {
   return rankOf(one) - rankOf(other)
 }
 
+/** Sorts failed checks so that a cause precedes its effects. Two primaries lose data, and never the reverse. */
+export function byCause(one: string, other: string): number {
+  const isCause = (name: string): number => Number(topicsOf([name]).includes('split brain'))
+  return isCause(other) - isCause(one) || byImportance(one, other)
+}
+
+export function isAboutDataLoss(check: string): boolean {
+  return topicsOf([check]).includes('data loss')
+}
+
 /** Each topic once, the most important first. A name without a topic stands for itself. */
 export function topicsOf(names: string[]): string[] {
   return [

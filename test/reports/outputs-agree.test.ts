@@ -148,7 +148,7 @@ test('a run-wide check that fails fails the run, although its scenario passed', 
   const folder = recordRun({ more: [splitBrain] })
   expect(runJson(folder)).toMatchObject({ verdict: 'fail', exitCode: 1, scenarios: [{ verdict: 'pass' }] })
   expect(await outputsOf(folder)).toEqual(expected('fail', 1))
-  expect(consoleOf(folder)).toContain('\n  ✗ Between\n    between: two\n')
+  expect(consoleOf(folder)).toContain('\n  ✗ Between (between)\n    two\n')
 })
 
 test('every output has the same outage', async () => {

@@ -159,7 +159,7 @@ export async function runRepeatedly(
       await allureDone()
       await writeConcludedReports(attempts[0].runDir, glossary())
     }
-    say(endText(attempts[0].runDir, concluded))
+    say(endText(attempts[0].runDir, concluded, glossary()))
     return concluded
   }
 

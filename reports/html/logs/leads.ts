@@ -8,7 +8,7 @@ export type Lead = Pick<LogLine, 't' | 'node' | 'text'>
 /** The words with which replicated stores say that they drop data, or start from what a crash has left. */
 const discardWords = [
   /\b(?:full resync|resynchronization not accepted|flushing old data|state transfer required)\b/i,
-  /\b(?:rewinding|rewound|diverged|truncat(?:ed|ing)|roll(?:ed|ing) back|corrupt(?:ed)?)\b/i,
+  /\b(?:rewinding|rewound|diverged|truncat(?:ed|ing)|roll(?:ed |ing )?back|corrupt(?:ed)?)\b/i,
   /\b(?:crash recovery|not properly shut down|redo done|recovered position)\b/i,
 ]
 const most = { lines: 4, characters: 200 }

@@ -8,14 +8,14 @@ const levels: [level: Level, priorities: string[], marks: RegExp][] = [
     'error',
     ['emergency', 'alert', 'critical', 'error'],
     anyOf(
-      /\b(?:ERROR|FATAL|PANIC|CRITICAL)\b|^Traceback \(| [EC] \| /,
+      /\b(?:ERROR|FATAL|PANIC|CRITICAL)\b|^Traceback \(| [EC] \| |"s":"[EF]"/,
       /(?:\[|"level":"|level=|^\s*)(?:[Ee]rror|ERR|FTL|crit|alert|emerg|fatal|panic)[\]":\s]/,
     ),
   ],
   [
     'warning',
     ['warning'],
-    anyOf(/\bWARN(?:ING)?\b| W \| |\.\d{3} # /, /(?:\[|"level":"|level=|^\s*)(?:[Ww]arn(?:ing)?|WRN)[\]":\s]/),
+    anyOf(/\bWARN(?:ING)?\b| W \| |\.\d{3} # |"s":"W"/, /(?:\[|"level":"|level=|^\s*)(?:[Ww]arn(?:ing)?|WRN)[\]":\s]/),
   ],
 ]
 /** Programs state the level within this many characters. */

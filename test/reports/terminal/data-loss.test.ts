@@ -10,11 +10,11 @@ function printed(tally: Pick<Tally, 'lost' | 'dataLoss' | 'staleCopies'>, tolera
   return endText('RUN', judged(events, run('pass'), { ...glossary, measure: () => ({ made }) }))
 }
 
-test('an accepted loss is in the headline and has a line of its own', () => {
+test('an accepted loss is in the headline and in the figures', () => {
   const dataLoss = { ms: 1920, limitMs: 8000, accepted: true }
   const text = printed({ lost: ['a', 'b'], dataLoss }, ['accepted-data-loss'])
   expect(text).toContain('1 check passed; data was lost within the limit\n')
-  expect(text).toContain('data loss: 1.92 s, 2 records (limit 8 s)\n  records: 9 acknowledged, 2 lost within the limit')
+  expect(text).toContain('2 lost within the limit (a, b); 0 refused, 0 unknown; data loss: 1.92 s (limit 8 s)')
 })
 
 test('without a loss, the line appears only if the target sets the limit', () => {

@@ -65,10 +65,10 @@ test('a failure is followed by the lines that prove it, and by the other finding
   })
   const events = [...begin, verdict('unnamed', 'fail', why, rest), ended]
   expect(printed(events, { verdict: 'fail' }).slice(2, 6)).toEqual([
-    '  unnamed: register 1 is stale; and 1 more',
-    '    set "v1"',
-    '    get returned no value',
-    '    licence: -"2026" +"2027"',
+    '  register 1 is stale; and 1 more',
+    '  set "v1"',
+    '  get returned no value',
+    '  licence: -"2026" +"2027"',
   ])
 })
 
@@ -102,8 +102,9 @@ test('failed checks are shown beside an incomplete heal, and stay text', () => {
   const why = 'what the workload made is left\n  by hand: delete hw-*'
   expect(printed([...begin, ...healed, ended, ...failed], { verdict: 'unhealed', why })).toEqual([
     'NOT HEALED: 5 checks failed',
-    ...['a', 'b', 'c', 'd'].flatMap(check => [`✗ ${check.toUpperCase()}`, `  ${check}: two … for 3 s`]),
-    'and 1 more check, in the report',
+    '✗ A (a)',
+    '  two … for 3 s',
+    'also failed: B (b), C (c), D (d), …',
     ...why.split('\n'),
     'Run `haywire heal` to try again.',
     outage,
@@ -121,8 +122,8 @@ test('a failure says how many checks it left inconclusive, and why', () => {
   ]
   expect(printed(events, { verdict: 'fail' })).toEqual([
     'FAILED: 1 check failed, 12 inconclusive',
-    '✗ Service is held',
-    '  service-is-held: nobody',
+    '✗ Service is held (service-is-held)',
+    '  nobody',
     '12 checks inconclusive because the scenario ended early: nobody took over',
     outage,
   ])
@@ -147,9 +148,6 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
   expect(printed(events, { verdict: 'pass' }, long)).toEqual([
     'PASSED: 1 check passed, 3 not checked (data loss, recovery, the page); no limit set for the 540 s outage',
     'outage: 540.0 s ± 14 ms after power-off on a',
-    'not checked: Cluster converges, No acknowledged record lost (no command)',
-    'not checked: the page (no page)',
-    'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
     'note: durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive',
   ])
   const [scenario] = reportOf(events, judged(events, run('pass'), long), long).scenarios
@@ -188,7 +186,7 @@ test('a note names the pattern of the ignored firewall rules', () => {
   ])
 })
 
-test('tolerances that were applied are in run.json, on the console and in the report', () => {
+test('tolerances that were applied are in run.json and in the report, but not on the console', () => {
   const tolerance = { name: 'lost-packet', allows: 'one request without an answer', reason: 'Networks lose packets.' }
   const checks = [
     { name: 'no-gap', statement: '', bounds: [], tolerances: [tolerance, { ...tolerance, name: 'unused' }] },
@@ -197,10 +195,7 @@ test('tolerances that were applied are in run.json, on the console and in the re
   const events = [...begin, ended, verdict('no-gap', 'pass', 'none', { tolerances: ['lost-packet'] })]
   const result = judged(events, run('pass'), known)
   expect(result.scope.tolerances).toEqual([{ ...tolerance, check: 'no-gap' }])
-  expect(printed(events, { verdict: 'pass' }, known)).toEqual([
-    'PASSED: 1 check passed',
-    'tolerances applied: lost-packet (see `haywire list`)',
-  ])
+  expect(printed(events, { verdict: 'pass' }, known)).toEqual(['PASSED: 1 check passed'])
   expect(htmlReport(reportOf(events, result, known), new Exhibits(temporaryFolder()))).toContain(
     'lost-packet</span>: applied in no-gap. Allows: one request without an answer. Networks lose packets.',
   )
@@ -229,10 +224,10 @@ test('simultaneous faults share one line, with reads, writes and kept connection
   const limits = { outageMs: 10_000, writeStallMs: 20_000 }
   const events = [runEvent, { ...scenarioBegin, bounds: limits }, ended, verdict('views-agree', 'pass', '')]
   expect(printed(events, { verdict: 'pass' }, measuring(16_000)).slice(1)).toEqual([
-    'outage: 16.00 s ± 50 ms after isolate on a and 2 simultaneous faults (limit 20 s)',
-    '  reads 3.80 s, writes 16.00 s, kept connections 16.00 s',
+    'outage: 16.00 s ± 50 ms after isolate on a and 2 simultaneous faults (limit 20 s); ' +
+      'reads 3.80 s, writes 16.00 s, kept connections 16.00 s',
   ])
-  expect(printed(events, { verdict: 'pass' }, measuring(3850))).toHaveLength(2)
+  expect(printed(events, { verdict: 'pass' }, measuring(3850))[1]).toMatch(/\(limit 20 s\)$/)
 })
 
 test('of several scenarios, each that did not pass has its reasons', () => {
@@ -244,11 +239,26 @@ test('of several scenarios, each that did not pass has its reasons', () => {
     'FAILED: 1 check failed; 1 scenario skipped',
     '  0 of 2 scenarios passed',
     '  FAILED  power loss hands over',
-    '    ✗ No split brain',
-    '      one-active-at-a-time: two for 3 s',
+    '    ✗ No split brain (one-active-at-a-time)',
+    '      two for 3 s',
     '  SKIPPED  ssm/cut',
     '    the target has no nft',
     'run     RUN',
     'rerun   npx haywire run ssm/power-loss --target lab',
   ])
+})
+
+test('a pass has at most 8 lines, and a failure at most 15 that begin with the cause', () => {
+  const many = Array.from({ length: 20 }, (_, index) => `item-${index}`)
+  const wordy = { ...glossary, caveats: () => many.map(item => `${item} is weak (add \`expect\`)`) }
+  const started = [runEvent, { ...scenarioBegin, unseen: many.map(check => ({ check, why: check })) }, ...healed]
+  const summary = (ending, events) => endText('RUN', judged([...started, ...events], run(ending), wordy)).split('\n')
+  const pass = summary('pass', [ended, verdict('views-agree', 'pass', '')])
+  expect(pass).toHaveLength(8)
+  expect(pass.at(-2)).toBe('  note: item-2 is weak; and 17 more notes, in the report')
+  const checks = [...many, 'no-acknowledged-account-lost', 'one-active-at-a-time']
+  const failed = checks.map(check => verdict(check, 'fail', 'wrong', { short: 'wrong', details: many }))
+  const failure = summary('fail', [endedBy(many.join('\n')), ...failed])
+  expect(failure).toHaveLength(15)
+  expect(failure[3]).toBe('  ✗ No split brain (one-active-at-a-time)')
 })

@@ -1,0 +1,42 @@
+// The figures of the console's summary: one line for the outage, and one for the written data.
+import type { Tally } from '../../harness/presentation.ts'
+import { sayMs } from '../../harness/time/duration.ts'
+import { oneLine } from '../redact.ts'
+import { count, precise, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
+import { sayBreakdown } from '../verdict/figures.ts'
+import { isAboutDataLoss } from '../verdict/topics.ts'
+import type { RunVerdict } from '../verdict/verdict.ts'
+
+export function figureLines(run: RunVerdict): string[] {
+  const isDoubted = run.reasons.some(({ check = '' }) => isAboutDataLoss(check))
+  const tallies = run.made.filter(tally => triedIn(tally) > 0).map(tally => sayTally(tally, isDoubted))
+  return [sayLongestOutage(run), tallies.join(' · ')].filter(line => line !== '').map(oneLine)
+}
+
+function sayLongestOutage({ outages, sightings }: RunVerdict): string {
+  const [outage] = outages.toSorted((a, b) => b.ms - a.ms)
+  if (!outage) return ''
+  const { id, fault, node, alsoFaults = [], ms, errorMs, boundMs } = outage
+  const which = outages.length > 1 ? `longest of ${outages.length} outages` : 'outage'
+  const others = alsoFaults.length > 0 ? ` and ${count(alsoFaults.length, 'simultaneous fault')}` : ''
+  const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
+  const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
+  const after = `after ${fault} on ${node}${others}${sayCounted(outage)}`
+  return `${which}: ${sayOutage(ms, errorMs)} ${after}${limit}${breakdown && `; ${breakdown}`}`
+}
+
+/** "None lost" would contradict a check of data loss that did not pass for another reason. */
+function sayTally(tally: Tally, isDoubted: boolean): string {
+  const { thing, acknowledged, refused, unknown, lost, staleCopies, dataLoss } = tally
+  const fate = isDoubted && lost?.length === 0 ? '' : `, ${sayLost(tally)}`
+  const stale = staleCopies ? `, but some are MISSING on ${staleCopies.join(', ')}` : ''
+  const window =
+    dataLoss && `; data loss: ${lost?.length ? precise(dataLoss.ms) : 'none'} (limit ${sayMs(dataLoss.limitMs)})`
+  return `${thing}s: ${acknowledged} acknowledged${fate}${stale}; ${refused} refused, ${unknown} unknown${window ?? ''}`
+}
+
+function sayLost({ lost, dataLoss }: Tally): string {
+  if (lost === null) return 'not read back'
+  if (lost.length === 0) return 'none lost'
+  return `${lost.length} ${dataLoss?.accepted ? 'lost within the limit' : 'LOST'} (${sayFirst(lost)})`
+}

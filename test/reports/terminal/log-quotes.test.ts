@@ -1,0 +1,17 @@
+// A failure quotes what each node logged about it, and nothing that the node logs all the time.
+import { expect, test } from 'vitest'
+import { levelOf } from '../../../reports/html/logs/meaning.ts'
+import { linesAround } from '../../../reports/terminal/log-quotes.ts'
+
+test('each node is quoted once, by its nearest unusual line', () => {
+  const lines = [
+    [1, 'a', 'WARNING: no TLS'],
+    [6, 'c', 'ERROR: long before'],
+    [28, 'a', '{"s":"W","msg":"DNS resolution is slow"}'],
+    [30, 'a', 'WARNING: no TLS'],
+    [30, 'b', 'connection accepted'],
+    [31, 'b', 'Entering MASTER STATE'],
+    [35, 'b', 'ERROR: later'],
+  ].map(([seconds, node, text]) => ({ t: seconds * 1000, node, text, pattern: text, level: levelOf('info', text) }))
+  expect(linesAround([30_000], 5000, lines)).toEqual([lines[5], lines[2]])
+})
