@@ -64,6 +64,9 @@ export interface ProductLog {
   lists: LogLists
 }
 
+/** A longer line is cut to this length, here and in logs.py. */
+export const lineCharacters = 100_000
+
 /** The syslog priority `err`. A line with this or a lower number counts as an error. */
 export const errorPriority = 3
 

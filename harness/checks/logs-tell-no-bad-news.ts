@@ -2,6 +2,7 @@
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { fatalPatternIn, errorPriority, matches, type LogLists } from '../logs.ts'
+import { cutAtWord } from '../text/gist.ts'
 import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, nodesOf, readingsOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
@@ -117,7 +118,7 @@ function judge(
     const times = line.times > 1 ? `, ${line.times} times` : ''
     const told = finding(
       `${node}: ${line.program} logged ${what} in ${line.log} ${atTime(line.t)}${times} ` +
-        `(${sinceFault(view, line.t)}): ${inOneLine(line.text)}`,
+        `(${sinceFault(view, line.t)}): ${inOneLine(line.text, bad?.pattern)}`,
       line.t,
     )
     // A node that gets no CPU misses its own timeouts, and logs that at about the same time.
@@ -143,8 +144,12 @@ function judge(
   }
 }
 
-/** The first and last line of a multi-line entry. A traceback has its error in the last. */
-function inOneLine(text: string): string {
+const quotedCharacters = 300
+
+/** The first and last line of an entry, since a traceback has its error in the last. Of a long one, what matched. */
+function inOneLine(text: string, pattern = ''): string {
   const lines = text.split('\n').map(line => line.trim())
-  return lines.length > 1 ? `${lines[0]} … ${lines.at(-1)}` : text
+  if (lines.length > 1) return [lines[0], lines.at(-1)].map(line => inOneLine(line ?? '', pattern)).join(' … ')
+  const start = text.length > quotedCharacters ? Math.max(0, text.search(pattern) - 60) : 0
+  return `${start > 0 ? '…' : ''}${cutAtWord(text.slice(start), quotedCharacters)}`
 }

@@ -17,8 +17,12 @@ export async function outputOf(
   const log = Buffer.from(
     await container.logs({ stdout: true, stderr: true, timestamps: true, follow: false, ...part }),
   )
-  return [...String(Config.Tty ? log : withoutFrames(log)).matchAll(/^(\d{4}-\S+Z) (.*)$/gm)].map(
-    ([, time = '', text = '']) => ({ wallMs: Date.parse(time), text }),
+  return [...String(Config.Tty ? log : withoutFrames(log)).matchAll(/^(\d{4}-\S+Z) ([^\n]*)/gm)].map(
+    // The engine repeats the time after every 16 KiB of a line.
+    ([, time = '', text = '']) => ({
+      wallMs: Date.parse(time),
+      text: text.replaceAll(`${time} `, '').replace(/\r$/, ''),
+    }),
   )
 }
 

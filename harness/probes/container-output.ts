@@ -1,15 +1,14 @@
 // Adds what a container has printed to the logs that logs.py has read in its sidecar.
 import type { Container } from '../access.ts'
-import type { RawLine } from '../logs.ts'
+import { lineCharacters, type RawLine } from '../logs.ts'
 import { messageOf } from '../text/error-text.ts'
 
 /** The container's files, as its sidecar sees them. */
 export const containerRoot = '/proc/1/root'
 
 const log = 'container output'
-/** The same limits as in logs.py. Of a longer period between two moments, the beginning and the end are kept. */
+/** The same limit as in logs.py. Of a longer period between two moments, the beginning and the end are kept. */
 const periodLines = 5000
-const lineCharacters = 2000
 const usualS = 10
 
 /**

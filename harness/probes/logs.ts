@@ -4,8 +4,17 @@ import type { Access, Shell } from '../access.ts'
 import { now, sinceStart, type RunClock } from '../time/clock.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Evidence, HistoryWriter } from '../history/history.ts'
-import { fatalPatternIn, errorPriority, type LogLine, type LogLists, type ProductLog, type RawLine } from '../logs.ts'
+import {
+  fatalPatternIn,
+  errorPriority,
+  lineCharacters,
+  type LogLine,
+  type LogLists,
+  type ProductLog,
+  type RawLine,
+} from '../logs.ts'
 import type { Target } from '../target.ts'
+import { displayed } from '../text/displayed-text.ts'
 import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
 import { containerRoot, withOutput } from './container-output.ts'
 import { shortly } from './sampling.ts'
@@ -208,15 +217,14 @@ export function readLogs(
   const readAt = here(header.ns)
   const fromWall = (wallMs: number): number => rounded(readAt - (header.wallMs - wallMs))
   const lines = header.logs.flatMap(({ log }) =>
-    datedLines(
-      raw.filter(line => line.log === log),
-      product,
-      fromWall,
-      since,
-    ),
+    datedLines(raw.filter(line => line.log === log).flatMap(asDisplayed), product, fromWall, since),
   )
-  const logs = header.logs.map(({ log, dropped, error, firstWallMs, anew }): LogSpan => {
+  const logs = header.logs.map(({ log, dropped, firstWallMs, anew, ...read }): LogSpan => {
     const own = lines.filter(line => line.log === log)
+    const isCut = raw.some(line => line.log === log && line.text.length >= lineCharacters)
+    // Without dates, nothing shows how much is gone. A reboot explains a new file, and the check says so.
+    const isLost = anew && own[0]?.wallMs === null && here(header.startedNs) <= since
+    const error = read.error ?? (isCut ? unread.cut : isLost ? unread.lost : undefined)
     // A replaced file starts at its first line, and a journal at its oldest entry.
     const begins = anew ? (own[0]?.t ?? readAt) : typeof firstWallMs === 'number' ? fromWall(firstWallMs) : since
     const suppressed = own.reduce((sum, line) => sum + suppressedBy(line), 0)
@@ -242,6 +250,16 @@ export function readLogs(
     },
     lines: lines.toSorted((a, b) => a.t - b.t),
   }
+}
+
+const unread = {
+  cut: `a line has more than ${lineCharacters} characters`,
+  lost: 'it was emptied, compressed or moved away during the scenario',
+}
+
+/** What a carriage return overwrites was visible too, so each part is a line. */
+function asDisplayed(line: RawLine): RawLine[] {
+  return line.text.split(/\r(?=[^\r\n])/).map(part => ({ ...line, text: displayed(part) }))
 }
 
 function datedLines(

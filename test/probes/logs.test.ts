@@ -8,6 +8,7 @@ import type { RunClock } from '../../harness/time/clock.ts'
 import { sharedClock } from '../../harness/probes/clock-offset.ts'
 import { readLogs } from '../../harness/probes/logs.ts'
 import { runFromStdin, scriptOnNode } from '../../harness/probes/on-node.ts'
+import { productLog as genericLog } from '../../harness/systems/described/logs.ts'
 import { productLog } from '../../harness/systems/ssm/logs.ts'
 import { pathWith, pythons } from '../python.ts'
 
@@ -42,6 +43,31 @@ const read = (...lines: object[]): ReturnType<typeof readLogs> =>
     offset: sharedClock,
     since: 2000,
   })
+
+const readGeneric = (text, log = {}) =>
+  readLogs(
+    [header([{ log: postgres, dropped: 0, ...log }]), fileLine(text)].map(line => JSON.stringify(line)).join('\n'),
+    {
+      product: genericLog({ onNodes: { logs: { badNews: '^ERROR: disk|halted$' } } }),
+      clock,
+      offset: sharedClock,
+      since: 2000,
+    },
+  ).sample
+
+test.each([
+  ['in colour', '\u001B[31mERROR\u001B[0m: disk failed'],
+  ['between carriage returns', '50%\rERROR: disk failed\r60%'],
+  ['that ends in CRLF', 'replication halted\r'],
+  ['far to the right', `${'0'.repeat(9000)} halted`],
+])('a fatal line is found %s', (_, text) => {
+  expect(readGeneric(text).told).toHaveLength(1)
+})
+
+test('text that was not read is reported', () => {
+  expect(readGeneric('0'.repeat(100_000)).logs[0].error).toBe('a line has more than 100000 characters')
+  expect(readGeneric('started', { anew: true }).logs[0].error).toMatch(/^it was emptied/)
+})
 
 test('errors and fatal lines go into the history once each, on the run’s clock', () => {
   const { sample, lines } = read(
@@ -226,14 +252,15 @@ describe.each(pythons)('on a node that has $called', ({ program = '' }) => {
     expect(mark?.usualPerSecond).toEqual({ journal: 3, [join(folder, 'log')]: 0 })
   })
 
-  test.skipIf(program === '')('what was written before a rotation is read, too', () => {
+  test.skipIf(program === '').each(['log.1', 'log-1.txt'])('what was rotated to %s is read, too', name => {
     writeFileSync(join(folder, 'log'), 'before\n')
     const [since] = onNode({})
     appendFileSync(join(folder, 'log'), 'signal 11\n')
-    renameSync(join(folder, 'log'), join(folder, 'log.1'))
+    renameSync(join(folder, 'log'), join(folder, name))
     writeFileSync(join(folder, 'log'), 'new\n')
     const said = onNode({ since })
     expect(said.slice(1).map(({ text }) => text)).toEqual(['signal 11', 'new'])
+    expect(told(said, 1)).toMatchObject({ anew: false })
   })
 
   test.skipIf(program === '')('a new or replaced file is read from its start', () => {

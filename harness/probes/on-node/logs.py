@@ -21,7 +21,7 @@ FIELDS = ['--output-fields=MESSAGE,PRIORITY,SYSLOG_IDENTIFIER,_COMM,_PID,_SYSTEM
 EPOCH = [True]
 # A log is cut into periods at the scenario's moments. Of a longer period, the beginning and the end are kept.
 PERIOD_BYTES = 1000000
-LINE_CHARACTERS = 2000
+LINE_CHARACTERS = 100000
 READ_S = 20
 # The usual rate of a log is measured over this time. A file's lines may have no dates, so it is watched instead.
 USUAL_JOURNAL_S = 10
@@ -188,6 +188,7 @@ def file_log(path, mark, since_ns=0, moments=()):
         if mark and mark[0] != status.st_ino:
             for name in renamed(path, mark):
                 read(name, mark[1])
+                told['anew'] = False
         read(path, mark[1] if mark and goes_on else 0)
     except EnvironmentError as error:
         told['error'] = error.strerror
@@ -204,7 +205,7 @@ def stamped_s(text, latest_s):
 def renamed(path, mark):
     """The marked file under the name that rotation gave it, if it is still there and not compressed."""
     folder, name = os.path.split(path)
-    others = [os.path.join(folder, other) for other in os.listdir(folder) if other.startswith(name)]
+    others = [os.path.join(folder, other) for other in os.listdir(folder) if other.startswith(os.path.splitext(name)[0])]
     return [other for other in others if not other.endswith(('.gz', '.xz', '.bz2', '.zst')) and (stands(other) or [None])[0] == mark[0]][:1]
 
 
