@@ -1,11 +1,11 @@
 // No status page or command keeps showing a lost node as working.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
-import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, named, type FaultTimeline } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { isDown, lossesOf } from './analysis/losses.ts'
+import { classify, confirmedBad, runsOf, takenIn, type Sample } from './analysis/samples.ts'
 import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from './analysis/say.ts'
 import { limitName } from '../limit-names.ts'
 
@@ -13,12 +13,6 @@ import { limitName } from '../limit-names.ts'
 const unaskedMs = 30_000
 /** Without a stated limit, a loss that stays unreported for this long makes the verdict unknown. */
 const unnoticedMs = 20_000
-
-const timeToNotice: Tolerance = {
-  name: 'time-to-notice',
-  allows: `a node shown as working throughout a loss shorter than the limit (default: ${sayMs(unnoticedMs)})`,
-  reason: 'A cluster needs time to tell a lost node from a slow one.',
-}
 
 export interface TellersFacts {
   statement: string
@@ -34,7 +28,8 @@ export interface TellersFacts {
 interface Account {
   loss: FaultTimeline
   surface: string
-  looks: { t: number; working: boolean }[]
+  /** bad if it showed the node as working */
+  looks: Sample[]
 }
 
 export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, tellers }: TellersFacts): Check {
@@ -43,14 +38,13 @@ export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, 
     title: 'Lost nodes are reported',
     statement,
     bounds: [limit],
-    tolerances: [timeToNotice],
     applies: view => limitOf(view, limit) !== undefined && lossesOf(view).length > 0,
-    unwatched: view => tooShortToSample(view, accountsOf(view, tellers)),
+    unwatched: view => whyTooShort(view, accountsOf(view, tellers), limit),
     judge(view) {
       const appliedLimit = limitOf(view, limit)
       if (!appliedLimit) return unknown(missingLimit(limit))
       const accounts = accountsOf(view, tellers)
-      const tooShort = tooShortToSample(view, accounts)
+      const tooShort = whyTooShort(view, accounts, limit)
       if (tooShort !== undefined) return unknown(tooShort)
       const late = accounts.map(account => noticedLate(account, appliedLimit))
       const samples = accounts.flatMap(account => account.looks)
@@ -58,15 +52,13 @@ export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, 
         broken: accounts.flatMap((account, index) => (summary ? undefined : shownAgain(account)) ?? late[index] ?? []),
         missing: [
           ...unasked(view, accounts, appliedLimit),
+          ...accounts.flatMap(account => unconfirmed(account, appliedLimit)),
           ...(isStated(view, limit) ? [] : lossesOf(view).flatMap(loss => neverNoticed(loss, accounts, limit))),
         ],
         seen: () =>
           finding(
             `${samples.length} samples during a loss; none showed the node as working after ${appliedLimit.said}`,
           ),
-        tolerated: [
-          accounts.some(({ looks: samples }, index) => samples.at(-1)?.working && !late[index]) && timeToNotice,
-        ],
       })
     },
   }
@@ -92,22 +84,25 @@ function accountsOf(view: ScenarioView, tellers: TellersFacts['tellers']): Accou
     surfaces.map(({ surface, node, readings }) => ({
       loss,
       surface,
-      looks: readings.flatMap(({ t, end, value }) =>
-        // An answer that ends after the node's return may show that, even if it was requested earlier.
-        value && t > (loss.phases.proven ?? loss.began) && end < ended(loss) && !isLost(node, t)
-          ? [{ t, working: value.includes(loss.node) }]
-          : [],
-      ),
+      looks: classify(takenIn({ from: provenAt(loss), to: ended(loss) }, readings), (working, { t }) =>
+        isLost(node, t) ? null : working.includes(loss.node) ? 'shown as working' : undefined,
+      ).filter(({ state }) => state !== 'missing'),
     })),
   )
 }
 
+/** A limit runs from the proof, because a power driver may be slow to act. */
+function provenAt({ phases, began }: FaultTimeline): number {
+  return phases.proven ?? began
+}
+
 function noticedLate({ loss, surface, looks: samples }: Account, limit: AppliedLimit): Finding | undefined {
-  const [first, ...more] = samples.filter(({ t, working }) => working && t > loss.began + limit.limit)
+  const from = provenAt(loss)
+  const [first, ...more] = confirmedBad(samples).flatMap(run => run.samples.filter(({ t }) => t > from + limit.limit))
   if (!first) return undefined
   const to = (more.at(-1) ?? first).t
   return tooLate(
-    { byMs: to - loss.began - limit.limit, from: loss.began, to },
+    { byMs: to - from - limit.limit, from, to },
     violation(
       `${loss.node} to be shown as lost within ${limit.said} of ${named(loss)}`,
       `${surface} still showed it as working ${atTime(first.t)}, ` +
@@ -118,10 +113,15 @@ function noticedLate({ loss, surface, looks: samples }: Account, limit: AppliedL
   )
 }
 
+function unconfirmed({ loss, surface, looks: [only, ...more] }: Account, { limit }: AppliedLimit): Finding[] {
+  if (only?.state !== 'bad' || more.length > 0 || only.t <= provenAt(loss) + limit) return []
+  return [finding(`${surface} showed ${loss.node} as working ${atTime(only.t)}, and gave no other answer`, only.t)]
+}
+
 /** This needs no limit: nothing can be heard from a node that is down. */
 function shownAgain({ loss, surface, looks: samples }: Account): Finding | undefined {
-  const missed = samples.find(({ working }) => !working)
-  const again = missed && isDown(loss.effect) && samples.find(({ t, working }) => working && t > missed.t)
+  const missed = runsOf(samples, 'good').find(run => run.samples.length > 1)?.samples[0]
+  const again = missed && isDown(loss.effect) && confirmedBad(samples).find(({ from }) => from > missed.t)?.samples[0]
   if (!again) return undefined
   return finding(
     `${surface} showed ${loss.node} as lost ${atTime(missed.t)} and as working again ${atTime(again.t)}, ` +
@@ -130,10 +130,23 @@ function shownAgain({ loss, surface, looks: samples }: Account): Finding | undef
   )
 }
 
-/** Without a sample there is no pass. If a loss was long enough for one, the result is unknown instead: `unasked`. */
-function tooShortToSample(view: ScenarioView, accounts: Account[]): string | undefined {
+/** A loss that ends before anyone has noticed it, and before anyone had to, proves nothing. */
+function whyTooShort(view: ScenarioView, accounts: Account[], limit: string): string | undefined {
+  const samples = accounts.flatMap(({ loss, looks }) =>
+    looks.map(({ t, state }) => ({ afterMs: t - loss.began, state })),
+  )
+  if (samples.length === 0) return tooShortToSample(view)
+  const dueMs = Math.min(limitOf(view, limit)?.limit ?? 0, isStated(view, limit) ? Infinity : unnoticedMs)
   const longestMs = longestLossMs(view)
-  if (longestMs > unaskedMs || accounts.some(({ looks: samples }) => samples.length > 0)) return undefined
+  if (longestMs > dueMs + unaskedMs || samples.some(({ afterMs, state }) => state === 'good' || afterMs > dueMs))
+    return undefined
+  return `the node was back before its loss had to be reported; the longest loss lasted only ${sayMs(longestMs)}`
+}
+
+/** Without a sample there is no pass. If a loss was long enough for one, the result is unknown instead: `unasked`. */
+function tooShortToSample(view: ScenarioView): string | undefined {
+  const longestMs = longestLossMs(view)
+  if (longestMs > unaskedMs) return undefined
   if (lossesOf(view).length === 0) return 'no node was lost'
   return `no status was sampled while a node was lost; the longest loss lasted only ${sayMs(longestMs)}`
 }
@@ -156,7 +169,7 @@ function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): 
 function neverNoticed(loss: FaultTimeline, accounts: Account[], limit: string): Finding[] {
   const samples = accounts.flatMap(account => (account.loss === loss ? account.looks : []))
   const last = Math.max(...samples.map(({ t }) => t))
-  if (last - loss.began <= unnoticedMs || samples.some(({ working }) => !working)) return []
+  if (last - loss.began <= unnoticedMs || samples.some(({ state }) => state === 'good')) return []
   return [
     finding(
       `${loss.node} was still shown as working ${sayMs(last - loss.began)} after ${named(loss)}. ` +

@@ -1,11 +1,14 @@
-// All views of a cluster agree: its pages, consoles, databases and the network. A view may lag up to the limit.
+// All views of a cluster agree: its pages, consoles, databases and the network. After a change, a view may lag up to
+// the limit. Once it has caught up, it must stay right.
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
-import type { Tolerance } from '../tolerance.ts'
 import type { ProbeReading } from './analysis/evidence.ts'
 import { faultsOf, sinceFault } from './analysis/faults.ts'
-import { conclude, finding, tooLate, type Finding } from './analysis/findings.ts'
-import { limitOf, fromTo, isStated, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
+import { stableMs } from './analysis/health.ts'
+import { timelineOf } from './analysis/phases.ts'
+import { runsOf, sampleOf, takenIn } from './analysis/samples.ts'
+import { limitOf, fromTo, missingLimit, type AppliedLimit } from './analysis/say.ts'
 import { missingFrom, type TimeWindow } from './analysis/watch.ts'
 
 /**
@@ -36,18 +39,12 @@ export interface ViewsFacts {
   bound?: string
   /** other limits that the questions use */
   bounds?: string[]
+  /** the answers also change without a fault, as a configuration does, so only the limit applies */
+  changesAnyTime?: true
   applies(view: ScenarioView): boolean
   questions(view: ScenarioView): ViewQuestion[]
   /** The gaps in the surfaces' samples. */
   missing(view: ScenarioView, limit: AppliedLimit): Finding[]
-}
-
-const lastingMs = 30_000
-
-const lagAtTheEnd: Tolerance = {
-  name: 'view-lag-at-the-end',
-  allows: `without a stated limit, views that have disagreed for at most ${sayMs(lastingMs)} when the scenario ends`,
-  reason: 'A view may be about to catch up: gossip, for example, retries a lost node every 30 s.',
 }
 
 export function viewsAgree({
@@ -57,6 +54,7 @@ export function viewsAgree({
   agreed,
   bound: lag = 'viewsAgreeMs',
   bounds: limits = [],
+  changesAnyTime,
   applies,
   questions,
   missing,
@@ -66,32 +64,53 @@ export function viewsAgree({
     title,
     statement,
     bounds: [lag, ...limits],
-    tolerances: [lagAtTheEnd],
     applies: view => limitOf(view, lag) !== undefined && applies(view),
     judge(view) {
       const limit = limitOf(view, lag)
       if (!limit) return unknown(missingLimit(lag))
       const asked = questions(view)
-      const open = isStated(view, lag) ? [] : asked.flatMap(question => apartAtTheEnd(view, question))
+      const steady = changesAnyTime ? [] : asked
+      const late = asked.flatMap(({ what, views }) => disagreements(view, what, views, limit))
       return conclude({
-        broken: asked.flatMap(({ what, views }) => disagreements(view, what, views, limit)),
-        missing: [
-          ...missing(view, limit),
-          ...open.flatMap(({ lengthMs, doubt }) => (lengthMs > lastingMs ? doubt : [])),
-        ],
-        tolerated: [open.some(({ lengthMs }) => lengthMs <= lastingMs) && lagAtTheEnd],
+        broken: late.length > 0 ? late : steady.flatMap(question => relapses(view, question).slice(0, 1)),
+        missing: [...missing(view, limit), ...steady.flatMap(question => apartAtTheEnd(view, question, limit))],
         seen: () => finding(`${agreed}; none lagged longer than ${limit.said}`),
       })
     },
   }
 }
 
-/** Without a stated limit, views that still disagree at the end may disagree for ever. */
-function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion): { lengthMs: number; doubt: Finding }[] {
-  const worst = disagreementsOf(view, views, lastingMs).find(({ lasts }) => lasts)
+/** Views that still disagree at the end may disagree for ever. */
+function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion, { limit }: AppliedLimit): Finding[] {
+  const worst = disagreementsOf(view, views, limit).find(({ lastsSince, to }) => to - lastsSince >= stableMs)
   if (!worst) return []
-  const why = `it is unknown whether all views ever agree on ${what}: ${told(view, worst)}`
-  return [{ lengthMs: worst.lengthMs, doubt: finding(why, worst.from, worst.to) }]
+  return [finding(`it is unknown whether all views ever agree on ${what}: ${told(view, worst)}`, worst.from, worst.to)]
+}
+
+/** A view that had caught up, and then left an answer that another view gave to the end of the phase, was not lagging. */
+function relapses(view: ScenarioView, { what, views }: ViewQuestion): Finding[] {
+  const phases = timelineOf(view).phases.filter(({ name }) => name === 'failed-over' || name === 'recovered')
+  const stretches = views.flatMap(firm => stretchesOf(firm).map(stretch => ({ ...stretch, firm })))
+  return phases.flatMap(phase =>
+    stretches
+      .filter(({ from, to, firm }) => from < phase.to && to + firm.limitMs >= phase.to)
+      .flatMap(({ firm, says: against, from, to }) =>
+        views.flatMap(({ surface, looks }) => {
+          const samples = takenIn({ from: Math.max(from, phase.from), to }, looks).map(look =>
+            sampleOf(look, look.says === against ? undefined : (look.says ?? null)),
+          )
+          const agreed = runsOf(samples, 'good')
+          return runsOf(samples, 'bad')
+            .filter(run => Math.min(run.to, phase.to) - run.from >= stableMs)
+            .filter(run => agreed.some(one => one.to < run.from) && agreed.some(one => one.from > run.to))
+            .map(run => {
+              const pair = { fickle: surface, firm: firm.surface, said: run.samples[0].why ?? '', against }
+              const observed = told(view, { ...pair, ...run, lengthMs: run.to - run.from })
+              return violation(`all views to keep agreeing on ${what}`, observed, run.from, run.to)
+            })
+        }),
+      ),
+  )
 }
 
 /** Builds a view from readings. `limitMs` is the longest gap after which its last answer still holds. */
@@ -169,13 +188,16 @@ interface Contradiction {
   from: number
   to: number
   lengthMs: number
-  /** the contradiction had not ended at the last sample */
-  lasts: boolean
+  /** since when it had lasted without a break at the last sample; Infinity if it had ended */
+  lastsSince: number
 }
 
 type Disagreement = Contradiction & { pair: string; fickle: string; firm: string }
 
-function told(view: ScenarioView, { fickle, firm, said, against, from, to, lengthMs }: Disagreement): string {
+function told(
+  view: ScenarioView,
+  { fickle, firm, said, against, from, to, lengthMs }: Omit<Disagreement, 'pair' | 'lastsSince'>,
+): string {
   return (
     `${fickle} said ${said} while ${firm} said ${against}, for ${sayMs(lengthMs)}, ` +
     `${fromTo(from, to)} (${sinceFault(view, from)})`
@@ -199,7 +221,7 @@ function disagreementsOf(view: ScenarioView, views: View[], limitMs: number): Di
 function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: number[]): Contradiction[] {
   let index = 0
   /** `over`: when the contradiction ended */
-  const chains: { said: string; stretch: Stretch; from: number; to: number; over: number }[] = []
+  const chains: { said: string; stretch: Stretch; from: number; to: number; over: number; resumed: number }[] = []
   for (const { t, end, says } of fickle.looks) {
     if (says === undefined) continue
     const chain = chains.at(-1)
@@ -215,16 +237,16 @@ function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: 
       chain?.stretch === stretch &&
       t - chain.to <= Math.max(limitMs, fickle.limitMs) &&
       !faults.some(began => began > chain.over && began <= t)
-    if (goesOn) Object.assign(chain, { to: t, over: Infinity })
-    else chains.push({ said: says, stretch, from: end, to: t, over: Infinity })
+    if (goesOn) Object.assign(chain, { to: t, over: Infinity, resumed: chain.over < Infinity ? end : chain.resumed })
+    else chains.push({ said: says, stretch, from: end, to: t, over: Infinity, resumed: end })
   }
-  return chains.map(({ said, stretch, from, to, over }, position) => ({
+  return chains.map(({ said, stretch, from, to, over, resumed }, position) => ({
     said,
     against: stretch.says,
     from,
     to,
     lengthMs: to - from,
-    lasts: position === chains.length - 1 && over === Infinity,
+    lastsSince: position === chains.length - 1 && over === Infinity ? resumed : Infinity,
   }))
 }
 

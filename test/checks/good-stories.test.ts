@@ -116,7 +116,7 @@ test('how long it took from the heal to a healthy cluster; null if it was not se
       {
         "boundMs": 30000,
         "fault": "ha-stop",
-        "ms": 4455,
+        "ms": 5205,
         "node": "primary-node",
       },
     ]
@@ -208,7 +208,7 @@ test('a planned switchover, as every check words it', () => {
       "views-agree: all views that were read agree on the active server, cluster health and replication; none lagged longer than 8 s (statusLag)",
       "no-automatic-failback: each change of the active server followed a fault: primary-node → secondary-node at 10.4 s (ha-stop on primary-node)",
       "standby-serves-no-gui: while not active primary-node refused 112 connections, secondary-node refused 28 connections; active servers accepted 166",
-      "cluster-converges: healthy again at most 4.46 s after the heal; limit 30 s (convergence), 15 % of it used",
+      "cluster-converges: healthy again at most 5.21 s after the heal; limit 30 s (convergence), 17 % of it used",
       "every-fault-proven-and-healed: the fault was proven and proven healed: ha-stop on primary-node (at 11 s, at 28 s)",
       "nothing-left-behind: no leaked state on primary-node and secondary-node",
       "logs-tell-no-bad-news: no fatal line and no unexpected error in the logs of primary-node: journal; secondary-node: journal",

@@ -37,6 +37,6 @@ test.each([
   ['one that did not', Infinity, 'unknown'],
 ])('%s: %s', (_, from, verdict) => expect(judged(from)).toBe(verdict))
 
-test('a stated limit is the only one', () => {
-  expect(judged(Infinity, { viewsAgreeMs: 'the target file' })).toBe('pass')
+test('a stated limit that outlasts the scenario excuses nothing', () => {
+  expect(judged(Infinity, { viewsAgreeMs: 'the target file' })).toBe('unknown')
 })

@@ -204,7 +204,10 @@ test('who was asked before a node was back, and answers after it, may know that 
     t: 39_000,
     value: { runsOn: [], alive: ['node-1', 'node-2', 'node-3'] },
   } as const
-  const judged = tookMs => red([...tellVm(powerLoss), { ...lateAnswer, tookMs }].sort((a, b) => a.t - b.t))
+  const judged = tookMs =>
+    red(
+      [...tellVm(powerLoss), { ...lateAnswer, tookMs }, { ...lateAnswer, t: 39_001, tookMs }].sort((a, b) => a.t - b.t),
+    )
   expect(judged(5000)).not.toHaveProperty('lost-nodes-are-told')
   expect(judged(500)).toHaveProperty('lost-nodes-are-told', 'fail')
 })

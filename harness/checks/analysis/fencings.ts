@@ -11,6 +11,8 @@ export interface Fencing {
   node: string
   /** `reboot` if the node was never seen without power */
   action: 'off' | 'reboot'
+  /** its container exited, in a cluster that has no fencing */
+  crashed?: true
   /** It went down after this time and by that one. */
   after: number
   by: number
@@ -23,12 +25,30 @@ export interface Fencing {
 
 export const fencingsOf = memoized((view): Fencing[] => {
   const { powers } = evidenceOf(view)
+  const crashed = view.run?.target?.power === 'engine' && lacks(view, 'fencing')
   return powers.flatMap(({ node, action, after, t: by }, index) => {
     if (action !== 'off' && action !== 'reboot') return []
     const next = (wanted: string): number =>
       powers.slice(index).find(event => event.node === node && event.action === wanted)?.t ?? Infinity
     const on = action === 'reboot' ? by : next('on')
-    return [{ node, action, after, by, on, back: next('back'), cause: causeOf(view, { node, after, by }) }]
+    const cause = causeOf(view, { node, after, by })
+    // A fault explains no further fencing of a node that has booted since its heal.
+    const isRepeated =
+      !crashed &&
+      cause &&
+      powers.slice(0, index).some(one => one.node === node && one.action === 'back' && one.after >= ended(cause))
+    return [
+      {
+        node,
+        action,
+        after,
+        by,
+        on,
+        back: next('back'),
+        cause: isRepeated ? undefined : cause,
+        ...(crashed && { crashed }),
+      },
+    ]
   })
 })
 
@@ -39,8 +59,9 @@ export const faultsAndFencingsOf = memoized((view): FaultTimeline[] =>
   ),
 )
 
-export function sayFencing({ node, action, after, by }: Fencing): string {
-  return `${node} ${action === 'off' ? 'was powered off' : 'rebooted'} between ${sayMs(after)} and ${sayMs(by)}`
+export function sayFencing({ node, action, after, by, crashed }: Fencing): string {
+  const what = crashed ? 'crashed: its container exited' : action === 'off' ? 'was powered off' : 'rebooted'
+  return `${node} ${what} between ${sayMs(after)} and ${sayMs(by)}`
 }
 
 /** Why no node took over, if the partitioned primary won the race to fence and kept its role. */

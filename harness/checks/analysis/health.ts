@@ -2,21 +2,27 @@
 import type { ScenarioView } from '../../check.ts'
 import type { ProbeReading } from './evidence.ts'
 import type { Finding } from './findings.ts'
-import { classify, confirmedBad, sampleOf, takenIn, type Complaint, type Sample, type SampleRun } from './samples.ts'
-import { mergeWindows, without, type TimeWindow } from './watch.ts'
+import { classify, confirmedBad, roundsOf, runsOf, sampleOf, takenIn, type Complaint, type Sample } from './samples.ts'
+import { without, type TimeWindow } from './watch.ts'
 
 /** What "healthy" means for a system. Phases are derived from it, so it must not use them. */
 export interface HealthFacts<T> {
   /** the probe that reports each node's status; `limitMs` is the longest allowed gap between its samples */
   probe: string
   limitMs: number
-  /** What one node's value shows to be wrong. The value is undefined if the probe failed other than by a timeout. */
+  /** What one node's value shows to be wrong. The value is undefined if the node refused the probe or was unreachable. */
   wrongOn?(node: string, value: T | undefined, nodes: number): Complaint
   /** What the values of all nodes together show to be wrong. */
   wrong?(latest: [node: string, value: T | undefined][]): Complaint
   /** Whether the value shows that its node is primary; undefined if the cluster has no such role. */
   isPrimary?(value: T, node: string): boolean | null | undefined
-  looks(view: ScenarioView): { nodes: Map<string, ProbeReading<T>[]>; others: Witness[]; odd: Finding[] }
+  /** `gapMs` replaces `limitMs` if the probe's rate differs between runs. */
+  looks(view: ScenarioView): {
+    nodes: Map<string, ProbeReading<T>[]>
+    others: Witness[]
+    odd: Finding[]
+    gapMs?: number
+  }
 }
 
 /** A source outside the nodes that may contradict them: a page, or the answers to clients. */
@@ -28,8 +34,8 @@ export interface Witness {
   /** the longest allowed gap between samples */
   limitMs: number
   objections: HealthSample[]
-  /** it is an endpoint for all clients, so a failover is complete only when it answers */
-  servesClients?: boolean
+  /** if it is an endpoint: whether all clients use it, or it is one node's own */
+  endpoint?: 'shared' | 'node'
 }
 
 export interface HealthSample {
@@ -40,6 +46,7 @@ export interface HealthSample {
   why: string | undefined
   /** the location and protocol, if the witness has several: only a sample of the same one confirms it */
   source?: string
+  timedOut?: boolean
 }
 
 export interface Health {
@@ -53,13 +60,21 @@ export interface Health {
   primaries: Map<string, Sample[]>
 }
 
+/** The time in which a cluster has to become healthy and stay so. */
+export interface Transition extends TimeWindow {
+  /** the nodes that return from a fault */
+  returning: string[]
+  /** one of them may take the primary role back, as a part of rejoining */
+  mayFailBack?: boolean
+}
+
 export function healthBy<T>(facts: HealthFacts<T>, view: ScenarioView): Health {
   const { nodes: readings, others } = facts.looks(view)
   const nodes = new Map<string, Sample[]>()
   const primaries = new Map<string, Sample[]>()
   for (const [node, own] of readings) {
     const complaintOf = (reading: ProbeReading<T>): Complaint =>
-      isTimeout(reading) ? null : facts.wrongOn?.(node, reading.value, readings.size)
+      isLost(reading) ? null : facts.wrongOn?.(node, reading.value, readings.size)
     nodes.set(
       node,
       own.map(reading => sampleOf(reading, complaintOf(reading))),
@@ -73,15 +88,26 @@ export function healthBy<T>(facts: HealthFacts<T>, view: ScenarioView): Health {
   return {
     nodes,
     primaries,
-    sources: [...nodes.values(), roundsOf(readings, facts), ...others.flatMap(sourcesIn)],
-    service: others.filter(({ servesClients }) => servesClients).flatMap(sourcesIn),
+    sources: [...nodes.values(), together(readings, facts), ...others.flatMap(sourcesIn)],
+    service: others.filter(({ endpoint }) => endpoint === 'shared').flatMap(sourcesIn),
   }
+}
+
+/** The objections of an endpoint, as one location sees it by one protocol. */
+export function failedRequests(readings: ProbeReading<{ ok: boolean }>[], why: string): HealthSample[] {
+  return readings.map(({ t, end, value, error }) => ({
+    t,
+    end,
+    why: value?.ok ? undefined : why,
+    source: why,
+    timedOut: error === 'timeout',
+  }))
 }
 
 /** A recovery is stable once it has lasted this long: several samples of each node. */
 export const stableMs = 5000
-/** A node may look well until its cluster software notices the heal, and then restart to rejoin. */
-const noticeMs = 15_000
+/** How long cluster software may take to notice a change. Until then, a node that has to restart may look well. */
+export const noticeMs = 15_000
 /** A cluster that is healthy more often than this, and each time only briefly, is in a crash loop. */
 const mostFalseStarts = 2
 
@@ -89,22 +115,37 @@ const mostFalseStarts = 2
  * When the first stable recovery began, in a window that opens with a heal. Every node must have been seen healthy.
  * A recovery that lasts to the end of the window counts, however short it is.
  */
-export function recoveryIn(health: Pick<Health, 'nodes' | 'sources'>, window: TimeWindow): number | undefined {
+export function recoveryIn(health: Health, window: Transition): number | undefined {
   const trouble = health.sources.flatMap(source => troubleIn(takenIn(window, source), window))
-  const starts = without(window, mergeWindows(trouble)).flatMap(calm => {
-    const seen = [...health.nodes.values()].map(own => takenIn(calm, own).find(isGood)?.t ?? Infinity)
-    const from = Math.max(calm.from, ...seen)
-    return from <= calm.to ? [{ from, to: calm.to }] : []
-  })
-  const stable = starts.findIndex(
-    ({ from, to }, index) => to === window.to || (to - from >= stableMs && (index > 0 || to - window.from >= noticeMs)),
+  const allSeenIn = (part: TimeWindow): number =>
+    Math.max(part.from, ...[...health.nodes.values()].map(own => takenIn(part, own).find(isGood)?.t ?? Infinity))
+  const seen = allSeenIn(window)
+  const starts = without({ from: seen, to: window.to }, trouble).filter(
+    calm => calm.to === window.to || allSeenIn(calm) < Infinity,
   )
+  const { restart, failback } = stepsOfRejoining(health, window, starts[0]?.from ?? Infinity)
+  const stable = starts.findIndex(({ from, to }, index) => {
+    const endsBy = (t: number): boolean => t > from && t < (starts[index + 1]?.from ?? window.to) + stableMs
+    return (
+      to === window.to || (to - from >= stableMs && !endsBy(restart) && !(endsBy(failback) && failback > to - stableMs))
+    )
+  })
   return starts[(stable < 0 ? starts.length : stable) > mostFalseStarts ? 0 : stable]?.from
 }
 
-/** The confirmed bad samples of all sources in a window, in order of time. */
-export function relapsesIn({ sources }: Pick<Health, 'sources'>, window: TimeWindow): SampleRun[] {
-  return sources.flatMap(source => confirmedBad(takenIn(window, source))).sort((a, b) => a.from - b.from)
+/** When a returning node that had looked well first restarted, and first took the primary role; Infinity if none did. */
+function stepsOfRejoining(
+  { nodes, primaries }: Health,
+  window: Transition,
+  from: number,
+): { restart: number; failback: number } {
+  const later = (samples: Sample[] = []): Sample[] => takenIn({ from, to: window.to }, samples)
+  const restarts = window.returning.flatMap(node => confirmedBad(later(nodes.get(node)))[0]?.from ?? [])
+  const failbacks = window.returning.flatMap(node => later(primaries.get(node)).find(isGood)?.t ?? [])
+  return {
+    restart: Math.min(...restarts.filter(t => t - window.from < noticeMs)),
+    failback: window.mayFailBack ? Math.min(...failbacks) : Infinity,
+  }
 }
 
 /** From each confirmed bad sample to the next good one. The fault itself confirms a bad first answer. */
@@ -116,29 +157,37 @@ function troubleIn(samples: Sample[], window: TimeWindow): TimeWindow[] {
   )
 }
 
-/** One sample whenever every node has answered anew, so that no answer confirms itself. */
-function roundsOf<T>(nodes: Map<string, ProbeReading<T>[]>, facts: HealthFacts<T>): Sample[] {
-  const rounds: Sample[] = []
-  const round = new Map<string, ProbeReading<T>>()
-  const answers = [...nodes].flatMap(([node, own]) => own.flatMap(one => (isTimeout(one) ? [] : { ...one, node })))
-  for (const answer of answers.sort((a, b) => a.t - b.t)) {
-    round.set(answer.node, answer)
-    if (round.size < nodes.size) continue
-    const all = [...round.values()]
-    const taken = { t: Math.min(...all.map(({ t }) => t)), end: Math.max(...all.map(({ end }) => end)) }
-    rounds.push(sampleOf(taken, facts.wrong?.([...nodes.keys()].map(node => [node, round.get(node)?.value]))))
-    round.clear()
-  }
-  return rounds
+/** It takes a full round of answers to show the nodes wrong together, but a single answer may put them right. */
+function together<T>(readings: Map<string, ProbeReading<T>[]>, facts: HealthFacts<T>): Sample[] {
+  const answered = [...readings].map(([node, own]) => own.flatMap(one => (isLost(one) ? [] : { ...one, node })))
+  const rounds = roundsOf(answered).map(round =>
+    sampleOf(round, facts.wrong?.(round.answers.map(({ node, value }) => [node, value]))),
+  )
+  const latest = new Map<string, T | undefined>()
+  const righted = answered
+    .flat()
+    .sort((a, b) => a.t - b.t)
+    .map(answer => sampleOf(answer, facts.wrong?.([...latest.set(answer.node, answer.value)])))
+    .filter((sample, index, all) => isGood(sample) && all[index - 1]?.state === 'bad')
+  return [...rounds, ...righted].sort((a, b) => a.t - b.t)
 }
 
-function sourcesIn({ objections }: Witness): Sample[][] {
-  return [...Map.groupBy(objections, ({ source }) => source).values()].map(own =>
-    own.map(one => sampleOf(one, one.why)).sort((a, b) => a.t - b.t),
-  )
+/** An endpoint is down if it fails for this long. The checks of clients judge single failed requests. */
+const downMs = 1000
+
+function sourcesIn({ objections, endpoint }: Witness): Sample[][] {
+  return [...Map.groupBy(objections, ({ source }) => source).values()].map(own => {
+    const samples: Sample[] = own
+      .map(one => ({ ...sampleOf(one, one.why), timedOut: one.timedOut }))
+      .sort((a, b) => a.t - b.t)
+    const brief = new Set(
+      runsOf(samples, 'bad').flatMap(run => (endpoint && run.to - run.from < downMs ? run.samples : [])),
+    )
+    return samples.filter(sample => !brief.has(sample))
+  })
 }
 
 const isGood = ({ state }: Sample): boolean => state === 'good'
 
-/** A timeout says nothing about the product, because SSH itself may hang. */
-const isTimeout = ({ error }: ProbeReading<unknown>): boolean => error === 'timeout'
+/** A probe that timed out or lost its session says nothing about the product. */
+const isLost = ({ error = '' }: ProbeReading<unknown>): boolean => ['timeout', 'reset', 'host changed'].includes(error)

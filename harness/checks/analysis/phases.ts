@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf, fencingsOf, type Fencing } from './fencings.ts'
-import { recoveryIn, stableMs, type Health } from './health.ts'
+import { noticeMs, recoveryIn, stableMs, type Health, type Transition } from './health.ts'
 import { jointAmong } from './joint-faults.ts'
 import { withoutMajority } from './majority.ts'
 import { firstStable, takenIn, type Sample } from './samples.ts'
@@ -29,7 +29,7 @@ export interface Phase extends TimeWindow {
 export interface Episode {
   /** Haywire's faults. Those of a node never include one that leaves it unharmed. */
   faults: FaultTimeline[]
-  /** the fencings that a fault explains */
+  /** the fencings that a fault explains, and that came before the recovery */
   fencings: Fencing[]
   /** when the first fault was requested */
   requested: number
@@ -61,7 +61,7 @@ export interface Phases {
 export const phasesOf = memoized((view): Phases => {
   const { first, last } = evidenceOf(view)
   const faults = faultsOf(view)
-  const fencings = fencingsOf(view).filter(({ cause }) => cause)
+  const fencings = fencingsOf(view).filter(fencing => isBeforeRecovery(view, fencing))
   const ofNode = (name: string): Timeline =>
     timelineFrom(
       view,
@@ -91,6 +91,16 @@ export function windowsOf(view: ScenarioView, names: readonly PhaseName[], node?
   return mergeWindows(timelineOf(view, node).phases.filter(({ name }) => names.includes(name)))
 }
 
+/** An episode's `rejoining` and `recovered` phases. A fault that harms no node in particular concerns them all. */
+export function afterHeal(
+  view: ScenarioView,
+  { faults, fencings, healed, until }: Pick<Episode, 'faults' | 'fencings' | 'healed' | 'until'>,
+): Transition {
+  const harmed = [...faults.filter(({ effect }) => effect !== 'unharmed'), ...fencings].map(({ node }) => node)
+  const returning = harmed.length > 0 ? harmed : nodesOf(view)
+  return { from: healed, to: until, returning, mayFailBack: lacks(view, 'no-failback') }
+}
+
 const healthBySystem = new Map<string, (view: ScenarioView) => Health>()
 
 /** Says how to read health from the histories of a system, so that `phasesOf` needs nothing but a view. */
@@ -104,6 +114,14 @@ const healthOf = memoized((view): Health => {
   const nodes = new Map([...(health?.nodes ?? [])].filter(([, samples]) => samples.length > 0))
   return { sources: [], service: [], primaries: new Map(), ...health, nodes }
 })
+
+/** A cluster may decide to fence a node just before the heal, or when it notices the node's return. */
+function isBeforeRecovery(view: ScenarioView, { node, cause, after }: Fencing): boolean {
+  if (!cause) return false
+  const mayBeUnnoticed = cause.effect !== 'off' && after - ended(cause) < noticeMs
+  if (mayBeUnnoticed || healthOf(view).nodes.size === 0) return true
+  return after - recoveredIn(view, { from: ended(cause), to: after, returning: [node] }) < stableMs
+}
 
 function timelineFrom(view: ScenarioView, faults: FaultTimeline[], fencings: Fencing[]): Timeline {
   const { first, last } = evidenceOf(view)
@@ -128,7 +146,7 @@ function timelineFrom(view: ScenarioView, faults: FaultTimeline[], fencings: Fen
       proven: own.length > 0 ? provenAt(own) : (fenced[0]?.by ?? Infinity),
       failedOver: failovers[0]?.from ?? Infinity,
       healed: to,
-      recovered: recoveredIn(view, { from: to, to: until }),
+      recovered: recoveredIn(view, afterHeal(view, { faults: own, fencings: fenced, healed: to, until })),
       until,
     }
     const begin = (name: PhaseName, t: number): number => starts.push({ name, from: t, episode })
@@ -153,13 +171,13 @@ function provenAt(faults: FaultTimeline[]): number {
 }
 
 /** The cluster can recover only while no node is harmed. Without status samples, the proof of the heal has to do. */
-function recoveredIn(view: ScenarioView, window: TimeWindow): number {
+function recoveredIn(view: ScenarioView, window: Transition): number {
   const health = healthOf(view)
   const harmed = harmsOf(view).map(fault => ({
     from: fault.began,
     to: health.nodes.size > 0 ? ended(fault) : Math.max(ended(fault), fault.phases['proven-healed'] ?? Infinity),
   }))
-  return Math.min(...without(window, harmed).map(calm => recoveryIn(health, calm) ?? Infinity))
+  return Math.min(...without(window, harmed).map(calm => recoveryIn(health, { ...window, ...calm }) ?? Infinity))
 }
 
 const harmsOf = memoized(view => faultsAndFencingsOf(view).filter(({ effect }) => effect !== 'unharmed'))

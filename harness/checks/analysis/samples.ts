@@ -11,6 +11,8 @@ export interface Sample {
   state: 'good' | 'bad' | 'missing'
   /** what is wrong, if it is bad */
   why?: string
+  /** it is bad only because a client's request timed out */
+  timedOut?: boolean
 }
 
 /** Consecutive samples in one state, from the start of the first to the start of the last. */
@@ -36,6 +38,22 @@ export function classify<T>(
 /** The samples that began and ended in the window. One that ended later may already show the next phase. */
 export function takenIn<T extends Pick<Sample, 't' | 'end'>>(window: TimeWindow, samples: readonly T[]): T[] {
   return during(window, samples).filter(({ end }) => end <= window.to)
+}
+
+/** One round whenever every source has answered anew, so that no answer confirms itself. */
+export function roundsOf<T extends Pick<Sample, 't' | 'end'>>(
+  sources: readonly (readonly T[])[],
+): { t: number; end: number; answers: T[] }[] {
+  const round = new Map<number, T>()
+  return sources
+    .flatMap((own, source) => own.map(answer => ({ answer, source })))
+    .sort((a, b) => a.answer.t - b.answer.t)
+    .flatMap(({ answer, source }) => {
+      if (round.set(source, answer).size < sources.length) return []
+      const answers = [...round].sort(([a], [b]) => a - b).map(([, one]) => one)
+      round.clear()
+      return { t: Math.min(...answers.map(({ t }) => t)), end: Math.max(...answers.map(({ end }) => end)), answers }
+    })
 }
 
 /** This many lone bad samples within this time are a pattern, such as a crash loop. */

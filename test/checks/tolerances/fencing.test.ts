@@ -51,11 +51,11 @@ describe('a fencing that is seen only after the takeover at 10 s', () => {
   })
 })
 
-test('a node may be fenced up to 30 s after its own fault was healed at 40 s', () => {
+test('without a health check, a node may be fenced up to 30 s after its own fault was healed at 40 s', () => {
   const fenced = (node: string, after: number): string[] =>
     outcome(noHealthyNodeFenced.judge(cluster({}, isolated, rebooted(node, after, after + 0.1), boots)))
   expect(fenced('n1', 39)).toEqual(['pass'])
-  expect(fenced('n1', 69.8)).toEqual(['pass', 'late-fencing'])
+  expect(fenced('n1', 69.8)).toEqual(['pass'])
   expect(fenced('n1', 70.2)).toEqual(['fail'])
   expect(fenced('n3', 41)).toEqual(['fail'])
 })

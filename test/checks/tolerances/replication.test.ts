@@ -18,7 +18,7 @@ test('a cascade passes only if it ends at the primary', () => {
         state(20, 100, 'b', upstreams),
       ),
     )
-  expect(cascade({ a: 'b', c: 'a' })).toEqual(['pass', 'cascading-standby'])
+  expect(cascade({ a: 'b', c: 'a' })).toEqual(['pass'])
   expect(cascade({ a: 'c', c: 'a' })).toEqual(['fail'])
   expect(cascade({ c: 'a' })).toEqual(['fail'])
 })

@@ -37,8 +37,8 @@ describe('views-agree', () => {
   const unstated = begun(viewOf({ viewsAgreeMs: 600_000 }), { boundSources: { viewsAgreeMs: nobodyStates } })
 
   test.each<[string, (t: number) => string | null, string[]]>([
-    ['wrong for the last 29 s', t => (t >= 370_000 ? 'b' : 'a'), ['pass', 'view-lag-at-the-end']],
-    ['wrong for the last 32 s', t => (t >= 367_000 ? 'b' : 'a'), ['unknown']],
+    ['wrong for the last 3 s', t => (t >= 396_000 ? 'b' : 'a'), ['pass']],
+    ['wrong for the last 7 s', t => (t >= 392_000 ? 'b' : 'a'), ['unknown']],
     ['wrong for the last 100 s', t => (t >= 300_000 ? 'b' : 'a'), ['unknown']],
     ['the same after a longer lag that ended', t => (t < 200_000 || t >= 300_000 ? 'b' : 'a'), ['unknown']],
     ['a lag that ended with no statement', t => (t < 200_000 ? 'b' : null), ['pass']],

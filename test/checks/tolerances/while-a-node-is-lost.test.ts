@@ -126,15 +126,16 @@ describe('lost-nodes-are-told', () => {
     )
   const unstated = (view: ScenarioView) =>
     begun({ ...view, bounds: { toldMs: 600_000 } }, { boundSources: { toldMs: nobodyStates } })
-  const flickers = loss(50, seconds => seconds < 12 || seconds === 20)
+  const flickers = loss(50, seconds => seconds < 12 || seconds === 20 || seconds === 21)
 
   test.each([
     ['noticed in time', loss(50, seconds => seconds <= 25), ['pass']],
-    ['never noticed, and back within the limit', loss(25.5, () => true), ['pass', 'time-to-notice']],
+    ['never noticed, and back within the limit', loss(25.5, () => true), ['unknown']],
     ['never noticed, and back after the limit', loss(26.5, () => true), ['fail']],
+    ['one stray sample', loss(50, seconds => seconds < 12 || seconds === 40), ['pass']],
     ['shown as working again within the limit', flickers, ['fail']],
-    ['no limit, and unnoticed for 20 s', unstated(loss(30.5, () => true)), ['pass', 'time-to-notice']],
-    ['no limit, and unnoticed for 21 s', unstated(loss(31.5, () => true)), ['unknown', 'time-to-notice']],
+    ['no limit, and unnoticed for 20 s', unstated(loss(30.5, () => true)), ['unknown']],
+    ['no limit, and unnoticed for 21 s', unstated(loss(31.5, () => true)), ['unknown']],
     ['no samples', during('power-off'), ['unknown']],
   ])('%s', (_, view, expected) => expect(outcome(check().judge(view))).toEqual(expected))
 
@@ -155,8 +156,9 @@ describe('lost-nodes-are-told', () => {
     expect(check().judge(unsampled(40.1)).verdict).toBe('unknown')
   })
 
-  test('a short loss with a sample is checked, and a scenario without a loss is not', () => {
-    expect(check().unwatched?.(loss(12, () => true))).toBeUndefined()
+  test('a short loss is checked only if it was noticed, and a scenario without a loss is not', () => {
+    expect(check().unwatched?.(loss(12, () => false))).toBeUndefined()
+    expect(check().unwatched?.(loss(12, () => true))).toMatch(/^the node was back before its loss had to be reported/)
     expect(check().unwatched?.(viewOf({ toldMs: 15_000 }))).toBe('no node was lost')
   })
 
@@ -166,7 +168,7 @@ describe('lost-nodes-are-told', () => {
 
   test('noticing late is a missed limit, and showing the node again is not', () => {
     expect(check().judge(loss(50, seconds => seconds <= 28)).missedLimits).toEqual([
-      { byMs: 3000, from: 10_000, to: 28_000 },
+      { byMs: 2900, from: 10_100, to: 28_000 },
     ])
     expect(check().judge(flickers).missedLimits).toBeUndefined()
   })

@@ -29,7 +29,8 @@ describe('standbys-follow-the-primary', () => {
     [{ a: 'b', c: 'db-9' }, 'c replicates from "db-9", which does not identify a node or the primary\'s endpoint'],
   ])('fails for %j after the recovery', (upstreams, why) => {
     expect(direction(before, state(20, 100, 'b', upstreams))).toContain(
-      `fail: expected every standby to replicate from the primary within 30 s (convergence); ${why}`,
+      'fail: expected replication from the primary to every standby within 30 s (convergence) of the heal; ' +
+        `79 s after the heal at 20 s, ${why}`,
     )
   })
 
@@ -45,6 +46,25 @@ describe('standbys-follow-the-primary', () => {
     expect(direction(before, state(20, 55, 'b', wrong), state(55, 100, 'b', right))).toMatch(/^fail/)
   })
 
+  test.each([
+    [41, 'pass'],
+    [44, 'fail'],
+  ])('a break from 40 s to %i s, within the limit: %s', (to, verdict) => {
+    const right = { a: 'b', c: 'b' }
+    const after = [state(20, 40, 'b', right), state(40, to, 'b', { c: 'b' }), state(to, 100, 'b', right)]
+    expect(direction(before, ...after).split(':')[0]).toBe(verdict)
+  })
+
+  test.each([
+    ['turns to the new primary', 60, 'b', 'pass'],
+    ['follows the lost primary beyond the limit', 60, 'a', 'fail'],
+    ['follows the lost primary until an earlier heal', 35, 'a', 'unknown'],
+  ])('during a fault, a standby that %s', (_, healed, upstream, verdict) => {
+    const during = [hit(10, healed, 'a'), state(12, 18, 'b', { c: 'a' }), state(18, healed, 'b', { c: upstream })]
+    const after = state(healed, 100, 'b', { a: 'b', c: 'b' })
+    expect(judged('standbys-follow-the-primary', {}, before, ...during, after).verdict).toBe(verdict)
+  })
+
   test('gives the standbys time again if the cluster fails back by itself', () => {
     const failedOver = [before, state(20, 60, 'b', { a: 'b', c: 'b' })]
     const failedBack = state(65, 100, 'a', { b: 'a', c: 'a' })
@@ -57,7 +77,7 @@ describe('standbys-follow-the-primary', () => {
     ['after the heal', [before, primary(20, 100, 'b')]],
     ['at the end', [before, state(20, 40, 'b', { a: 'b', c: 'b' }), primary(40, 100, 'b')]],
   ])('is unknown without answers %s', (_, events) => {
-    expect(direction(...events)).toMatch(/^unknown: the direction of replication/)
+    expect(direction(...events)).toMatch(/^unknown: (the direction of replication|there is no upstream sample)/)
   })
 })
 

@@ -199,11 +199,18 @@ test('a slow page that shows the next fault does not count as an unhealthy clust
         ...every(5000, 55, (t): HistoryEvent => ({ ...sample, t, probe: 'page', node, tookMs: 800 })),
         ...every(5000, 10, (t): HistoryEvent => ({ ...sample, t: t + 66_000, probe: 'page', node, tookMs: 800 })),
       ]),
-      { ...sample, t: 59_500, probe: 'page', node: 'expc02', tookMs, value: { ...sample.value, alarms: ['20006'] } },
+      ...[59_400, 59_500].map(t => ({
+        ...sample,
+        t,
+        probe: 'page',
+        node: 'expc02',
+        tookMs,
+        value: { ...sample.value, alarms: ['20006'] },
+      })),
     ])
     return verdicts('cluster-converges', history).split(':')[0] ?? ''
   }
-  expect([converges(800), converges(100)]).toEqual(['pass', 'unknown'])
+  expect([converges(800), converges(100)]).toEqual(['pass', 'fail'])
 })
 
 test('the loss of a peer drops no call through another peer', () => {

@@ -1,8 +1,8 @@
-// A cluster is healthy if every health check passes, one node is primary, and clients are served. The number of
-// primaries is not judged from the history, because a failover may happen between the samples of two nodes.
+// A cluster is healthy if every health check passes, one node is primary, and clients are served.
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
-import { healthBy } from '../../../checks/analysis/health.ts'
+import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
+import type { Complaint } from '../../../checks/analysis/samples.ts'
 import { adviceOnPrimaries, holdsService, type NodeWord } from '../on-nodes.ts'
 import { endpoints } from './endpoints.ts'
 import { wordProbe, wordsOf } from './readings.ts'
@@ -14,7 +14,8 @@ export const health: ConvergenceFacts<NodeWord> = {
   statement: 'After each heal, every health check passes and clients are served within the limit.',
   probe: wordProbe,
   limitMs: gapMs.word,
-  wrong: missed,
+  wrongOn: (node, word) => (word ? complaintOf(node, word) : `${node} gave no answer`),
+  wrong: words => (words.every(([, word]) => word && !rolesIn(word).includes(null)) ? wrongPrimaries(words) : null),
   isPrimary: ({ holds }) => holds,
   looks: view => {
     const words = wordsOf(view)
@@ -27,15 +28,8 @@ export const health: ConvergenceFacts<NodeWord> = {
           absent: `there is no answer at ${endpoint.called}`,
           places: surfaces.map(({ readings }) => readings),
           limitMs: gapMs.door,
-          servesClients: endpoint.node === undefined,
-          objections: surfaces.flatMap(({ name, readings }) =>
-            readings.map(({ t, end, value }) => ({
-              t,
-              end,
-              source: name,
-              why: value?.ok ? undefined : `${name} got no good answer`,
-            })),
-          ),
+          endpoint: endpoint.node === undefined ? 'shared' : 'node',
+          objections: surfaces.flatMap(({ name, readings }) => failedRequests(readings, `${name} got no good answer`)),
         }
       }),
     }
@@ -48,13 +42,18 @@ type Words = readonly (readonly [node: string, word: NodeWord | undefined])[]
 
 /** Why the cluster is unhealthy according to the nodes' latest answers; undefined if it is healthy. */
 export function lacking(words: Words): string | undefined {
+  for (const [node, word] of words) {
+    const why = word ? complaintOf(node, word) : null
+    if (why !== undefined) return why ?? `${node} gave no answer`
+  }
+  return wrongPrimaries(words)
+}
+
+function wrongPrimaries(words: Words): string | undefined {
   const answers = words.flatMap(([, word]) => word ?? [])
-  if (answers.some(({ activeActive }) => activeActive)) return missed(words)
+  if (answers.some(({ activeActive }) => activeActive)) return undefined
   const services = Object.keys(answers.find(word => word.services)?.services ?? {})
-  return (
-    missed(words) ??
-    (services.length > 0 ? services : [undefined]).map(service => notOnePrimary(words, service)).find(Boolean)
-  )
+  return (services.length > 0 ? services : [undefined]).map(service => notOnePrimary(words, service)).find(Boolean)
 }
 
 function notOnePrimary(words: Words, service: string | undefined): string | undefined {
@@ -66,13 +65,12 @@ function notOnePrimary(words: Words, service: string | undefined): string | unde
     : `${who} primary of the service ${service} (\`services.${service}.isPrimary\`)`
 }
 
-/** Says if the node gave no answer, fails its health check, or should accept writes and does not. */
-function missed(words: Words): string | undefined {
-  for (const [node, word] of words) {
-    if (!word || [word.whole, word.holds, ...Object.values(word.services ?? {})].includes(null))
-      return `${node} gave no answer`
-    if (word.whole === false) return `${node} fails its health check (\`healthCheck\`)`
-    if (word.activeActive && word.holds === false) return `${node} accepts no writes (\`isPrimary\`)`
-  }
-  return undefined
+function complaintOf(node: string, word: NodeWord): Complaint {
+  if (word.whole === false) return `${node} fails its health check (\`healthCheck\`)`
+  if (word.activeActive && word.holds === false) return `${node} accepts no writes (\`isPrimary\`)`
+  return [word.whole, ...rolesIn(word)].includes(null) ? null : undefined
+}
+
+function rolesIn({ holds, services = {} }: NodeWord): NodeWord['holds'][] {
+  return [holds, ...Object.values(services)]
 }

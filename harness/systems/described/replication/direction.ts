@@ -19,11 +19,6 @@ export function wrongIn(direction: Direction): string | undefined {
   return wrong.length > 0 ? wrong.join('; ') : undefined
 }
 
-/** Whether a standby follows another standby. */
-export function cascades({ primary, upstreams }: Direction): boolean {
-  return [...upstreams.values()].some(upstream => upstream.kind === 'node' && upstream.name !== primary)
-}
-
 /** `a → b and c`, or `a → b, b → c`. */
 export function sayDirection({ primary, upstreams }: Direction): string {
   const links = [...upstreams].flatMap(([to, upstream]) =>
@@ -35,7 +30,8 @@ export function sayDirection({ primary, upstreams }: Direction): string {
   return said.join(', ')
 }
 
-function wrongAt(node: string, upstream: Upstream, direction: Direction): string | undefined {
+/** The same for one node. */
+export function wrongAt(node: string, upstream: Upstream, direction: Direction): string | undefined {
   const { primary } = direction
   if (node === primary)
     return upstream.kind === 'none' ? undefined : `the primary ${node} replicates from ${upstream.name}`

@@ -1,37 +1,35 @@
-// Before the first fault and after each recovery, replication runs from the current primary to every standby.
+// Replication runs from the current primary to every standby: before the first fault, once the cluster has failed over,
+// and after each heal.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import { dataNodesIn, isRecord, readingsOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
-import { faultFreePeriods, sinceFault } from '../../../checks/analysis/faults.ts'
-import { conclude, finding, tooLate, violation, type Finding } from '../../../checks/analysis/findings.ts'
-import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../checks/analysis/say.ts'
-import { watchOf } from '../../../checks/analysis/watch.ts'
-import type { Tolerance } from '../../../tolerance.ts'
+import {
+  dataNodesIn,
+  evidenceOf,
+  isRecord,
+  memoized,
+  readingsOf,
+  type ProbeReading,
+} from '../../../checks/analysis/evidence.ts'
+import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
+import { noticeMs, type Transition } from '../../../checks/analysis/health.ts'
+import { afterHeal, phaseAt, phasesOf, type Phase } from '../../../checks/analysis/phases.ts'
+import { confirmedBad, roundsOf, sampleOf, takenIn } from '../../../checks/analysis/samples.ts'
+import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
+import { judgeTransition, type JudgedTransition, type TransitionRule } from '../../../checks/analysis/transitions.ts'
+import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { wordsOf } from '../checks/readings.ts'
 import {
-  cascades,
   directionCheck,
   sayDirection,
   upstreamProbe,
+  wrongAt,
   wrongIn,
   type Direction,
   type Upstream,
 } from './direction.ts'
 
-const cascadingStandby: Tolerance = {
-  name: 'cascading-standby',
-  allows: 'a standby that replicates from another standby, if the chain ends at the primary',
-  reason: "With cascading replication, it still receives the primary's writes.",
-}
+const expected = 'replication from the primary to every standby'
 
-/** Nodes are asked every 2 s and may answer slowly. An older answer says nothing about the end of a period. */
-const freshMs = 20_000
-const expected = 'every standby to replicate from the primary'
-
-/** A time without a fault. `from` is the heal that began it, and undefined before the first fault. */
-type Period = { from: number | undefined; to: number }
-
-/** The direction according to each node's latest answers, the oldest of which is from `oldest`. */
-type Observation = Direction & { t: number; oldest: number; wrong: string | undefined }
+type Observation = Direction & { t: number; end: number }
 
 export const standbysFollowThePrimary: Check = {
   name: directionCheck,
@@ -42,27 +40,41 @@ export const standbysFollowThePrimary: Check = {
   bounds: ['convergenceMs'],
   needs: ['upstream'],
   optIn: 'upstream',
-  tolerances: [cascadingStandby],
   applies: () => false,
   judge(view) {
     const limit = limitOf(view, 'convergenceMs')
     if (!limit) return unknown(missingLimit('convergenceMs'))
-    const { readings, odd } = readingsOf(view, { probe: upstreamProbe }, readUpstream)
-    const periods = faultFreePeriods(view, watchOf(view).to).map(period => ({
-      ...period,
-      seen: observationsIn(view, period, readings),
-    }))
-    const right = periods.flatMap(({ seen }) => seen.slice(-1).filter(({ wrong }) => wrong === undefined))
-    // Between two faults, the scenario's own assertion waits for the direction if the cluster has time to recover.
-    const due = periods.filter((_, index) => index === 0 || index === periods.length - 1)
+    const { baseline, cluster } = phasesOf(view)
+    const rule = { expected, limit, probe: upstreamProbe, gapMs: 20_000 }
+    const heals = cluster.episodes.map(episode => afterHeal(view, episode)).filter(({ from, to }) => from < to)
+    const last = heals.find(({ to }) => to === evidenceOf(view).last)
+    const judged = [
+      { ...judgeBaseline(observationsIn(view, baseline)), isDue: true },
+      ...cluster.phases
+        .filter(({ name }) => name === 'failed-over')
+        .map(phase => ({
+          ...judgeTerms(view, { ...phase, returning: [] }, amongSurvivors(view, phase), {
+            ...rule,
+            since: 'the failover',
+          }),
+          isDue: phase.to - phase.from > noticeMs,
+        })),
+      // Between two faults, the scenario's own assertion waits for the direction if the cluster has time to recover.
+      ...heals.map(heal => ({
+        ...judgeTerms(view, heal, observationsIn(view, heal), { ...rule, since: 'the heal' }),
+        isDue: heal === last,
+      })),
+    ]
+    const right = [baseline, ...heals].flatMap(
+      window => observationsIn(view, window).findLast(one => !wrongIn(one)) ?? [],
+    )
     return conclude({
-      broken: periods.flatMap(period => brokenIn(view, period, period.seen, limit)),
+      broken: judged.flatMap(({ broken }) => broken),
       missing: [
-        ...odd,
-        ...due.flatMap(period => missingIn(period, period.seen.at(-1))),
-        ...(periods.at(-1)?.to === watchOf(view).to ? [] : [finding('there was no recovery to check')]),
+        ...upstreamsOf(view).odd,
+        ...judged.flatMap(({ missing, isDue }) => (isDue ? missing : [])),
+        ...(last ? [] : [finding('there was no recovery to check')]),
       ],
-      tolerated: [right.some(cascades) && cascadingStandby],
       seen: () => {
         const changes = right.map(sayDirection).filter((said, index, all) => said !== all[index - 1])
         return finding(
@@ -74,6 +86,8 @@ export const standbysFollowThePrimary: Check = {
   },
 }
 
+const upstreamsOf = memoized(view => readingsOf(view, { probe: upstreamProbe }, readUpstream))
+
 function readUpstream(value: unknown): Upstream | undefined {
   if (!isRecord(value)) return undefined
   const { kind, name } = value
@@ -82,55 +96,83 @@ function readUpstream(value: unknown): Upstream | undefined {
   return isNamed && typeof name === 'string' ? { kind, name } : undefined
 }
 
-/** One for each answer in the period, while every node answers and exactly one is primary. */
-function observationsIn(
+/** One for each round of answers from these nodes in which exactly one was primary. */
+function observationsIn(view: ScenarioView, window: TimeWindow, nodes = dataNodesIn(view)): Observation[] {
+  const sources = nodes.flatMap((node): ProbeReading<Upstream | boolean>[][] => [
+    upstreamsOf(view).readings.filter(reading => reading.node === node),
+    (wordsOf(view).find(own => own.node === node)?.readings ?? []).map(one => ({
+      ...one,
+      value: one.value?.holds ?? undefined,
+    })),
+  ])
+  const answered = sources.map(own => takenIn(window, own).filter(({ value }) => value !== undefined))
+  return roundsOf(answered).flatMap(({ t, end, answers }) => {
+    const [primary, ...others] = answers.flatMap(({ node, value }) => (value === true ? node : []))
+    const upstreams = new Map(answers.flatMap(({ node = '', value }) => (isRecord(value) ? [[node, value]] : [])))
+    return primary === undefined || others.length > 0 ? [] : { t, end, primary, upstreams }
+  })
+}
+
+/** Without the faulted nodes, and without the standbys whose chain ran through a faulted standby. */
+function amongSurvivors(view: ScenarioView, phase: Phase): Observation[] {
+  const before = observationsIn(view, { from: -Infinity, to: phase.episode?.requested ?? phase.from }).at(-1)
+  const away = new Set(
+    dataNodesIn(view).filter(node => !['healthy', 'recovered'].includes(phaseAt(view, phase.from, node).name)),
+  )
+  for (const lost of away)
+    for (const [node, upstream] of before?.upstreams ?? [])
+      if (lost !== before?.primary && upstream.kind === 'node' && upstream.name === lost) away.add(node)
+  return observationsIn(
+    view,
+    phase,
+    dataNodesIn(view).filter(node => !away.has(node)),
+  )
+}
+
+function judgeBaseline(seen: Observation[]): JudgedTransition {
+  const samples = seen.map(one => sampleOf(one, wrongIn(one)))
+  const last = samples.at(-1)
+  if (last && confirmedBad(samples).at(-1)?.to === last.t)
+    return {
+      broken: [violation(expected, `before the first fault, ${last.why} (${atTime(last.t)})`, last.t)],
+      missing: [],
+    }
+  return samples.some(({ state }) => state === 'good')
+    ? { broken: [], missing: [] }
+    : unseen('before the first fault', last?.why)
+}
+
+/** If the cluster moves the primary role by itself, the transition starts again. */
+function judgeTerms(
   view: ScenarioView,
-  { from = -Infinity, to }: Period,
-  upstreamReadings: ProbeReading<Upstream>[],
-): Observation[] {
-  const nodes = dataNodesIn(view)
-  const upstreams = new Map<string | undefined, ProbeReading<Upstream>>()
-  const roles = new Map<string | undefined, ProbeReading<{ holds?: boolean | null }>>()
-  const answers = [
-    ...upstreamReadings.map(reading => ({ ...reading, take: () => upstreams.set(reading.node, reading) })),
-    ...wordsOf(view).flatMap(({ readings }) =>
-      readings.map(reading => ({ ...reading, take: () => roles.set(reading.node, reading) })),
-    ),
-  ]
-  return answers
-    .filter(({ t, end }) => t >= from && end <= to)
-    .sort((a, b) => a.t - b.t)
-    .flatMap(({ t, take }) => {
-      take()
-      const known = nodes.flatMap(node => {
-        const [upstream, role] = [upstreams.get(node), roles.get(node)]
-        if (!upstream?.value || typeof role?.value?.holds !== 'boolean') return []
-        return { node, upstream: upstream.value, isPrimary: role.value.holds, t: Math.min(upstream.t, role.t) }
-      })
-      const [primary, ...others] = known.filter(({ isPrimary }) => isPrimary)
-      if (known.length < nodes.length || !primary || others.length > 0) return []
-      const direction = { primary: primary.node, upstreams: new Map(known.map(one => [one.node, one.upstream])) }
-      return { ...direction, t, oldest: Math.min(...known.map(one => one.t)), wrong: wrongIn(direction) }
-    })
+  window: Transition,
+  seen: Observation[],
+  rule: TransitionRule,
+): JudgedTransition {
+  const [first] = seen
+  if (!first) return unseen(`after ${rule.since} ${atTime(window.from)}`)
+  const moved = seen.find(({ primary }) => primary !== first.primary)
+  const nodes = new Map(
+    [...first.upstreams].map(([node, upstream]) => [
+      node,
+      seen.map(one => sampleOf(one, wrongAt(node, one.upstreams.get(node) ?? upstream, one))),
+    ]),
+  )
+  const health = { nodes, sources: [...nodes.values()], service: [], primaries: new Map() }
+  if (!moved) return judgeTransition(view, health, window, rule)
+  // Standbys may let go of the old primary before it steps down.
+  const term = seen.filter(({ t }) => t < moved.t)
+  const handover = term.findLast(one => !wrongIn(one)) ?? term.at(-1) ?? first
+  const next = judgeTerms(view, { ...window, from: handover.t }, seen.slice(term.length), {
+    ...rule,
+    since: 'the change of primary',
+  })
+  return {
+    ...next,
+    broken: [...judgeTransition(view, health, { ...window, to: handover.end }, rule).broken, ...next.broken],
+  }
 }
 
-function brokenIn(view: ScenarioView, { from }: Period, seen: Observation[], limit: AppliedLimit): Finding[] {
-  const last = seen.at(-1)
-  if (from === undefined)
-    return last?.wrong ? [violation(expected, `before the first fault, ${last.wrong} (${atTime(last.t)})`, last.t)] : []
-  // If the cluster moves the primary role by itself, the limit starts again at the old primary's last answer.
-  const moves = seen.filter(({ primary }, index) => primary !== (seen[index + 1]?.primary ?? primary))
-  const since = (t: number): number => moves.findLast(({ oldest }) => oldest <= t)?.oldest ?? from
-  const late = seen.findLast(({ t, wrong }) => wrong !== undefined && t - since(t) > limit.limit)
-  if (!late) return []
-  const { t, wrong } = late
-  const found = violation(`${expected} within ${limit.said}`, `${wrong} (${atTime(t)}, ${sinceFault(view, t)})`, t)
-  return [last?.wrong ? found : tooLate({ byMs: t - since(t) - limit.limit, from: since(t), to: t }, found)]
-}
-
-function missingIn({ from, to }: Period, last: Observation | undefined): Finding[] {
-  const when = from === undefined ? 'before the first fault' : `after the heal ${atTime(from)}`
-  if (!last || last.oldest < to - freshMs)
-    return [finding(`the direction of replication ${when} is unknown: it needs one primary, and every node's answer`)]
-  return last.wrong ? [finding(`when the watch ended ${atTime(to)}, ${last.wrong}`, last.t)] : []
+function unseen(when: string, why = "it needs one primary, and every node's answer"): JudgedTransition {
+  return { broken: [], missing: [finding(`the direction of replication ${when} is unknown: ${why}`)] }
 }

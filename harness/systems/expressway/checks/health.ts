@@ -10,7 +10,7 @@ export const health: ConvergenceFacts<ConsoleSample> = {
     'After each heal, all peers are connected and free of cluster alarms within the limit, until the next fault.',
   probe: 'console',
   limitMs: gapMs,
-  wrong: latest => latest.map(([node, sample]) => complaintOf(node, sample)).find(why => why !== undefined),
+  wrongOn: complaintOf,
   looks: view => ({
     nodes: new Map(consolesOf(view).map(({ node, readings }) => [node, readings])),
     odd: (pagesAreRead(view) ? surfacesOf(view) : consolesOf(view)).flatMap(({ odd }) => odd),

@@ -107,6 +107,7 @@ export const expresswayChecks: Check[] = [
       title: 'No configuration drift',
       // A change on one peer takes a replication cycle to reach the others.
       bound: 'copyMs',
+      changesAnyTime: true,
       statement:
         'While the web UI of every peer shows a healthy cluster, all have the same cluster configuration in XML.',
       agreed: 'all healthy peers had the same cluster configuration',

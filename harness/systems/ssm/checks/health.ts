@@ -2,8 +2,9 @@
 import type { Check, ScenarioView } from '../../../check.ts'
 import { clusterConverges, type ConvergenceFacts } from '../../../checks/cluster-converges.ts'
 import { lacks, type Readings } from '../../../checks/analysis/evidence.ts'
-import { healthBy } from '../../../checks/analysis/health.ts'
+import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
+import type { Complaint } from '../../../checks/analysis/samples.ts'
 import {
   consolesOf,
   databasesOf,
@@ -25,17 +26,12 @@ const databases: ConvergenceFacts<Sql> = {
   statement,
   probe: 'sql',
   limitMs: gapMs.sql,
-  wrong(latest) {
-    const down = latest.find(([, sql]) => sql === undefined)
-    if (down) return `the database of ${down[0]} did not answer`
-    const primaries = latest.filter(([, sql]) => sql?.inRecovery === false)
-    const [primary] = primaries
-    if (!primary || primaries.length > 1)
-      return primary ? `${primaries.map(([node]) => node).join(' and ')} were primary` : 'no database was primary'
-    if (primary[1] && !streaming(primary[1])) return `${primary[0]} had no streaming standby`
-    const idle = latest.find(([, sql]) => sql?.inRecovery === true && !receiving(sql))
-    return idle ? `${idle[0]} was not receiving replication` : undefined
+  wrongOn(node, sql) {
+    if (!sql) return `the database of ${node} did not answer`
+    if (sql.inRecovery) return receiving(sql) ? undefined : `${node} was not receiving replication`
+    return streaming(sql) ? undefined : `${node} had no streaming standby`
   },
+  wrong: latest => notOne(latest, ({ inRecovery }) => !inRecovery, { role: 'primary', of: 'database' }),
   looks: view => samplesOf(view, databasesOf(view)),
   isPrimary: ({ inRecovery }) => !inRecovery,
 }
@@ -45,17 +41,12 @@ const consoles: ConvergenceFacts<ConsoleClaim> = {
   statement,
   probe: 'console',
   limitMs: gapMs.console,
-  wrong(latest) {
-    const silent = latest.find(([, said]) => said === undefined)
-    if (silent) return `the console of ${silent[0]} did not answer`
-    const masters = latest.filter(([, said]) => said?.role === 'master')
-    const [master] = masters
-    if (!master || masters.length > 1)
-      return master ? `${masters.map(([node]) => node).join(' and ')} were master` : 'no server was master'
-    if (!master[1]?.streaming) return `${master[0]} had no streaming standby`
-    const idle = latest.find(([, said]) => said?.role !== 'master' && said?.role !== 'slave')
-    return idle ? `${idle[0]} was not replicating` : undefined
+  wrongOn(node, said) {
+    if (!said) return `the console of ${node} did not answer`
+    if (said.role === 'master') return said.streaming ? undefined : `${node} had no streaming standby`
+    return said.role === 'slave' ? undefined : `${node} was not replicating`
   },
+  wrong: latest => notOne(latest, ({ role }) => role === 'master', { role: 'master', of: 'server' }),
   looks: view => samplesOf(view, consolesOf(view)),
   isPrimary: ({ role }) => role === 'master',
 }
@@ -71,6 +62,17 @@ export const clusterIsHealthy: Check = {
   applies: view => judgeOf(view).applies(view),
   measure: view => judgeOf(view).measure?.(view) ?? {},
   judge: view => judgeOf(view).judge(view),
+}
+
+function notOne<T>(
+  latest: [node: string, value: T | undefined][],
+  hasRole: (value: T) => boolean,
+  { role, of }: { role: string; of: string },
+): Complaint {
+  if (latest.some(([, value]) => value === undefined)) return null
+  const nodes = latest.flatMap(([node, value]) => (value && hasRole(value) ? node : []))
+  if (nodes.length === 1) return undefined
+  return nodes.length === 0 ? `no ${of} was ${role}` : `${nodes.join(' and ')} were ${role}`
 }
 
 function samplesOf<T>(
@@ -96,14 +98,9 @@ function samplesOf<T>(
         absent: 'there is no HTTPS response',
         places: wire.map(({ readings }) => readings),
         limitMs: gapMs['vip-https'],
-        servesClients: true,
+        endpoint: 'shared',
         objections: wire.flatMap(({ from, readings }) =>
-          readings.map(({ t, end, value }) => ({
-            t,
-            end,
-            source: from,
-            why: value?.ok ? undefined : `requests to the VIP from ${from} failed`,
-          })),
+          failedRequests(readings, `requests to the VIP from ${from} failed`),
         ),
       },
     ],

@@ -1,7 +1,7 @@
 // A ZStack cluster is healthy if the API responds and every console reports HA services on all nodes and one VM.
 import type { ScenarioView } from '../../../check.ts'
 import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
-import { healthBy } from '../../../checks/analysis/health.ts'
+import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
 import type { ZshaWord } from '../console.ts'
 import { apiAnswersOf, consolesOf, gapMs } from './readings.ts'
@@ -11,12 +11,9 @@ export const health: ConvergenceFacts<ZshaWord> = {
     'Within the limit after faults are healed, the API responds and every node reports HA services on all nodes and one management VM.',
   probe: 'console',
   limitMs: gapMs.console,
-  wrong: latest => {
-    for (const [node, word] of latest) {
-      const why = word ? lacking(word, latest.length) : 'did not answer'
-      if (why) return `the console of ${node} ${why}`
-    }
-    return undefined
+  wrongOn(node, word, nodes) {
+    const why = word ? lacking(word, nodes) : 'did not answer'
+    return why && `the console of ${node} ${why}`
   },
   isPrimary: ({ runsOn }, node) => runsOn.includes(node),
   looks(view: ScenarioView) {
@@ -30,14 +27,9 @@ export const health: ConvergenceFacts<ZshaWord> = {
           absent: 'there is no sample of the API',
           places: api.map(({ readings }) => readings),
           limitMs: gapMs['api-http'],
-          servesClients: true,
+          endpoint: 'shared',
           objections: api.flatMap(({ from, readings }) =>
-            readings.map(({ t, end, value }) => ({
-              t,
-              end,
-              source: from,
-              why: value?.ok ? undefined : `the API did not respond successfully to ${from}`,
-            })),
+            failedRequests(readings, `the API did not respond successfully to ${from}`),
           ),
         },
       ],

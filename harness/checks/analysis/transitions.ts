@@ -1,0 +1,93 @@
+// The rule for a state that a cluster has to reach: the limit applies to its first stable start, and then it must last.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { evidenceOf } from './evidence.ts'
+import { sinceFault } from './faults.ts'
+import { finding, tooLate, violation, type Finding } from './findings.ts'
+import { recoveryIn, stableMs, type Health, type Transition } from './health.ts'
+import { confirmedBad, takenIn, uncovered, type SampleRun } from './samples.ts'
+import { atTime, fromTo, limitOf, type AppliedLimit } from './say.ts'
+import { watchOf, type TimeWindow } from './watch.ts'
+
+export interface TransitionRule {
+  /** the state: `a healthy cluster` */
+  expected: string
+  /** the event that opens the window: `the heal` */
+  since: string
+  limit: AppliedLimit
+  probe: string
+  /** the longest allowed gap between a node's answers */
+  gapMs: number
+}
+
+export interface JudgedTransition {
+  broken: Finding[]
+  missing: Finding[]
+  /** until the state was seen; absent if it never was */
+  tookMs?: number
+}
+
+export function judgeTransition(
+  view: ScenarioView,
+  health: Health,
+  window: Transition,
+  rule: TransitionRule,
+): JudgedTransition {
+  const { expected, since, limit } = rule
+  const { from, to } = window
+  const reached = recoveryIn(health, window)
+  const bad = health.sources.flatMap(source => confirmedBad(takenIn(window, source))).sort((a, b) => a.from - b.from)
+  const relapses = bad.filter(run => run.from >= (reached ?? Infinity))
+  const [lastBad] = bad.flatMap(run => (relapses.includes(run) ? [] : run.samples.slice(-1))).sort((a, b) => b.t - a.t)
+  const after = (t: number): string => `${sayMs(t - from)} after ${since} ${atTime(from)}`
+
+  const broken = reached === undefined ? [] : sayRelapse(view, expected, reached, relapses)
+  if (lastBad && lastBad.t - from > limit.limit) {
+    const { t, why } = lastBad
+    const observed = `${after(t)}, ${why} (${atTime(t)}, ${sinceFault(view, t)})`
+    const found = violation(`${expected} within ${limit.said} of ${since}`, observed, from, t)
+    // A state that was never reached is more than late.
+    broken.push(reached === undefined ? found : tooLate({ byMs: t - from - limit.limit, from, to: t }, found))
+  }
+  if (reached === undefined) {
+    const gaps = gapsOf(view, health, window, rule)
+    const why = `${expected} was not yet seen ${after(to)}: ${lastBad?.why ?? 'too few samples'}; limit ${limit.said}`
+    return { broken, missing: gaps.length > 0 && !lastBad ? gaps : [finding(why, from, to)] }
+  }
+  const missing = gapsOf(view, health, { from: reached, to }, rule)
+  const firstSeen = `${expected} was first seen ${after(reached)}`
+  if (reached - from > limit.limit)
+    missing.push(
+      finding(`${firstSeen}, and the samples do not show whether it met the limit of ${limit.said}`, reached),
+    )
+  const watchMs = to === evidenceOf(view).last ? limitOf(view, 'recoveryWatchMs')?.limit : undefined
+  if (watchMs && lastBad && watchOf(view).to - lastBad.t < Math.min(stableMs, watchMs))
+    missing.push(finding(`${firstSeen}, too late in the watch to tell whether it lasts`, reached))
+  return { broken, missing, tookMs: reached - from }
+}
+
+function sayRelapse(view: ScenarioView, expected: string, reached: number, relapses: SampleRun[]): Finding[] {
+  const certain = relapses.find(({ samples }) => samples.some(({ timedOut }) => !timedOut))
+  const first = certain ?? relapses[0]
+  if (!first) return []
+  const { from, to, samples } = first
+  const when = to > from ? fromTo(from, to) : `repeatedly, first ${atTime(from)}`
+  const observed = `it was reached ${atTime(reached)}, but then ${samples[0].why} (${when}, ${sinceFault(view, from)})`
+  const found = violation(`${expected} to last`, observed, from, to)
+  return [certain ? found : tooLate({ byMs: to - from, from, to }, found)]
+}
+
+/** No samples are due after the watch. */
+function gapsOf(
+  view: ScenarioView,
+  { nodes }: Health,
+  window: TimeWindow,
+  { probe, gapMs }: TransitionRule,
+): Finding[] {
+  const due = { from: window.from, to: Math.min(window.to, watchOf(view).to) }
+  return [...nodes].flatMap(([node, samples]) =>
+    uncovered(samples, due, gapMs)
+      .filter(({ from, to }) => to - from > gapMs)
+      .map(({ from, to }) => finding(`there is no ${probe} sample of ${node} ${fromTo(from, to)}`, from, to)),
+  )
+}
