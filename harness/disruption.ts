@@ -37,7 +37,8 @@ export interface Disruption {
   duringUpgrade?: boolean
   /**
    * Before a lost node returns, Haywire checks that the other nodes answer and report the loss. That takes a few
-   * seconds each time; false leaves it out. Default: true.
+   * seconds each time; false leaves it out. A built-in product's pages are still read once for each node that fails
+   * over. Default: true.
    */
   checkSurvivors?: boolean
 }

@@ -4,7 +4,6 @@ import { AccessError } from '../../harness/access.ts'
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import { hostOverloadIn } from '../../harness/checks/tolerances/overloaded-host.ts'
-import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import { Cluster } from '../../harness/cluster.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
@@ -146,7 +145,9 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     losses,
     power,
     promises: checks,
-    snapshots: checks.includes(showsTheSameAsBefore.name) ? stateSnapshotsFor(scenario, session) : undefined,
+    snapshots: stateSnapshotsFor(scenario, session),
+    historyStart: before,
+    limit,
     found: known ? undefined : session.readInPeace,
   })
   for (const { begins, start } of participants) await attempt(begins, async () => start?.(signal))

@@ -1,8 +1,9 @@
 // Everything that runs alongside a scenario: probes, clients, recorders and before/after comparisons. They start in the
 // order of the list and stop in reverse.
-import { scenariosOf } from '../../harness/check.ts'
+import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
 import { listsAreCurrent } from '../../harness/checks/lists-are-current.ts'
 import { serviceClockIsRight } from '../../harness/checks/service-clock-is-right.ts'
+import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import { survivorsAnswer } from '../../harness/checks/survivors-answer.ts'
 import type { Facts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
@@ -20,22 +21,22 @@ import type { Scenario } from '../../harness/scenario.ts'
 import type { Story } from '../../harness/steps/story.ts'
 import type { ScenarioTeardown } from '../../harness/systems/observer.ts'
 import { now } from '../../harness/time/clock.ts'
-import { limited } from '../../harness/time/deadline.ts'
+import { limited, type Deadline } from '../../harness/time/deadline.ts'
 import type { Writer } from '../../harness/workload/workload.ts'
 import { asksFor, lackingFor, upgradesForGood } from '../catalogue/capabilities.ts'
 import type { Clients } from './clients.ts'
 import { compareConfiguration, dropConfiguration, noteConfiguration } from './configuration.ts'
-import type { StateSnapshots } from './state-snapshots.ts'
+import { noteUnreadable, type Degraded, type StateSnapshots } from './state-snapshots.ts'
 import { noKeptConnectionHangs } from './kept-connections.ts'
 import type { Leftovers } from './leftovers.ts'
 import type { Losses } from './losses.ts'
 import type { ReadingFound } from './readings.ts'
 import type { Session } from './session.ts'
 import { probesPast } from './steady.ts'
-import { readRecords, readSurvivors } from './survivors.ts'
+import { afterFailover, afterLoss, readRecords } from './survivors.ts'
 
-/** Timeout for taking the state snapshot again. */
-const readingLimitMs = 180_000
+/** Timeout for reading the table after recovery, and then repeating the entries that differ. */
+const readingLimitMs = 360_000
 
 /** If a participant fails, the scenario goes on but is inconclusive. */
 interface Participant {
@@ -58,8 +59,11 @@ interface Around {
   power: PowerWatch | undefined
   /** the checks that judge the scenario on this target */
   promises: string[]
-  /** absent if the scenario does not compare the cluster's state before and after */
-  snapshots: StateSnapshots | undefined
+  snapshots: StateSnapshots
+  /** where the scenario begins in the history file */
+  historyStart: number
+  /** the scenario's time limit */
+  limit: Deadline
   /** readings just taken of the healthy cluster, if any */
   found: ReadingFound[] | undefined
 }
@@ -69,10 +73,12 @@ export function participantsIn(around: Around): Participant[] {
   const { target } = session.context
   const { log, record } = session.system
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
+  const compares = around.promises.includes(showsTheSameAsBefore.name)
   return [
-    ...(snapshots ? [snapshotsAfter(snapshots)] : []),
+    ...(compares ? [snapshotsAfter(snapshots, { testData: false })] : []),
     configuration(around),
     ...(around.writer ? [madeThings(around, around.writer)] : []),
+    ...(compares ? [snapshotsAfter(snapshots, { testData: true })] : []),
     ...(power ? [{ begins: '', ends: '', start: () => power.start(), stop: () => power.stop() }] : []),
     keptConnections(around),
     probes(around),
@@ -89,7 +95,7 @@ export function participantsIn(around: Around): Participant[] {
     },
     { begins: '', ends: 'workload', stop: ({ signal }) => clients.stop(signal) },
     // Starts last and stops first, so that the other participants observe what it leaves on the nodes.
-    ...(snapshots ? [snapshotsBefore(snapshots, around.found)] : []),
+    ...(compares ? [snapshotsBefore(around)] : []),
   ]
 }
 
@@ -123,22 +129,22 @@ function observers({ session, facts, story, losses, promises: checks }: Around):
   })
 }
 
-function snapshotsBefore(snapshots: StateSnapshots, found: ReadingFound[] | undefined): Participant {
+function snapshotsBefore({ scenario, session, snapshots, found }: Around): Participant {
   return {
     begins: 'cluster state before the first fault',
     ends: '',
-    start: signal => snapshots.before(signal, found),
+    start: async signal => noteUnreadable(scenario, session, await snapshots.before(signal, found)),
   }
 }
 
-function snapshotsAfter(snapshots: StateSnapshots): Participant {
+function snapshotsAfter(snapshots: StateSnapshots, { testData }: { testData: boolean }): Participant {
   return {
     begins: '',
     ends: 'cluster state after the last heal',
     async stop({ healed, decided }) {
       if (!healed || decided) return
       using reading = limited(readingLimitMs)
-      await snapshots.after(reading.signal)
+      await snapshots.after(reading.signal, ({ listsTestData = false }) => listsTestData === testData)
     },
   }
 }
@@ -196,15 +202,36 @@ function probes({ session: { system, context, history }, facts }: Around): Parti
   }
 }
 
-function survivors({ session, clients, losses, promises: checks }: Around): Participant {
+function survivors({
+  session,
+  clients,
+  losses,
+  snapshots,
+  historyStart,
+  limit,
+  promises: checks,
+}: Around): Participant {
+  const { system, context } = session
+  const views = (): ScenarioView[] => scenariosOf(readHistory(context.historyPath, { after: historyStart })).slice(-1)
+  const readWithout = new Set<string>()
   return {
     begins: '',
     ends: '',
     async start(signal) {
+      const read = async (degraded: Degraded): Promise<void> => {
+        using _ = limit.stopClock()
+        readWithout.add(String(degraded.faulted))
+        await snapshots.during(degraded, signal)
+      }
       losses.beforeHeal = async lost => {
-        if (checks.includes(survivorsAnswer.name)) await readSurvivors(lost, session, signal)
+        if (checks.includes(survivorsAnswer.name)) for (const view of views()) await read(afterLoss(view, system, lost))
         if (checks.includes(listsAreCurrent.name)) await readRecords(clients.load, session, signal)
       }
+      if (!checks.includes(showsTheSameAsBefore.name) || context.without.includes(survivorsAnswer.name)) return
+      losses.beforeAnyHeal.push(async () => {
+        const [degraded] = views().map(view => afterFailover(view, system))
+        if (degraded && !readWithout.has(String(degraded.faulted))) await read(degraded)
+      })
     },
   }
 }

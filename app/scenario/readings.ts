@@ -1,5 +1,5 @@
-// Takes every reading that the scenarios will use from a healthy cluster, without changing anything.
-import type { Access } from '../../harness/access.ts'
+// Reads the entries of a system's table, without changing anything.
+import { AccessError, type Access } from '../../harness/access.ts'
 import type { KeptBrowser } from '../../harness/access/browser.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
 import type { ReadingResult, Reading } from '../../harness/systems/reading.ts'
@@ -12,6 +12,10 @@ export interface ReadingFound extends ReadingResult {
   called: string
   source: string
   node?: string
+  /** Haywire's own browser or connection broke, which says nothing about the product */
+  blind?: true
+  /** how long it waited in vain, if it did not fail at once */
+  waitedMs?: number
 }
 
 export interface ReadOptions {
@@ -25,6 +29,8 @@ export interface ReadOptions {
 
 /** Timeout for one reading, in ms: a console may wait for an unresponsive service, and a page for its data. */
 const limitMs = 60_000
+/** No reader gives up sooner, so an earlier failure is an answer. */
+const shortestTimeoutMs = 1000
 
 /** Nodes and pages are read in parallel, but one reading at a time on each node, which may allow few sessions. */
 export async function readAll(
@@ -32,16 +38,20 @@ export async function readAll(
   { access, browser, signal, only = () => true, found = () => undefined }: ReadOptions,
 ): Promise<ReadingFound[]> {
   const readings = targetReadings(target).filter(only)
+  const round = {}
   const read = async (reading: Reading): Promise<ReadingFound> => {
     using limit = limited(limitMs, signal)
     const { name, called, source, node } = reading
     const subject = { reading: name, called, source, ...(node === undefined ? {} : { node }) }
+    const started = performance.now()
     const seen = await reading
-      .read({ target, access, browser, signal: limit.signal })
-      .catch((error: unknown): ReadingResult => {
+      .read({ target, access, browser, round, signal: limit.signal })
+      .catch((error: unknown): ReadingResult & Pick<ReadingFound, 'blind' | 'waitedMs'> => {
         signal.throwIfAborted()
         const why = limit.expired ? `no answer within ${limitMs / 1000} s` : (error as Error).message
-        return { told: '', differs: why }
+        const blind = error instanceof AccessError && ['broken', 'host-changed'].includes(error.kind)
+        const waitedMs = Math.round(performance.now() - started)
+        return { told: '', differs: why, ...(blind && { blind }), ...(waitedMs >= shortestTimeoutMs && { waitedMs }) }
       })
     const finding = { ...subject, ...seen }
     found(finding)

@@ -1,69 +1,128 @@
-// Takes a snapshot of the cluster's state before the first fault, and again after the last heal until the two match or
-// the time is up.
+// Reads a system's table in each phase of a scenario and writes it to the history. A bad entry is read again.
 import { createHmac, randomBytes } from 'node:crypto'
 import { differencesIn, idOf, type StateSnapshot } from '../../harness/checks/analysis/snapshots.ts'
-import { sameWithin } from '../../harness/checks/shows-the-same-as-before.ts'
+import { sameWithin, showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
+import { survivorProbe } from '../../harness/checks/survivors-answer.ts'
 import type { HistoryWriter, MayDiffer } from '../../harness/history/history.ts'
+import { message, nested } from '../../harness/message.ts'
 import type { Scenario } from '../../harness/scenario.ts'
+import { targetReadings } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/reading.ts'
 import type { System } from '../../harness/systems/system.ts'
 import type { Target } from '../../harness/target.ts'
 import { now } from '../../harness/time/clock.ts'
+import type { Duration } from '../../harness/time/duration.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
 import { readAll, type ReadingFound } from './readings.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import type { Session } from './session.ts'
 
+type Entry = Pick<Reading, 'name' | 'called' | 'node' | 'sameDuringLoss' | 'listsTestData'>
+
 interface StateSnapshotOptions {
   history: HistoryWriter
   twin: boolean
   mayDiffer: MayDiffer[]
-  /** takes the system's readings that match the filter */
-  read(only: (reading: Pick<Reading, 'name' | 'node'>) => boolean, signal: AbortSignal): Promise<ReadingFound[]>
+  table: Entry[]
+  /** calls `found` for each entry as soon as it is read */
+  read(entries: Entry[], found: (result: ReadingFound) => void, signal: AbortSignal): Promise<unknown>
 }
+
+export interface Degraded {
+  /** the nodes that have a fault, which are not read */
+  faulted: string[]
+  /** a fault may have changed settings or clocks on purpose, so the entries only have to answer */
+  answersOnly?: boolean
+  /** the nodes that are down, and the limit within which no entry may credit them with work any more */
+  notice?: { down: string[]; limit: string; ms: number } | undefined
+}
+
+/** Two attempts at an entry that hangs, which must end well before a fault's own limit of 5 min. */
+const attemptMs = 70_000
 
 export class StateSnapshots {
   readonly #options: StateSnapshotOptions
-  #before: StateSnapshot[] = []
+  /** absent if the scenario compares nothing */
+  #before: StateSnapshot[] | undefined
 
   constructor(options: StateSnapshotOptions) {
     this.#options = options
   }
 
-  /** `found`: readings that were just taken and can be reused */
-  async before(signal: AbortSignal, found?: ReadingFound[]): Promise<void> {
-    this.#before = this.#snapshotsIn('before', found ?? (await this.#options.read(() => true, signal)))
+  /** Returns the baseline. `found`: readings that were just taken and can be reused. */
+  async before(signal: AbortSignal, found?: ReadingFound[]): Promise<StateSnapshot[]> {
+    const { table, read } = this.#options
+    const latest = new Map<string, StateSnapshot>()
+    const keep = (result: ReadingFound): unknown => latest.set(idOf(result), this.#snapshot('before', result))
+    for (const result of found ?? []) if (entriesOf([result], table).length > 0) keep(result)
+    if (!found) {
+      await read(table, keep, signal)
+      const bad = [...latest.values()].filter(({ facts, contradiction }) => !facts || contradiction !== undefined)
+      if (bad.length > 0) await read(entriesOf(bad, table), keep, signal)
+    }
+    this.#before = [...latest.values()]
     this.#tell(this.#before)
+    return this.#before
+  }
+
+  /** Never rejects: the heal comes next. */
+  async during({ faulted, answersOnly, notice }: Degraded, signal: AbortSignal): Promise<void> {
+    const { history, read } = this.#options
+    const entries = this.#readable().filter(({ node = '' }) => !faulted.includes(node))
+    const attempts = new Map<string, StateSnapshot[]>()
+    const keep = (result: ReadingFound): void => {
+      if (result.blind) return
+      const { facts, clock, contradiction, ...answer } = this.#snapshot('during', result)
+      const same = entriesOf([result], entries)[0]?.sameDuringLoss
+      const snapshot: StateSnapshot = answersOnly
+        ? answer
+        : {
+            ...answer,
+            ...(same && facts && { facts, ...(same !== true && { compared: same.source }) }),
+            ...(clock && { clock }),
+            ...(contradiction !== undefined && { contradiction }),
+            ...(notice && result.working && { working: result.working, noticeLimit: notice.limit }),
+          }
+      attempts.set(idOf(result), [...(attempts.get(idOf(result)) ?? []), snapshot])
+      this.#tell([snapshot])
+    }
+    const credits = ({ working = [] }: StateSnapshot): boolean => working.some(node => notice?.down.includes(node))
+    const due = (): Entry[] => {
+      const badAt = (index: number): Entry[] =>
+        entriesOf(this.#bad([...attempts.values()].flatMap(own => own.at(index) ?? [])), entries)
+      const [bad, badBefore] = [badAt(-1), badAt(-2)]
+      return entries.filter(entry => {
+        const own = attempts.get(idOfEntry(entry)) ?? []
+        const last = own.at(-1)
+        if (!last) return true
+        if (bad.includes(entry)) return !badBefore.includes(entry)
+        return credits(last) && last.t - (own.find(credits) ?? last).t <= (notice?.ms ?? 0)
+      })
+    }
+    const withinMs = attemptMs + Math.max(attemptMs, notice?.ms ?? 0)
+    await readWhileDue(due, until => read(due(), keep, until), `${withinMs}ms`, signal).catch(() => undefined)
+    const left = due().map(({ called }) => called)
+    if (left.length === 0 || signal.aborted) return
+    const error = `${left.join(', ')} could not be read within ${withinMs / 1000} s`
+    history.append({ type: 'sample', probe: survivorProbe, error })
   }
 
   /** Does not reject on a difference: the check judges that. */
-  async after(signal: AbortSignal): Promise<void> {
-    const { twin, mayDiffer, read } = this.#options
-    const expected = this.#before.filter(({ facts }) => facts)
+  async after(signal: AbortSignal, only: (entry: Entry) => boolean = () => true): Promise<void> {
+    const { twin, read } = this.#options
+    const entries = this.#readable().filter(only)
     const latest = new Map<string, StateSnapshot>()
-    let due = new Set(expected.map(idOf))
-    const observe = async (until: AbortSignal): Promise<void> => {
-      const found = await read(({ name, node }) => due.has(idOf({ reading: name, node })), until)
-      for (const snapshot of this.#snapshotsIn('after', found))
-        latest.set(idOf(snapshot), { ...snapshot, ...(latest.has(idOf(snapshot)) && { readAgain: true }) })
-      const snapshots = [...latest.values()]
-      const odd = [
-        ...differencesIn(expected, snapshots, mayDiffer).map(({ face: snapshot }) => snapshot),
-        ...snapshots.filter(({ facts }) => !facts),
-      ]
-      due = new Set(odd.map(idOf))
+    const keep = (result: ReadingFound): void => {
+      const [earlier, snapshot] = [latest.get(idOf(result)), this.#snapshot('after', result)]
+      // Only two failures in a row prove that an entry does not answer.
+      const repeats = earlier && !result.blind && (snapshot.facts !== undefined || !earlier.facts)
+      latest.set(idOf(result), { ...snapshot, ...(repeats && { readAgain: true }) })
     }
+    const due = (): Entry[] => entriesOf(this.#bad([...latest.values()]), entries)
     try {
-      // The first pass may take any time on a busy host. After it, only readings that differ are repeated.
-      await observe(signal)
-      await eventually(
-        'the cluster state is unchanged',
-        async until => {
-          if (due.size > 0) await observe(until)
-          return { value: undefined, satisfied: due.size === 0, observed: `${due.size} readings differ` }
-        },
-        { within: sameWithin[twin ? 'twin' : 'real'], every: '5s', signal },
-      )
+      // The first pass may take any time on a busy host.
+      await read(entries, keep, signal)
+      await readWhileDue(due, until => read(due(), keep, until), sameWithin[twin ? 'twin' : 'real'], signal)
     } catch (error) {
       if (!(error instanceof NotObserved)) throw error
     } finally {
@@ -71,29 +130,47 @@ export class StateSnapshots {
     }
   }
 
-  #snapshotsIn(at: StateSnapshot['at'], found: ReadingFound[]): StateSnapshot[] {
-    return found
-      .filter(({ facts, differs }) => facts || differs !== undefined)
-      .map(({ reading, called, node, facts, differs }) => ({
-        t: now(this.#options.history.clock),
-        at,
-        reading,
-        called,
-        node,
-        ...(facts ? { facts: sealed(facts) } : { unread: differs }),
-      }))
+  #readable(): Entry[] {
+    const answered = this.#before?.filter(({ facts }) => facts)
+    return answered ? entriesOf(answered, this.#options.table) : this.#options.table
+  }
+
+  /** If two nodes disagree, either may be wrong. */
+  #bad(snapshots: StateSnapshot[]): Pick<StateSnapshot, 'reading' | 'node'>[] {
+    return [
+      ...snapshots.filter(({ unread }) => unread !== undefined),
+      ...differencesIn(this.#before ?? [], snapshots, this.#options.mayDiffer).flatMap(({ face, other }) =>
+        other === undefined ? face : [face, { ...face, node: other }],
+      ),
+    ]
+  }
+
+  #snapshot(at: StateSnapshot['at'], result: ReadingFound): StateSnapshot {
+    const { reading, called, node, told, facts, differs, clock, contradiction, waitedMs } = result
+    // A degraded cluster differs from a healthy one; there an entry has failed only if it shows nothing at all.
+    const failed = differs !== undefined && !facts && (at !== 'during' || told === '')
+    return {
+      t: now(this.#options.history.clock),
+      at,
+      reading,
+      called,
+      node,
+      ...(failed && { unread: differs }),
+      ...(waitedMs !== undefined && { waitedMs }),
+      ...((facts !== undefined || differs === undefined) && { facts: sealed(facts ?? {}) }),
+      ...(clock && { clock }),
+      ...(contradiction !== undefined && { contradiction }),
+    }
   }
 
   #tell(snapshots: StateSnapshot[]): void {
-    this.#options.history.append(
-      ...snapshots.map(({ t, node, ...value }) => ({
-        type: 'sample' as const,
+    for (const { t, node, at, ...value } of snapshots)
+      this.#options.history.append({
+        type: 'sample',
         t,
-        probe: 'face',
-        ...(node === undefined ? {} : { node }),
-        value,
-      })),
-    )
+        ...(node !== undefined && { node }),
+        ...(at === 'during' ? { probe: survivorProbe, value } : { probe: 'face', value: { at, ...value } }),
+      })
   }
 }
 
@@ -103,25 +180,68 @@ export function stateSnapshotsFor(scenario: Scenario, session: Session): StateSn
     history,
     twin: context.target.twin,
     mayDiffer: mayDifferIn(scenario, system, context.target, uniqueOf(context)),
-    read: (only, signal) =>
+    table: targetReadings(context.target).filter(reading => isCompared(reading, session)),
+    read: (entries, found, signal) =>
       readAll(context.target, {
         ...session,
         signal,
-        only: reading => isCompared(reading, session) && only(reading),
-        found: ({ version }) => void (version && session.productVersions.add(version)),
+        only: reading => entries.some(entry => idOfEntry(entry) === idOfEntry(reading)),
+        found(result) {
+          if (result.version) session.productVersions.add(result.version)
+          found(result)
+        },
       }),
   })
 }
 
+/** Lists each entry of the table that the healthy cluster did not show as not checked. */
+export function noteUnreadable({ id }: Scenario, { context, history }: Session, baseline: StateSnapshot[]): void {
+  const table = targetReadings(context.target).filter(({ factless }) => !factless)
+  for (const [name, called] of new Map(table.map(entry => [entry.name, entry.called]))) {
+    const own = baseline.filter(({ reading }) => reading === name)
+    const unwatched = own.length > 0 ? own.find(({ facts }) => !facts)?.unread : context.target.unwatched?.[name]
+    if (unwatched === undefined) continue
+    const title = message('step.not-checked', '{step} (not checked)', { step: nested(called) })
+    const check = showsTheSameAsBefore.name
+    history.append({ type: 'step', step: `${id}#read-${name}`, phase: 'end', stage: 'steady', title, check, unwatched })
+  }
+}
+
+async function readWhileDue(
+  due: () => Entry[],
+  read: (signal: AbortSignal) => Promise<unknown>,
+  within: Duration,
+  signal: AbortSignal,
+): Promise<void> {
+  await eventually(
+    'every page and command is read',
+    async until => {
+      if (due().length > 0) await read(until)
+      const { length } = due()
+      return { value: undefined, satisfied: length === 0, observed: `${length} are left` }
+    },
+    { within, every: '2s', signal },
+  )
+}
+
+function idOfEntry({ name, node }: Entry): string {
+  return idOf({ reading: name, node })
+}
+
+function entriesOf(snapshots: Pick<StateSnapshot, 'reading' | 'node'>[], table: Entry[]): Entry[] {
+  const ids = new Set(snapshots.map(idOf))
+  return table.filter(entry => ids.has(idOfEntry(entry)))
+}
+
 /** Whether a reading shows facts on this target. One that is not as documented can still be compared with itself. */
-export function isCompared({ name, factless }: Reading, { context, readInPeace = [] }: Session): boolean {
+function isCompared({ name, factless }: Reading, { context, readInPeace = [] }: Session): boolean {
   if (factless) return false
   const watched = context.target.unwatched?.[name] === undefined
   return watched || readInPeace.some(({ reading, facts }) => reading === name && facts)
 }
 
 /** Replaces secrets by digests, which can be compared but not read. */
-export function sealed(facts: Record<string, string>): Record<string, string> {
+function sealed(facts: Record<string, string>): Record<string, string> {
   return Object.fromEntries(
     Object.entries(facts).map(([name, value]) => [
       name,

@@ -1,28 +1,45 @@
-// Reads the pages, commands and lists of the surviving nodes while a node is lost, and writes them to the history.
+// Decides when the surviving nodes are read during a fault, and what is expected of them.
+import type { ScenarioView } from '../../harness/check.ts'
+import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
+import { ended, faultsOf, isUnsettled, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
+import { isDown, isLoss } from '../../harness/checks/analysis/losses.ts'
+import { phaseAt } from '../../harness/checks/analysis/phases.ts'
+import { limitOf } from '../../harness/checks/analysis/say.ts'
 import { unlistedProbe } from '../../harness/checks/lists-are-current.ts'
-import { survivorProbe } from '../../harness/checks/survivors-answer.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { rounded } from '../../harness/probes/samples.ts'
-import { targetReadings } from '../../harness/systems/index.ts'
-import type { Reading } from '../../harness/systems/reading.ts'
-import type { Load } from '../../harness/systems/system.ts'
+import type { Load, System } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { limited } from '../../harness/time/deadline.ts'
-import { isCompared, sealed } from './state-snapshots.ts'
-import { readAll, type ReadingFound } from './readings.ts'
+import type { Degraded } from './state-snapshots.ts'
 import type { Session } from './session.ts'
 
-/** For one attempt at all readings, in ms: two attempts must end well before the fault's own limit of 5 min. */
+/** The list must end well before the fault's own limit of 5 min. */
 const attemptLimitMs = 70_000
 
-/** A reading that fails is repeated once. Never rejects: the heal comes next. */
-export async function readSurvivors(lost: string[], session: Session, signal: AbortSignal): Promise<void> {
-  const onSurvivor = (reading: Reading): boolean => isCompared(reading, session) && !lost.includes(reading.node ?? '')
-  const wanted = targetReadings(session.context.target).filter(onSurvivor)
-  const { due, finished } = await attempt((await attempt(wanted, session, signal)).due, session, signal)
-  if (finished || signal.aborted || due.length === 0) return
-  const error = `${due.map(({ called }) => called).join(', ')} could not be read in two attempts of ${attemptLimitMs / 1000} s`
-  session.history.append({ type: 'sample', probe: survivorProbe, error })
+/** For a scenario that names `survivors-answer`: the loss lasts until every entry has noticed it. */
+export function afterLoss(view: ScenarioView, system: Pick<System, 'checks'>, lost: string[]): Degraded {
+  return { faulted: [...new Set(lost)].sort(), notice: noticeOf(view, system) }
+}
+
+/**
+ * For any other scenario; undefined unless the cluster has failed over. Reading prolongs the fault, so it is also left
+ * out if the scenario has asserted nothing during the fault, whose length is then the point.
+ */
+export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>): Degraded | undefined {
+  const { last, faults: events } = evidenceOf(view)
+  const since = events.at(-1)?.t ?? Infinity
+  const asserted = view.events.some(event => event.type === 'step' && event.t > since && event.outcome === 'pass')
+  const upgrades = faultsOf(view).some(({ effect }) => effect === 'upgraded')
+  if (!asserted || upgrades || isUnsettled(view) || phaseAt(view, last).name !== 'failed-over') return undefined
+  // The peers' side of a partition does nothing to them.
+  const faults = inForce(view).filter(({ effect, drops }) => effect !== 'unharmed' || !drops)
+  const notice = noticeOf(view, system)
+  return {
+    faulted: [...new Set(faults.map(({ node }) => node))].sort(),
+    answersOnly: faults.some(({ effect }) => !isLoss(effect) && effect !== 'stopped'),
+    notice: faults.every(({ began }) => last - began > (notice?.ms ?? 0)) ? notice : undefined,
+  }
 }
 
 /** Lists the records as a client does, and notes which acknowledged ones are absent. Never rejects. */
@@ -37,29 +54,13 @@ export async function readRecords(load: Load, { access, history }: Session, sign
     history.append({ type: 'sample', t, probe: unlistedProbe, tookMs: rounded(now(history.clock) - t), ...seen })
 }
 
-/** `due`: the readings that failed, or that were not reached in time. */
-async function attempt(
-  readings: Reading[],
-  session: Session,
-  signal: AbortSignal,
-): Promise<{ due: Reading[]; finished: boolean }> {
-  const due = new Map(readings.map(reading => [`${reading.name} ${reading.node}`, reading]))
-  const found = ({ reading, called, node, told, differs, facts }: ReadingFound): void => {
-    const id = `${reading} ${node}`
-    // A degraded cluster differs from a healthy one; a reading has failed only if it shows nothing at all.
-    const unread = told === '' ? differs : undefined
-    const compared = facts && due.get(id)?.sameDuringLoss
-    session.history.append({
-      type: 'sample',
-      probe: survivorProbe,
-      ...(node !== undefined && { node }),
-      value: { reading, called, ...(unread !== undefined && { unread }), ...(compared && { facts: sealed(facts) }) },
-    })
-    if (unread === undefined) due.delete(id)
-  }
-  using limit = limited(attemptLimitMs, signal)
-  const only = ({ name, node }: Reading): boolean => due.has(`${name} ${node}`)
-  // It rejects only when its time is over.
-  await readAll(session.context.target, { ...session, signal: limit.signal, only, found }).catch(() => undefined)
-  return { due: [...due.values()], finished: !limit.signal.aborted }
+function inForce(view: ScenarioView): FaultTimeline[] {
+  return faultsOf(view).filter(fault => ended(fault) === Infinity)
+}
+
+function noticeOf(view: ScenarioView, { checks }: Pick<System, 'checks'>): Degraded['notice'] {
+  const limit = checks.find(({ name }) => name === 'lost-nodes-are-told')?.bounds[0] ?? ''
+  const ms = limitOf(view, limit)?.limit
+  const down = inForce(view).flatMap(({ node, effect }) => (isDown(effect) ? node : []))
+  return ms === undefined ? undefined : { down, limit, ms }
 }

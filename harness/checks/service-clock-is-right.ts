@@ -2,13 +2,13 @@
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
+import { offMs, skewMs, type ClockOffset } from './analysis/clocks.ts'
 import { evidenceOf, isRecord, memoized, readingsOf } from './analysis/evidence.ts'
 import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, type Finding } from './analysis/findings.ts'
 import { isDown } from './analysis/losses.ts'
 import { atTime } from './analysis/say.ts'
 
-const skewMs = 5000
 /** A Date header has whole seconds, so each of two readings is up to half a second off. */
 const resolutionMs = 1000
 const syncMs = 120_000
@@ -24,11 +24,8 @@ const syncAfterBoot: Tolerance = {
   reason: 'A node that has just booted may answer before NTP has set its clock.',
 }
 
-interface Sample {
+interface Sample extends ClockOffset {
   t: number
-  aheadMs: number
-  /** half the duration of the request */
-  errorMs: number
 }
 
 interface Clock {
@@ -50,7 +47,7 @@ export const serviceClockIsRight: Check = {
   judge(view) {
     const { clocks, odd } = clocksOf(view)
     const samples = clocks.flatMap(clock =>
-      clock.after.map(sample => ({ clock, look: sample, offMs: offMs(clock, sample) })),
+      clock.after.map(sample => ({ clock, look: sample, offMs: offMs(clock.before, sample) })),
     )
     const wrong = samples.filter(({ offMs }) => offMs > skewMs)
     const counted = wrong.filter(({ clock, look: sample }) => !hasJustReturned(view, clock.node, sample.t))
@@ -98,14 +95,6 @@ const clocksOf = memoized((view): { clocks: Clock[]; odd: Finding[] } => {
 function readClock(value: unknown): { endpoint: string; aheadMs: number } | undefined {
   if (!isRecord(value) || typeof value.endpoint !== 'string' || typeof value.aheadMs !== 'number') return undefined
   return { endpoint: value.endpoint, aheadMs: value.aheadMs }
-}
-
-/**
- * The distance from Haywire's clock or from the service's earlier offset, whichever is less: Haywire's may be wrong.
- */
-function offMs({ before }: Clock, { aheadMs, errorMs }: Sample): number {
-  const right = [{ aheadMs: 0, errorMs: 0 }, ...before]
-  return Math.min(...right.map(other => Math.abs(aheadMs - other.aheadMs) - other.errorMs)) - errorMs
 }
 
 function hasJustReturned(view: ScenarioView, node: string | undefined, t: number): boolean {

@@ -12,6 +12,7 @@ import {
   snapshotsOf,
   idOf,
   placeOf,
+  unanswered,
   type Difference,
   type StateSnapshot,
 } from './analysis/snapshots.ts'
@@ -60,9 +61,13 @@ export const showsTheSameAsBefore: Check = {
       return unknown(message('reason.nothing-was-read-before-first-fault', 'nothing was read before the first fault'))
     const differences = differencesIn(before, after, allowedDifferencesOf(view))
     const facts = readable.reduce((sum, snapshot) => sum + Object.keys(snapshot.facts ?? {}).length, 0)
+    const unread = readable.flatMap(snapshot => unreadAfter(snapshot, after))
     return conclude({
-      broken: differences.length > 0 ? [told(differences, facts)] : [],
-      missing: readable.flatMap(snapshot => unreadAfter(snapshot, after)),
+      broken: [
+        ...(differences.length > 0 ? [told(differences, facts)] : []),
+        ...unread.filter(({ confirmed }) => confirmed),
+      ],
+      missing: unread,
       tolerated: [
         differencesIn(before, after, []).length > differences.length && changingFacts,
         after.some(
@@ -90,13 +95,10 @@ function told(differences: Difference[], facts: number): Finding {
   )
 }
 
-function unreadAfter(snapshot: StateSnapshot, after: StateSnapshot[]): Finding[] {
-  const now = after.find(one => idOf(one) === idOf(snapshot))
-  if (now?.facts) return []
-  return [
-    finding(
-      `${placeOf(snapshot)} could not be read after the last heal${now?.unread === undefined ? '' : `: ${now.unread}`}`,
-      now?.t ?? snapshot.t,
-    ),
-  ]
+function unreadAfter(snapshot: StateSnapshot, after: StateSnapshot[]): (Finding & { confirmed: boolean })[] {
+  const last = after.find(one => idOf(one) === idOf(snapshot))
+  const { facts, unread, readAgain } = last ?? {}
+  if (facts) return []
+  const why = `${placeOf(snapshot)} could not be read after the last heal${unread === undefined ? '' : `: ${unread}`}`
+  return [{ ...unanswered(why, last ?? snapshot), confirmed: readAgain === true }]
 }

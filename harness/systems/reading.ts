@@ -1,7 +1,8 @@
-// A reading is something that scenarios read from a cluster: a page, a console command, an API response or a log. It is
-// first tried on the healthy cluster. If it fails there, it is not checked and cannot fail a scenario.
+// A reading is one entry in a system's table of all that Haywire can read there: a page, a console command, an API
+// response or a log. If it fails on the healthy cluster, it is not checked and cannot fail a scenario.
 import type { Access } from '../access.ts'
 import type { KeptBrowser } from '../access/browser.ts'
+import type { ClockOffset } from '../checks/analysis/clocks.ts'
 import type { Target } from '../target.ts'
 
 export interface Reading<T extends Target = Target> {
@@ -13,10 +14,12 @@ export interface Reading<T extends Target = Target> {
   source: string
   /** the node that it is read from; absent if it is read at the clients' endpoint */
   node?: string
-  /** it has no facts, so it is read only to find out whether it is readable */
+  /** it only tests a precondition of scenarios, so it is read once; all other entries are read in every phase */
   factless?: true
-  /** its facts must stay the same while another node is lost: settings and versions, but no state and no paged list */
-  sameDuringLoss?: true
+  /** its facts, or those whose names match, must stay the same while another node is lost: settings, but no state */
+  sameDuringLoss?: true | RegExp
+  /** it lists the run's test data on each node, so the nodes are compared before that is removed */
+  listsTestData?: true
   /** Changes nothing. Rejects if nothing can be read, with a message that gives expected and observed. */
   read(parts: Reader<T>): Promise<ReadingResult>
 }
@@ -27,6 +30,8 @@ export interface Reader<T extends Target = Target> {
   access: Access<T>
   browser: KeptBrowser
   signal: AbortSignal
+  /** the same object for entries that are read together, which may share one page load */
+  round?: object
 }
 
 export interface ReadingResult {
@@ -40,4 +45,9 @@ export interface ReadingResult {
   instead?: Record<string, string>
   /** everything that it shows, by name, for comparison after the faults: settings, alarms, versions */
   facts?: Record<string, string>
+  /** the nodes that it shows as up, or as running something */
+  working?: string[]
+  /** how it contradicts another view of the same thing, such as a counter its list */
+  contradiction?: string | undefined
+  clock?: ClockOffset
 }

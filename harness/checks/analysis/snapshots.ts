@@ -1,7 +1,10 @@
-// Compares what the cluster's pages, commands and APIs show before the first fault and after the last heal.
+// Compares what the cluster's pages, commands and APIs show with their baseline, and between nodes.
 import type { ScenarioView } from '../../check.ts'
 import type { MayDiffer } from '../../history/history.ts'
+import { sayMs } from '../../time/duration.ts'
+import { offMs, skewMs, type ClockOffset } from './clocks.ts'
 import { evidenceOf, isRecord, memoized } from './evidence.ts'
+import { finding, tooLate, type Finding } from './findings.ts'
 
 /** The output of one reading: a page, a console command or an API response. */
 export interface StateSnapshot {
@@ -16,8 +19,18 @@ export interface StateSnapshot {
   facts?: Record<string, string> | undefined
   /** why it could not be read */
   unread?: string | undefined
+  /** how long Haywire waited for it in vain, if it did not fail at once */
+  waitedMs?: number
   /** this is a repeated reading, because the first one differed or failed */
   readAgain?: true
+  /** a regular expression for the names of the facts that are compared; by default all are */
+  compared?: string
+  contradiction?: string
+  clock?: ClockOffset
+  /** the nodes that it shows as up, or as running something */
+  working?: string[]
+  /** the name of the limit on the time for which it may still show a lost node there */
+  noticeLimit?: string
 }
 
 /** One fact that has changed. */
@@ -57,6 +70,11 @@ export function placeOf({ called, node }: Pick<StateSnapshot, 'called' | 'node'>
   return node === undefined ? called : `${called} of ${node}`
 }
 
+/** A reading that timed out may have missed its timeout by a moment, which an overloaded test host can explain. */
+export function unanswered(why: string, { t, waitedMs }: StateSnapshot): Finding {
+  return waitedMs === undefined ? finding(why, t) : tooLate({ byMs: 0, from: t - waitedMs, to: t }, finding(why, t))
+}
+
 /** The differences that the scenario's begin event allows. An invalid pattern allows nothing. */
 export function allowedDifferencesOf({ begin }: ScenarioView): MayDiffer[] {
   return Array.isArray(begin?.mayDiffer) ? begin.mayDiffer.filter(isAllowedDifference) : []
@@ -64,13 +82,13 @@ export function allowedDifferencesOf({ begin }: ScenarioView): MayDiffer[] {
 
 /**
  * Each fact that changed, except for allowed differences. A fact that was equal on all nodes must still be equal, even
- * if it may change.
+ * if it may change, and the lines that two nodes share must be in the same order.
  */
 export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
   const seenBefore = (snapshot: StateSnapshot): StateSnapshot | undefined =>
     before.find(one => idOf(one) === idOf(snapshot))
   const readable = after.filter(snapshot => snapshot.facts && seenBefore(snapshot)?.facts)
-  const own = changesIn(before, after, allowed)
+  const own = [...changesIn(before, after, allowed), ...after.flatMap(one => errorsIn(one, seenBefore(one)))]
   const known = new Set(own.map(({ face: snapshot, fact }) => `${snapshot.reading} ${fact}`))
   const apart = [...Map.groupBy(readable, ({ reading }) => reading).values()].flatMap(snapshots => {
     const [first, ...others] = snapshots
@@ -80,7 +98,9 @@ export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], a
       const shown = (snapshot: StateSnapshot | undefined): string => snapshot?.facts?.[fact] ?? ''
       const value = (snapshot: StateSnapshot | undefined): string => passing(shown(snapshot))
       const wereAlike = others.every(snapshot => value(seenBefore(snapshot)) === value(seenBefore(first)))
-      const odd = others.find(snapshot => value(snapshot) !== value(first))
+      const odd = others.find(
+        snapshot => value(snapshot) !== value(first) || !inOneOrder(shown(first), shown(snapshot)),
+      )
       return alike && wereAlike && odd && !known.has(`${first.reading} ${fact}`)
         ? [{ face: first, fact, was: shown(first), is: shown(odd), other: odd.node ?? '' }]
         : []
@@ -90,7 +110,7 @@ export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], a
 }
 
 /** Each fact that differs from what the same reading showed before, except for those that may differ. */
-export function changesIn(before: StateSnapshot[], later: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
+function changesIn(before: StateSnapshot[], later: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
   return later.flatMap(snapshot => {
     const earlier = before.find(one => idOf(one) === idOf(snapshot))?.facts
     if (!earlier || !snapshot.facts) return []
@@ -101,6 +121,23 @@ export function changesIn(before: StateSnapshot[], later: StateSnapshot[], allow
   })
 }
 
+/** A contradiction that the healthy cluster did not show, and a clock that has moved. */
+function errorsIn(face: StateSnapshot, earlier: StateSnapshot | undefined): Difference[] {
+  const { contradiction, clock } = face
+  if (earlier?.facts && earlier.contradiction === undefined && contradiction !== undefined)
+    return [{ face, fact: 'consistency', was: '', is: contradiction }]
+  if (!earlier?.clock || !clock || offMs([earlier.clock], clock) <= skewMs) return []
+  const say = ({ aheadMs }: ClockOffset): string =>
+    `${sayMs(Math.round(Math.abs(aheadMs) / 1000) * 1000)} ${aheadMs < 0 ? 'behind' : 'ahead of'} the test host`
+  return [{ face, fact: 'clock', was: say(earlier.clock), is: say(clock) }]
+}
+
+/** Ignores lines that only one list has: test data may still be replicating. */
+function inOneOrder(one: string, other: string): boolean {
+  const [a, b] = [new Set(one.split('\n')), new Set(other.split('\n'))]
+  return [...a].filter(line => b.has(line)).join('\n') === [...b].filter(line => a.has(line)).join('\n')
+}
+
 /** Formats a difference like a diff: removed lines with `-`, added lines with `+`. */
 export function asReview({ face: snapshot, fact, was, is, other }: Difference): string {
   const lines = (value = ''): string[] => (value === '' ? [] : value.split('\n'))
@@ -108,7 +145,7 @@ export function asReview({ face: snapshot, fact, was, is, other }: Difference): 
   const head = `${[...(snapshot.node === undefined ? [] : [snapshot.node]), snapshot.called].join(', ')}, ${fact}:`
   const marks = other === undefined ? ['-', '+'] : [`- ${snapshot.node}:`, `+ ${other}:`]
   return gone.length + come.length === 0
-    ? `${head} the same lines in a different order`
+    ? `${head} the same lines in a different order${other === undefined ? '' : ` on ${other}`}`
     : [head, ...gone.map(line => `${marks[0]} ${line}`), ...come.map(line => `${marks[1]} ${line}`)].join('\n')
 }
 
@@ -131,10 +168,11 @@ function pairs(was: Record<string, string>, is: Record<string, string>): { fact:
  * `free`: any value is allowed. `alike`: it must be equal on all nodes. `passing`: strips the parts that may differ.
  */
 function tolerated(
-  { reading }: StateSnapshot,
+  { reading, compared = '' }: StateSnapshot,
   fact: string,
   allowed: MayDiffer[],
 ): { free: boolean; alike: boolean; passing: (value: string) => string } {
+  if (!new RegExp(compared).test(fact)) return { free: true, alike: false, passing: value => value }
   const own = allowed.filter(difference => new RegExp(difference.fact).test(`${reading}: ${fact}`))
   const whole = own.filter(({ part }) => part === undefined)
   const parts = own.flatMap(({ part }) => (part === undefined ? [] : [new RegExp(part, 'gm')]))
@@ -174,10 +212,18 @@ function readSnapshot(t: number, node: string | undefined, value: unknown): Stat
 /** Parses the value of a sample that holds one reading's output. */
 export function snapshotIn(value: unknown): Omit<StateSnapshot, 't' | 'at' | 'node'> | undefined {
   if (!isRecord(value) || typeof value.reading !== 'string') return undefined
-  const { reading, called, facts, unread, readAgain } = value
+  const { reading, called, facts, unread, readAgain, compared, contradiction, clock, working, noticeLimit, waitedMs } =
+    value
+  const { aheadMs, errorMs } = isRecord(clock) ? clock : {}
   return {
     reading,
     ...(readAgain === true && { readAgain }),
+    ...(isPattern(compared) && { compared }),
+    ...(typeof contradiction === 'string' && { contradiction }),
+    ...(typeof aheadMs === 'number' && typeof errorMs === 'number' && { clock: { aheadMs, errorMs } }),
+    ...(Array.isArray(working) && { working: working.map(String) }),
+    ...(typeof noticeLimit === 'string' && { noticeLimit }),
+    ...(typeof waitedMs === 'number' && { waitedMs }),
     called: typeof called === 'string' ? called : reading,
     ...(isRecord(facts) && Object.values(facts).every(fact => typeof fact === 'string')
       ? { facts: facts as Record<string, string> }
@@ -186,9 +232,12 @@ export function snapshotIn(value: unknown): Omit<StateSnapshot, 't' | 'at' | 'no
 }
 
 function isAllowedDifference(value: unknown): value is MayDiffer {
-  if (!isRecord(value) || typeof value.fact !== 'string' || typeof value.why !== 'string') return false
+  return isRecord(value) && typeof value.why === 'string' && isPattern(value.fact) && isPattern(value.part ?? '')
+}
+
+function isPattern(text: unknown): text is string {
   try {
-    return [value.fact, value.part ?? ''].every(text => typeof text === 'string' && new RegExp(text) instanceof RegExp)
+    return typeof text === 'string' && new RegExp(text) instanceof RegExp
   } catch {
     return false
   }

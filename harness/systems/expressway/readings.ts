@@ -1,28 +1,26 @@
-// Everything that scenarios read from a healthy Expressway cluster: each peer's console, web UI, XML and REST API.
+// The table of all that Haywire reads from an Expressway cluster: each peer's console, web UI, XML and REST API.
 import type { KeptBrowser } from '../../access/browser.ts'
 import type { MayDiffer } from '../../history/history.ts'
 import type { ReadingResult, Reader, Reading } from '../reading.ts'
+import { dateHeader, readClock, readDateHeader } from '../service-clock.ts'
+import { peerEndpointsOf } from './peer-endpoints.ts'
 import { reportedCapacity } from './reported-capacity.ts'
 import { documentedFields } from './clustering-fields.ts'
 import { ExpresswayConsole } from './console.ts'
 import { singlePeerEndpoint } from './sip-endpoints.ts'
 import { expectOwnCertificate } from './faults/certified.ts'
 import { PeerPages } from './pages.ts'
-import { inTouchBy, nodeAt } from './peers.ts'
+import { inTouchBy, nodeAt, peersIn } from './peers.ts'
 import { deniedLocation, deniedOn, isDeniedIn, peerAddresses, primaryNumber } from './settings.ts'
 import type { ExpresswayTarget } from './target.ts'
-import { alarmsInXml, clusterDigest, peersByRest, xmlAt } from './wire.ts'
+import { alarmsInXml, busyPeersByRest, certificateOf, clusterDigest, peersByRest, xmlAt } from './wire.ts'
 import { insteadOf, words } from './words.ts'
 
 type Parts = Reader<ExpresswayTarget> & { node: string; console: ExpresswayConsole; pages: PeerPages }
 
-interface Kind {
-  called: string
-  source: string
+interface Kind extends Omit<Reading, 'name' | 'node' | 'read'> {
   /** whether the target has it; by default all do */
   where?(target: ExpresswayTarget): boolean
-  factless?: true
-  sameDuringLoss?: true
   read(parts: Parts): Promise<ReadingResult>
 }
 
@@ -78,13 +76,13 @@ const kinds = {
     called: 'the registration deny list (`xConfiguration Registration DenyList`)',
     source: console,
     sameDuringLoss: true,
+    listsTestData: true,
     read: async ({ node, console, signal }) =>
       listResult((await deniedOn(console, node, signal)).map(({ name }) => name)),
   },
   'event-log': {
     called: 'the event log (`eventlog`)',
     source: 'a public guide to Expressway health checks uses `eventlog N`',
-    factless: true,
     async read({ node, console, signal }) {
       const lines = (await console.enter(node, 'eventlog 5', signal)).split(/\r?\n/)
       const records = lines.filter(line => /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/.test(line))
@@ -109,15 +107,51 @@ const kinds = {
   capacity: {
     called: 'the cluster capacity that the peer reports (`xStatus Hardware`)',
     source: 'none: no document says where a peer reports it',
-    factless: true,
     async read({ node, console, signal }) {
       const { platform, registrations, calls } = await reportedCapacity(console, node, signal)
-      return { told: `${platform}: ${registrations} registrations, ${calls} calls` }
+      return oneFact('capacity', `${platform}: ${registrations} registrations, ${calls} calls`)
+    },
+  },
+  'cluster-status': {
+    called: 'the cluster status (`xStatus Cluster`)',
+    source: console,
+    async read({ node, console, target, signal }) {
+      const peers = inTouchBy(peersIn(await console.statusOrNone(node, 'Cluster', signal)), node, target)
+      const { differs: _, ...result } = peersResult(peers, node, target)
+      return result
+    },
+  },
+  options: statusOf('Options', 'the option keys', /(Key|Description)$/),
+  'network-interfaces': statusOf('NetworkInterface', 'the network interfaces', /(Address|Mask)$/),
+  zones: statusOf('Zones', 'the zones', /Name$/),
+  'calls-by-console': countedIn('Calls'),
+  'registrations-by-console': countedIn('Registrations'),
+  'time-by-console': {
+    called: 'the clock (`xStatus Time`, or `xStatus SystemUnit`)',
+    source: console,
+    read: ({ node, console, signal }) =>
+      readClock(async () => {
+        const time =
+          leavesOf(await console.statusOrNone(node, 'Time', signal))['Time SystemTime'] ??
+          leavesOf(await console.status(node, 'SystemUnit', signal))['SystemUnit SystemTime']
+        return time && `${time.slice(0, 19)} GMT`
+      }),
+  },
+  'overview-page': {
+    called: 'the page Status > Overview',
+    source: 'Administrator Guide X15.0, Status and System Information',
+    sameDuringLoss: true,
+    async read({ pages, signal }) {
+      const text = await pages.overview(signal)
+      const version = /\bX\d+(?:\.\d+)+/.exec(text)?.[0]
+      if (version === undefined) throw new Error(`expected the software version; got ${text.slice(0, 120)}`)
+      return oneFact('version', version)
     },
   },
   'clustering-page': {
     called: 'the page System > Clustering',
     source: words.clustering.source,
+    sameDuringLoss: new RegExp(`^(${documentedFields.map(RegExp.escape).join('|')})$`),
     async read({ node, pages, target, signal }) {
       const page = await pages.clusteringLayout(signal, documentedFields)
       const missing = documentedFields.filter(label => !page.labels.includes(label))
@@ -128,6 +162,7 @@ const kinds = {
         ...(unfinished === undefined ? {} : { differs: unfinished }),
         ...(missing.length > 0 ? { instead: insteadOf(missing, page.names) } : {}),
         facts: { ...peers.facts, database: page.database, ...page.values },
+        working: peers.working,
       }
     },
   },
@@ -136,21 +171,19 @@ const kinds = {
     source: words.alarms.source,
     read: async ({ pages, signal }) => alarmsResult(await pages.alarms(signal)),
   },
+  'trusted-cas': {
+    called: 'the page Maintenance > Security > Trusted CA certificate',
+    source: words.trustedCa.source,
+    sameDuringLoss: true,
+    read: async ({ pages, signal }) => listResult((await pages.trusted(signal)).toSorted()),
+  },
   'deny-list-by-page': {
     called: 'the page Configuration > Registration > Deny List',
     source: words.denyList.source,
+    sameDuringLoss: true,
+    listsTestData: true,
     // This is the last page to be read, so log out afterwards.
-    async read({ node, console, pages, signal }) {
-      const [first] = await deniedOn(console, node, signal)
-      try {
-        const names = await pages.denied(signal)
-        const differs =
-          first && !names.includes(first.name) ? `it does not list ${first.name}, but the console does` : undefined
-        return { ...listResult(names), ...(differs === undefined ? {} : { differs }) }
-      } finally {
-        await pages.close()
-      }
-    },
+    read: parts => likeTheConsole(parts, () => parts.pages.denied(parts.signal)).finally(() => parts.pages.close()),
   },
   'alarms-by-xml': {
     called: 'the alarms as XML',
@@ -161,39 +194,50 @@ const kinds = {
   'cluster-settings-by-xml': {
     called: 'the cluster settings as XML',
     source: xml,
-    factless: true,
+    sameDuringLoss: true,
     async read({ node, target, signal }) {
       const text = await xmlAt('/Configuration/Alternates', node, target, signal)
       const number = /<Configuration(?:Primary|Master)\b[^>]*>\s*"?(\d)/i.exec(text)?.[1]
       if (number === undefined) throw new Error('it does not say which peer is the configuration primary')
-      return { told: `peer ${number} is the configuration primary` }
+      return oneFact('primary', `peer ${number} is the configuration primary`)
     },
   },
   'deny-list-by-xml': {
     called: 'the registration deny list as XML',
     source: xml,
-    factless: true,
-    async read({ node, console, target, signal }) {
-      const text = await xmlAt(deniedLocation, node, target, signal)
-      const missing = (await deniedOn(console, node, signal)).find(({ name }) => !isDeniedIn(text, name))
-      return { told: 'matches the console', ...(missing ? { differs: `${missing.name} is missing` } : {}) }
-    },
+    sameDuringLoss: true,
+    listsTestData: true,
+    read: parts =>
+      likeTheConsole(parts, async names => {
+        const text = await xmlAt(deniedLocation, parts.node, parts.target, parts.signal)
+        const places = new Map(names.map(name => [name, text.indexOf(`>${name}<`)]))
+        return names.filter(name => isDeniedIn(text, name)).sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0))
+      }),
   },
   'cluster-by-xml': {
     called: 'the cluster configuration for comparing peers (`/alternatesconfiguration.xml`)',
     source: 'Cluster Creation and Maintenance Guide X15.4, Troubleshooting',
-    factless: true,
+    // No facts: the digest may cover the run's test data.
     read: async ({ node, target, signal }) => ({ told: `digest ${await clusterDigest(node, target, signal)}` }),
   },
   'peers-by-rest': {
     called: 'the peer list in the REST API (`/api/v1/provisioning/common/cluster/peers`)',
     source: 'public scripts read `PeerAddress` there',
-    factless: true,
+    sameDuringLoss: true,
     async read({ node, target, signal }) {
       const peers = await peersByRest(node, target, signal)
       if (peers.length === 0 && !target.alone) throw new Error('it lists no peer')
-      return { told: peers.join(', ') || 'none' }
+      return oneFact('peers', peers.join(', ') || 'none')
     },
+  },
+  'calls-by-rest': activeIn('call'),
+  'registrations-by-rest': activeIn('registration'),
+  'date-header': { ...dateHeader, read: ({ node, target }) => readDateHeader(peerEndpointsOf(target), node) },
+  'server-certificate': {
+    called: 'the server certificate',
+    source: 'RFC 8446, 4.4.2',
+    sameDuringLoss: true,
+    read: async ({ node, target, signal }) => oneFact('fingerprint', await certificateOf(node, target, signal)),
   },
   'own-certificate': {
     called: 'the certificate that healing restores',
@@ -270,6 +314,69 @@ export async function closeReadings(browser: KeptBrowser): Promise<void> {
   await Promise.all(Array.from(opened.get(browser)?.values() ?? [], pages => pages.close()))
 }
 
+/** The values of an `xStatus` element whose names match. The others are counters and times. */
+function statusOf(element: string, called: string, steady: RegExp): Kind {
+  return {
+    called: `${called} (\`xStatus ${element}\`)`,
+    source: console,
+    sameDuringLoss: true,
+    async read({ node, console, signal }) {
+      const values = Object.entries(leavesOf(await console.statusOrNone(node, element, signal)))
+      return listResult(values.flatMap(([name, value]) => (steady.test(name) ? value : [])))
+    },
+  }
+}
+
+/** Calls and registrations come and go, so their counter is compared with their list, and is read on both sides of it. */
+function countedIn(element: 'Calls' | 'Registrations'): Kind {
+  return {
+    called: `\`xStatus ${element}\` and its counter in \`xStatus ResourceUsage\``,
+    source: console,
+    async read({ node, console, signal }) {
+      const current = new RegExp(`^ResourceUsage ${element} ((Non)?Traversal )?Current$`)
+      const count = async (): Promise<number> =>
+        Object.entries(leavesOf(await console.status(node, 'ResourceUsage', signal))).reduce(
+          (sum, [name, value]) => sum + (current.test(name) ? Number(value) : 0),
+          0,
+        )
+      const before = await count()
+      const listed = Object.keys((await console.statusOrNone(node, element, signal))[element] ?? {}).length
+      const counted = Math.min(before, await count())
+      const told = `${counted} counted, ${listed} listed`
+      // Not every call is counted: the counter is for licences.
+      return { told, contradiction: counted > listed ? told : undefined }
+    },
+  }
+}
+
+function activeIn(resource: 'call' | 'registration'): Kind {
+  return {
+    called: `the ${resource}s in the REST API`,
+    source: `public scripts read \`/api/management/status/${resource}/${resource}\``,
+    async read({ node, target, signal }) {
+      const peers = await busyPeersByRest(`${resource}/${resource}`, node, target, signal)
+      return { told: `on ${peers.length} peers`, working: peers.flatMap(peer => nodeAt(peer, target) ?? []) }
+    },
+  }
+}
+
+/** Another view of the deny list must have each entry that the console lists both before and after it. */
+async function likeTheConsole(
+  { node, console, signal }: Parts,
+  read: (names: string[]) => Promise<string[]>,
+): Promise<ReadingResult> {
+  const listed = async (): Promise<string[]> => (await deniedOn(console, node, signal)).map(({ name }) => name)
+  const before = await listed()
+  const shown = await read(before)
+  const [missing] = new Set(before).intersection(new Set(await listed())).difference(new Set(shown))
+  const differs = `it does not list ${missing}, but the console does`
+  return { ...listResult(shown), ...(missing !== undefined && { differs, contradiction: differs }) }
+}
+
+function oneFact(name: string, value: string): ReadingResult {
+  return { told: value, facts: { [name]: value } }
+}
+
 function alarmsResult(alarms: string[]): ReadingResult {
   return { told: alarms.join(', ') || 'none', facts: { alarms: alarms.join('\n') } }
 }
@@ -278,7 +385,11 @@ function listResult(names: string[]): ReadingResult {
   return { told: `${names.length} entries`, facts: { entries: names.join('\n') } }
 }
 
-function peersResult(peers: Record<string, boolean>, own: string, { alone, nodes }: ExpresswayTarget): ReadingResult {
+function peersResult(
+  peers: Record<string, boolean>,
+  own: string,
+  { alone, nodes }: ExpresswayTarget,
+): ReadingResult & { working: string[] } {
   const others = Object.keys(peers).filter(peer => peer !== own)
   const unknown = alone ? [] : nodes.flatMap(({ name }) => (name === own || name in peers ? [] : [name]))
   const told = others.map(peer => `${peer} ${peers[peer] ? 'connected' : 'not connected'}`).join(', ') || 'no peers'
@@ -288,6 +399,7 @@ function peersResult(peers: Record<string, boolean>, own: string, { alone, nodes
       ? { differs: `it does not list ${unknown.join(' and ')}; it lists ${others.join(', ') || 'no peers'}` }
       : {}),
     facts: Object.fromEntries(others.map(peer => [peer, peers[peer] ? 'in touch' : 'out of touch'])),
+    working: others.filter(peer => peers[peer]),
   }
 }
 

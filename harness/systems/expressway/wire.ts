@@ -39,6 +39,18 @@ export async function peersByRest(node: NodeLike, target: ExpresswayTarget, sign
   return addresses.filter(address => typeof address === 'string' && address !== '') as string[]
 }
 
+/** The peers that have an active record in a status resource of the REST API, such as `call/call`. */
+export async function busyPeersByRest(
+  resource: string,
+  node: NodeLike,
+  target: ExpresswayTarget,
+  signal: AbortSignal,
+): Promise<string[]> {
+  const text = await getAsAdministrator(`/api/management/status/${resource}`, node, target, signal)
+  const peers = JSON.parse(text) as { peer: string; records: { active?: unknown }[] }[]
+  return peers.flatMap(({ peer, records }) => (records.some(({ active }) => String(active) === 'true') ? peer : []))
+}
+
 async function xmlOf(path: string, node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
   const xml = await getAsAdministrator(path, node, target, signal)
   if (!xml.includes('XPathError')) return xml

@@ -120,11 +120,11 @@ export class SsmAccounts implements Writer {
   async remove(prefix: string, signal: AbortSignal, gone?: () => void): Promise<{ removed: number; left: number }> {
     if (!prefix.startsWith(`${this.#target.workload?.prefix}-`))
       return (this.#local ??= new LocalAccounts(this.#target)).remove(prefix, signal)
-    const found = await this.#listed(prefix, signal)
+    const found = await this.listed(prefix, signal)
     await each(found, async name => {
       if (await this.#delete(name, signal)) gone?.()
     })
-    const left = found.length === 0 ? 0 : (await this.#listed(prefix, signal)).length
+    const left = found.length === 0 ? 0 : (await this.listed(prefix, signal)).length
     return { removed: found.length - left, left }
   }
 
@@ -149,7 +149,8 @@ export class SsmAccounts implements Writer {
     await this.#local?.close()
   }
 
-  async #listed(prefix: string, signal: AbortSignal): Promise<string[]> {
+  /** The names of the virtual accounts with this prefix. */
+  async listed(prefix: string, signal: AbortSignal): Promise<string[]> {
     return (await this.#records(prefix, signal)).map(({ name }) => name)
   }
 

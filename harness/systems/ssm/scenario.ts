@@ -3,6 +3,7 @@ import { checksOnRecords } from '../record-checks.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import type { ScenarioLimit, Scenario } from '../../scenario.ts'
 import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './limits.ts'
+import { changedByLicensing } from './readings.ts'
 import type { Ssm } from './expectations.ts'
 
 export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
@@ -29,6 +30,8 @@ const usual: Record<string, Record<string, ScenarioLimit>> = {
   'nothing-left-behind': { diskGrowthMb: diskGrowth },
 }
 
+const licensingNeeds = new Set(['surroundings', 'local-account', 'licences-in-use', 'product-instance', 'cisco-login'])
+
 /** Defines an SSM scenario, adding the checks that all of them have and their default limits. */
 export function ssmScenario(
   id: `ssm/${string}` | `any/${string}`,
@@ -39,10 +42,12 @@ export function ssmScenario(
   const { promises: checks, bounds: limits, onlyWith } = definition
   // These checks need a fault, and a scenario with `onlyWith` may inject none.
   const interrupts = limits.outageMs !== undefined && onlyWith === undefined
+  const licenses = [...definition.needs, ...(definition.uses ?? [])].some(need => licensingNeeds.has(need))
   return {
     id,
     system: 'ssm',
     ...definition,
+    ...(licenses && { changes: [...(definition.changes ?? []), changedByLicensing] }),
     promises: [
       ...checks,
       ...(interrupts ? ['recovery-interrupts-nobody'] : []),

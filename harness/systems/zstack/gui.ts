@@ -89,6 +89,11 @@ export class ZstackGui {
     }, signal)
   }
 
+  /** Keeps the login, but leaves the page, which would go on polling the platform. */
+  async leave(signal: AbortSignal): Promise<void> {
+    await this.#tab.attempt(async () => (await this.#tab.page()).goto('about:blank', { signal }), signal)
+  }
+
   async close(): Promise<void> {
     await this.#tab.close()
   }

@@ -1,13 +1,16 @@
-// The consoles, logs, API lists and pages that scenarios depend on. Each is read once on the healthy cluster first.
+// The table of all that Haywire reads from a ZStack cluster: consoles, services, API lists and pages.
 import type { Access } from '../../access.ts'
+import type { KeptBrowser } from '../../access/browser.ts'
 import { longTimeouts } from '../../access/exchange.ts'
 import { runsAs } from '../../faults/processes.ts'
 import type { MayDiffer } from '../../history/history.ts'
 import type { ReadingResult, Reader, Reading } from '../reading.ts'
+import { dateHeader, readDateHeader } from '../service-clock.ts'
 import { ApiError, loggedIn, type ZstackApi } from './api.ts'
-import { nodeAt, wordOf } from './console.ts'
+import { wordOf } from './console.ts'
+import { endpointsOf } from './endpoints.ts'
 import { ZstackGui } from './gui.ts'
-import { hostsIn } from './hosts.ts'
+import { hostOf, hostsIn, type Host } from './hosts.ts'
 import { parseStatus } from './parse/status.ts'
 import { platformOf } from './platform.ts'
 import { printedStatus } from './printed-status.ts'
@@ -41,6 +44,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
         name: 'zsha-status',
         called: 'zsha status',
         source: words.runningOn.source,
+        sameDuringLoss: /Running On|IP$/,
         node,
         read: found => readStatus(node, found),
       },
@@ -86,6 +90,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
               name: 'shared-folders',
               called: 'mounted network file systems',
               source: 'ZStack, high availability of the management VM on shared file systems, 1.2.5',
+              sameDuringLoss: true as const,
               node,
               read: (found: Found) => readMounts(node, found),
             },
@@ -103,8 +108,10 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
       name: 'platform-lists',
       called: "the platform's hosts, storages, networks and images",
       source: 'zstackio/zstack 3.0.0, sdk/…/Query…Action.java',
+      sameDuringLoss: /^names of /,
       read: found => loggedIn(found, api => readLists(api, found)),
     },
+    { name: 'date-header', ...dateHeader, read: found => readDateHeader(endpointsOf(found.target)) },
     ...(target.businessVms === undefined
       ? []
       : [
@@ -112,6 +119,7 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
             name: 'business-vms-by-api',
             called: 'business VMs and their HA levels',
             source: 'zstackio/zstack 3.0.0, sdk/…/QueryVmInstanceAction.java',
+            sameDuringLoss: /^HA levels$/,
             read: (found: Found) => loggedIn(found, api => readVms(api, found)),
           },
         ]),
@@ -119,7 +127,6 @@ export function readings(target: ZstackTarget): Reading<ZstackTarget>[] {
   ]
 }
 
-/** The pages show the API's data, so they are not compared before and after a scenario. */
 function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
   const page = (
     name: string,
@@ -130,26 +137,30 @@ function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
     name,
     called: `${called} in the web UI`,
     source,
-    factless: true as const,
+    sameDuringLoss: /^(names of |HA switch)/,
     async read(found: Found) {
-      const gui = new ZstackGui(found.target, found.browser)
-      try {
-        return await read(gui, found)
-      } finally {
-        await gui.close()
-      }
+      const gui = guiFor(found)
+      const result = await read(gui, found)
+      await gui.leave(found.signal)
+      return result
     },
   })
   const hosts = page(hostsPageRead, 'the hosts', words.hostAddress.source, readHostsPage)
   if (target.businessVms === undefined) return [hosts]
   return [
     hosts,
-    page(settingsPageRead, 'the HA switch', words.haSwitch.source, async (gui, { signal }) => ({
-      told: `${words.haSwitch.is} is ${await haSwitchIn(gui, signal)}`,
-    })),
-    page(storagesPageRead, 'the storages', words.urlColumn.source, async (gui, { signal }) => ({
-      told: (await storagesIn(gui, signal)).map(({ url, ready }) => `${url} ${ready}`).join(', '),
-    })),
+    page(settingsPageRead, 'the HA switch', words.haSwitch.source, async (gui, { signal }) => {
+      const value = await haSwitchIn(gui, signal)
+      return { told: `${words.haSwitch.is} is ${value}`, facts: { 'HA switch': value } }
+    }),
+    page(storagesPageRead, 'the storages', words.urlColumn.source, async (gui, { signal }) => {
+      const storages = await storagesIn(gui, signal)
+      const rows = storages.map(({ url, ready }) => `${url} ${ready}`)
+      return {
+        told: rows.join(', '),
+        facts: { storages: lines(rows), 'names of storages': storages.map(({ url }) => url).join('\n') },
+      }
+    }),
     page(vmsPageRead, 'business VMs', words.vmInstances.source, async (gui, found) => {
       const { vms } = await loggedIn(found, api => platformOf(found.target, api)(found.signal))
       const names = vms.flatMap(({ name, alike }) => (alike ? [] : [name]))
@@ -158,10 +169,21 @@ function pages(target: ZstackTarget): Reading<ZstackTarget>[] {
   ]
 }
 
+const opened = new WeakMap<KeptBrowser, { labels: string; gui: ZstackGui }>()
+
+/** All pages share one login, because the platform allows only so many. */
+function guiFor({ browser, target }: Found): ZstackGui {
+  const [known, labels] = [opened.get(browser), JSON.stringify(target.words ?? {})]
+  const gui = known?.labels === labels ? known.gui : new ZstackGui(target, browser)
+  opened.set(browser, { labels, gui })
+  return gui
+}
+
 async function readStatus(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
   const printed = await printedStatus(access, node, signal)
   const { members, services, managementAddress, publicAddress } = parseStatus(printed, target)
-  const { runsOn, hostIo } = wordOf(printed, target)
+  const { runsOn, hostIo, alive, services: serving } = wordOf(printed, target)
+  const working = [...new Set([...runsOn, ...serving, ...(alive ?? [])])]
   const told = `the management VM runs on ${runsOn.join(' and ') || 'no node'}`
   const facts = {
     'MN-VM Running On': runsOn.join(' and '),
@@ -172,8 +194,8 @@ async function readStatus(node: string, { target, access, signal }: Found): Prom
     'Host I/O': hostIo ?? '',
   }
   return hostIo === null || hostIo === 'done.'
-    ? { told, facts }
-    : { told, facts, differs: `the shared volume is \`${hostIo}\``, instead: { hostIoWorks: hostIo } }
+    ? { told, facts, working }
+    : { told, facts, working, differs: `the shared volume is \`${hostIo}\``, instead: { hostIoWorks: hostIo } }
 }
 
 async function readConfiguration(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
@@ -238,20 +260,15 @@ const lists = [
   'images',
   'instance-offerings',
   'accounts',
+  'management-nodes',
 ]
 
 async function readLists(api: ZstackApi, { target, signal }: Found): Promise<ReadingResult> {
-  const hosts = await hostsIn(api, signal)
-  const facts: Record<string, string> = {
-    hosts: lines(
-      hosts.map(
-        ({ managementIp, state, status }) => `${nodeAt(target, managementIp) ?? managementIp} ${state} ${status}`,
-      ),
-    ),
-  }
+  const hosts = (await hostsIn(api, signal)).map(host => hostOf(target, host))
+  const { facts, working } = hostsResult(hosts)
   for (const list of lists) {
     const rows = await api
-      .readAll<{ uuid: string; name?: string; state?: string; status?: string }>(`/${list}`, {
+      .readAll<{ uuid: string; name?: string; hostName?: string; state?: string; status?: string }>(`/${list}`, {
         patience: longTimeouts,
         signal,
       })
@@ -260,10 +277,26 @@ async function readLists(api: ZstackApi, { target, signal }: Found): Promise<Rea
         if (error instanceof ApiError) return undefined
         throw error
       })
-    if (rows)
-      facts[list] = lines(rows.map(({ name = '', state = '', status = '' }) => `${name} ${state} ${status}`.trim()))
+    if (!rows) continue
+    const others = rows.filter(({ name }) => !target.workload || !name?.startsWith(`${target.workload.prefix}-`))
+    facts[list] = lines(others.map(({ name = '', state = '', status = '' }) => `${name} ${state} ${status}`.trim()))
+    facts[`names of ${list}`] = others.map(({ name, hostName }) => name ?? hostName).join('\n')
   }
-  return { told: `${hosts.length} hosts, and ${Object.keys(facts).length - 1} other lists`, facts }
+  return {
+    told: `${hosts.length} hosts, and ${lists.filter(list => list in facts).length} other lists`,
+    facts,
+    working,
+  }
+}
+
+function hostsResult(hosts: Host[]): Required<Pick<ReadingResult, 'facts' | 'working'>> {
+  return {
+    facts: {
+      hosts: lines(hosts.map(({ node, state, status }) => `${node} ${state} ${status}`)),
+      'names of hosts': hosts.map(({ node }) => node).join('\n'),
+    },
+    working: hosts.flatMap(({ node, status }) => (status === 'Connected' ? node : [])),
+  }
 }
 
 /** Only NeverStop VMs must keep their state. For other VMs, only the HA level is compared. */
@@ -275,9 +308,11 @@ async function readVms(api: ZstackApi, { target, signal }: Found): Promise<Readi
       : (target.businessVms ?? []).filter(name => !vms.some(vm => vm.name === name || vm.uuid === name))
   return {
     told: vms.map(({ name, level, state }) => `${name} (${level}) ${state}`).join(', ') || 'none',
-    facts: Object.fromEntries(
-      vms.map(({ name, level, state }) => [name, level === 'NeverStop' ? `${level}, ${state}` : level]),
-    ),
+    facts: {
+      'HA levels': vms.map(({ name, level }) => `${name} ${level}`).join('\n'),
+      ...Object.fromEntries(vms.flatMap(({ name, level, state }) => (level === 'NeverStop' ? [[name, state]] : []))),
+    },
+    working: vms.flatMap(({ node, state }) => (state === 'Running' && node !== null ? node : [])),
     ...(unknown.length > 0
       ? {
           differs: `no business VM has the unique name ${unknown.join(' or ')}; if several VMs share a name, use the uuid`,
@@ -289,7 +324,10 @@ async function readVms(api: ZstackApi, { target, signal }: Found): Promise<Readi
 async function readHostsPage(gui: ZstackGui, { target, signal }: Found): Promise<ReadingResult> {
   try {
     const hosts = await gui.hosts(signal)
-    return { told: hosts.map(({ node, state, status }) => `${node} ${state}, ${status}`).join('; ') }
+    return {
+      told: hosts.map(({ node, state, status }) => `${node} ${state}, ${status}`).join('; '),
+      ...hostsResult(hosts),
+    }
   } catch (error) {
     signal.throwIfAborted()
     const instead = await gui.hostColumns(signal).catch(() => ({}))

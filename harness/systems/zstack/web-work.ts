@@ -35,25 +35,25 @@ export function vmShown(gui: ZstackGui, names: string[], signal: AbortSignal): P
 }
 
 /** Reads the URL and status of the image server and of the primary storage. */
-export function storagesIn(gui: ZstackGui, signal: AbortSignal): Promise<{ url: string; ready: string }[]> {
+export async function storagesIn(gui: ZstackGui, signal: AbortSignal): Promise<{ url: string; ready: string }[]> {
   const { backupStorage, primaryStorage, hardware, urlColumn, statusColumn } = gui.wording
   const storages = [backupStorage, primaryStorage].map(entry => ({ entry: anyOf(entry), below: anyOf(hardware) }))
-  return gui.visit(async reader => {
-    const found = []
-    for (const place of storages) {
-      await open(reader, place, signal)
-      const rows = (seen: Seen) =>
-        seen.rows({ url: anyOf(urlColumn), ready: anyOf(statusColumn) })?.filter(({ url }) => url !== '')
-      found.push(
-        ...(await reader.until(
+  const rows = (seen: Seen) =>
+    seen.rows({ url: anyOf(urlColumn), ready: anyOf(statusColumn) })?.filter(({ url }) => url !== '')
+  const found = []
+  // One visit for each: both tables have the same columns, so the first could be mistaken for the second.
+  for (const place of storages)
+    found.push(
+      await gui.visit(async reader => {
+        await open(reader, place, signal)
+        return reader.until(
           `a table of ${String(place.entry)}`,
           seen => (seen.shows(place.entry) && rows(seen)?.length ? rows(seen) : undefined),
           signal,
-        )),
-      )
-    }
-    return found
-  }, signal)
+        )
+      }, signal),
+    )
+  return found.flat()
 }
 
 /** Reads the HA switch on the page of global settings. */

@@ -15,11 +15,12 @@ function watched(...shown) {
     history,
     twin: true,
     mayDiffer: [],
-    async read(only) {
-      const nodes = ['a', 'b'].filter(node => only({ name: 'alarms', node }))
+    table: ['a', 'b'].map(node => ({ name: 'alarms', called: 'the alarms', node })),
+    async read(entries, found) {
+      const nodes = entries.map(({ node }) => node)
       asked.push(nodes.join(''))
       const next = shown.length > 1 ? shown.shift() : shown[0]
-      return nodes.map(node => ({ ...reading, node, ...(next[node] ?? next) }))
+      for (const node of nodes) found({ ...reading, node, ...(next[node] ?? next) })
     },
   })
   const told = () =>
@@ -41,7 +42,7 @@ test('an alarm that goes is waited for, where it was seen', async () => {
   ])
 })
 
-test('what could not be read before is not asked for again; a secret is compared, and not told', async () => {
+test('what failed twice before is not asked for again; a secret is compared, and not told', async () => {
   const Zones = 'Name: A, SIP Password: a, b, Port: 5061\nName: B, SIP Password: c'
   const {
     faces: snapshots,
@@ -49,11 +50,12 @@ test('what could not be read before is not asked for again; a secret is compared
     asked,
   } = watched(
     { a: { facts: { 'Admin password': 'x', Zones } }, b: { differs: 'no such page' } },
+    { differs: 'no such page' },
     { facts: { 'Admin password': 'x', Zones } },
   )
   await snapshots.before(untilEnd())
   await snapshots.after(untilEnd())
-  expect(asked).toEqual(['ab', 'a'])
+  expect(asked).toEqual(['ab', 'b', 'a'])
   const [before, unread, after] = told()
   expect(before[2]['Admin password']).toMatch(/^secret [0-9a-f]{8}$/)
   expect(before[2].Zones.replaceAll(/secret [0-9a-f]{8}/g, 'SEALED')).toBe(

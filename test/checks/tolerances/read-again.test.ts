@@ -19,7 +19,9 @@ test.each([
     history,
     twin: true,
     mayDiffer: [],
-    read: async () => [{ reading: 'alarms', called: 'the alarms', source: 'its manual', told: '', facts: { alarms } }],
+    table: [{ name: 'alarms', called: 'the alarms' }],
+    read: async (_, found) =>
+      found({ reading: 'alarms', called: 'the alarms', source: 'its manual', told: '', facts: { alarms } }),
   })
   await snapshots.before(untilEnd())
   timeStandsStill()

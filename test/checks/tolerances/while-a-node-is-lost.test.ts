@@ -38,7 +38,7 @@ describe('survivors-answer', () => {
 
   test.each([
     ['a page that answers', [shows(45, { facts })], ['pass']],
-    ['one that fails once', [shows(45, failed), shows(46, { facts })], ['pass', 'second-attempt']],
+    ['one that fails once', [shows(45, failed), shows(46, { facts })], ['pass']],
     ['one that fails twice', [shows(45, failed), shows(46, failed)], ['fail']],
     ['one that answers only after the heal', [shows(45, failed), shows(55, { facts })], ['fail']],
     ['a counter that moved', [shows(45, { facts: { ...facts, Uptime: '4 h' } })], ['pass', 'changing-facts']],

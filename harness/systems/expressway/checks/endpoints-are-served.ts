@@ -13,7 +13,7 @@ import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts
 import { atTime, limitOf, fromTo, margin, missingLimit } from '../../../checks/analysis/say.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
-import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
+import { isUntouched } from './untouched.ts'
 
 /** One unanswered attempt plus the pause before the next, in ms. Networks lose packets. */
 const oneLostMs = 7500
@@ -74,7 +74,7 @@ function served({
   return {
     ...named,
     bounds: ['endpointsMs'],
-    tolerances: [oneFailedAttempt, restartAfterHeal],
+    tolerances: [oneFailedAttempt],
     needs: ['sip', 'second-peer', 'registration'],
     applies: view => limitOf(view, 'endpointsMs') !== undefined && evidenceOf(view).samples.has('registration'),
     judge(view) {
@@ -93,11 +93,10 @@ function served({
       return conclude({
         tolerated: [
           gaps.some(gap => !isExplained(gap) && overMs(gap) <= 0) && oneFailedAttempt,
-          losses.some(({ by, t }) => isJustHealed(view, by, t)) && restartAfterHeal,
         ],
         broken: [
           ...losses
-            .filter(({ by, t }) => isUntouched(view, by, t))
+            .filter(({ by, since, t }) => isUntouched(view, by, since, t))
             .map(({ by, node, t }) =>
               finding(
                 `expected ${by} to keep its registrations, as it had no fault; ` +
@@ -133,12 +132,16 @@ function served({
  * Registrations that a peer lost. The probe's SIP endpoints register again within seconds, but real ones cannot be
  * called until their next refresh.
  */
-function forgotten(view: ScenarioView): { by: string; node: string; t: number }[] {
+function forgotten(view: ScenarioView): { by: string; node: string; since: number; t: number }[] {
   return nodesOf(view).flatMap(node => {
     const { readings } = readingsOf(view, { probe: 'registration', node }, value =>
-      isRecord(value) && typeof value.forgottenBy === 'string' ? { by: value.forgottenBy } : undefined,
+      isRecord(value) ? value : undefined,
     )
-    return readings.flatMap(({ t, value }) => (value ? [{ ...value, node, t }] : []))
+    return readings.flatMap(({ t, value: { forgottenBy: by } = {} }) =>
+      typeof by === 'string'
+        ? { by, node, t, since: readings.findLast(one => one.t < t && one.value?.at === by)?.t ?? t }
+        : [],
+    )
   })
 }
 

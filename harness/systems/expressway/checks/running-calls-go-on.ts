@@ -4,14 +4,13 @@ import { evidenceOf, isRecord, nodesOf, readingsOf } from '../../../checks/analy
 import { sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
-import { isJustHealed, isUntouched, restartAfterHeal } from './untouched.ts'
+import { isUntouched } from './untouched.ts'
 
 export const runningCallsGoOn: Check = {
   name: 'running-calls-go-on',
   title: 'No dropped calls',
   statement: 'A call is not dropped while its peer has no fault, whatever happens to the other peers.',
   bounds: [],
-  tolerances: [restartAfterHeal],
   needs: ['sip', 'second-peer', 'registration'],
   applies: view => evidenceOf(view).samples.has('long-call'),
   judge(view) {
@@ -21,14 +20,10 @@ export const runningCallsGoOn: Check = {
         isRecord(value) && typeof value.state === 'string' ? { state: value.state, by: String(value.by) } : undefined,
       ).readings,
     }))
-    const justHealed = lines.some(({ node, readings }) =>
-      readings.some(({ t, end, value }) => value?.state === 'over' && isJustHealed(view, node, t, end)),
-    )
     return conclude({
-      tolerated: [justHealed && restartAfterHeal],
       broken: lines.flatMap(({ node, readings }) =>
         readings.flatMap(({ t, end, value }) =>
-          value?.state === 'over' && isUntouched(view, node, t, end)
+          value?.state === 'over' && isUntouched(view, node, readings.findLast(one => one.t < t && one.value?.state === 'goes on')?.t ?? t, end)
             ? [
                 finding(
                   `expected the call through ${node} to continue, as that peer had no fault; ` +
