@@ -57,7 +57,7 @@ export async function readAll(
     found(finding)
     return finding
   }
-  const turns = Map.groupBy(readings, ({ node }) => node)
+  const turns = Map.groupBy(readings, ({ node, secondLogin }) => `${node} ${secondLogin}`)
   const all = await Promise.all(
     [...turns.values()].map(async turn => {
       const findings: ReadingFound[] = []

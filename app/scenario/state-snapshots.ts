@@ -84,7 +84,6 @@ export class StateSnapshots {
             ...(notice && result.working && { working: result.working, noticeLimit: notice.limit }),
           }
       attempts.set(idOf(result), [...(attempts.get(idOf(result)) ?? []), snapshot])
-      this.#tell([snapshot])
     }
     const credits = ({ working = [] }: StateSnapshot): boolean => working.some(node => notice?.down.includes(node))
     const due = (): Entry[] => {
@@ -99,10 +98,13 @@ export class StateSnapshots {
         return credits(last) && last.t - (own.find(credits) ?? last).t <= (notice?.ms ?? 0)
       })
     }
-    const withinMs = attemptMs + Math.max(attemptMs, notice?.ms ?? 0)
+    const withinMs = attemptMs + Math.max(attemptMs, this.#before && notice ? notice.ms : 0)
     await readWhileDue(due, until => read(due(), keep, until), `${withinMs}ms`, signal).catch(() => undefined)
+    // Only now, so that a check of the running scenario never judges a bad attempt without its repetition.
+    if (signal.aborted) return
+    this.#tell([...attempts.values()].flat().sort((a, b) => a.t - b.t))
     const left = due().map(({ called }) => called)
-    if (left.length === 0 || signal.aborted) return
+    if (left.length === 0) return
     const error = `${left.join(', ')} could not be read within ${withinMs / 1000} s`
     history.append({ type: 'sample', probe: survivorProbe, error })
   }

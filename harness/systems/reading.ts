@@ -14,6 +14,8 @@ export interface Reading<T extends Target = Target> {
   source: string
   /** the node that it is read from; absent if it is read at the clients' endpoint */
   node?: string
+  /** it is read in a second login, at the same time as the other entries */
+  secondLogin?: true
   /** it only tests a precondition of scenarios, so it is read once; all other entries are read in every phase */
   factless?: true
   /** its facts, or those whose names match, must stay the same while another node is lost: settings, but no state */

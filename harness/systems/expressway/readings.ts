@@ -122,7 +122,7 @@ const kinds = {
     },
   },
   options: statusOf('Options', 'the option keys', /(Key|Description)$/),
-  'network-interfaces': statusOf('NetworkInterface', 'the network interfaces', /(Address|Mask)$/),
+  'network-interfaces': statusOf('NetworkInterface', 'the network interfaces', /IPv4.*(Address|Mask)$/),
   zones: statusOf('Zones', 'the zones', /Name$/),
   'calls-by-console': countedIn('Calls'),
   'registrations-by-console': countedIn('Registrations'),
@@ -183,7 +183,13 @@ const kinds = {
     sameDuringLoss: true,
     listsTestData: true,
     // This is the last page to be read, so log out afterwards.
-    read: parts => likeTheConsole(parts, () => parts.pages.denied(parts.signal)).finally(() => parts.pages.close()),
+    async read(parts) {
+      try {
+        return await likeTheConsole(parts, () => parts.pages.denied(parts.signal))
+      } finally {
+        await parts.pages.close()
+      }
+    },
   },
   'alarms-by-xml': {
     called: 'the alarms as XML',
@@ -327,7 +333,7 @@ function statusOf(element: string, called: string, steady: RegExp): Kind {
   }
 }
 
-/** Calls and registrations come and go, so their counter is compared with their list, and is read on both sides of it. */
+/** Calls and registrations come and go, so their counter is read before and after the list that it must match. */
 function countedIn(element: 'Calls' | 'Registrations'): Kind {
   return {
     called: `\`xStatus ${element}\` and its counter in \`xStatus ResourceUsage\``,

@@ -120,6 +120,7 @@ const atVip: Record<string, Kind> = {
   },
   'security-page': {
     called: 'the Security window',
+    secondLogin: true,
     source: words.smartLicensing.source,
     sameDuringLoss: true,
     async read(gui, { signal }) {
@@ -150,6 +151,7 @@ const atVip: Record<string, Kind> = {
   'synchronization-page': listIn('synchronization'),
   'schedules-page': {
     called: 'the schedules in the Synchronization window',
+    secondLogin: true,
     source: words.synchronization.source,
     sameDuringLoss: true,
     read: (gui, { signal }) =>
@@ -167,6 +169,7 @@ const atVip: Record<string, Kind> = {
   },
   'inventory-page': {
     called: 'the product instances and purchased licences in Smart Licensing',
+    secondLogin: true,
     source: words.smartLicensing.source,
     sameDuringLoss: true,
     // One account only, because each takes seconds. Usage is left out: products report it at any time.
@@ -240,9 +243,7 @@ export function readings(target: SsmTarget): Reading<SsmTarget>[] {
       },
     })),
     ...Object.entries(atVip).flatMap(([name, { where = () => true, read, ...kind }]) =>
-      where(target)
-        ? { name, ...kind, read: (reader: Reader<SsmTarget>) => read(guiIn(reader.browser, reader.target), reader) }
-        : [],
+      where(target) ? { name, ...kind, read: (reader: Reader<SsmTarget>) => read(guiIn(reader, kind), reader) } : [],
     ),
   ]
 }
@@ -265,14 +266,14 @@ export const changedByLicensing: MayDiffer = {
 
 /** Generous page timeouts: these readings check content, not speed. */
 const timeoutFactor = 5
-/** All readings share one session, which lasts as long as its browser. */
+/** The readings share their sessions, which last as long as the browser. */
 const opened = new WeakMap<KeptBrowser, Map<string, SsmGui>>()
 
-function guiIn(browser: KeptBrowser, target: SsmTarget): SsmGui {
+function guiIn({ browser, target }: Reader<SsmTarget>, { secondLogin }: Pick<Kind, 'secondLogin'>): SsmGui {
   const all = opened.get(browser) ?? new Map<string, SsmGui>()
   opened.set(browser, all)
   // A target with different wording needs its own reader.
-  const key = JSON.stringify(target.words ?? {})
+  const key = JSON.stringify([secondLogin, target.words ?? {}])
   const gui = all.get(key) ?? new SsmGui(target, browser, timeoutFactor)
   all.set(key, gui)
   return gui

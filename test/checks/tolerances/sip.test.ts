@@ -45,9 +45,9 @@ test('an endpoint that is served late has missed a limit; one that is never serv
 test.each([
   [runningCallsGoOn, 'long-call', { state: 'goes on' }, { state: 'over', by: '481' }],
   [endpointsStayRegistered, 'registration', { at: 'expc02' }, { at: 'expc02', forgottenBy: 'expc02' }],
-])('a peer may drop what it held for a minute after its heal: %#', (check, probe, usual, dropped) => {
+])('a peer may drop what it held only until it has recovered: %#', (check, probe, usual, dropped) => {
   const at = (then: number) => applied(judge(check, probe, usual, seconds => seconds === then && dropped))
   expect(at(30)).toEqual(['pass'])
-  expect(at(100)).toEqual(['pass', 'peer-restarts-after-heal'])
-  expect(at(100.5)).toEqual(['fail'])
+  expect(at(40.5)).toEqual(['pass'])
+  expect(at(50)).toEqual(['fail'])
 })

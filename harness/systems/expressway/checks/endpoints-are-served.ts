@@ -91,9 +91,7 @@ function served({
         gap.to - gap.from - (isExplained(gap) ? appliedLimit.limit : Math.min(appliedLimit.limit, oneLostMs))
       const losses = forgotten(view)
       return conclude({
-        tolerated: [
-          gaps.some(gap => !isExplained(gap) && overMs(gap) <= 0) && oneFailedAttempt,
-        ],
+        tolerated: [gaps.some(gap => !isExplained(gap) && overMs(gap) <= 0) && oneFailedAttempt],
         broken: [
           ...losses
             .filter(({ by, since, t }) => isUntouched(view, by, since, t))

@@ -23,7 +23,8 @@ export const runningCallsGoOn: Check = {
     return conclude({
       broken: lines.flatMap(({ node, readings }) =>
         readings.flatMap(({ t, end, value }) =>
-          value?.state === 'over' && isUntouched(view, node, readings.findLast(one => one.t < t && one.value?.state === 'goes on')?.t ?? t, end)
+          value?.state === 'over' &&
+          isUntouched(view, node, readings.findLast(one => one.t < t && one.value)?.t ?? t, end)
             ? [
                 finding(
                   `expected the call through ${node} to continue, as that peer had no fault; ` +
