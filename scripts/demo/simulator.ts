@@ -56,8 +56,10 @@ function startProcess(broken: string, stack: AsyncDisposableStack): Promise<Star
   })
 }
 
-/** Every reading that belongs to no node is a page at the VIP. */
+/** Every reading that belongs to no node is a page at the VIP, apart from two plain requests. */
 function pagesOf(target: SsmTarget): Record<string, string> {
-  const pages = readings(target).filter(({ node }) => node === undefined)
+  const pages = readings(target).filter(
+    entry => entry.node === undefined && !['date-header', 'virtual-accounts'].includes(entry.name),
+  )
   return Object.fromEntries(pages.map(page => [page.name, 'this run has no browser']))
 }
