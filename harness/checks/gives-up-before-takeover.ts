@@ -1,7 +1,8 @@
-// A partitioned primary steps down before another node takes over, according to the nodes' flight records.
+// A partitioned primary steps down before another node takes over, according to the nodes' own answers.
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { deposalsOf, deposedLeader } from './tolerances/deposed-leader.ts'
+import { demotionLimit } from './analysis/demotions.ts'
 import { evidenceOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, faultsOf, named, sinceFault, unheard, type FaultTimeline } from './analysis/faults.ts'
 import { sayPeerFenced } from './analysis/fencings.ts'
@@ -9,9 +10,9 @@ import { conclude, finding, tooLate, violation, type Finding } from './analysis/
 import type { RoleHistory } from './analysis/primaries.ts'
 import { attemptsOf, type Operation } from './analysis/ledger.ts'
 import { clockSkew } from './analysis/node-state.ts'
-import { spansOf, takeoversIn, type RoleSamples, type Takeover } from './analysis/roles.ts'
+import { answersIn, resolutionOf, spansOf, takeoversIn, type RoleSamples, type Takeover } from './analysis/roles.ts'
 import { atTime, limitOf } from './analysis/say.ts'
-import { samplingTolerances } from './analysis/watch.ts'
+import { notRunning, samplingTolerances } from './analysis/watch.ts'
 import type { Writes } from '../presentation.ts'
 
 export interface LettingGoFacts {
@@ -43,7 +44,7 @@ export function givesUpBeforeTakeover({
     applies: view => evidenceOf(view).samples.has('flight') && faultsOf(view).some(deaf),
     judge(view) {
       const primaries = primariesIn(view)
-      const { held, limitMs, missing, tolerated = [] } = primaries
+      const { held, limitMs, missing, unseen = [], tolerated = [] } = primaries
       const spans = spansOf(held, limitMs)
       const takeovers = takeoversIn(spans)
       const [stayed] = takeovers.length === 0 ? sayPeerFenced(view, spans) : []
@@ -68,6 +69,7 @@ export function givesUpBeforeTakeover({
         ],
         missing: [
           ...wrongBy(0).map(({ why, at }) => finding(`${why}; but clocks may be off by ${sayMs(skewMs)}`, ...at)),
+          ...(unseen.length > 0 ? unseen : takeovers.flatMap(takeover => unproven(view, takeover, held))),
           ...missing,
           ...(takeovers.length === 0 && !stayed
             ? [finding('no node took over, so the order could not be checked')]
@@ -100,6 +102,27 @@ function order(
     )
     .sort((a, b) => a.completed - b.completed)[0]
   return { last, acknowledged }
+}
+
+/** A partitioned primary must be seen to stop, by the takeover and within the limit. Falling silent is not enough. */
+function unproven(view: ScenarioView, { from, to }: Takeover, held: RoleSamples): Finding[] {
+  const partition = faultsOf(view).findLast(
+    fault => fault.node === from.node && unheard(fault) && fault.began <= to.first.end && to.first.t < ended(fault),
+  )
+  if (!partition) return []
+  const answers = answersIn(held.get(from.node))
+  const stopped = Math.min(
+    answers.find(({ t, value }) => t > from.last.t && !value)?.t ?? Infinity,
+    ...notRunning(view, from.node, answers).flatMap(halt => (halt.to > from.last.end ? halt.from : [])),
+  )
+  const silent = (until: string): Finding[] => [
+    finding(`${from.node} was primary ${atTime(from.last.t)}, and gave no other answer until ${until}`, from.last.t),
+  ]
+  if (stopped > to.first.end && stopped - from.last.end > resolutionOf(answers))
+    return silent(`after ${to.node} took over ${atTime(to.first.t)}`)
+  const limit = demotionLimit(view)
+  const isInTime = !limit || Math.min(stopped, ended(partition)) - (partition.phases.proven ?? stopped) <= limit.limit
+  return isInTime ? [] : silent(`the limit of ${limit.said} had passed`)
 }
 
 function late(
@@ -149,7 +172,7 @@ function againstTimers(
   // The other node has to wait only if this one went silent, and not if it learns that this one has gone.
   if (!fault || !(deaf(fault) || fault.effect === 'off')) return []
   const findings: Finding[] = []
-  const giveUp = limitOf(view, 'giveUpMs')
+  const giveUp = demotionLimit(view)
   const last = lastHeld(held, from.node, Math.min(until, ended(fault)))
   const heldMs = last && fault.phases.proven !== undefined ? last.t - fault.phases.proven - skewMs : 0
   if (giveUp && last && heldMs > giveUp.limit)

@@ -1,35 +1,15 @@
 // The primary role moves only because of a fault on the primary, and never because another node returned.
 import type { ScenarioView } from '../check.ts'
-import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf } from './analysis/evidence.ts'
-import { ended, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
-import { faultsAndFencingsOf } from './analysis/fencings.ts'
+import { faultsOf, named, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
 import type { RoleHistory } from './analysis/primaries.ts'
 import type { Interval, PrimaryCheck } from './analysis/intervals.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
-import { spansOf, takeoversIn, type Span, type Takeover } from './analysis/roles.ts'
-import { atTime, limitOf, isStated } from './analysis/say.ts'
-import { thawedPrimary, thawsOf, type Thaw } from './tolerances/thaws.ts'
+import { spansOf, type Span, type Takeover } from './analysis/roles.ts'
+import { atTime } from './analysis/say.ts'
+import { takeoversOf, type ExplainedTakeover } from './analysis/takeovers.ts'
 import { recordGapMs, samplingTolerances, type TimeWindow } from './analysis/watch.ts'
-
-/** How long after a heal a takeover that the fault caused may end, if the history has no convergence limit. */
-const settleMs = 60_000
-/**
- * A node that is repaired in place may fail again and then lose its role. It counts as recovered once it has been
- * primary for this long, which is several monitor intervals.
- */
-const restoredForMs = 15_000
-/** A primary that keeps its role this long after a heal has survived the fault, unless `limits.demotion` is longer. */
-const survivedMs = 30_000
-
-const lateTakeover: Tolerance = {
-  name: 'late-takeover',
-  allows:
-    'a primary that loses its role up to 30 s (or `limits.demotion`) after its fault was healed, ' +
-    'or up to 15 s after it had regained the role',
-  reason: 'The cluster may have decided on the failover, or on fencing, before the fault was healed.',
-}
 
 export interface FailbackFacts {
   statement: string
@@ -44,40 +24,31 @@ export interface FailbackFacts {
   idle?(view: ScenarioView): TimeWindow[]
 }
 
+const name = 'no-automatic-failback'
+
 export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
   const { statement, holder: primary, what, node } = facts
   return {
-    name: 'no-automatic-failback',
+    name,
     title: 'No automatic failback',
     statement,
-    bounds: ['convergenceMs', 'giveUpMs', 'letGoMs', 'recoveryWatchMs'],
-    tolerances: [lateTakeover, thawedPrimary, ...samplingTolerances],
+    bounds: ['recoveryWatchMs'],
+    tolerances: samplingTolerances,
     applies: view => evidenceOf(view).samples.has('flight') && evidenceOf(view).faults.length > 0,
     primaries: facts.holders,
     brokenIn: interval => movedIn(interval, facts),
     judge(view) {
-      const { held, limitMs, missing, tolerated = [] } = facts.holders(view)
-      const allSpans = spansOf(held, limitMs)
-      const spans = withoutWaking(allSpans, thawsOf(view))
-      const faults = faultsAndFencingsOf(view)
-      const takeovers = takeoversIn(spans)
-      const graceMs = limitOf(view, 'convergenceMs')?.limit ?? settleMs
+      const roles = facts.holders(view)
+      const { held, limitMs, missing, tolerated } = roles
+      const spans = spansOf(held, limitMs)
+      const faults = faultsOf(view)
+      const takeovers = takeoversOf(view, roles)
       const idle = facts.idle?.(view) ?? []
-      const giveUpMs = isStated(view, 'giveUpMs') ? (limitOf(view, 'giveUpMs')?.limit ?? 0) : 0
-      const explained = explain({ takeovers, faults, spans, graceMs, keptMs: Math.max(survivedMs, giveUpMs) })
+      const needless = takeovers.filter(one => !one.fault && !idle.some(time => goesOver(one, time)))
       return conclude({
-        tolerated: [
-          ...tolerated,
-          spans.length < allSpans.length && thawedPrimary,
-          explained.some(({ takeover, fault }) => fault && lostAt(takeover) > ended(fault)) && lateTakeover,
-        ],
+        tolerated,
         // Without any fault in the history, a failback cannot be told from a fault that was not recorded.
-        broken:
-          faults.length === 0
-            ? []
-            : explained.flatMap(({ takeover, fault }) =>
-                fault || idle.some(time => goesOver(takeover, time)) ? [] : [unexplained(view, takeover, facts)],
-              ),
+        broken: faults.length === 0 ? [] : needless.map(takeover => unexplained(view, takeover, facts)),
         missing: [
           ...missing,
           ...watchedTooBriefly(view),
@@ -88,7 +59,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
           finding(
             takeovers.length === 0
               ? `${spans[0]?.node ?? 'no node'} held ${what} all the time`
-              : `each change of the ${primary} followed a fault: ${explained.map(sayTakeover).join(', ')}`,
+              : `each change of the ${primary} followed a fault: ${takeovers.map(sayTakeover).join(', ')}`,
             ...takeovers.map(({ to }) => to.first.t),
           ),
       })
@@ -108,80 +79,26 @@ function movedIn({ previous, next, to: until, views }: Interval, facts: Failback
   const primaries = [from, ...earlier.filter(({ last }) => last.end > from.last.t - recordGapMs)].map(
     ({ node }) => node,
   )
-  const atFirst = next ? spansIn(next).filter(({ first }) => first.end < until) : []
+  const atFirst = next
+    ? spansIn(next).filter(({ first }) => first.end <= Math.max(until, judgesItselfFrom(next, facts)))
+    : []
   const to = [...views.flatMap(spansIn), ...atFirst].find(
     ({ node, last }) => !primaries.includes(node) && last.t > from.last.end,
   )
   return to ? [unexplained(previous, { from, to, until: Infinity }, facts)] : []
 }
 
-/** A thawed primary that steps down in time, while another node stays primary, has not taken the role back. */
-function withoutWaking(spans: Span[], thaws: Thaw[]): Span[] {
-  return spans.filter(
-    ({ node, first, last, notYet }) =>
-      notYet?.value !== true ||
-      !thaws.some(thaw => thaw.node === node && first.t >= thaw.from && last.end <= thaw.to) ||
-      !spans.some(other => other.first.t < first.t && other.last.end > last.end),
-  )
-}
-
-/**
- * Finds the fault that caused each takeover. It must have hit the old primary during its term, must not explain another
- * takeover, and the node must not have recovered from it.
- */
-function explain({
-  takeovers,
-  faults,
-  spans,
-  graceMs,
-  keptMs,
-}: {
-  takeovers: Takeover[]
-  faults: FaultTimeline[]
-  spans: Span[]
-  /** how long after the heal the new primary may begin, and how long the old one may keep its role */
-  graceMs: number
-  keptMs: number
-}): { takeover: Takeover; fault: FaultTimeline | undefined }[] {
-  const spent = new Set<FaultTimeline>()
-  return takeovers.map((takeover, index) => {
-    const { from, to } = takeover
-    // A faulted primary may lose and regain its role briefly, until the other nodes have decided.
-    const since = (takeovers[index - 1]?.to ?? spans.find(({ node }) => node === from.node) ?? from).first.t
-    const fault = faults.findLast(
-      candidate =>
-        !spent.has(candidate) &&
-        candidate.node === from.node &&
-        candidate.began <= to.first.end &&
-        ended(candidate) >= since &&
-        to.first.t <= ended(candidate) + graceMs &&
-        lostAt(takeover) <= ended(candidate) + keptMs &&
-        !recovered(from, candidate, spans),
-    )
-    if (fault) spent.add(fault)
-    return { takeover, fault }
-  })
-}
-
-/** When the old primary stopped being the only one. */
-function lostAt({ from, to }: Takeover): number {
-  return Math.min(from.last.t, to.first.t)
+/** A scenario sees only the changes that follow its first primary, and judges them only if it has a fault. */
+function judgesItselfFrom(view: ScenarioView, facts: FailbackFacts): number {
+  const [fault] = faultsOf(view)
+  if (!fault && view.begin?.promises?.includes(name)) return Infinity
+  const { held, limitMs } = facts.holders(view)
+  return Math.min(fault?.began ?? Infinity, ...spansOf(held, limitMs).map(({ first }) => first.end))
 }
 
 /** Whether the window overlaps the time between the old primary's last sample and the new one's first. */
 function goesOver({ from, to }: Takeover, time: TimeWindow): boolean {
   return from.last.t <= time.to && to.first.t >= time.from
-}
-
-/**
- * Whether the node was primary when the fault began, lost the role, and then held it for longer than `restoredForMs`.
- */
-function recovered({ node, notYet, first, last }: Span, { began }: FaultTimeline, spans: Span[]): boolean {
-  const had = spans.some(
-    span => span.node === node && span.first.t <= began && span.last.end >= began && span.first !== first,
-  )
-  const seenWithout = notYet !== undefined && notYet.t > began && !spans.some(span => span.last === notYet)
-  return had && seenWithout && last.t - first.end > restoredForMs
 }
 
 function unexplained(view: ScenarioView, { from, to }: Takeover, { stays, what }: FailbackFacts): Finding {
@@ -192,7 +109,7 @@ function unexplained(view: ScenarioView, { from, to }: Takeover, { stays, what }
   )
 }
 
-function sayTakeover({ takeover: { from, to }, fault }: ReturnType<typeof explain>[number]): string {
+function sayTakeover({ from, to, fault }: ExplainedTakeover): string {
   const cause = fault ? named(fault) : 'after a period in which no node could serve'
   return `${from.node} → ${to.node} ${atTime(to.first.t)} (${cause})`
 }

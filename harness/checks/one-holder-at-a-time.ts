@@ -16,7 +16,7 @@ import type { PrimaryCheck } from './analysis/intervals.ts'
 import { overlapsOf, spansOf, takeoversIn, type Overlap } from './analysis/roles.ts'
 import { fromTo, listed } from './analysis/say.ts'
 import { countBelow } from './analysis/sorted.ts'
-import { thawedPrimary, thawsOf, type Thaw } from './tolerances/thaws.ts'
+import { thawedPrimary, thawsOfPrimaries, type Thaw } from './tolerances/thaws.ts'
 import { recordGapMs, samplingTolerances, type TimeWindow } from './analysis/watch.ts'
 
 export interface PrimaryFacts {
@@ -92,7 +92,7 @@ export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
         tolerated: [...excused.map(({ by }) => by), ...claims.flatMap(({ tolerated = [] }) => tolerated)],
         missing: [
           ...unclear,
-          ...claims.flatMap(({ missing }) => missing),
+          ...claims.flatMap(({ unseen = [], missing }) => [...unseen, ...missing]),
           ...(witnesses.length === 0
             ? [finding(`there are no ${listed(expected, 'or')} samples to confirm the nodes' own records`)]
             : []),
@@ -127,8 +127,8 @@ function sayTolerated(overlaps: SplitBrain['excused']): string {
 }
 
 function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
-  const thaws = thawsOf(view)
   const claims = facts.claimed(view)
+  const thaws = claims[0] ? thawsOfPrimaries(view, claims[0]) : []
   const expected = `one ${facts.holder}`
   const doubt = (skewMs: number): string =>
     `the nodes' clocks may be off by ${sayMs(skewMs)}, which may hide a split brain`

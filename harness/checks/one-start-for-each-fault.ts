@@ -3,7 +3,9 @@ import type { Check, ScenarioView } from '../check.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { faultsOf, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, violation } from './analysis/findings.ts'
+import type { RoleHistory } from './analysis/primaries.ts'
 import { atTime } from './analysis/say.ts'
+import { takeoversOf } from './analysis/takeovers.ts'
 
 export interface StartsFacts {
   statement: string
@@ -11,9 +13,11 @@ export interface StartsFacts {
   what: string
   /** The instance that gave each answer, in any order. Each start has its own name. */
   answers(view: ScenarioView): { t: number; who: string }[]
+  /** if given, each further election within one failover explains a start too */
+  primaries?: (view: ScenarioView) => RoleHistory
 }
 
-export function oneStartForEachFault({ statement, what, answers }: StartsFacts): Check {
+export function oneStartForEachFault({ statement, what, answers, primaries }: StartsFacts): Check {
   return {
     name: 'one-start-for-each-fault',
     title: 'No needless restarts',
@@ -25,7 +29,9 @@ export function oneStartForEachFault({ statement, what, answers }: StartsFacts):
       for (const { t, who } of answers(view).toSorted((a, b) => a.t - b.t)) if (!known.has(who)) known.set(who, t)
       const starts = [...known.values()].slice(1)
       const faults = faultsOf(view).filter(({ effect }) => effect !== 'unharmed')
-      const tooMany = starts.filter((t, index) => index >= faults.filter(({ began }) => began <= t).length)
+      const elections = primaries ? takeoversOf(view, primaries(view)).filter(({ election }) => election > 1) : []
+      const causes = [...faults.map(({ began }) => began), ...elections.map(({ from }) => from.last.t)]
+      const tooMany = starts.filter((t, index) => index >= causes.filter(cause => cause <= t).length)
       return conclude({
         broken: tooMany.map(t =>
           violation(

@@ -204,6 +204,8 @@ export type FaultEvent = WithMessages & {
   detail?: string
   /** with `requested`: the fault's deadline, in ms from this event */
   limitMs?: number
+  /** with `healed`: how long before this event the heal began; absent in older histories */
+  tookMs?: number
   /** with `requested`: what it does to its node; absent in older histories */
   effect?: Effect
   /** with `requested`, for a network fault: which traffic it drops */

@@ -260,7 +260,7 @@ export async function healLease(
     armed: () => undefined,
   }
   const byWhom = by === 'harness' ? '' : `by ${by}: `
-  const note = (phase: FaultPhase, detail: string): void => {
+  const note = (phase: FaultPhase, detail: string, tookMs?: number): void => {
     if (phase === 'healed' || phase === 'proven-healed')
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
     noted(() =>
@@ -271,6 +271,7 @@ export async function healLease(
         node: fault.node,
         phase,
         detail: `${byWhom}${detail}`,
+        ...(tookMs !== undefined && { tookMs }),
       }),
     )
   }
@@ -294,7 +295,8 @@ export async function healLease(
         // Such a heal may need the cluster software, on a node that the cluster has rebooted.
         if (effect === 'hurt' || effect === 'stopped') await afterBoot.tryOn(fault.node, context.signal)
         const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
-        note('healed', `after ${sayMs(performance.now() - started)}`)
+        const tookMs = Math.ceil(performance.now() - started)
+        note('healed', `after ${sayMs(tookMs)}`, tookMs)
         // Its proof needs a disk that the cluster software may have to mount.
         if (effect === 'restarted') await afterBoot.require(fault.node, context.signal)
         return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }

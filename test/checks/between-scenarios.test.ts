@@ -6,6 +6,7 @@ import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { readerOf } from '../../harness/history/reader.ts'
 import { BetweenScenarios } from '../../harness/systems/across-scenarios.ts'
+import { judgeScenario } from '../../harness/systems/checks.ts'
 import { verdictOf } from '../../reports/verdict/verdict.ts'
 import { record, viewOf } from '../systems/described/literal.ts'
 import { fault, heal, sample, sampleSeries } from './literal.ts'
@@ -89,6 +90,21 @@ test('a step of the next scenario may move the primary before its first fault', 
   const history = run({ n1: seconds => seconds < 5 || seconds > 62.5, n2: seconds => seconds > 8 && seconds < 62 })
   expect(verdicts(history)).toEqual(['no-automatic-failback: fail'])
   expect(verdicts([...history, migration].sort((a, b) => a.t - b.t))).toEqual([])
+})
+
+test('a failback fails if the new primary appears only after the next scenario has begun', () => {
+  const step: HistoryEvent = { t: 60_100, type: 'step', step: 'second#1', phase: 'begin', title: 'wait' }
+  const history = run({ n1: seconds => seconds < 5 || seconds > 62.5, n2: seconds => seconds > 8 && seconds < 59 })
+  expect(verdicts([...history, step].sort((a, b) => a.t - b.t))).toEqual(['no-automatic-failback: fail'])
+})
+
+test('a failback during the next scenario fails, whether or not that has a fault', () => {
+  const step: HistoryEvent = { t: 60_100, type: 'step', step: 'second#1', phase: 'begin', title: 'wait' }
+  const roles = run({ n1: seconds => seconds < 5 || seconds > 63.5, n2: seconds => seconds > 8 && seconds < 63 })
+  const history = [...roles, step].sort((a, b) => a.t - b.t)
+  expect(judgeScenario(scenariosOf(history)[1]!, ['no-automatic-failback'])[0]?.verdict).toBe('fail')
+  const faultless = history.filter(({ type, t }) => type !== 'fault' || t < 60_000)
+  expect(verdicts(faultless)).toEqual(['no-automatic-failback: fail'])
 })
 
 test('a fault whose scenario has lost its first line is unknown', () => {

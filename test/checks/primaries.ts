@@ -4,6 +4,7 @@ import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import type { LimitValues, Effect, HistoryEvent } from '../../harness/history/history.ts'
 import { nobodyStates } from '../../harness/scenario.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
+import { records } from '../../harness/systems/described/writes.ts'
 import { endpoint } from '../systems/described/literal.ts'
 import { sample, sampleSeries } from './literal.ts'
 import { frame, inOrder } from './small-clusters.ts'
@@ -34,6 +35,15 @@ export const within = (seconds: number, ...periods: Period[]): boolean =>
 
 export function verdictOn(check: string, told: Primaries): NamedVerdict {
   return judgeScenario(viewOf(told), [check])[0]!
+}
+
+/** One write that is acknowledged 50 ms later. */
+export function write(seconds: number, node?: string): HistoryEvent[] {
+  const op = { type: 'op' as const, id: seconds, client: 'c', f: records.create, value: `hw-${seconds}` }
+  return [
+    { ...op, t: seconds * 1000, phase: 'invoke' },
+    { ...op, t: seconds * 1000 + 50, phase: 'ok', ...(node && { node }) },
+  ]
 }
 
 function viewOf({

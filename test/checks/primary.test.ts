@@ -2,18 +2,8 @@
 import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../harness/history/history.ts'
 import { catalogue } from '../../app/catalogue/catalogue.ts'
-import { records } from '../../harness/systems/described/writes.ts'
-import { nodes, until, verdictOn, type Primaries } from './primaries.ts'
+import { nodes, until, verdictOn, write, type Primaries } from './primaries.ts'
 import { audits } from './small-clusters.ts'
-
-/** One write that is acknowledged 50 ms later. */
-function write(seconds: number, node?: string): HistoryEvent[] {
-  const op = { type: 'op' as const, id: seconds, client: 'c', f: records.create, value: `hw-${seconds}` }
-  return [
-    { ...op, t: seconds * 1000, phase: 'invoke' },
-    { ...op, t: seconds * 1000 + 50, phase: 'ok', ...(node && { node }) },
-  ]
-}
 
 const deposed: Primaries = { limits: { stepDownMs: 2000 }, primary: { n1: [[0, 15]], n2: [[14, until]] } }
 /** A deposed leader that claims the role until `to`, with a fault that ends at 50 s. */

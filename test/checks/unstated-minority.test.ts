@@ -25,7 +25,7 @@ test('it gave up after 20 s', () => expect(judged(30).verdict).toBe('pass'))
 test('it never did', () =>
   expect(judged(Infinity)).toMatchObject({
     verdict: 'fail',
-    why: expect.stringContaining('secondary-node held the service from 10.1 s to 49.9 s, and did not stop in 40 s'),
+    why: expect.stringContaining('secondary-node held the service from 10.2 s to 49.9 s, and did not stop in 39.9 s'),
   }))
 
 test('a stated limit that is longer than the partition leaves it open', () =>

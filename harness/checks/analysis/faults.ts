@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { effects, type Dropped, type Effect, type FaultPhase } from '../../history/history.ts'
 import { evidenceOf, memoized } from './evidence.ts'
-import { droppedInOldHistory } from './old-faults.ts'
+import { droppedInOldHistory, healMsInOldHistory } from './old-faults.ts'
 
 export interface FaultTimeline {
   id: string
@@ -17,6 +17,8 @@ export interface FaultTimeline {
   began: number
   /** the time of the first event of each phase */
   phases: Partial<Record<FaultPhase, number>>
+  /** when its heal began, if that took a measured time */
+  healing?: number
   /** the cluster ended it by rebooting its node or powering it on; `phases.healed` is then the time of that */
   cutShort?: true
 }
@@ -34,11 +36,13 @@ export const effectByName = new Map<string, Effect>([
 
 export const faultsOf = memoized((view): FaultTimeline[] => {
   const faults = new Map<string, FaultTimeline>()
-  for (const { id, fault, node, phase, t, effect, drops, detail } of evidenceOf(view).faults) {
+  for (const { id, fault, node, phase, t, effect, drops, detail, tookMs } of evidenceOf(view).faults) {
     const story = faults.get(id) ?? { id, fault, node, effect: effectByName.get(fault) ?? 'hurt', began: t, phases: {} }
     if (effect !== undefined && effects.includes(effect)) story.effect = effect
     const dropped = phase === 'requested' ? (drops ?? droppedInOldHistory(fault, detail)) : undefined
     if (dropped) story.drops = dropped
+    const healMs = phase === 'healed' ? (tookMs ?? healMsInOldHistory(detail)) : 0
+    if (healMs > 0) story.healing ??= t - healMs
     story.phases[phase] ??= t
     faults.set(id, story)
   }
@@ -71,6 +75,11 @@ export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): s
 /** When a fault was healed; Infinity if it was not. */
 export function ended({ phases }: FaultTimeline): number {
   return phases.healed ?? phases['proven-healed'] ?? Infinity
+}
+
+/** A heal takes effect at some time between this and `ended`. */
+export function healBegan(fault: FaultTimeline): number {
+  return Math.min(fault.healing ?? Infinity, ended(fault))
 }
 
 /** Whether a fault harmed the node between `from` and `to`, or was healed at most `afterHealMs` earlier. */

@@ -1,15 +1,19 @@
 // Which nodes had no majority, and when: all nodes if the faults left none, or one that was partitioned.
 import type { ScenarioView } from '../../check.ts'
 import { nodesOf } from './evidence.ts'
-import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import { ended, faultsOf, healBegan, unheard, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { withoutMajority } from './majority.ts'
+import { clockSkew } from './node-state.ts'
+import { answersIn, wasPrimary, type RoleSamples } from './roles.ts'
 import type { TimeWindow } from './watch.ts'
 
 export interface Minority extends TimeWindow {
   faults: FaultTimeline[]
   /** from this time on it certainly had no majority */
   proven: number
+  /** until this time it certainly had none: the start of the heal that ended it */
+  healing: number
   /** on a twin, when the node that brings the majority back had booted; otherwise `to` */
   booted: number
   /** each with the time at which it lost power or was frozen itself; Infinity if it kept running */
@@ -30,6 +34,7 @@ export function minoritiesOf(view: ScenarioView): Minority[] {
   const everywhere = withoutMajority(view).map(stretch => ({
     ...stretch,
     proven: Math.max(...stretch.faults.filter(({ began }) => began <= stretch.from).map(provenAt)),
+    healing: Math.min(...stretch.faults.filter(fault => ended(fault) >= stretch.to).map(healBegan)),
     booted: bootedAt(view, stretch),
     nodes: nodes.map(node => running(node, stretch)),
     isAlone: true,
@@ -43,11 +48,31 @@ export function minoritiesOf(view: ScenarioView): Minority[] {
       to,
       faults: [fault],
       proven: from,
+      healing: healBegan(fault),
       booted: to,
       nodes: [running(fault.node, { from, to })],
       isAlone: false,
     }))
   return [...everywhere, ...partitioned].sort((a, b) => a.from - b.from)
+}
+
+/**
+ * From when on no node of the minority, or not the one named, was still primary from before. For a standby that is the
+ * proof of the fault. Infinity if the samples do not show it.
+ */
+export function steppedDownAt(
+  view: ScenarioView,
+  { proven, nodes }: Minority,
+  held: RoleSamples,
+  name?: string,
+): number {
+  const named = nodes.filter(({ node }) => node === name)
+  const times = (named.length > 0 ? named : nodes).map(({ node, until }) => {
+    const answers = answersIn(held.get(node)).filter(({ end }) => end > proven)
+    if (wasPrimary(held, node, proven) === false && answers[0]?.value === false) return proven
+    return Math.min(until, (answers.find(({ value }) => !value)?.end ?? Infinity) + clockSkew(view))
+  })
+  return Math.max(proven, ...times)
 }
 
 function leavesNoMajority(fault: FaultTimeline, count: number): boolean {

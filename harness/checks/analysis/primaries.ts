@@ -1,18 +1,40 @@
-// Finds which node was primary when, from `holds` in each node's flight record. If no flight recorder runs, a slower
-// probe polls the nodes or their endpoints from outside.
+// Finds which node was primary when, by merging each node's own record with the answers that were polled from outside.
 import type { ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { isRecord, lacks, nodesOf, memoized, readingsOf, targetNodes, type ProbeReading } from './evidence.ts'
-import { ended, faultsOf } from './faults.ts'
+import {
+  evidenceOf,
+  isRecord,
+  lacks,
+  nodesOf,
+  memoized,
+  readingsOf,
+  targetNodes,
+  type ProbeReading,
+} from './evidence.ts'
+import { ended, faultsOf, healBegan, named, unheard } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
-import { heldBy, recordsOf, type RoleSamples } from './roles.ts'
-import { sampleCoverageOf, notRunning, outOfReach, type TimeWindow } from './watch.ts'
+import { answersIn, heldBy, recordsOf, resolutionOf, spansOf, type RoleSamples, type Span } from './roles.ts'
+import { fromTo } from './say.ts'
+import { takenIn } from './samples.ts'
+import { countWhile } from './sorted.ts'
+import {
+  gapsIn,
+  sampleCoverageOf,
+  notRunning,
+  outOfReach,
+  recordGapMs,
+  watchOf,
+  without,
+  type TimeWindow,
+} from './watch.ts'
 
 export interface RoleHistory {
   held: RoleSamples
   /** a longer gap between a node's samples ends a span; default: `recordGapMs` */
   limitMs?: number
   missing: Finding[]
+  /** when a partition hid a running node from every source, while another node was primary */
+  unseen?: Finding[]
   /** the tolerances that were applied to gaps in the samples */
   tolerated?: Tolerance[]
 }
@@ -29,7 +51,10 @@ export interface PrimaryProbe {
   silenceSaysNo?: true
 }
 
-/** Uses the flight records, or the probe `asked` if no flight recorder runs. */
+/**
+ * Uses the flight records, or the probe `asked` if no flight recorder runs. That probe shows the role only indirectly,
+ * so its claims count where a record has a gap, and never against the record.
+ */
 export function primariesBy({
   recorded,
   asked,
@@ -40,23 +65,71 @@ export function primariesBy({
   return memoized(view => {
     if (lacks(view, 'recorder')) return primariesByProbe(view, asked)
     const { records, ...coverage } = recordsOf(view, value => said(value, '', recorded))
-    return { held: heldBy(records, value => value), ...coverage }
+    const own = heldBy(records, value => value)
+    const held = mapNodes(own, (record, node) => {
+      const claims = takenIn(watchOf(view), samplesOf(view, node, asked).samples).filter(
+        poll => poll.value && around(poll, record).length === 0 && !isFrozen(view, node, poll),
+      )
+      return inOrder(record, claims)
+    })
+    return { held, ...coverage, missing: coverage.missing.length > 0 ? coverage.missing : withoutPrimary(own) }
   })
 }
 
 /** Uses a probe, whose answers may be late, or missing from a broken node. */
-export function primariesByProbe(view: ScenarioView, { probe, gapMs, says, silenceSaysNo }: PrimaryProbe): RoleHistory {
-  const held: RoleSamples = new Map()
+export function primariesByProbe(view: ScenarioView, probe: PrimaryProbe): RoleHistory {
+  return historyOf(view, new Map(nodesOf(view).map(node => [node, samplesOf(view, node, probe)])))
+}
+
+/** Merges two probes that ask the same question. Polls fill the gaps of a record, and no claim is dropped. */
+export function primariesByBoth(view: ScenarioView, probes: Record<'recorded' | 'asked', PrimaryProbe>): RoleHistory {
+  const records = new Map(nodesOf(view).map(node => [node, samplesOf(view, node, probes.recorded)]))
+  const seesPrimary = [...records.values()].some(({ samples }) => hasClaim(samples))
+  const merged = mapNodes(records, (record, node): NodeSamples => {
+    const polls = samplesOf(view, node, probes.asked)
+    const answers = answersIn(record.samples)
+    // A recorder that misses the primary runs the command wrongly, so its "no" means nothing.
+    const isBlind = !hasClaim(answers) && (answers.length === 0 || !seesPrimary || hasClaim(polls.samples))
+    const odd = [...record.odd, ...polls.odd]
+    if (isBlind && polls.samples.length > 0) return { ...polls, odd }
+    const added = polls.samples.filter(poll =>
+      poll.value
+        ? !hasClaim(around(poll, answers))
+        : around(poll, answers, poll.value === undefined ? record.gapMs : recordGapMs).length === 0,
+    )
+    return { ...record, odd, samples: inOrder(record.samples, added) }
+  })
+  return historyOf(view, merged)
+}
+
+/** Reads `holds`, or uses `earlier` for records of older versions, which lack that field. */
+export function holdsOr(earlier: Says): Says {
+  return (value, node) => ('holds' in value ? value.holds : earlier(value, node))
+}
+
+interface NodeSamples extends PrimaryProbe {
+  samples: ProbeReading<boolean>[]
+  odd: Finding[]
+}
+
+function samplesOf(view: ScenarioView, node: string, source: PrimaryProbe): NodeSamples {
+  const { readings, odd } = readingsOf(view, { probe: source.probe, node }, value => said(value, node, source.says))
+  const samples = readings.map(({ value = source.silenceSaysNo ? false : null, ...sample }) =>
+    value === null ? sample : { ...sample, value },
+  )
+  return { ...source, samples, odd }
+}
+
+function historyOf(view: ScenarioView, nodes: Map<string, NodeSamples>): RoleHistory {
+  const limitMs = Math.max(recordGapMs, ...[...nodes.values()].map(({ gapMs }) => gapMs))
+  const held = withoutFlickers(
+    mapNodes(nodes, ({ samples }) => samples),
+    limitMs,
+  )
   const missing: Finding[] = []
   const tolerated: Tolerance[] = []
-  for (const node of nodesOf(view)) {
-    const { readings, odd } = readingsOf(view, { probe, node }, value => said(value, node, says))
-    const samples = readings.map(({ value = silenceSaysNo ? false : null, ...sample }): ProbeReading<boolean> => ({
-      ...sample,
-      ...(value === null ? {} : { value }),
-    }))
-    const told = samples.filter(({ value }) => value !== undefined)
-    held.set(node, samples)
+  for (const [node, { probe, gapMs, samples, odd }] of nodes) {
+    const told = answersIn(samples)
     const coverage = sampleCoverageOf(view, `sample of the role of ${node}`, told, {
       limitMs: gapMs,
       excused: [...(probe === 'flight' ? notRunning : outOfReach)(view, node, told), ...hurt(view, node, told)],
@@ -66,12 +139,85 @@ export function primariesByProbe(view: ScenarioView, { probe, gapMs, says, silen
   }
   if (held.size < 2 && targetNodes(view).length !== 1)
     missing.push(finding('samples of at least two nodes are needed, but the history does not name the nodes'))
-  return { held, limitMs: gapMs, missing, tolerated }
+  const spans = spansOf(held, limitMs)
+  const unseen = [...nodes].flatMap(([node, own]) => unseenIn(view, node, own, spans))
+  return { held, limitMs, missing: missing.length > 0 ? missing : withoutPrimary(held), unseen, tolerated }
 }
 
-/** Reads `holds`, or uses `earlier` for records of older versions, which lack that field. */
-export function holdsOr(earlier: Says): Says {
-  return (value, node) => ('holds' in value ? value.holds : earlier(value, node))
+/** Drops a lone "not primary" between two claims, unless another node took the role then. */
+function withoutFlickers(held: RoleSamples, limitMs: number): RoleSamples {
+  const spans = spansOf(held, limitMs)
+  return mapNodes(held, (samples, node) => {
+    const flickers = new Set(
+      answersIn(samples).filter(({ value }, index, answers) => {
+        const [before, after] = [answers[index - 1], answers[index + 1]]
+        if (value || !before?.value || !after?.value) return false
+        return !spans.some(other => other.node !== node && other.first.end > before.t && other.first.t < after.end)
+      }),
+    )
+    return samples.filter(sample => !flickers.has(sample))
+  })
+}
+
+function withoutPrimary(held: RoleSamples): Finding[] {
+  return [...held.values()].some(hasClaim)
+    ? []
+    : [finding('no node was ever recorded as primary, so a second primary would have been missed too')]
+}
+
+function unseenIn(view: ScenarioView, node: string, { probe, gapMs, samples }: NodeSamples, spans: Span[]): Finding[] {
+  const remedy =
+    probe === 'flight'
+      ? 'The command that reports its role must answer without the other nodes'
+      : 'Only a sampler on the node can see that. It needs a shell and Python there, ' +
+        'and on an appliance `capabilities: { recorder: true }`'
+  const partitions = faultsOf(view).filter(fault => fault.node === node && unheard(fault))
+  return partitions.flatMap(fault => {
+    // The silence of a node that Haywire cannot reach says nothing.
+    const answers = answersIn(samples).filter(
+      ({ error }) => fault.effect !== 'cut-off' || !error || error === 'refused',
+    )
+    const partition = { from: fault.phases.proven ?? fault.began, to: Math.min(ended(fault), evidenceOf(view).last) }
+    return without(partition, [...notRunning(view, node, answers), ...hurt(view, node, answers)])
+      .flatMap(part => {
+        const seen = takenIn({ ...part, to: Math.min(part.to, healBegan(fault)) }, answers)
+        return seen.length > 0
+          ? gapsIn(answers, part, gapMs)
+          : gapsIn([], part, probe !== 'flight' && fault.effect === 'cut-off' ? recordGapMs : resolutionOf(samples))
+      })
+      .filter(({ from, to }) => spans.some(other => other.node !== node && other.first.end < to && other.last.t > from))
+      .map(({ from, to }) =>
+        finding(
+          `nothing shows whether ${node} was primary ${fromTo(from, to)}, during ${named(fault)}. ${remedy}`,
+          from,
+          to,
+        ),
+      )
+  })
+}
+
+/** The kernel of a frozen node may still accept connections. */
+function isFrozen(view: ScenarioView, node: string, { t, end }: ProbeReading<boolean>): boolean {
+  return faultsOf(view).some(one => one.node === node && one.effect === 'frozen' && one.began <= end && t <= ended(one))
+}
+
+function around<T>({ t, end }: ProbeReading<T>, samples: ProbeReading<T>[], ms = recordGapMs): ProbeReading<T>[] {
+  return samples.slice(
+    countWhile(samples, sample => sample.end < t - ms),
+    countWhile(samples, sample => sample.t <= end + ms),
+  )
+}
+
+function hasClaim(samples: ProbeReading<boolean>[]): boolean {
+  return samples.some(({ value }) => value)
+}
+
+function inOrder(...sources: ProbeReading<boolean>[][]): ProbeReading<boolean>[] {
+  return sources.flat().sort((a, b) => a.t - b.t)
+}
+
+function mapNodes<From, To>(nodes: Map<string, From>, map: (value: From, node: string) => To): Map<string, To> {
+  return new Map([...nodes].map(([node, value]) => [node, map(value, node)]))
 }
 
 /** How long after the heal a service may need to answer the node's command again. */

@@ -76,6 +76,22 @@ export function heldBy<T>(samples: Map<string, ProbeReading<T>[]>, holds: (value
   )
 }
 
+/** The samples that have a value. */
+export function answersIn<T>(samples: ProbeReading<T>[] = []): ProbeReading<T>[] {
+  return samples.filter(({ value }) => value !== undefined)
+}
+
+/** A time that spans several of these samples, so that a longer silence is more than one lost sample. */
+export function resolutionOf(samples: ProbeReading<unknown>[] = []): number {
+  const periods = samples.slice(1).map(({ t }, index) => t - (samples[index]?.t ?? t))
+  return Math.max(recordGapMs, 3 * (periods.sort((a, b) => a - b)[periods.length >> 1] ?? 0))
+}
+
+/** The node's last answer before a time; undefined if it gave none. */
+export function wasPrimary(held: RoleSamples, node: string, t: number): boolean | undefined {
+  return held.get(node)?.findLast(({ end, value }) => end <= t && value !== undefined)?.value
+}
+
 /**
  * Each node's spans as primary. A gap longer than `limitMs` ends a span. A failed sample ends it only if it comes more
  * than `recordGapMs` after the last good one.

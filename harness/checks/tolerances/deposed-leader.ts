@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { ended, faultsOf } from '../analysis/faults.ts'
+import { ended, faultsOf, unheard } from '../analysis/faults.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { attemptsOf } from '../analysis/ledger.ts'
 import { spansOf, takeoversIn, type Takeover } from '../analysis/roles.ts'
@@ -28,7 +28,8 @@ export function deposalsOf(
   stepDownMs = limitOf(view, 'stepDownMs')?.limit ?? 0,
 ): (TimeWindow & { node: string })[] {
   if (stepDownMs === 0) return []
-  return takeoversIn(spansOf(held, limitMs)).flatMap(takeover => {
+  const spans = spansOf(held, limitMs)
+  return takeoversIn(spans).flatMap(takeover => {
     const { from: old, to: successor } = takeover
     const fault = faultsOf(view).findLast(
       one =>
@@ -40,7 +41,11 @@ export function deposalsOf(
     // Without writes, the data checks could not show that an overlap as long as the stall was harmless.
     const stalled = fault?.fault === 'disk-stall' && isWrittenDuring(view, writes, takeover)
     const couldStepDown = stalled ? ended(fault) : successor.first.end
-    const steppedDown = old.last.t - couldStepDown <= stepDownMs && successor.last.t > old.last.end
+    const isOutlasted = spans.some(({ node, last }) => node !== old.node && last.t > old.last.end)
+    // A node that took the role during its partition was never elected.
+    const promotedItself =
+      fault && unheard(fault) && old.notYet?.value === false && old.notYet.t > (fault.phases.proven ?? Infinity)
+    const steppedDown = old.last.t - couldStepDown <= stepDownMs && isOutlasted && !promotedItself
     return fault && steppedDown && !acknowledged(view, writes, takeover, fault.phases.proven ?? fault.began)
       ? [{ node: old.node, from: successor.first.t, to: old.last.end }]
       : []

@@ -3,6 +3,8 @@ import type { ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, readingsOf } from '../analysis/evidence.ts'
 import { faultsOf } from '../analysis/faults.ts'
+import type { RoleHistory } from '../analysis/primaries.ts'
+import { spansOf, wasPrimary } from '../analysis/roles.ts'
 import { limitOf } from '../analysis/say.ts'
 
 export const thawedPrimary: Tolerance = {
@@ -17,6 +19,16 @@ export interface Thaw {
   node: string
   from: number
   to: number
+}
+
+/** The allowance is for giving up the role: a standby has none, and it ends if the node takes the role anew. */
+export function thawsOfPrimaries(view: ScenarioView, { held, limitMs }: RoleHistory): Thaw[] {
+  return thawsOf(view).flatMap(({ node, from, to }) => {
+    const anew = spansOf(held, limitMs).find(
+      ({ notYet, ...span }) => span.node === node && notYet?.value === false && !notYet.error && notYet.t > from,
+    )
+    return wasPrimary(held, node, from) ? { node, from, to: Math.min(to, anew?.first.t ?? Infinity) } : []
+  })
 }
 
 /**

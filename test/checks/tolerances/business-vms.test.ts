@@ -44,7 +44,7 @@ test('a start may follow its step, or the HA switch, by 5 s', () => {
 
 test('a start may follow the end of maintenance by 5 s', () => {
   const maintenance = [...fault(65, 'maintenance'), ...heal(70, 'maintenance')]
-  expect(batchStarts(75, ...maintenance)).toEqual(['pass', 'vm-started-by-heal'])
+  expect(batchStarts(75, ...maintenance)).toEqual(['pass', 'vm-start-under-way'])
   expect(batchStarts(75.5, ...maintenance)).toEqual(['fail'])
 })
 

@@ -15,21 +15,6 @@ const thawed = (to: number): Primaries => ({
   faults: [['frozen', 'n1', 10, 50]],
   silent: { n1: [10, 50] },
 })
-const handover = (at: number, more: Primaries): Primaries => ({
-  primary: { n1: [[0, at]], n2: [[at + 1, until]] },
-  ...more,
-})
-const shortCut: Primaries = { faults: [['cut-off', 'n1', 10, 13]] }
-const regained = (to: number): Primaries => ({
-  ...shortCut,
-  primary: {
-    n1: [
-      [0, 12],
-      [15, to],
-    ],
-    n2: [[to + 1, until]],
-  },
-})
 const silentAfter = (effect: 'stopped' | 'frozen' | 'off', to: number): Primaries => ({
   faults: [[effect, 'n1', 10, 50]],
   silent: { n1: [10, to] },
@@ -54,20 +39,13 @@ const overlapping = (convergenceMs: number): Primaries =>
   secondFault(40, { limits: { convergenceMs }, begin: { faultsMayOverlap: true } })
 
 const splitBrain = 'one-holder-at-a-time'
-const failback = 'no-automatic-failback'
-const minority = 'minority-holds-nothing'
 const converges = 'cluster-converges'
-const giveUp = { limits: { giveUpMs: 5000 } }
 
 // A tolerance for missing samples ends in `unknown`: beyond it nothing was seen, so nothing can fail.
 test.each<[tolerance: string, check: string, inside: Primaries, outside: Primaries, verdict: string]>([
   ['deposed-leader', splitBrain, overlap(16), overlap(16.5), 'fail'],
   ['deposed-leader', 'gives-up-before-takeover', overlap(16), overlap(16.5), 'fail'],
   ['thawed-primary', splitBrain, thawed(51.9), thawed(52.5), 'fail'],
-  ['time-to-give-up', minority, handover(15, giveUp), handover(15.5, giveUp), 'fail'],
-  ['time-to-give-up', minority, handover(49.5, {}), handover(50.5, {}), 'fail'],
-  ['late-takeover', failback, handover(42.9, shortCut), handover(43.5, shortCut), 'fail'],
-  ['late-takeover', failback, regained(30), regained(30.5), 'fail'],
   ['sample-gap', splitBrain, { silent: { n3: [20, 29.5] } }, { silent: { n3: [20, 30.5] } }, 'unknown'],
   ['silent-faulted-node', splitBrain, silentAfter('stopped', 69.5), silentAfter('stopped', 70.5), 'unknown'],
   ['silent-faulted-node', splitBrain, silentAfter('frozen', 64.5), silentAfter('frozen', 65.5), 'unknown'],

@@ -14,9 +14,9 @@ test('a stated demotion limit allows writes until then, and none after', () => {
   expect(acknowledged(10.2, 10.3)).toEqual(['fail'])
 })
 
-test('a write may be acknowledged in the last 3 s before the heal, and no earlier', () => {
-  expect(acknowledged(45, 47.1)).toEqual(['pass', 'acknowledged-during-heal'])
-  expect(acknowledged(48, 49)).toEqual(['pass', 'acknowledged-during-heal'])
-  expect(acknowledged(45, 46.9)).toEqual(['fail'])
-  expect(acknowledged(45, 50.1)).toEqual(['pass'])
+test.each([{ tookMs: 8000 }, { detail: 'after 8 s' }])('quorum may be back once the heal has begun: %j', length => {
+  const slowly = twoOff.map(event => (event.t === 50_000 ? { ...event, ...length } : event))
+  const answeredAt = (seconds: number): string[] =>
+    outcome(noWriteWithoutQuorum.judge(viewOf([slowly, refused, write(40, seconds, 'ok')])))
+  expect([answeredAt(41.9), answeredAt(42.1), acknowledged(48, 49)]).toEqual([['fail'], ['pass'], ['fail']])
 })

@@ -61,12 +61,15 @@ export const describedChecks: Check[] = [
     }),
   ),
   ofThePrimary(
-    givesUpBeforeTakeover({
-      statement: 'A partitioned primary steps down before another node takes over.',
-      holders: primaries,
-      writes: records,
-      mayBeDeposed: true,
-    }),
+    {
+      ...givesUpBeforeTakeover({
+        statement: 'A partitioned primary steps down before another node takes over.',
+        holders: primaries,
+        writes: records,
+        mayBeDeposed: true,
+      }),
+      needs: [],
+    },
     { except: 'spared' },
   ),
   needing(
@@ -158,6 +161,7 @@ export const describedChecks: Check[] = [
           statement: 'The service restarts at most once for each fault.',
           what: service,
           answers: answerers,
+          primaries,
         }),
       ),
     ),

@@ -2,14 +2,13 @@
 import type { ScenarioView } from '../../../check.ts'
 import {
   isRecord,
-  lacks,
   nodesOf,
   memoized,
   readingsOf,
   type ProbeReading,
   type Readings,
 } from '../../../checks/analysis/evidence.ts'
-import { primariesByProbe } from '../../../checks/analysis/primaries.ts'
+import { primariesByBoth } from '../../../checks/analysis/primaries.ts'
 import type { Minority } from '../../../checks/analysis/minorities.ts'
 import { spansOf } from '../../../checks/analysis/roles.ts'
 import { endpoints } from './endpoints.ts'
@@ -23,9 +22,9 @@ export const wordProbe = 'word'
  * later; three timeouts in a row are a gap. From this host, nodes are asked every few seconds.
  */
 export const primaries = memoized((view: ScenarioView) =>
-  primariesByProbe(view, {
-    says: ({ holds }) => holds,
-    ...(lacks(view, 'recorder') ? { probe: wordProbe, gapMs: 20_000 } : { probe: 'flight', gapMs: 10_000 }),
+  primariesByBoth(view, {
+    recorded: { probe: 'flight', gapMs: 10_000, says: ({ holds }) => holds },
+    asked: { probe: wordProbe, gapMs: 20_000, says: ({ holds = null }) => holds },
   }),
 )
 

@@ -1,31 +1,27 @@
 // While no majority exists, no write is acknowledged, whatever the nodes say about their roles.
 import type { Check, ScenarioView } from '../../../check.ts'
+import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { faultsOf, named } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import { attemptsOf, type Operation } from '../../../checks/analysis/ledger.ts'
-import { minoritiesOf, type Minority } from '../../../checks/analysis/minorities.ts'
-import { fromTo, isStated, limitOf, listed } from '../../../checks/analysis/say.ts'
+import { minoritiesOf, steppedDownAt, type Minority } from '../../../checks/analysis/minorities.ts'
+import { fromTo, listed } from '../../../checks/analysis/say.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
+import { primaries } from '../checks/readings.ts'
 import { records } from '../writes.ts'
 
-/** The history dates a heal when its command has returned. The majority may be back this much earlier. */
-const healingMs = 3000
 /** In a shorter period, all clients may still be waiting for earlier writes. */
 const conclusiveMs = 10_000
 
 const timeToNotice: Tolerance = {
   name: 'writes-until-demotion',
-  allows: 'writes that are sent within `limits.demotion` after quorum is lost; only if the target file sets that limit',
+  allows:
+    'writes to a primary that has lost quorum, until it steps down and for at most `limits.demotion`; ' +
+    'only if the target file sets that limit',
   reason: 'A primary that replicates asynchronously learns only by a timeout that it is alone.',
-}
-
-const duringTheHeal: Tolerance = {
-  name: 'acknowledged-during-heal',
-  allows: `writes that are acknowledged in the last ${sayMs(healingMs)} before the heal that restores quorum`,
-  reason: 'A heal takes effect while its command runs, and is recorded when the command has returned.',
 }
 
 export const noWriteWithoutQuorum: Check = {
@@ -33,7 +29,7 @@ export const noWriteWithoutQuorum: Check = {
   title: 'No write without quorum',
   statement: 'No write that is sent after quorum was lost is acknowledged before a majority is back.',
   bounds: ['giveUpMs'],
-  tolerances: [timeToNotice, duringTheHeal],
+  tolerances: [timeToNotice],
   needs: ['workload', 'majority'],
   optIn: 'majority',
   applies: () => false,
@@ -57,9 +53,7 @@ export const noWriteWithoutQuorum: Check = {
           `no acknowledged write without quorum (${listed(minority.faults.map(named))})`,
           `${acknowledged.length} of ${writes.length} were acknowledged, ${fromTo(first.completed, last.completed)}; ` +
             `the last was sent ${sayMs(last.invoked - minority.proven)} after quorum was lost` +
-            (graceMs(view) > 0
-              ? `, limit ${sayMs(graceMs(view))} (\`limits.demotion\`)`
-              : '. If a primary may go on until it notices, set `limits.demotion`'),
+            sayLimit(view, minority, last),
           first.completed,
           last.completed,
         )
@@ -73,12 +67,6 @@ export const noWriteWithoutQuorum: Check = {
       tolerated: [
         periods.some(({ minority, from }) => isAcknowledgedIn(view, { from: minority.proven, to: from })) &&
           timeToNotice,
-        periods.some(({ minority, from, to }) =>
-          attemptsOf(view, records).some(
-            ({ outcome, invoked, completed }) =>
-              outcome === 'ok' && invoked > from && completed >= to && completed < minority.to,
-          ),
-        ) && duringTheHeal,
       ],
       seen: () =>
         finding(
@@ -100,15 +88,22 @@ function periodsOf(view: ScenarioView): Period[] {
   return minoritiesOf(view)
     .filter(({ isAlone, nodes }) => isAlone && nodes.some(({ until }) => until === Infinity))
     .map(minority => {
-      const from = minority.proven + graceMs(view)
-      const to = Math.min(minority.to - healingMs, evidenceOf(view).last)
+      const from = Math.min(
+        minority.proven + (demotionLimit(view)?.limit ?? 0),
+        steppedDownAt(view, minority, primaries(view).held),
+      )
+      const to = Math.min(minority.healing, evidenceOf(view).last)
       const tried = attemptsOf(view, records).filter(({ invoked }) => invoked > from && invoked < to)
       return { minority, from, to, tried }
     })
 }
 
-function graceMs(view: ScenarioView): number {
-  return isStated(view, 'giveUpMs') ? (limitOf(view, 'giveUpMs')?.limit ?? 0) : 0
+function sayLimit(view: ScenarioView, minority: Minority, { invoked }: Operation): string {
+  if (invoked > steppedDownAt(view, minority, primaries(view).held)) return ', when no primary from before was left'
+  const limit = demotionLimit(view)
+  return limit
+    ? `, limit ${sayMs(limit.limit)} (\`limits.demotion\`)`
+    : '. If a primary may go on until it notices, set `limits.demotion`'
 }
 
 /** The time to notice counts too: a scenario holds its fault for 10 s longer than `limits.demotion`. */

@@ -2,10 +2,12 @@
 import type { ScenarioView } from '../../../check.ts'
 import { lacks } from '../../../checks/analysis/evidence.ts'
 import { ended, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { demotionLimit } from '../../../checks/analysis/demotions.ts'
+import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
-import { isStated, limitOf } from '../../../checks/analysis/say.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
+import { records } from '../writes.ts'
 import { usualNoticeMs } from '../limits.ts'
 
 /**
@@ -26,8 +28,20 @@ export function withoutQuorum(view: ScenarioView): TimeWindow[] {
   })
 }
 
-/** Whether the cluster waits for all members, and had no time to drop the fault's node before it lost quorum. */
-function isMissedMember(view: ScenarioView, { began }: FaultTimeline, lostT: number): boolean {
-  const noticeMs = (isStated(view, 'giveUpMs') ? limitOf(view, 'giveUpMs')?.limit : undefined) ?? usualNoticeMs
-  return view.run?.target?.quorumReturnsWith === 'all-members' && began > lostT - noticeMs
+/**
+ * Whether the cluster waits for all members, and had not dropped the fault's node when it lost quorum. A write without
+ * that node shows that it had. Without one, the time to notice decides.
+ */
+function isMissedMember(
+  view: ScenarioView,
+  { began, phases: { proven = began } }: FaultTimeline,
+  lostT: number,
+): boolean {
+  return (
+    view.run?.target?.quorumReturnsWith === 'all-members' &&
+    proven > lostT - (demotionLimit(view)?.limit ?? usualNoticeMs) &&
+    !attemptsOf(view, records).some(
+      ({ outcome, invoked, completed }) => outcome === 'ok' && invoked > proven && completed < lostT,
+    )
+  )
 }

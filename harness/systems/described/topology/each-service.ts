@@ -3,6 +3,7 @@ import { worst, type Check, type ScenarioView, type Verdict } from '../../../che
 import { isRecord, memoized } from '../../../checks/analysis/evidence.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
 import { isPrimaryCheck, type Interval, type PrimaryCheck } from '../../../checks/analysis/intervals.ts'
+import { wasPrimary } from '../../../checks/analysis/roles.ts'
 import type { HistoryEvent, RunEvent } from '../../../history/history.ts'
 import { primaries } from '../checks/readings.ts'
 
@@ -74,10 +75,7 @@ function intervalOf(service: string, { previous, next, to, views }: Interval): I
 /** Whether a fault began on a node while it was the primary. */
 function fateOf(view: ScenarioView): ServiceOptions['except'] {
   const { held } = primaries(view)
-  const isHit = faultsOf(view).some(
-    ({ node, effect, began }) =>
-      effect !== 'unharmed' && held.get(node)?.findLast(({ end, value }) => end <= began && value !== undefined)?.value,
-  )
+  const isHit = faultsOf(view).some(({ node, effect, began }) => effect !== 'unharmed' && wasPrimary(held, node, began))
   return isHit ? 'hit' : 'spared'
 }
 

@@ -13,7 +13,7 @@ import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import type { BusinessVm, PlatformWord } from '../platform.ts'
-import { judgeStart, restartByHeal, startUnderWay, underWayMs } from './vm-starts.ts'
+import { judgeStart, startUnderWay, underWayMs } from './vm-starts.ts'
 
 export { startedByHand } from './vm-starts.ts'
 
@@ -174,7 +174,7 @@ export const businessVmsByTheirLevel: Check = {
     'While the HA switch is on and a host is available, a NeverStop VM restarts within the limit. A VM with HA level None, and any VM while the switch is off, starts only manually.',
   bounds: ['vmRestartMs'],
   needs: ['business-vms', 'recorder'],
-  tolerances: [startUnderWay, restartByHeal],
+  tolerances: [startUnderWay],
   applies: view => applies(view) && limitOf(view, 'vmRestartMs') !== undefined,
   judge(view) {
     const limit = limitOf(view, 'vmRestartMs')

@@ -1,7 +1,7 @@
 // Whether the start of a business VM had a cause: the scenario, the heal of a fault, or the VM's HA level.
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
-import { faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, healBegan, sinceFault } from '../../../checks/analysis/faults.ts'
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import { sayMs } from '../../../time/duration.ts'
@@ -20,13 +20,10 @@ export const underWayMs = 5000
 
 export const startUnderWay: Tolerance = {
   name: 'vm-start-under-way',
-  allows: `a VM that starts up to ${sayMs(underWayMs)} after a step asked for it, or after the HA switch was last on`,
+  allows:
+    `a VM that starts up to ${sayMs(underWayMs)} after a step or a heal asked for it, ` +
+    'or after the HA switch was last on',
   reason: 'The platform decides on a start before the process exists.',
-}
-export const restartByHeal: Tolerance = {
-  name: 'vm-started-by-heal',
-  allows: `a VM that starts while the fault by-hand or maintenance is healed, or up to ${sayMs(underWayMs)} later`,
-  reason: 'Healing these faults starts the VMs that ran before them.',
 }
 
 export function judgeStart(
@@ -38,7 +35,6 @@ export function judgeStart(
   if (isAskedFor(view, vm, t, 0) || (byLevel && !isSwitchedOff(platform, t, t))) return {}
   if (isAskedFor(view, vm, t, underWayMs) || (byLevel && !isSwitchedOff(platform, t - underWayMs, t)))
     return { tolerated: startUnderWay }
-  if (isPutBack(view, t)) return { tolerated: restartByHeal }
   const expected = byLevel
     ? 'no VM to be started while the HA switch is off'
     : `a VM with HA level ${vm.level} to stay stopped`
@@ -46,26 +42,20 @@ export function judgeStart(
   return { broken: finding(`expected ${expected}; ${started} (${sinceFault(view, t)})`, t) }
 }
 
-function isAskedFor(view: ScenarioView, vm: BusinessVm, t: number, afterStepMs: number): boolean {
+/** Healing the faults by-hand and maintenance starts the VMs that ran before them. */
+function isAskedFor(view: ScenarioView, vm: BusinessVm, t: number, afterMs: number): boolean {
   const { steps } = evidenceOf(view)
   const endOf = (step: string): number =>
     steps.find(other => other.step === step && other.phase === 'end')?.t ?? Infinity
-  return steps.some(
-    begin => begin.phase === 'begin' && starts(begin, vm) && begin.t <= t && t <= endOf(begin.step) + afterStepMs,
-  )
+  const heals = faultsOf(view).filter(({ fault }) => ['by-hand', 'maintenance'].includes(fault))
+  return [
+    ...steps.flatMap(one => (one.phase === 'begin' && starts(one, vm) ? { from: one.t, to: endOf(one.step) } : [])),
+    ...heals.map(fault => ({ from: healBegan(fault), to: ended(fault) })),
+  ].some(({ from, to }) => from <= t && t <= to + afterMs)
 }
 
 function starts({ action, title }: StepEvent, vm: BusinessVm): boolean {
   return action ? action.name === startVmAction && action.on === vm.uuid : title === startedByHand(vm.name)
-}
-
-function isPutBack(view: ScenarioView, t: number): boolean {
-  const { steps } = evidenceOf(view)
-  return faultsOf(view).some(({ fault, phases: { healed } }) => {
-    if (!['by-hand', 'maintenance'].includes(fault) || healed === undefined) return false
-    const last = steps.findLast(step => step.phase === 'end' && step.t <= healed)
-    return t >= (last?.t ?? healed) && t <= healed + underWayMs
-  })
 }
 
 /** True if the platform reported the HA switch as off from before `from` until after `to`. */
