@@ -116,11 +116,10 @@ function judge(
     }
     const what = bad ? `a fatal line (${bad.why})` : 'an unexpected error'
     const times = line.times > 1 ? `, ${line.times} times` : ''
-    const told = finding(
-      `${node}: ${line.program} logged ${what} in ${line.log} ${atTime(line.t)}${times} ` +
-        `(${sinceFault(view, line.t)}): ${inOneLine(line.text, bad?.pattern)}`,
-      line.t,
-    )
+    // A plain file names no program, and a line without a date has the time of the scenario's start.
+    const who = line.program === line.log ? node : `${node}: ${line.program}`
+    const when = Math.abs(line.t - since) < 1 ? times : ` ${atTime(line.t)}${times} (${sinceFault(view, line.t)})`
+    const told = finding(`${who} logged ${what} in ${line.log}${when}: ${inOneLine(line.text, bad?.pattern)}`, line.t)
     // A node that gets no CPU misses its own timeouts, and logs that at about the same time.
     const moments = [line.t, line.last ?? (line.times > 1 ? Infinity : line.t)]
     const busy =
