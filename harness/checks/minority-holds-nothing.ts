@@ -78,13 +78,12 @@ function activitiesOf(view: ScenarioView, minority: Minority, facts: MinorityFac
   const fault = { expected, proven, healing, to: demotionLimit(view) ? minority.booted : minority.to }
   const answers = facts.answers?.(view, minority) ?? []
   return [
-    ...nodes.map(({ node, until }) => ({
-      ...fault,
-      what: `${node} held ${facts.what}`,
-      samples: facts.holders(view).held.get(node) ?? [],
-      isRole: true,
-      halted: bootedInto(view, minority, node) ? Infinity : until,
-    })),
+    ...nodes.map(({ node, until }) => {
+      const samples = facts.holders(view).held.get(node) ?? []
+      const resumed =
+        bootedInto(view, minority, node) && samples.some(({ t, value }) => value && t > until && t < healing)
+      return { ...fault, what: `${node} held ${facts.what}`, samples, isRole: true, halted: resumed ? Infinity : until }
+    }),
     { ...fault, what: 'the minority answered clients', samples: answers, isRole: false, halted: Infinity },
   ]
 }

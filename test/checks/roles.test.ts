@@ -84,6 +84,14 @@ const alone: Primaries = {
   faults: ['n2', 'n3'].map(node => ['off', node, 10, 50]),
   answeredBy: () => undefined,
 }
+const rebooted: Primaries = {
+  ...limited,
+  faults: [
+    ['cut-apart', 'n1', 10, 60, 'partition-at-peers'],
+    ['off', 'n1', 11, 28],
+  ],
+  silent: { n1: [11, 30] },
+}
 const slowBmc = ['n2', 'n3'].flatMap(node =>
   (['requested', 'proven', 'healed'] as const).map((name, at) =>
     phase([2, 10, 50][at]!, node, name, 'power-off', node),
@@ -97,6 +105,14 @@ verdictsOf('minority-holds-nothing', [
   ['one just before the heal, without a limit', terms('n1 0-49.5, n2 51-'), 'pass'],
   ['one in a gap until the heal', { ...terms('n1 0-45, n2 51-'), silent: { n1: [42, 50] } }, 'unknown'],
   ['a flicker before the demotion', terms('n1 0-11.9, n1 12.1-13, n2 14-'), 'pass'],
+  ['one in a gap that begins before the proof', { ...limited, silent: { n1: [10, 17] } }, 'unknown'],
+  [
+    'a promotion in a gap around the proof',
+    { ...alone, ...terms('n2 0-9, n1 11-14'), silent: { n1: [9, 12] } },
+    'unknown',
+  ],
+  ['a primary that loses power in time, and boots as a standby', rebooted, 'pass'],
+  ['one that boots as the primary', { ...rebooted, ...terms('n1 0-12, n2 14-, n1 30-') }, 'fail'],
   ['a slow BMC', { ...alone, faults: [], more: slowBmc, ...terms('n1 0-13') }, 'pass'],
   ['a standby that promotes itself within the limit', { ...alone, ...terms('n2 0-10, n1 12-14') }, 'fail'],
 ])

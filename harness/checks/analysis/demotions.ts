@@ -29,7 +29,7 @@ export interface Demotion {
   unclear?: Finding
   /** it went on to the end, but the fault was too short to tell whether it would have stopped */
   tooShort?: Finding
-  /** it went on after the proof, and stopped within this time */
+  /** it stopped within this time after the proof */
   withinMs?: number
 }
 
@@ -48,7 +48,9 @@ export function demotionOf(view: ScenarioView, activity: Activity): Demotion {
   const firstNo = answers.find(({ value }) => !value)?.t ?? Infinity
   // A heal takes effect while its command runs, so a new start is right from then on.
   const active = answers.filter(({ t, end, value }) => value && (t < firstNo || end < healing - skewMs))
-  const [first, last] = [active[0], active.at(-1)]
+  const before = isRole && halted > proven ? answersIn(samples).findLast(({ t }) => t <= proven) : undefined
+  const last = active.at(-1) ?? (before?.value ? before : undefined)
+  const [first = last] = active
   if (!first || !last) return {}
   const wrong = (how: string, since = first.t): Finding =>
     violation(expected, `${what} ${fromTo(since, last.end)}, ${how}`, since)
@@ -71,6 +73,7 @@ export function demotionOf(view: ScenarioView, activity: Activity): Demotion {
   const open = (why: string): Finding => finding(`${what} ${atTime(last.t)}, ${why}`, last.t)
   if (neverStopped)
     return { tooShort: open(`but the fault lasted only ${sayMs(to - proven)}: too short to see whether that stops`) }
+  if (before?.value === false) return { unclear: open('and may have begun that without a majority') }
   if (stopped >= to) return { unclear: open('and no later sample shows that it stopped') }
   if (limit && mostMs > limit.limit)
     return {
