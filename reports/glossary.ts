@@ -13,8 +13,16 @@ export interface Glossary {
   systems: Record<string, Presentation & { checks: readonly GlossaryCheck[] }>
   /** the figures that the checks measure in a scenario */
   measure(view: ScenarioView): Measures
+  /** the phases of the cluster, and of each node that a fault hit */
+  phases?(view: ScenarioView): PhaseLine[]
   /** the ways in which a scenario's evidence is weaker than its checks suggest, one sentence each */
   caveats(view: ScenarioView): string[]
   /** the nodes that were not seen as primary in a scenario; undefined if no primary was seen */
   neverPrimary?(view: ScenarioView): string[] | undefined
+}
+
+export interface PhaseLine {
+  /** undefined for the cluster */
+  node: string | undefined
+  phases: { name: string; from: number; to: number }[]
 }

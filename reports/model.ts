@@ -14,7 +14,7 @@ import { readerOf, type HistoryReader, type HistorySource } from '../harness/his
 import type { Tally, Presentation } from '../harness/presentation.ts'
 import { keySamplesIn, primariesIn, rowsOf, type Row } from './lanes.ts'
 import { assertionsOf, sayOthers, type Assertions } from './assertions.ts'
-import type { Glossary, GlossaryCheck } from './glossary.ts'
+import type { Glossary, GlossaryCheck, PhaseLine } from './glossary.ts'
 import type { Ending, RecordedOutage } from './run-file.ts'
 import { inShort } from './say.ts'
 import { titleIn } from './verdict/check-titles.ts'
@@ -64,7 +64,7 @@ export interface Report {
    * Reads the events of a period, and what each observer saw in and just around it. A whole run may not fit in memory,
    * so call it for one scenario at a time and keep neither.
    */
-  read: (period: { from: number; to: number }) => { events: History; rows: Row[] }
+  read: (period: { from: number; to: number }) => { events: History; rows: Row[]; phases: () => PhaseLine[] }
   presentation: Pick<Presentation, 'product' | 'legend' | 'allWrites'>
 }
 
@@ -226,7 +226,9 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     holders: primariesIn(rows),
     read: period => {
       const around = history.between(period.from - aroundMs, period.to + aroundMs)
-      return { events: around.filter(event => isIn(period, event)), rows: rowsIn(around) }
+      const events = around.filter(event => isIn(period, event))
+      const frame = framesOf(history.outline).findLast(({ from }) => from <= period.from)
+      return { events, rows: rowsIn(around), phases: () => (frame && glossary.phases?.({ ...frame, events })) ?? [] }
     },
     presentation: {
       product: presentation?.product,

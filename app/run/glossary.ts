@@ -1,5 +1,7 @@
 // Gives the reports a plain description of each fault, check and requirement.
 import type { Glossary } from '../../reports/glossary.ts'
+import { nodesOf } from '../../harness/checks/analysis/evidence.ts'
+import { timelineOf } from '../../harness/checks/analysis/phases.ts'
 import { neverPrimary } from '../../harness/systems/across-scenarios.ts'
 import { convergences, made, scenarioOutages, scenarioOutagesByObserver } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
@@ -17,6 +19,10 @@ export function glossary(): Glossary {
         .map(({ id, statement, source }) => [id, { statement, source }]),
     ),
     systems,
+    phases: view =>
+      [undefined, ...nodesOf(view)]
+        .map(node => ({ node, ...timelineOf(view, node) }))
+        .filter(({ episodes }) => episodes.length > 0),
     measure: view => ({
       outages: scenarioOutages(view),
       sightings: scenarioOutagesByObserver(view),

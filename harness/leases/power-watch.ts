@@ -268,10 +268,10 @@ export class PowerWatch implements Disposable {
     )
     Object.assign(node, { state: 'off', since: t, confirmedAt: asked, downAt: t, isOwedPower: isInFault })
     this.#journal(node, isInFault ? 'fenced' : 'left')
-    const values = { node: node.name }
-    const detail = isInFault
-      ? message('state.was-powered-off', '{node} was powered off, not by Haywire', values)
-      : message('state.is-left-off', '{node} was powered off outside a fault, so Haywire leaves it off', values)
+    const detail = sayWentOff(node.name, {
+      isInFault,
+      isContainer: this.#parts.access.target.power?.driver === 'engine',
+    })
     this.#record(node, { action: 'off', after, t, detail })
     this.#draw(node, 'off')
     if (isInFault && this.#faults.every(({ closedAt }) => closedAt !== undefined)) void this.bringBack()
@@ -332,6 +332,21 @@ export class PowerWatch implements Disposable {
     const entry = { type: 'power', node: name, phase, by: 'harness' } as const
     noted(() => this.#parts.journal.append(entry, { durable: phase !== 'on' }))
   }
+}
+
+/** A container also stops if its process exits. */
+function sayWentOff(node: string, { isInFault, isContainer }: { isInFault: boolean; isContainer: boolean }): string {
+  if (isContainer)
+    return isInFault
+      ? message('state.container-exited', 'the container of {node} exited', { node })
+      : message(
+          'state.container-is-left-off',
+          'the container of {node} exited outside a fault, so Haywire does not start it',
+          { node },
+        )
+  return isInFault
+    ? message('state.was-powered-off', '{node} was powered off, not by Haywire', { node })
+    : message('state.is-left-off', '{node} was powered off outside a fault, so Haywire leaves it off', { node })
 }
 
 function sayPoweredOn(node: string, held: WatchedFault | undefined): string {

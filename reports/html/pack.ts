@@ -29,14 +29,14 @@ interface Source {
 export function packScenario(scenario: ScenarioReport, source: Source): PackedScenario | undefined {
   if (scenario.to <= scenario.from) return undefined
   const { run, exhibits, baseline } = source
-  const { events, rows: around } = run.read(scenario)
+  const { events, rows: around, phases } = run.read(scenario)
   const rows = rowsDuring(scenario, around)
   const lost = lostWritesIn(events, scenario, run)
   const logs = mergedLogsOf(scenario, { events, run, exhibits })
   const failures = failuresOf(scenario, { events, rows, lost, lines: logs.lines })
   const failovers = failoversOf(scenario, rows, logs.lines)
   return {
-    timeline: timelineOf(scenario, { run, events, rows, lost, failures, failovers }),
+    timeline: timelineOf(scenario, { run, events, rows, lost, failures, failovers, phases: phases() }),
     logs: packLogs(logs, scenario, { failures, baseline }),
     failures,
     failovers,

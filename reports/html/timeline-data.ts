@@ -1,6 +1,7 @@
 // Packs one scenario for the timeline's script: every operation and endpoint sample, and other states as stretches.
 import type { History, OpEvent, SampleEvent } from '../../harness/history/history.ts'
 import type { Presentation } from '../../harness/presentation.ts'
+import type { PhaseLine } from '../glossary.ts'
 import type { Row, Stretch } from '../lanes.ts'
 import type { Report, ScenarioReport } from '../model.ts'
 import { oneLine } from '../redact.ts'
@@ -15,6 +16,8 @@ export interface TimelineData extends Period {
   startUtc: string
   legend: Presentation['legend']
   rows: PackedRow[]
+  /** the phases that the checks use: of the cluster, and of each node that a fault hit */
+  phaseRows: { label: string; stretches: PackedStretch[] }[]
   clients: PackedOperations[]
   stages: { from: number; to: number; stage: string }[]
   steps: { from: number; to: number; title: string; outcome: string }[]
@@ -71,6 +74,7 @@ interface Drawn {
   lost: OpEvent[]
   failures: FailureMoment[]
   failovers: Failover[]
+  phases: PhaseLine[]
 }
 
 export function timelineOf(scenario: ScenarioReport, drawn: Drawn): TimelineData {
@@ -90,6 +94,7 @@ export function timelineOf(scenario: ScenarioReport, drawn: Drawn): TimelineData
     startUtc: run.startedAt,
     legend: run.presentation.legend,
     rows: rows.map((row, index) => packedRow(row, rows[index - 1], nodes)),
+    phaseRows: phaseRowsOf(drawn.phases),
     clients: kinds.flatMap(({ things, own }) => packedOperations(things, own, lost) ?? []),
     ...eventsOf(scenario, rows),
     failures: failures.map(({ t, title, from, to }) => ({ t, title, from, to })),
@@ -112,6 +117,27 @@ export function rowsDuring({ from, to }: Period, rows: Row[]): Row[] {
       stretches: row.stretches.filter(stretch => stretch.to >= from && stretch.from <= to),
     }))
     .filter(({ samples }) => samples.length > 0)
+}
+
+/** Each phase has the colour of the stage in which it is usual. */
+const phaseStyles: Record<string, string> = {
+  healthy: 'stage-steady',
+  faulted: 'stage-fault',
+  'failed-over': 'stage-observe',
+  rejoining: 'stage-heal',
+  recovered: 'stage-settle',
+}
+
+function phaseRowsOf(lines: PhaseLine[]): TimelineData['phaseRows'] {
+  return lines.map(({ node = 'Cluster', phases }) => ({
+    label: `${node} phase`,
+    stretches: phases.map(({ name, from, to }) => [
+      round(from),
+      round(to),
+      phaseStyles[name] ?? 'down',
+      name.replace('-', ' '),
+    ]),
+  }))
 }
 
 function packedRow(row: Row, above: Row | undefined, nodes: string[]): PackedRow {

@@ -23,7 +23,7 @@ test('every node that was powered off during a fault is powered on at its heal, 
   await power.stop()
   expect(access.done).toEqual([`${a}: power on`, `${b}: power on`])
   expect(told().filter(text => text.includes(a))).toEqual([
-    `${a} was powered off, not by Haywire`,
+    `the container of ${a} exited`,
     `Haywire powered ${a} on again`,
     `${a} has booted`,
   ])
@@ -65,7 +65,7 @@ test('a node that went off outside a fault stays off, whoever heals', async () =
   await leases.inject(cut(a))
   await healRun({ ...parts, by: 'guardian' })
   await leases.healAll()
-  expect(told()).toEqual([`${b} was powered off outside a fault, so Haywire leaves it off`])
+  expect(told()).toEqual([`the container of ${b} exited outside a fault, so Haywire does not start it`])
   expect(access.done).toEqual([])
 })
 

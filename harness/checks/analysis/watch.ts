@@ -70,13 +70,6 @@ export function missingFrom(
   )
 }
 
-const sampleGap: Tolerance = {
-  name: 'sample-gap',
-  allows:
-    "a gap in the samples of a node's role: 1 s in a product's flight record, " +
-    '10 s in the flight record of `isPrimary`, and up to 20 s if nodes are polled from outside',
-  reason: 'A single sample may be slow, or its command may time out, on a node that is busy with a failover.',
-}
 const silentNode: Tolerance = {
   name: 'silent-faulted-node',
   allows:
@@ -85,7 +78,7 @@ const silentNode: Tolerance = {
   reason: 'A node that is off, frozen or broken cannot say whether it is primary.',
 }
 /** They apply to every check that reads which node was primary. */
-export const samplingTolerances = [sampleGap, silentNode]
+export const samplingTolerances = [silentNode]
 
 /** The gaps in a node's samples, and the tolerances that were applied to other gaps. */
 export function sampleCoverageOf(
@@ -95,17 +88,11 @@ export function sampleCoverageOf(
   { limitMs, excused }: { limitMs: number; excused: TimeWindow[] },
 ): { missing: Finding[]; tolerated: Tolerance[] } {
   const watch = watchOf(view)
-  const gaps = (parts: TimeWindow[], longerMs: number): TimeWindow[] =>
-    parts.flatMap(part => gapsIn(readings, part, longerMs))
-  const due = without(watch, excused)
-  const lengthOf = (all: TimeWindow[]): number => all.reduce((sum, { from, to }) => sum + to - from, 0)
+  const unseenMs = (parts: TimeWindow[]): number =>
+    parts.flatMap(part => gapsIn(readings, part, limitMs)).reduce((sum, { from, to }) => sum + to - from, 0)
   return {
     missing: missingFrom(view, what, readings, limitMs, excused),
-    tolerated: [
-      // Half of the limit is still several periods of any probe.
-      ...(gaps(due, limitMs / 2).length > gaps(due, limitMs).length ? [sampleGap] : []),
-      ...(lengthOf(gaps([watch], limitMs)) > lengthOf(gaps(due, limitMs)) ? [silentNode] : []),
-    ],
+    tolerated: unseenMs([watch]) > unseenMs(without(watch, excused)) ? [silentNode] : [],
   }
 }
 

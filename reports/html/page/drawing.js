@@ -61,7 +61,7 @@ const paleStyles = new Set(['down', 'bad'])
 /** @param {Pen} context @param {string} style */
 export function fillOf(context, style) {
   const [base = ''] = style.split('+')
-  if (plainStyles.has(base)) return colour(base)
+  if (plainStyles.has(base) || base.startsWith('stage-')) return colour(base)
   if (paleStyles.has(base)) return hatch(context, base, 'pale')
   return hatch(context, base.startsWith('node') ? `node${Number(base.slice(4)) % 6}` : base, 'dark')
 }

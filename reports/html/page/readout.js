@@ -41,6 +41,7 @@ function factsAt(scenario, t, spanMs) {
     const phase = phasesOf(fault).findLast(({ at }) => at <= t)
     if (phase) facts.push([fault.title, `${phase.word} ${sayMs(t - phase.at)} ago`])
   }
+  for (const { label, stretches } of scenario.phaseRows) facts.push([label, stateAt(stretches, t)])
   let above = ''
   for (const { label, thin, strip, stretches = [] } of rows) {
     if (!thin) above = label

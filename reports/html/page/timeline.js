@@ -7,11 +7,12 @@ import { drawReadout } from './readout.js'
 import { drawBand, drawFaults, drawStages, drawSteps, drawStrip } from './scenario-lanes.js'
 
 /** `shaded` lanes have a background that shows when a fault was in effect. */
-function lanesOf({ faults, phases, clients, rows }) {
+function lanesOf({ faults, phaseRows, phases, clients, rows }) {
   return [
     { draw: drawStages, label: 'Stage', height: 20 },
     { draw: drawSteps, label: 'Assertions', height: 16 },
     ...[...new Set(faults.map(({ title }) => title))].map(label => ({ draw: drawFaults, label, height: 20 })),
+    ...phaseRows.map(row => ({ draw: drawBand, height: 18, ...row })),
     ...(phases.length > 0 ? [{ draw: drawBand, label: 'Failover', height: 18, stretches: phases }] : []),
     ...clients.flatMap(ops => [
       { draw: drawThroughput, label: `${ops.things} per second`, height: 42, shaded: true, ops },

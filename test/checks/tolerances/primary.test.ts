@@ -46,7 +46,6 @@ test.each<[tolerance: string, check: string, inside: Primaries, outside: Primari
   ['deposed-leader', splitBrain, overlap(16), overlap(16.5), 'fail'],
   ['deposed-leader', 'gives-up-before-takeover', overlap(16), overlap(16.5), 'fail'],
   ['thawed-primary', splitBrain, thawed(51.9), thawed(52.5), 'fail'],
-  ['sample-gap', splitBrain, { silent: { n3: [20, 29.5] } }, { silent: { n3: [20, 30.5] } }, 'unknown'],
   ['silent-faulted-node', splitBrain, silentAfter('stopped', 69.5), silentAfter('stopped', 70.5), 'unknown'],
   ['silent-faulted-node', splitBrain, silentAfter('frozen', 64.5), silentAfter('frozen', 65.5), 'unknown'],
   ['silent-faulted-node', splitBrain, silentAfter('off', 89.5), silentAfter('off', 90.5), 'unknown'],
@@ -55,4 +54,11 @@ test.each<[tolerance: string, check: string, inside: Primaries, outside: Primari
 ])('%s in %s', (tolerance, check, inside, outside, verdict) => {
   expect(verdictOn(check, inside)).toMatchObject({ verdict: 'pass', tolerances: expect.arrayContaining([tolerance]) })
   expect(verdictOn(check, outside).verdict).toBe(verdict)
+})
+
+test('a gap beyond the resolution of a flight record is missing evidence', () => {
+  expect([29.5, 30.5].map(to => verdictOn(splitBrain, { silent: { n3: [20, to] } }).verdict)).toEqual([
+    'pass',
+    'unknown',
+  ])
 })

@@ -1,8 +1,9 @@
 // The checks of replication on literal histories: its direction, and the replicas' own copies.
 import { describe, expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
+import { awaitsStandbys } from '../../../harness/systems/described/replication/standbys-follow-the-primary.ts'
 import { operation, readBack, repeat, said, write } from '../../checks/operations.ts'
-import { hit, judged, primary, state, stored, writes } from './replicated.ts'
+import { hit, judged, primary, state, stored, viewWith, writes } from './replicated.ts'
 
 describe('standbys-follow-the-primary', () => {
   const before = state(0, 10, 'a', { b: 'a', c: 'a' })
@@ -63,6 +64,14 @@ describe('standbys-follow-the-primary', () => {
     const during = [hit(10, healed, 'a'), state(12, 18, 'b', { c: 'a' }), state(18, healed, 'b', { c: upstream })]
     const after = state(healed, 100, 'b', { a: 'b', c: 'b' })
     expect(judged('standbys-follow-the-primary', {}, before, ...during, after).verdict).toBe(verdict)
+  })
+
+  test('a running scenario waits until the standby has turned', () => {
+    const lost = hit(10, 200, 'a').filter(({ t }) => t < 100_000)
+    expect(['a', 'b'].map(c => awaitsStandbys(viewWith({}, before, lost, state(12, 100, 'b', { c }))))).toEqual([
+      true,
+      false,
+    ])
   })
 
   test('gives the standbys time again if the cluster fails back by itself', () => {

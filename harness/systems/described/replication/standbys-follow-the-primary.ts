@@ -35,7 +35,7 @@ export const standbysFollowThePrimary: Check = {
   name: directionCheck,
   title: 'Standbys follow the primary',
   statement:
-    'Before the first fault and after each recovery, every standby replicates from the current primary, ' +
+    'Before the first fault and after each failover or recovery, every standby replicates from the current primary, ' +
     'and the primary from nobody.',
   bounds: ['convergenceMs'],
   needs: ['upstream'],
@@ -84,6 +84,14 @@ export const standbysFollowThePrimary: Check = {
       },
     })
   },
+}
+
+/** Whether a running scenario has failed over, and its surviving standbys do not yet follow the new primary. */
+export function awaitsStandbys(view: ScenarioView): boolean {
+  const phase = phaseAt(view, Infinity)
+  if (phase.name !== 'failed-over' || upstreamsOf(view).readings.length === 0) return false
+  const last = amongSurvivors(view, phase).at(-1)
+  return !last || wrongIn(last) !== undefined
 }
 
 const upstreamsOf = memoized(view => readingsOf(view, { probe: upstreamProbe }, readUpstream))

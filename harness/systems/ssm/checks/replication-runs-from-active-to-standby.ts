@@ -55,7 +55,7 @@ export const replicationRunsFromActiveToStandby: Check = {
       tolerated: [observed.some(({ replayed }) => replayed?.lags) && replayLag],
       broken: [
         ...observed.flatMap(({ moment, said, missing }) =>
-          missing.length > 0 || said.length < 2 ? [] : direction(view, said, moment),
+          missing.length > 0 || said.length < 2 || wasJustRight(view, said) ? [] : direction(view, said, moment),
         ),
         ...observed.flatMap(({ replayed }) => replayed?.broken ?? []),
         ...wrongNetworks(view, sql),
@@ -110,6 +110,13 @@ function latestSamples(
       )
   }
   return { said, missing }
+}
+
+/** A wrong direction counts only if each database's previous answer confirms it. */
+function wasJustRight(view: ScenarioView, said: Said[]): boolean {
+  const before = Math.min(...said.map(({ t }) => t)) - 1
+  const previous = latestSamples(view, before, databasesOf(view))
+  return previous.missing.length === 0 && direction(view, previous.said, before).length === 0
 }
 
 function activeOf(said: Said[]): string {
