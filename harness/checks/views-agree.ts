@@ -5,9 +5,9 @@ import { sayMs } from '../time/duration.ts'
 import type { ProbeReading } from './analysis/evidence.ts'
 import { faultsOf, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
-import { stableMs } from './analysis/health.ts'
-import { timelineOf } from './analysis/phases.ts'
-import { runsOf, sampleOf, takenIn } from './analysis/samples.ts'
+import { noticeMs, stableMs } from './analysis/health.ts'
+import { timelineOf, type Phase } from './analysis/phases.ts'
+import { runsOf, sampleOf, takenIn, type SampleRun } from './analysis/samples.ts'
 import { limitOf, fromTo, missingLimit, type AppliedLimit } from './analysis/say.ts'
 import { missingFrom, type TimeWindow } from './analysis/watch.ts'
 
@@ -87,30 +87,42 @@ function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion, { limi
   return [finding(`it is unknown whether all views ever agree on ${what}: ${told(view, worst)}`, worst.from, worst.to)]
 }
 
-/** A view that had caught up, and then left an answer that another view gave to the end of the phase, was not lagging. */
+/** While one view gives the same answer to the end of a steady phase, another must not leave it and come back. */
 function relapses(view: ScenarioView, { what, views }: ViewQuestion): Finding[] {
   const phases = timelineOf(view).phases.filter(({ name }) => name === 'failed-over' || name === 'recovered')
-  const stretches = views.flatMap(firm => stretchesOf(firm).map(stretch => ({ ...stretch, firm })))
-  return phases.flatMap(phase =>
-    stretches
-      .filter(({ from, to, firm }) => from < phase.to && to + firm.limitMs >= phase.to)
-      .flatMap(({ firm, says: against, from, to }) =>
-        views.flatMap(({ surface, looks }) => {
-          const samples = takenIn({ from: Math.max(from, phase.from), to }, looks).map(look =>
-            sampleOf(look, look.says === against ? undefined : (look.says ?? null)),
-          )
-          const agreed = runsOf(samples, 'good')
-          return runsOf(samples, 'bad')
-            .filter(run => Math.min(run.to, phase.to) - run.from >= stableMs)
-            .filter(run => agreed.some(one => one.to < run.from) && agreed.some(one => one.from > run.to))
-            .map(run => {
-              const pair = { fickle: surface, firm: firm.surface, said: run.samples[0].why ?? '', against }
-              const observed = told(view, { ...pair, ...run, lengthMs: run.to - run.from })
-              return violation(`all views to keep agreeing on ${what}`, observed, run.from, run.to)
-            })
-        }),
-      ),
+  const settled = views.flatMap(firm =>
+    stretchesOf(firm).flatMap(stretch =>
+      phases
+        .filter(({ to }) => stretch.from < to && stretch.to + firm.limitMs >= to)
+        .map(phase => ({ firm, stretch, phase })),
+    ),
   )
+  return settled.flatMap(({ firm, stretch, phase }) =>
+    views.flatMap(fickle =>
+      departuresOf(fickle, stretch, phase).map(({ from, to, samples: [{ why: said = '' }] }) => {
+        const pair = { fickle: fickle.surface, firm: firm.surface, said, against: stretch.says }
+        return violation(
+          `all views to keep agreeing on ${what}`,
+          told(view, { ...pair, from, to, lengthMs: to - from }),
+          from,
+          to,
+        )
+      }),
+    ),
+  )
+}
+
+/** A view's first other answer since the fault may be a late echo of it, unless the heal is long past. */
+function departuresOf({ looks }: View, { says, from, to }: Stretch, phase: Phase): SampleRun[] {
+  const { requested = phase.from, healed = Infinity } = phase.episode ?? {}
+  const samples = takenIn({ from: requested, to }, looks).map(look =>
+    sampleOf(look, look.says === says ? undefined : (look.says ?? null)),
+  )
+  const agreed = runsOf(samples, 'good').filter(run => run.to >= Math.max(from, phase.from))
+  return runsOf(samples, 'bad')
+    .filter((run, index) => index > 0 || run.from > healed + noticeMs)
+    .filter(run => Math.min(run.to, phase.to) - run.from >= stableMs)
+    .filter(run => agreed.some(one => one.to < run.from) && agreed.some(one => one.from > run.to))
 }
 
 /** Builds a view from readings. `limitMs` is the longest gap after which its last answer still holds. */
