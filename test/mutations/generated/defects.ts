@@ -17,6 +17,8 @@ const clients = during(serving, ['clients'])
 const inService = { ...during(serving, ['primary', 'clients']), recovered: anyone }
 const informed = { ...during(serving, ['primary', 'standby', 'clients']), recovered: anyone }
 const standbys: Where = { recovered: ['standby', 'faulted'] }
+/** These follow enough good samples to prove that the cluster had recovered. */
+const again: Shape[] = ['relapse', 'to the end']
 const persistent: Shape[] = ['throughout', 'to the end']
 
 export const defects: Mutation[] = [
@@ -32,22 +34,24 @@ export const defects: Mutation[] = [
   { name: 'role: a failback', ...fails(during(['rejoining', 'recovered'], ['faulted'])), mutate: takesOver },
   { name: 'role: a needless failover', ...fails(during(['rejoining', 'recovered'], ['standby'])), mutate: takesOver },
 
-  shaped('health: unhealthy again', health.bad, fails(recovered, ['relapse', 'to the end'])),
+  shaped('health: unhealthy again', health.bad, fails(recovered, again)),
   shaped('health: never stable', health.bad, noPass(recovered, ['throughout', 'bursts'])),
   shaped('health: never recovers', health.bad, noPass({ rejoining: nodes }, ['to the end'])),
 
-  shaped('upstream: replication stops', upstream.none, fails(standbys)),
-  shaped('upstream: a foreign host', upstream.foreign, noPass(standbys)),
-  shaped('upstream: reversed', upstream.oldPrimary, fails({ recovered: ['primary'] })),
+  shaped('upstream: replication stops', upstream.none, fails(standbys, again)),
+  shaped('upstream: never stable', upstream.none, noPass(standbys, ['throughout', 'bursts'])),
+  shaped('upstream: a foreign host', upstream.foreign, noPass(recovered)),
+  shaped('upstream: reversed', upstream.oldPrimary, fails({ recovered: ['primary'] }, again)),
   shaped(
     'upstream: the lost primary',
     upstream.oldPrimary,
-    noPass({ 'failed over': ['standby', 'primary'] }, ['throughout']),
+    noPass({ 'failed over': ['standby', 'primary'] }, ['until the heal']),
   ),
+  shaped('upstream: none from the start', upstream.none, noPass({ healthy: ['standby'] }, persistent)),
   shaped(
-    'upstream: none in a whole phase',
+    'upstream: none after the failover',
     upstream.none,
-    noPass(during(['healthy', 'failed over'], ['standby']), persistent),
+    noPass({ 'failed over': ['standby'] }, ['until the heal', 'to the end']),
   ),
 
   shaped('status: names the wrong primary', status.wrong, noPass(informed)),

@@ -2,7 +2,7 @@
 import type { History, HistoryEvent } from '../../../harness/history/history.ts'
 import { placed, within, type Span } from '../recording.ts'
 import type { Setting } from './settings.ts'
-import type { Part, Phase, Stretch } from './stretches.ts'
+import { marginMs, type Part, type Phase, type Stretch } from './stretches.ts'
 
 /** The verdicts that are right for each expectation. */
 export const rightVerdicts = {
@@ -52,7 +52,7 @@ export const serving: Phase[] = ['failed over', 'rejoining', 'recovered']
 export const always: Phase[] = ['healthy', 'failing over', 'no quorum', ...serving]
 
 export type Shape = keyof typeof shapes
-export const lasting: Shape[] = ['throughout', 'relapse', 'bursts', 'to the end']
+const lasting: Shape[] = ['throughout', 'relapse', 'bursts', 'to the end']
 
 /** One mutation for each shape. */
 export function shaped<E extends HistoryEvent>(
@@ -84,8 +84,12 @@ const shapes = {
   },
   bursts: (events, { stretch: { from, to } }) =>
     to - from < 18_000 ? [] : confirmed(inside(events, { from, to }).filter(({ t }) => (t - from) % 9000 > 2500)),
-  'to the end': (events, { stretch, share }) =>
-    stretch.isLastRound ? confirmed(inside(events, { ...placed(stretch, 15_000, share), to: Infinity })) : [],
+  'until the heal': (events, { stretch: { from, to } }) =>
+    to - from < 18_000 ? [] : inside(events, { from, to: to + marginMs }),
+  'to the end': (events, { stretch: { from, to, isLastRound }, share }) => {
+    const start = placed({ from: from + (to - from) / 5, to }, 15_000, share)
+    return isLastRound ? confirmed(inside(events, { ...start, to: Infinity })) : []
+  },
 } satisfies Record<string, <E extends HistoryEvent>(events: E[], place: Place) => E[]>
 
 export function inside<E extends HistoryEvent>(events: E[], span: Span): E[] {

@@ -5,6 +5,7 @@ import { replacing, roleProbes, samplesOf, succeeded, withFencing, withoutWrites
 import { clock, endpoint, hasVip, health, onlyIf, partly, role, status, upstream, write } from './facts.ts'
 import { always, during, inside, nodes, serving, shaped } from './mutation.ts'
 import type { Change, Mutation, Place, Shape, Where } from './mutation.ts'
+import { marginMs } from './stretches.ts'
 
 const passes = (where: Where, as: Shape[] = ['once']) => ({ expected: 'passes' as const, where, as })
 const noFailure = (where: Where, as?: Shape[]) => ({ expected: 'does not fail' as const, where, as })
@@ -102,7 +103,7 @@ function winsFirst({ history, node, stretch: { to } }: Place): History | undefin
 
 function isUnseen(place: Place): History {
   const { history, node, stretch } = place
-  const samples = inside(samplesOf(history, roleProbes, node), { from: provenAt(place), to: stretch.to + 3000 })
+  const samples = inside(samplesOf(history, roleProbes, node), { from: provenAt(place), to: stretch.to + marginMs })
   return replacing(history, samples, sample => (sample.probe === 'word' ? failed(sample, 'unreachable') : []))
 }
 

@@ -19,7 +19,7 @@ export interface Stretch extends Span {
 }
 
 /** The distance that a stretch keeps from a transition: one poll of every node, and its answer. */
-const marginMs = 3000
+export const marginMs = 3000
 
 export function stretchesOf(history: History): Stretch[] {
   const rounds = roundsOf(history)
