@@ -2,6 +2,7 @@
 import type { Check, ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Tolerance } from '../tolerance.ts'
+import { lagMs } from '../workload/late-writes.ts'
 import { evidenceOf, isRecord, memoized, readingsOf, type ProbeReading } from './analysis/evidence.ts'
 import { ended, sinceFault } from './analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from './analysis/findings.ts'
@@ -10,17 +11,10 @@ import { atTime } from './analysis/say.ts'
 
 export const unlistedProbe = 'unlisted'
 
-const lagMs = 5000
-
 const replicaLag: Tolerance = {
   name: 'replica-lag',
   allows: `a list that lacks records which were acknowledged in the last ${sayMs(lagMs)}`,
   reason: 'Clients may read from an asynchronous replica.',
-}
-const listRefusedInPartition: Tolerance = {
-  name: 'list-refused-in-partition',
-  allows: 'a list that fails during a network partition',
-  reason: 'The client may have asked the isolated node, which is right to refuse.',
 }
 
 export const listsAreCurrent: Check = {
@@ -28,11 +22,12 @@ export const listsAreCurrent: Check = {
   title: 'No stale lists',
   statement: 'While a node is lost, clients can list their records, and the list is not stale.',
   bounds: [],
-  tolerances: [replicaLag, listRefusedInPartition],
+  tolerances: [replicaLag],
   applies: view => evidenceOf(view).samples.has(unlistedProbe),
   judge(view) {
     const { readings, odd } = readingsOf(view, { probe: unlistedProbe }, readUnlisted)
     const failed = readings.filter(({ value }) => value === undefined)
+    // The client may have asked the isolated node, which is right to refuse. That list is missing evidence.
     const refused = failed.filter(({ t }) => isPartitioned(view, t))
     const lags = readings.map(list => ({ list, agesMs: agesOfAbsent(view, list) }))
     return conclude({
@@ -44,16 +39,16 @@ export const listsAreCurrent: Check = {
           ),
         ...lags.flatMap(({ list, agesMs }) => stale(view, list.t, agesMs)),
       ],
-      missing: [...odd, ...(readings.length === 0 ? [finding('no records were listed while a node was lost')] : [])],
-      seen: () =>
-        finding(
-          `no stale list while a node was lost: ${readings.length - refused.length} read, ${refused.length} refused`,
-          ...readings.map(({ t }) => t),
+      missing: [
+        ...odd,
+        ...refused.map(({ t, error }) =>
+          finding(`no list could be read during the partition ${atTime(t)}: ${error}`, t),
         ),
-      tolerated: [
-        lags.some(({ agesMs }) => agesMs.some(ms => ms <= lagMs)) && replicaLag,
-        refused.length > 0 && listRefusedInPartition,
+        ...(readings.length === 0 ? [finding('no records were listed while a node was lost')] : []),
       ],
+      seen: () =>
+        finding(`no stale list while a node was lost: ${readings.length} read`, ...readings.map(({ t }) => t)),
+      tolerated: [lags.some(({ agesMs }) => agesMs.some(ms => ms <= lagMs)) && replicaLag],
     })
   },
 }

@@ -60,7 +60,9 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
             `there were only ${sayMs(lengthMs)} of load without a fault or an outage, too little to measure its rate`,
           ),
         )
-      else if (rate < limit.limit) missing.push(finding(`expected a rate of at least ${limit.said}; ${observed}`))
+      // Each steady period may end just before an acknowledgement.
+      else if (count + steady.length < (limit.limit * lengthMs) / 1000)
+        missing.push(finding(`expected a rate of at least ${limit.said}; ${observed}`))
       for (const fault of faults) {
         const justBefore = fault.began - steadyMs
         const wasAcknowledged = (since: number): boolean => acknowledged.some(t => t > since && t <= fault.began)

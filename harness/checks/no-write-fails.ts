@@ -7,6 +7,10 @@ import { conclude, finding, tooLate, violation, type Finding } from './analysis/
 import { attemptsOf, type Operation } from './analysis/ledger.ts'
 import { waitOf } from './analysis/refusals.ts'
 import { limitOf, fromTo, one } from './analysis/say.ts'
+import type { EndpointAnalysis } from './analysis/availability.ts'
+import { writeStream } from './analysis/streams.ts'
+import { isOnFaultedNode } from './tolerances/faulted-node.ts'
+import { faultedNode } from './tolerances/outages.ts'
 import type { Writes } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
@@ -16,18 +20,22 @@ const writesMayWait: Tolerance = {
   reason: 'A primary with synchronous replication holds all writes until it has given up its lost standby.',
 }
 
-export function noWriteFails(writes: Writes): Check {
+/** With `endpoints`, a client that picks nodes itself may fail on the lost node. */
+export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Check {
   return {
     name: 'no-write-fails',
     title: 'No failed writes',
     statement: 'No write is refused or aborted, and none is left waiting while later ones are acknowledged.',
     bounds: [],
     needs: ['workload'],
-    tolerances: [writesMayWait],
+    tolerances: [writesMayWait, faultedNode],
     // Without that limit the scenario allows an outage, and writes fail during it.
     applies: view => limitOf(view, 'readGapMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
-      const attempts = attemptsOf(view, writes)
+      const stream = endpoints && writeStream(view, endpoints, writes)
+      const runs = stream?.failures.filter(run => isOnFaultedNode(view, stream, run)) ?? []
+      const onLostNode = new Set(runs.flatMap(run => run.attempts.map(({ t }) => t)))
+      const attempts = attemptsOf(view, writes).filter(({ invoked }) => !onLostNode.has(invoked))
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok')
       const unfinished = attempts.filter(({ completed }) => completed === Infinity)
       // A timeout while all writes wait is a stall, which another check limits. A timeout before a connection was made
@@ -50,7 +58,7 @@ export function noWriteFails(writes: Writes): Check {
           completed,
         )
       return conclude({
-        tolerated: [gaveUp.length > leftBehind.length && writesMayWait],
+        tolerated: [gaveUp.length > leftBehind.length && writesMayWait, runs.length > 0 && faultedNode],
         broken: [
           ...refused.map(attempt => said(attempt, 'failed')),
           ...leftBehind.map(attempt => tooLate(waitOf(attempt), said(attempt, 'timed out while later ones succeeded'))),
@@ -75,6 +83,7 @@ export function noWriteFails(writes: Writes): Check {
           return finding(
             `none of ${attempts.length} attempts ` +
               `failed${gaveUp.length > 0 ? `; ${gaveUp.length} timed out while all writes were stalled` : ''}; ` +
+              (runs.length > 0 ? `${onLostNode.size} more failed, and may have gone to the lost node; ` : '') +
               `the slowest was acknowledged after ${sayMs(slowest)}`,
           )
         },

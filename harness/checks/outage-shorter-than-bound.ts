@@ -4,7 +4,6 @@ import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import { noOutage } from '../scenario.ts'
-import type { Tolerance } from '../tolerance.ts'
 import {
   anybodyAsked,
   outages,
@@ -15,25 +14,17 @@ import {
   type EndpointAnalysis,
   type Interruption,
 } from './analysis/availability.ts'
-import { clientOutages } from './analysis/client-outages.ts'
+import { clientOutages, partialObservers } from './analysis/client-outages.ts'
 import { faultsOf, named } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
 import { longestOfEach, observedOutagesOf } from './analysis/observed-outages.ts'
-import { isOfFaultedNodeOnly, othersServe } from './tolerances/faulted-node.ts'
-import { lateHost } from './tolerances/overloaded-host.ts'
-import { outageTolerances } from './tolerances/outages.ts'
+import { partialOutagesBeyond } from './analysis/disturbances.ts'
+import { probeStreams } from './analysis/streams.ts'
+import { whileOthersServe } from './tolerances/faulted-node.ts'
+import { faultedNode, lostPacket, outageTolerances, packetMs } from './tolerances/outages.ts'
 import { refusalIn } from './analysis/refusals.ts'
 import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from './analysis/say.ts'
 import { gapsIn } from './analysis/watch.ts'
-
-/** A longer interruption at the end of the watch is not a lost packet, and its real length is unknown. */
-const silentAtTheEndMs = 2000
-
-const silentAtTheEnd: Tolerance = {
-  name: 'silent-at-the-end',
-  allows: `an endpoint that has given no answer for at most ${sayMs(silentAtTheEndMs)} when its probes stop`,
-  reason: 'The last attempts may have lost a packet, which is sent again after 1 s (RFC 6298).',
-}
 
 export function outageShorterThanLimit({
   name = 'outage-shorter-than-bound',
@@ -57,7 +48,7 @@ export function outageShorterThanLimit({
     title,
     statement,
     bounds: [limit],
-    tolerances: [silentAtTheEnd, othersServe, ...outageTolerances],
+    tolerances: [lostPacket, ...outageTolerances],
     applies: view => limitOf(view, limit) !== undefined && anybodyAsked(view, endpoints),
     // Measure only once, even if a system has this check for several limits.
     ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, endpoints, writes) } : {}),
@@ -65,13 +56,15 @@ export function outageShorterThanLimit({
       const appliedLimit = limitOf(view, limit)
       if (!appliedLimit) return unknown(missingLimit(limit))
       const faults = faultsOf(view)
-      const ofFaultedNodes = endpoints
-        .silencesOf(view)
-        .filter(one => one.mostMs > appliedLimit.limit && isOfFaultedNodeOnly(view, endpoints, one, appliedLimit.limit))
+      const streams = probeStreams(view, endpoints)
+      const partial = partialOutagesBeyond(view, streams, appliedLimit)
+      const ofFaultedNodes = streams
+        .flatMap(stream => whileOthersServe(view, stream, appliedLimit.limit))
+        .filter(({ open, mostMs }) => !open && mostMs > appliedLimit.limit)
       const interruptions = endpoints.silencesOf(view).filter(one => !ofFaultedNodes.includes(one))
       const tooLong = interruptions.filter(({ provenMs }) => provenMs > appliedLimit.limit)
       const unended = interruptions.filter(
-        ({ open, ms, provenMs }) => open && ms > silentAtTheEndMs && provenMs <= appliedLimit.limit,
+        ({ open, ms, provenMs }) => open && ms > packetMs && provenMs <= appliedLimit.limit,
       )
       const unclear = interruptions.filter(
         interruption =>
@@ -91,22 +84,24 @@ export function outageShorterThanLimit({
       return conclude({
         tolerated: [
           ...endpoints.toleratedIn(view),
-          ofFaultedNodes.length > 0 && othersServe,
-          interruptions.some(({ open, failed, ms }) => open && failed && ms <= silentAtTheEndMs) && silentAtTheEnd,
+          ofFaultedNodes.length > 0 && faultedNode,
+          interruptions.some(({ open, failed, ms }) => open && failed && ms <= packetMs) && lostPacket,
         ],
-        broken: tooLong.map(interruption =>
-          tooLate(
-            { byMs: interruption.provenMs - appliedLimit.limit, from: interruption.after, to: interruption.before },
-            violation(
-              `${interruption.surface.door.called} to answer again within ${appliedLimit.said}`,
-              `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}${sayWrongAnswer(interruption)}`,
-              interruption.failed?.first ?? interruption.after,
-              interruption.before,
+        broken: tooLong
+          .map(interruption =>
+            tooLate(
+              { byMs: interruption.provenMs - appliedLimit.limit, from: interruption.after, to: interruption.before },
+              violation(
+                `${interruption.surface.door.called} to answer again within ${appliedLimit.said}`,
+                `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}${sayWrongAnswer(interruption)}`,
+                interruption.failed?.first ?? interruption.after,
+                interruption.before,
+              ),
             ),
-          ),
-        ),
+          )
+          .concat(partial.broken),
         missing: [
-          ...[lateHost(view) ?? []].flat(),
+          ...partial.missing,
           ...unchecked.map(({ surface, from, to }) =>
             finding(`${surface.name} has no samples for ${sayMs(to - from)}, ${fromTo(from, to)}`, from, to),
           ),
@@ -136,7 +131,9 @@ export function outageShorterThanLimit({
             ofFaultedNodes.length > 0
               ? longestOfEach(observedOutagesOf(view, endpoints.servicesOf(view)))
               : outages(view, endpoints)
-          const worst = judged.sort((a, b) => b.ms - a.ms)[0]
+          const worst = [...judged, ...observedOutagesOf(view, partialObservers(view, streams))].sort(
+            (a, b) => b.ms - a.ms,
+          )[0]
           const called = endpoints.doorsIn(view).map(endpoint => endpoint.called)
           if (!worst)
             return finding(

@@ -3,37 +3,20 @@ import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import type { Writes } from '../presentation.ts'
 import { noOutage } from '../scenario.ts'
-import type { Tolerance } from '../tolerance.ts'
-import {
-  anybodyAsked,
-  skewMs,
-  unasked,
-  sayInterruption,
-  type EndpointAnalysis,
-  type Interruption,
-} from './analysis/availability.ts'
-import { ended, faultsOf, sinceFault, type FaultTimeline } from './analysis/faults.ts'
-import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
+import { anybodyAsked, skewMs, unasked, sayInterruption, type EndpointAnalysis } from './analysis/availability.ts'
+import { partialOutagesOf, sayDisturbance } from './analysis/disturbances.ts'
+import { ended, faultsOf, sinceFault } from './analysis/faults.ts'
+import { conclude, finding, tooLate, violation } from './analysis/findings.ts'
 import { gapLimitOf } from './analysis/no-outage.ts'
-import { outageTolerances, rejoiningNode } from './tolerances/outages.ts'
+import { phaseAt } from './analysis/phases.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
-import { lateUnlessRefused } from './analysis/refusals.ts'
-import { limitOf, fromTo, missingLimit, type AppliedLimit } from './analysis/say.ts'
+import { limitOf, fromTo, missingLimit } from './analysis/say.ts'
+import { probeStreams, writeStream, type Stream } from './analysis/streams.ts'
+import { healedAt, isReturning } from './analysis/expected-outages.ts'
 import type { TimeWindow } from './analysis/watch.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from './analysis/write-stalls.ts'
-
-/** The fault's own outage counts as over once the endpoint has answered for this long after the heal. */
-const servedForMs = 3000
-
-const stillSettling: Tolerance = {
-  name: 'still-settling',
-  allows:
-    `an interruption that begins within ${sayMs(servedForMs)} of the fault's own outage, or of the heal; ` +
-    `if the failover was over before the heal, it may last ${sayMs(noOutage.limit)}`,
-  reason:
-    'The outage of a short fault can begin after its heal, ' +
-    'and a service that has just moved can fail briefly once more.',
-}
+import { isOnFaultedNode, whileOthersServe } from './tolerances/faulted-node.ts'
+import { faultedNode, oneInterruption, outageTolerances, settlesMs } from './tolerances/outages.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. With `writes`, a write stall is an interruption too. */
 export function recoveryInterruptsNobody({
@@ -49,90 +32,51 @@ export function recoveryInterruptsNobody({
     name: 'recovery-interrupts-nobody',
     title: 'No outage during recovery',
     statement:
-      `Once ${endpoint} has answered for ${sayMs(servedForMs)} after a heal, ` +
+      `Once ${endpoint} has answered for ${sayMs(settlesMs)} after a heal, ` +
       'the recovery interrupts no client for longer than the limit.',
     bounds: ['recoveryGapMs', 'recoveryWatchMs'],
-    tolerances: [stillSettling, rejoiningNode, ...outageTolerances],
+    tolerances: [oneInterruption, ...outageTolerances],
     applies: view => limitOf(view, 'recoveryGapMs') !== undefined && anybodyAsked(view, endpoints),
     judge(view) {
       const limit = gapLimitOf(view, 'recoveryGapMs')
       if (!limit) return unknown(missingLimit('recoveryGapMs'))
-      const faults = faultsOf(view)
-      const healed = faults.filter(fault => ended(fault) < Infinity)
-      const interruptions = endpoints.silencesOf(view)
-      const bySurface = Map.groupBy(
-        interruptions.filter(({ failed }) => failed),
-        ({ surface }) => surface,
-      )
-      const closed = endpoints.closed?.when(view) ?? []
-      const afterHeals = interruptions.flatMap(interruption => {
-        // Nothing was answered since quorum came back, so this is still the fault's own outage.
-        if (closed.some(({ to }) => to === interruption.after)) return []
-        const earlier =
-          bySurface.get(interruption.surface)?.map(({ after, before }) => ({ from: after, to: before })) ?? []
-        const limitMs = limitAt(
-          interruption.failed?.first ?? interruption.before,
-          earlier.filter(({ to }) => to <= interruption.after),
-          faults,
-          limit,
-        )
-        return limitMs === undefined
-          ? []
-          : [{ silence: interruption, limitMs, rejoins: isRejoining(view, endpoints, interruption) }]
-      })
-      const late = afterHeals.filter(({ rejoins }) => !rejoins)
-      const said = (interruption: Interruption): string =>
-        `${sayInterruption(interruption)} (${sinceFault(view, interruption.failed?.first ?? interruption.after)})`
-      const overLimit = afterHeals.filter(({ silence: interruption }) => interruption.provenMs > limit.limit)
+      const heals = faultsOf(view).filter(fault => ended(fault) < Infinity).length
+      const all = [
+        ...probeStreams(view, endpoints).flatMap(stream => afterHeals(view, stream, gapsOf(view, stream), limit.limit)),
+        // A write takes several round trips, so a limit that is meant for a single one is too short for it.
+        ...(writes ? stalledWrites(view, endpoints, writes, Math.max(limit.limit, noOutage.limit)) : []),
+      ]
+      const gaps = all.filter(({ onFaultedNode }) => !onFaultedNode)
+      const say = ({ said, from }: Gap): string => `${said()} (${sinceFault(view, from)})`
       return conclude({
         tolerated: [
           ...endpoints.toleratedIn(view),
-          overLimit.some(({ rejoins }) => rejoins) && rejoiningNode,
-          overLimit.some(({ silence: interruption, limitMs }) => interruption.provenMs <= limitMs) && stillSettling,
+          all.some(({ onFaultedNode, provenMs }) => onFaultedNode && provenMs > limit.limit) && faultedNode,
+          gaps.some(({ provenMs, limitMs }) => provenMs > limit.limit && provenMs <= limitMs) && oneInterruption,
         ],
-        broken: [
-          ...late
-            .filter(({ silence: interruption, limitMs }) => interruption.provenMs > limitMs)
-            .map(({ silence: interruption, limitMs }) =>
-              lateUnlessRefused(
-                interruption,
-                interruption.provenMs - limitMs,
-                violation(
-                  `no interruption longer than ${limit.said} after recovery`,
-                  said(interruption),
-                  interruption.after,
-                  interruption.before,
-                ),
-              ),
-            ),
-          ...(writes
-            ? stalledWrites(view, endpoints, writes, limit.limit < noOutage.limit ? twoLostPackets : limit)
-            : []),
-        ],
+        broken: gaps
+          .filter(({ provenMs, limitMs }) => provenMs > limitMs)
+          .map(gap => {
+            const { from, to, provenMs, limitMs, isRefused } = gap
+            const found = violation(`no interruption longer than ${limit.said} after recovery`, say(gap), from, to)
+            return isRefused ? found : tooLate({ byMs: provenMs - limitMs, from, to }, found)
+          }),
         missing: [
-          ...(healed.length === 0 ? [finding('no fault was healed, so nothing could recover')] : []),
+          ...(heals === 0 ? [finding('no fault was healed, so nothing could recover')] : []),
           ...watchedTooBriefly(view),
           ...unasked(view, endpoints, () => 'an interruption may have been missed'),
-          ...late
-            .filter(({ silence: { provenMs, mostMs }, limitMs }) => provenMs <= limitMs && mostMs > limitMs)
-            .map(({ silence: interruption }) =>
-              finding(
-                `an interruption may have exceeded ${limit.said}: ${said(interruption)}`,
-                interruption.after,
-                interruption.before,
-              ),
-            ),
+          ...gaps
+            .filter(({ mostMs, limitMs }) => mostMs > limitMs)
+            .map(gap => finding(`an interruption may have exceeded ${limit.said}: ${say(gap)}`, gap.from, gap.to)),
         ],
         seen: () => {
-          const [longest] = late
-            .flatMap(({ silence: interruption, limitMs }) =>
-              interruption.failed && limitMs === limit.limit ? interruption : [],
-            )
-            .toSorted((a, b) => b.ms - a.ms)
+          const [longest] = gaps
+            .filter(({ isUnseen, limitMs }) => !isUnseen && limitMs === limit.limit)
+            .sort((a, b) => b.provenMs - a.provenMs)
           return finding(
             longest
-              ? `the longest interruption after a heal: ${said(longest)}; limit ${limit.said}`
-              : `nothing interrupted clients after ${healed.length === 1 ? 'the heal' : `the ${healed.length} heals`}`,
+              ? `the longest interruption after a heal: ${say(longest)}; limit ${limit.said}`
+              : `nothing interrupted clients after ${heals === 1 ? 'the heal' : `the ${heals} heals`}`,
           )
         },
       })
@@ -140,71 +84,92 @@ export function recoveryInterruptsNobody({
   }
 }
 
-/**
- * How long an interruption that begins at `start` may last, in ms, given the `earlier` ones of the same observer;
- * undefined while a fault is in effect.
- */
-function limitAt(
-  start: number,
-  earlier: TimeWindow[],
-  faults: FaultTimeline[],
-  { limit }: AppliedLimit,
-): number | undefined {
-  const begun = faults.filter(({ began }) => began <= start + skewMs)
-  const healedAt = Math.max(...begun.map(ended))
-  if (begun.length === 0 || start < healedAt) return undefined
-  const servedSince = Math.max(...earlier.map(({ to }) => to))
-  // Only the fault's own outage may be extended, so that short interruptions cannot chain into a long one.
-  if (earlier.some(({ from, to }) => from < healedAt + servedForMs && start < to + servedForMs)) return Infinity
-  if (start >= healedAt + servedForMs) return limit
-  // A node that was only absent has nothing to hand over when it returns: the failover was this fault's one outage.
-  const last = begun.filter(fault => ended(fault) > healedAt - servedForMs)
-  const failedOver = last.every(
-    ({ effect, began }) => ['off', 'cut-off', 'stopped'].includes(effect) && servedSince > began,
-  )
-  return failedOver ? Math.max(limit, noOutage.limit) : Infinity
+/** A time without normal service, whose length is between `provenMs` and `mostMs`. */
+interface Gap extends TimeWindow {
+  provenMs: number
+  mostMs: number
+  /** a fault that was requested by this time may be its cause */
+  causedBy: number
+  said: () => string
+  isRefused?: boolean
+  /** there are no samples */
+  isUnseen?: boolean
+  onFaultedNode?: boolean
 }
 
-function isRejoining(
-  view: ScenarioView,
-  endpoints: EndpointAnalysis,
-  { surface: { door: endpoint }, after, before }: Interruption,
-): boolean {
-  const hit = faultsOf(view).some(
-    ({ node, began, effect }) => node === endpoint.node && effect !== 'unharmed' && began <= after,
-  )
-  const nobodyServed = (): boolean =>
-    endpoints
-      .servicesOf(view)
-      .some(({ interruptions }) => interruptions.some(({ from, to }) => from < before && to > after))
-  return endpoints.nodesNeedEachOther && hit && !nobodyServed()
-}
+type LimitedGap = Gap & { limitMs: number }
 
-/** A write takes several round trips, so a limit that is meant for a single one is too short for it. */
-const twoLostPackets: AppliedLimit = { limit: noOutage.limit, said: sayMs(noOutage.limit) }
-
-function stalledWrites(
-  view: ScenarioView,
-  endpoints: EndpointAnalysis,
-  writes: Writes,
-  limit: AppliedLimit,
-): Finding[] {
-  const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
-  const stalls = outagesAmong(found)
-  return stalls.flatMap(({ from, to, ms, afterClosed }) => {
-    const earlier = stalls.filter(stall => stall.to <= from)
-    // The next fault may be what stopped the very next write.
-    const limitMs = afterClosed ? undefined : limitAt(from + longestPauseMs(found), earlier, faultsOf(view), limit)
-    const stalledMs = ms - found.usualMs
-    if (limitMs === undefined || stalledMs <= limitMs || faultsOf(view).every(fault => ended(fault) > from)) return []
-    return tooLate(
-      { byMs: stalledMs - limitMs, from, to },
-      violation(
-        `no interruption longer than ${limit.said} after recovery`,
-        `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, from)})`,
-        from,
-        to,
-      ),
+/** The gaps of one stream that began at a heal or later, each with its limit. */
+function afterHeals(view: ScenarioView, stream: Stream, total: Gap[], limitMs: number): LimitedGap[] {
+  const partial = partialOutagesOf(view, stream).map((one): Gap => ({
+    ...one,
+    mostMs: one.to - one.from,
+    causedBy: one.faultAt,
+    said: () => sayDisturbance(one),
+  }))
+  return [...total, ...partial].flatMap(gap => {
+    const healed = healedAt(view, stream, gap.causedBy)
+    if (!Number.isFinite(healed) || gap.to <= healed || gap.from < healed - settlesMs) return []
+    const isAtHeal = ({ from }: Gap): boolean => from < healed + settlesMs
+    // The endpoint of a node that has to boot comes back later, which the outage limit covers.
+    if (
+      hadFailedOver(view, healed) &&
+      !isReturning(view, stream, healed) &&
+      !total.some(one => spans(one, healed - settlesMs))
     )
+      return { ...gap, limitMs: isAtHeal(gap) ? Math.max(limitMs, noOutage.limit) : limitMs }
+    const isOwnOutage = isAtHeal(gap) || total.some(one => isAtHeal(one) && spans(one, gap.from, settlesMs))
+    return isOwnOutage ? [] : { ...gap, limitMs }
   })
+}
+
+function spans({ from, to, isUnseen }: Gap, t: number, afterMs = 0): boolean {
+  return !isUnseen && from <= t && t < to + afterMs
+}
+
+/** A node that was only absent has nothing to hand over when it returns: the failover was its fault's one outage. */
+function hadFailedOver(view: ScenarioView, healed: number): boolean {
+  const { name, episode } = phaseAt(view, healed - settlesMs)
+  const wasPresent = episode?.faults.some(({ effect }) => ['hurt', 'blips', 'restarted', 'upgraded'].includes(effect))
+  return (
+    name === 'failed-over' && !wasPresent && episode?.faults.every(({ began }) => began < healed - settlesMs) === true
+  )
+}
+
+function gapsOf(view: ScenarioView, stream: Stream): Gap[] {
+  const ofFaultedNode = whileOthersServe(view, stream, noOutage.limit)
+  const refused = new Set(stream.failures.flatMap(run => (run.refusals.length > 0 ? run.interruption : [])))
+  return stream.endpoints
+    .silencesOf(view)
+    .filter(({ surface }) => surface === stream.surface)
+    .map(one => ({
+      from: one.countedFrom === undefined ? (one.failed?.first ?? one.after) : one.after,
+      to: one.before,
+      provenMs: one.provenMs,
+      mostMs: one.mostMs,
+      causedBy: (one.failed?.first ?? one.before) + skewMs,
+      said: () => sayInterruption(one),
+      isRefused: refused.has(one),
+      isUnseen: !one.failed,
+      onFaultedNode: ofFaultedNode.includes(one),
+    }))
+}
+
+function stalledWrites(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes, limitMs: number): LimitedGap[] {
+  const stream = writeStream(view, endpoints, writes)
+  const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
+  const gaps = outagesAmong(found).map(({ from, to, ms }): Gap => {
+    const runs = stream.failures.filter(run => run.from < to && run.to > from)
+    return {
+      from,
+      to,
+      provenMs: ms - found.usualMs,
+      mostMs: ms - found.usualMs,
+      // The next fault may be what stopped the very next write.
+      causedBy: from + longestPauseMs(found) + skewMs,
+      said: () => `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}`,
+      onFaultedNode: runs.length > 0 && runs.every(run => isOnFaultedNode(view, stream, run)),
+    }
+  })
+  return afterHeals(view, stream, gaps, limitMs)
 }

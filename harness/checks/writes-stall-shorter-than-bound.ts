@@ -2,10 +2,13 @@
 import { unknown, type Check, type ScenarioView } from '../check.ts'
 import { sayMs } from '../time/duration.ts'
 import { message } from '../message.ts'
+import type { EndpointAnalysis } from './analysis/availability.ts'
+import { partialOutagesBeyond } from './analysis/disturbances.ts'
+import { writeStream } from './analysis/streams.ts'
 import { writeLimitName } from './analysis/client-outages.ts'
 import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
-import { attemptsOf, pauseMs } from './analysis/ledger.ts'
+import { attemptsOf, paceOf, pauseMs } from './analysis/ledger.ts'
 import { noMajority, presenterPause } from './tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from './analysis/say.ts'
 import { watchOf, type TimeWindow } from './analysis/watch.ts'
@@ -15,6 +18,8 @@ import type { Writes } from '../presentation.ts'
 export interface StallFacts {
   statement: string
   writes: Writes
+  /** With them, a stall behind a VIP lasts until the share of failed writes is normal again. */
+  endpoints?: EndpointAnalysis
   /**
    * The periods in which no node may serve, so that no limit applies. `inDoubt` has the faults for which that is
    * unknown. A fault stands for the whole time that it is in effect.
@@ -25,7 +30,7 @@ export interface StallFacts {
   }
 }
 
-export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe }: StallFacts): Check {
+export function writesStallShorterThanLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): Check {
   const { thing } = writes
   return {
     name: 'writes-stall-shorter-than-bound',
@@ -47,16 +52,20 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
       const faults = faultsOf(view)
       const lastHeal = Math.max(...faults.map(ended))
       const tooLong = stalls.filter(({ ms }) => ms > appliedLimit.limit)
+      const partial = partialOutagesBeyond(view, endpoints ? [writeStream(view, endpoints, writes)] : [], appliedLimit)
+      // No write was due for the first part of a stall, so its lower end is shorter by the clients' own pace.
+      const paceMs = paceOf(attemptsOf(view, writes))
+      const missedBy = (ms: number): number => ms - paceMs - appliedLimit.limit
       return conclude({
         tolerated: [
           stalls.some(({ afterClosed }) => afterClosed) && noMajority,
           stalls.some(({ from, to, ms }) => ms < to - from) && presenterPause,
         ],
         broken: tooLong
-          .filter(stall => !inDoubt.some(({ fault }) => during(fault, stall)))
+          .filter(stall => missedBy(stall.ms) > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))
           .map(({ from, to, ms }) =>
             tooLate(
-              { byMs: ms - appliedLimit.limit, from, to },
+              { byMs: missedBy(ms), from, to },
               violation(
                 `an acknowledged ${thing} at least every ${appliedLimit.said}`,
                 `there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
@@ -64,8 +73,15 @@ export function writesStallShorterThanLimit({ statement, writes, nobodyMayServe 
                 to,
               ),
             ),
-          ),
+          )
+          .concat(partial.broken),
         missing: [
+          ...partial.missing,
+          ...tooLong
+            .filter(({ ms }) => missedBy(ms) <= 0)
+            .map(({ from, to }) =>
+              finding(`the stall ${fromTo(from, to)} may have exceeded ${appliedLimit.said}`, from, to),
+            ),
           ...inDoubt
             .filter(({ fault }) => tooLong.some(stall => during(fault, stall)))
             .map(({ why, at }) => finding(`${why}, so it may have been right to refuse writes`, ...at)),

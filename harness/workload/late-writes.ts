@@ -1,5 +1,8 @@
 // A write without a clear answer may take effect at any later time, even between two read-backs.
 
+/** How long an acknowledged record may take to reach an asynchronous replica that clients read from. */
+export const lagMs = 5000
+
 /** One successful read-back. */
 export interface RecordList {
   invoked: number

@@ -263,7 +263,7 @@ const cases: Case[] = [
           { t: 35_050, node: primary, set: { vip: true, role: 'primary', receiving: false } },
         ),
       ),
-    becomes: { 'no-automatic-failback': 'fail' },
+    becomes: { 'no-write-refused-in-service': 'fail', 'no-automatic-failback': 'fail' },
   },
   {
     what: 'the outage is longer than its limit',
@@ -472,17 +472,17 @@ const cases: Case[] = [
           { t: 26_000, node: secondary, set: { vip: true } },
         ),
       ),
-    becomes: { 'no-read-refused-in-service': 'fail' },
+    becomes: { 'no-write-refused-in-service': 'fail', 'no-read-refused-in-service': 'fail' },
   },
   {
     what: 'one page in eight fails, also while the service settles',
     history: () => answers(isolatedActive, 19_000, 30_000, 8, { value: { status: 500, server: secondary } }),
-    becomes: { 'no-read-refused-in-service': 'fail' },
+    becomes: { 'outage-shorter-than-bound': 'fail', 'no-read-refused-in-service': 'fail' },
   },
   {
     what: 'one page in five hangs after a switchover',
     history: () => answers(plannedHandover, 30_000, 40_000, 5, { error: 'timeout', tookMs: 1000 }),
-    becomes: { 'no-read-refused-in-service': 'fail' },
+    becomes: { 'recovery-interrupts-nobody': 'fail', 'no-read-refused-in-service': 'fail' },
   },
   {
     what: 'one page in eight is broken off while the standby is lost',

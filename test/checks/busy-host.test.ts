@@ -117,7 +117,7 @@ test('answers that come late on a busy host are no refusals; a service that hang
   expect(served({ t: 11_500, ms: 2200 }, { t: 18_200, ms: 1900 })).toBe('fail')
 })
 
-test('a network path that loses answers before any fault says nothing about a real cluster', () => {
+test('a network path that loses answers before any fault says nothing about the cluster', () => {
   const served = (twin: boolean, ...interruptions: number[]): string => {
     const events = tell(plannedHandover).map(event => {
       if (event.type === 'run') return { ...event, target: { ...event.target, twin } }
@@ -132,7 +132,7 @@ test('a network path that loses answers before any fault says nothing about a re
   const [early, later] = [5000, 19_000]
   expect(served(false, 12_000, later)).toBe('fail')
   expect(served(false, early, 12_000, later)).toBe('unknown')
-  expect(served(true, early, 12_000, later)).toBe('fail')
+  expect(served(true, early, 12_000, later)).toBe('unknown')
 })
 
 test('it explains a late announcement of the VIP, not a missing one', () => {

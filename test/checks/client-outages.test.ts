@@ -128,19 +128,9 @@ test('a short interruption after recovery does not explain a long one that follo
   expect(verdictOn('recovery-interrupts-nobody', { requests }).verdict).toBe('fail')
 })
 
-test('a node that has returned may close connections until the cluster is healthy, and not afterwards', () => {
-  const healthy = {
-    t: 75_000,
-    type: 'step',
-    step: 's',
-    phase: 'end',
-    title: 's',
-    check: 'cluster-converges',
-    outcome: 'pass',
-  } as const
+test('a node that has returned may close connections as it rejoins, and not afterwards', () => {
   const closedAt = (from: number): Served => ({
     eachNode: true,
-    more: [healthy],
     requests: [
       { node: 'n1', from: 10, to: 63 },
       { node: 'n1', from, to: from + 0.2, error: 'closed at once' },
@@ -229,6 +219,18 @@ describe('the reported outage', () => {
   })
 })
 
-test('a host that is seconds late proves nothing, also without a workload', () => {
-  expect(verdictOn('outage-shorter-than-bound', { host: { from: 0, to: 110, lateMs: 5000 } }).verdict).toBe('unknown')
+test.each([
+  [11, 'pass'],
+  [24, 'unknown'],
+  [26, 'fail'],
+])('with late probes, an outage that was last seen at %d s is judged by its two ends: %s', (to, verdict) => {
+  const served: Served = {
+    limits: { outageMs: 15_000 },
+    host: { from: 40, to: 110, lateMs: 2000 },
+    requests: [
+      { from: 10, to },
+      { from: to, to: to + 2, unasked: true },
+    ],
+  }
+  expect(verdictOn('outage-shorter-than-bound', served).verdict).toBe(verdict)
 })

@@ -202,8 +202,8 @@ test('a planned switchover, as every check words it', () => {
     [
       "one-active-at-a-time: never two active servers; evidence: 826 flight records of primary-node and secondary-node, sql, vip-arp and every answer at the VIP",
       "no-acknowledged-account-lost: every acknowledged account is stored once, and no refused one is: 729 acknowledged, 0 refused, 2 without a clear answer; read back through vip, primary-node, secondary-node",
-      "no-write-refused-in-service: none of 686 accounts was refused in 35.0 s of service",
-      "no-read-refused-in-service: none of 6905 attempts outside an outage was refused; all were answered",
+      "no-write-refused-in-service: failed writes and median response time: healthy 0 of 183, 12 ms; faulted 2 of 9 (22 %), 11 ms; failed-over 0 of 246, 12 ms; rejoining 0 of 102, 13 ms; recovered 0 of 191, 12 ms",
+      "no-read-refused-in-service: failed requests and median response time: healthy 0 of 98, 7 ms; faulted 0 of 26, 7 ms; failed-over 0 of 124, 7 ms; rejoining 0 of 54, 7 ms; recovered 0 of 112, 7 ms",
       "replication-runs-from-active-to-standby: the active server streamed to the standby over the heartbeat network at all 2 fault-free checkpoints: primary-node at 10 s, secondary-node at 41.46 s",
       "views-agree: all views that were read agree on the active server, cluster health and replication; none lagged longer than 8 s (statusLag)",
       "no-automatic-failback: each change of the active server followed a fault: primary-node → secondary-node at 10.4 s (ha-stop on primary-node)",

@@ -370,7 +370,7 @@ const cases: { what: string; history: () => HistoryEvent[]; unknown: string[] }[
       tell(plannedHandover).map(event =>
         probe(event, 'host') && between(event, 12_000, 15_500) ? { ...event, value: { lateMs: 95, load: 9 } } : event,
       ),
-    unknown: ['load-high-enough', 'outage-shorter-than-bound'],
+    unknown: ['load-high-enough'],
   },
   {
     what: 'no logs',

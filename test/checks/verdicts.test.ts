@@ -302,7 +302,7 @@ test('writes-stall-shorter-than-bound', () => {
       ],
       "missedLimits": [
         {
-          "byMs": 1000,
+          "byMs": 900,
           "from": 2000,
           "to": 5000,
         },

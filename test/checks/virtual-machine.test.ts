@@ -281,6 +281,7 @@ test.each([
       { t: 53, set: vm({ answers: 'boot-3' }) },
     ),
     becomes: {
+      'no-write-refused-in-service': 'fail',
       'recovery-interrupts-nobody': 'fail',
       'no-read-refused-in-service': 'fail',
       'no-automatic-failback': 'fail',
@@ -304,7 +305,7 @@ test.each([
         ? { ...event, value: { status: 503, server: null } }
         : event,
     ),
-    becomes: { 'no-read-refused-in-service': 'fail' },
+    becomes: { 'outage-shorter-than-bound': 'fail', 'no-read-refused-in-service': 'fail' },
   },
   {
     what: 'the VM starts twice in one takeover',

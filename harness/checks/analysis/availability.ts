@@ -45,6 +45,8 @@ export interface EndpointAnalysis {
   closed: Closed | undefined
   /** A node's endpoint depends on its peers: it may refuse clients in a minority, and restart to rejoin. */
   nodesNeedEachOther: boolean
+  /** The user supplies the clients, which may pick nodes themselves or fail now and then on a healthy cluster. */
+  usersClients: boolean
 }
 
 /** The periods in which a cluster is right to serve no client. */
@@ -58,7 +60,7 @@ export interface Closed {
 export function analyzeEndpoints(
   facts: (view: ScenarioView) => EndpointFacts[],
   closed?: Closed,
-  { nodesNeedEachOther = false } = {},
+  { nodesNeedEachOther = false, usersClients = false } = {},
 ): EndpointAnalysis {
   const doorsIn = memoized(facts)
   const surfacesOf = memoized((view): Surface[] => doorsIn(view).flatMap(endpoint => surfacesAt(view, endpoint)))
@@ -113,6 +115,7 @@ export function analyzeEndpoints(
     toleratedIn: view => judged(view).tolerated,
     closed,
     nodesNeedEachOther,
+    usersClients,
   }
 }
 
@@ -137,9 +140,8 @@ export function unasked(
   view: ScenarioView,
   endpoints: EndpointAnalysis,
   so: (endpoint: EndpointFacts) => string,
-  spoke: (surface: Surface) => boolean = ({ readings }) => readings.length > 0,
 ): Finding[] {
-  const surfaces = endpoints.surfacesOf(view).filter(spoke)
+  const surfaces = endpoints.surfacesOf(view).filter(({ readings }) => readings.length > 0)
   return endpoints.doorsIn(view).flatMap(endpoint =>
     probesAt(endpoint)
       .filter(probe => !surfaces.some(surface => surface.door === endpoint && surface.probe === probe))

@@ -2,19 +2,43 @@
 import type { Measures, Outage, ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import type { EndpointAnalysis } from './availability.ts'
+import { partialOutagesOf } from './disturbances.ts'
+import { probeStreams, writeStream, type Stream } from './streams.ts'
 import { isStated } from './say.ts'
-import { longestOfEach, observedOutagesOf, type ObservedInterruption } from './observed-outages.ts'
+import { longestOfEach, observedOutagesOf, type ObservedInterruption, type Observer } from './observed-outages.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from './write-stalls.ts'
 
 /** `sightings` has the figure of every observer, `outages` the longest of those that stand for all clients. */
 export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes | undefined): Measures {
   const ofNodes = endpoints.surfacesOf(view).filter(({ door: endpoint }) => endpoint.node !== undefined)
   const stalled = writes ? writeOutages(view, endpoints, writes) : []
-  const served = observedOutagesOf(view, endpoints.servicesOf(view))
+  const partial = partialObservers(view, probeStreams(view, endpoints))
+  const services = endpoints.servicesOf(view).map(service => ({
+    ...service,
+    interruptions: [service, ...partial.filter(({ name }) => name === service.name)].flatMap(one => one.interruptions),
+  }))
+  const served = observedOutagesOf(view, services)
   return {
     outages: longestOfEach([...served, ...stalled.filter(({ ms }) => ms > 0)]),
     sightings: [...observedOutagesOf(view, endpoints.observersOf(view, ofNodes)), ...served, ...stalled],
   }
+}
+
+/** The streams that had a partial outage, as observers of it. */
+export function partialObservers(view: ScenarioView, streams: Stream[]): Observer[] {
+  return streams.flatMap(stream => {
+    const interruptions = partialOutagesOf(view, stream).map(({ from, to, faultAt, runs }) => ({
+      from,
+      to,
+      latestStart: Math.max(from, faultAt),
+      ms: to - from,
+      // The share may have been abnormal until the next failure was due.
+      errorMs: (to - (runs[0]?.to ?? from)) / runs.length,
+    }))
+    return interruptions.length > 0
+      ? { name: stream.surface?.id ?? stream.name, readings: stream.attempts, interruptions }
+      : []
+  })
 }
 
 /** The limit for writes: the write stall limit, or the outage limit if only that is stated. */
@@ -36,6 +60,9 @@ function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: W
     errorMs: usualMs,
     ...(afterClosed && endpoints.closed ? { countedFrom: endpoints.closed.until } : {}),
   }))
+  interruptions.push(
+    ...partialObservers(view, [writeStream(view, endpoints, writes)]).flatMap(one => one.interruptions),
+  )
   return observedOutagesOf(view, [{ name: 'writes', readings: acknowledged.map(t => ({ t })), interruptions }]).map(
     outage => ({
       ...outage,

@@ -1,121 +1,85 @@
-// Compares response times before and after the faults, to find a service that answers but has become slow.
+// Compares response times in each phase with the baseline, to find a service that answers but has become slow.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { promptMs, type EndpointAnalysis, type Surface } from './availability.ts'
-import { faultsOf } from './faults.ts'
+import { promptMs, type EndpointAnalysis } from './availability.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
+import { timelineOf, windowsOf } from './phases.ts'
 import { fromTo } from './say.ts'
-import { watchOf } from './watch.ts'
+import { during } from './sorted.ts'
+import { hasFailed, medianMs, probeStreams, type Attempt, type Stream } from './streams.ts'
+import { watchOf, type TimeWindow } from './watch.ts'
 
-/** A slowdown counts only if it exceeds both. A busy host or a more distant site can cause less. */
-const slower = { factor: 10, leastMs: 400 }
-/** Answers needed before and after the faults, so that a single slow one does not count. */
+/** A slowdown counts only if it exceeds all three. A busy host, a cold cache or a more distant site can cause less. */
+const slower = { factor: 10, leastMs: 400, forMs: 10_000 }
+/** Answers needed, so that a single slow one does not count. */
 const fewest = 5
 /** This rule as part of a check's statement. */
-export const asFastAsBefore =
-  `The median response time afterwards is at most ${slower.factor} times that before, or ${sayMs(slower.leastMs)}, ` +
-  `given ${fewest} responses on each side`
-
-/** For this long, every answer may be late. */
-const warmsUpMs = 10_000
+export const asFastAsBefore = `Responses do not stay more than ${slower.factor} times as slow as before the first fault`
 
 export const slowerAfterFailover: Tolerance = {
   name: 'slower-after-failover',
   allows:
-    `a median response time after recovery of up to ${sayMs(slower.leastMs)}, ` +
-    `or ${slower.factor} times that before the first fault`,
+    `response times of up to ${slower.factor} times the median before the first fault, or ${sayMs(promptMs)} ` +
+    `(${sayMs(slower.leastMs)} for probes after recovery), and slower ones for ${sayMs(slower.forMs)}`,
   reason: 'The service may now run at a site that is further away, with cold caches.',
 }
 
-export const warmingUp: Tolerance = {
-  name: 'warming-up',
-  allows: `answers that all take longer than ${sayMs(promptMs)}, for up to ${sayMs(warmsUpMs)} in a row`,
-  reason: 'A server that has just started is slow at first.',
-}
-
 export interface Latency {
-  broken: Finding[]
-  missing: Finding[]
-  tolerated: Tolerance[]
+  broken?: Finding[]
+  missing?: Finding[]
+  tolerated?: Tolerance[]
 }
 
 /** Surfaces that are slower than before. */
 export function slowed(view: ScenarioView, endpoints: EndpointAnalysis): Finding[] {
-  return latencyOf(view, endpoints).broken
+  return probeStreams(view, endpoints).flatMap(stream => latencyOf(view, stream).broken ?? [])
 }
 
-export function latencyOf(view: ScenarioView, { surfacesOf }: EndpointAnalysis): Latency {
-  const latency: Latency = { broken: [], missing: [], tolerated: [] }
-  const faults = faultsOf(view)
-  const first = Math.min(...faults.map(({ began }) => began))
-  const healed = Math.max(...faults.map(({ phases }) => phases['proven-healed'] ?? Infinity))
+export function latencyOf(view: ScenarioView, stream: Stream): Latency {
+  const { name, kind, surface, attempts, baseline } = stream
+  if (kind === 'tcp' || kind === 'ping' || kind === 'kept') return {}
   // After the watch, Haywire reads back and deletes records at full speed, which slows answers.
-  const { to } = watchOf(view)
-  // A server that has just started is slow at first.
-  const since = (healed + to) / 2
-  for (const { name, kind, readings } of surfacesOf(view)) {
-    if (kind === 'tcp' || kind === 'ping' || kind === 'kept') continue
-    const answers = readings.filter(({ t, value }) => value?.ok && t <= to)
-    const early = answers.filter(({ t }) => t < first)
-    const recent = answers.filter(({ t }) => t > since)
-    // If the watch was too short for enough of those, use the last answers since the first fault.
-    const late = recent.length >= fewest ? recent : answers.filter(({ t }) => t > first).slice(-fewest)
-    const [before, after] = [medianMs(early), medianMs(late)]
-    const allowedMs = Math.max(slower.leastMs, slower.factor * before)
-    const from = late[0]?.t ?? since
-    if (after > slower.leastMs && Math.min(early.length, late.length) < fewest)
-      latency.missing.push(
-        finding(
-          `${name} takes ${sayMs(after)} at the end, but there are too few answers to compare: ` +
-            `${early.length} before the first fault, ${late.length} after it`,
-          from,
-        ),
-      )
-    else if (after > allowedMs)
-      latency.broken.push(
-        tooLate(
-          { byMs: after - allowedMs, from, to },
-          violation(
-            `${name} to be about as fast as before the first fault, ${sayMs(before)}`,
-            `since ${sayMs(from)} it takes ${sayMs(after)}`,
-            from,
-          ),
-        ),
-      )
-    else {
-      if (after > 2 * before + 50) latency.tolerated.push(slowerAfterFailover)
-      for (const run of lateRuns(answers.slice(early.length), Math.max(promptMs, allowedMs || 0))) {
-        const stretch = { from: run[0]?.t ?? 0, to: run.at(-1)?.t ?? 0 }
-        if (stretch.to - stretch.from <= warmsUpMs) latency.tolerated.push(warmingUp)
-        else
-          latency.broken.push(
-            tooLate(
-              { byMs: medianMs(run) - promptMs, ...stretch },
-              violation(
-                `prompt answers`,
-                `every answer to ${name} was late ${fromTo(stretch.from, stretch.to)}, ` +
-                  `with a median of ${sayMs(medianMs(run))}`,
-                stretch.from,
-                stretch.to,
-              ),
-            ),
-          )
-      }
-    }
-  }
-  return latency
+  const watch = watchOf(view)
+  const answersIn = ({ from, to }: TimeWindow): Attempt[] =>
+    during({ from, to: Math.min(to, watch.to) }, attempts).filter(one => !hasFailed(one))
+  const beforeMs = medianMs(baseline) || 0
+  const lateMs = Math.max(promptMs, slower.factor * beforeMs)
+  const recoveredMs = surface ? Math.max(slower.leastMs, slower.factor * beforeMs) : lateMs
+  const recovered = windowsOf(view, ['recovered']).map(({ from, to }) => ({ from, to: Math.min(to, watch.to) }))
+  const periods = [
+    ...recovered.map(({ from, to }) => ({
+      answers: answersIn({ from: Math.min((from + to) / 2, to - slower.forMs), to }).filter(({ t }) => t >= from),
+      limitMs: recoveredMs,
+    })),
+    ...(surface ? [watch] : [...recovered, ...servedWithoutFaultedNode(view, stream)])
+      .flatMap(window => lateRuns(answersIn(window), lateMs))
+      .map(answers => ({ answers, limitMs: lateMs })),
+  ].flatMap(period => (period.answers.length < fewest ? [] : { ...period, ms: medianMs(period.answers) }))
+  const slow = periods.find(({ ms, limitMs }) => ms > limitMs)
+  if (!slow) return periods.some(({ ms }) => ms > 2 * beforeMs + 50) ? { tolerated: [slowerAfterFailover] } : {}
+  const [from, to] = [slow.answers[0]?.t ?? 0, slow.answers.at(-1)?.t ?? 0]
+  const took = `took ${sayMs(slow.ms)} ${fromTo(from, to)}`
+  // A client's first writes are its slowest, so even one of them sets no limit that is too low.
+  if (baseline.filter(one => !hasFailed(one)).length < (surface ? fewest : 1))
+    return { missing: [finding(`${name} ${took}, but has too few answers before the first fault to compare`, from)] }
+  const expected = `${name} to be about as fast as before the first fault, ${sayMs(beforeMs)}`
+  return { broken: [tooLate({ byMs: slow.ms - slow.limitMs, from, to }, violation(expected, `it ${took}`, from, to))] }
 }
 
-/** The runs of at least `fewest` answers in a row that each took longer than `limitMs`. */
-function lateRuns(answers: Surface['readings'], limitMs: number): Surface['readings'][] {
-  const runs: Surface['readings'][] = [[]]
+/** A client that picks nodes itself may wait for the faulted one, and a write may wait for a degraded replica. */
+function servedWithoutFaultedNode(view: ScenarioView, { picksNodes, node }: Stream): TimeWindow[] {
+  if (picksNodes || node !== undefined) return []
+  return timelineOf(view).phases.filter(
+    ({ name, episode }) => name === 'failed-over' && episode?.faults.every(({ effect }) => effect !== 'hurt'),
+  )
+}
+
+/** The lasting runs of answers that each took longer than `limitMs`. */
+function lateRuns(answers: Attempt[], limitMs: number): Attempt[][] {
+  const runs: Attempt[][] = [[]]
   for (const answer of answers)
     if (answer.end - answer.t > limitMs) runs.at(-1)?.push(answer)
     else if (runs.at(-1)?.length !== 0) runs.push([])
-  return runs.filter(run => run.length >= fewest)
-}
-
-function medianMs(answers: Surface['readings']): number {
-  return answers.map(({ t, end }) => end - t).toSorted((a, b) => a - b)[answers.length >> 1] ?? NaN
+  return runs.filter(run => (run.at(-1)?.t ?? 0) - (run[0]?.t ?? 0) > slower.forMs)
 }

@@ -129,16 +129,23 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
   return { made, lastAcknowledged, reads, unread, odd }
 }
 
-/** The periods in which clients kept trying to write, ignoring pauses up to `pauseMs`. */
+/** The periods in which clients kept trying to write, ignoring pauses that their pace explains. */
 export function loadOf(creates: Operation[], until: number): { from: number; to: number }[] {
   const stretches: { from: number; to: number }[] = []
+  const longestMs = Math.max(pauseMs, 3 * paceOf(creates))
   for (const { invoked, completed } of creates.toSorted((a, b) => a.invoked - b.invoked)) {
     const last = stretches.at(-1)
     const to = Math.min(completed, until)
-    if (last && invoked - last.to <= pauseMs) last.to = Math.max(last.to, to)
+    if (last && invoked - last.to <= longestMs) last.to = Math.max(last.to, to)
     else stretches.push({ from: invoked, to: Math.max(invoked, to) })
   }
   return stretches
+}
+
+/** The median time between the starts of two writes, in ms, but no more than `pauseMs`. */
+export function paceOf(creates: Operation[]): number {
+  const gaps = creates.slice(1).map(({ invoked }, index) => invoked - (creates[index] as Operation).invoked)
+  return Math.min(pauseMs, gaps.sort((a, b) => a - b)[gaps.length >> 1] ?? 0)
 }
 
 /** A client at any useful rate sends its next write within this time. */

@@ -109,7 +109,7 @@ export function defineHealth(system: string, read: (view: ScenarioView) => Healt
 }
 
 /** A node that was never asked is left out: a target may have no status command. */
-const healthOf = memoized((view): Health => {
+export const healthOf = memoized((view): Health => {
   const health = healthBySystem.get(view.run?.target?.system ?? '')?.(view)
   const nodes = new Map([...(health?.nodes ?? [])].filter(([, samples]) => samples.length > 0))
   return { sources: [], service: [], primaries: new Map(), ...health, nodes }

@@ -3,16 +3,18 @@ import type { MissedLimit } from '../../check.ts'
 import type { Interruption, Surface } from './availability.ts'
 import { tooLate, type Finding } from './findings.ts'
 import type { Operation } from './ledger.ts'
+import { during } from './sorted.ts'
 
 /** The errors of an attempt that got no answer. Every other error is a refusal. */
 const silent = /^(timeout|unreachable|unanswered|cannot ask.*)$/
 
 /** The first attempt of an interruption that was refused. */
 export function refusalIn({ surface, failed }: Interruption): Surface['readings'][number] | undefined {
-  return surface.readings.find(
-    ({ t, value, error }) =>
-      failed && t >= failed.first && t <= failed.last && (value ? !value.ok : !silent.test(error ?? '')),
-  )
+  return failed && during({ from: failed.first, to: failed.last }, surface.readings).find(isRefusal)
+}
+
+export function isRefusal({ value, error = '' }: Surface['readings'][number]): boolean {
+  return value ? !value.ok : !silent.test(error)
 }
 
 /** An overloaded host may explain an interruption that is `byMs` too long, but never a refusal. */

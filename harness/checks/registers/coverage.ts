@@ -23,6 +23,7 @@ export const coverageOf = memoized((view): { missing: Finding[]; observed: strin
     missing.push(finding(`no read succeeded after ${named(fault)} began`, fault.began))
   const never = reads.flatMap(([place, all]) => (all.some(({ outcome }) => outcome === 'ok') ? [] : place))
   if (answered > 0 && never.length > 0) missing.push(finding(`no read ever succeeded at ${listed(never.sort())}`))
+  missing.push(...notRecovered(view))
   const counts = `${answered} reads and ${acknowledged} acknowledged writes of ${registers.length} registers`
   return { missing, observed: [counts, ...silences(view)].join('; ') }
 })
@@ -34,6 +35,21 @@ export function placeOf(node: string | undefined): string {
 
 function readsByPlace(view: ScenarioView): [place: string, reads: RegisterOperation[]][] {
   return [...registersOf(view).reads].map(([node, reads]) => [placeOf(node), reads])
+}
+
+/** Operations that used to work, and no longer did at the end, say nothing about the recovered cluster. */
+function notRecovered(view: ScenarioView): Finding[] {
+  const kinds: [string, RegisterOperation[]][] = [
+    ['updates', registersOf(view).writes],
+    ...readsByPlace(view).map(([place, all]): [string, RegisterOperation[]] => [`reads at ${place}`, all]),
+  ]
+  return kinds.flatMap(([what, all]) => {
+    const worked = all.findLastIndex(({ outcome }) => outcome === 'ok')
+    const failed = all.slice(worked + 1)
+    const isHealed = faultsOf(view).every(fault => ended(fault) < (failed.at(-fewestReads)?.invoked ?? -Infinity))
+    if (worked < 0 || failed.length < fewestReads || !isHealed) return []
+    return finding(`the last ${failed.length} ${what} failed, although no fault was left`, failed[0]?.invoked ?? 0)
+  })
 }
 
 /** A node that refuses reads breaks no guarantee, but nothing is known about what it would have returned. */

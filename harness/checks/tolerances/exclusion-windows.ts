@@ -5,7 +5,7 @@ import type { Tolerance } from '../../tolerance.ts'
 import { nodesOf } from '../analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
 import { faultsAndFencingsOf } from '../analysis/fencings.ts'
-import { minorityMayRefuse, nodeIsDown } from './outages.ts'
+import { faultedNode } from './outages.ts'
 import type { Surface } from '../analysis/surfaces.ts'
 import { powerCycleMs, type TimeWindow } from '../analysis/watch.ts'
 
@@ -30,7 +30,7 @@ export function withItsNode(view: ScenarioView, { door: { node }, readings }: Su
       const exclusion = {
         from: fault.began,
         to,
-        tolerance: nodeIsDown,
+        tolerance: faultedNode,
         until: message('reason.was-back', '{node} was back', { node: fault.node }),
       }
       if (fault.effect !== 'restarted') return exclusion
@@ -48,7 +48,7 @@ export function inMinority(view: ScenarioView, { door: { node } }: Surface): Exc
     .map(fault => ({
       from: fault.began,
       to: ended(fault),
-      tolerance: minorityMayRefuse,
+      tolerance: faultedNode,
       until: message('reason.was-back', '{node} was back', { node: fault.node }),
     }))
 }

@@ -1,62 +1,36 @@
-// While other nodes serve, the time that a faulted node takes to serve again is recovery time, not an outage.
+// While other nodes serve, a failure on a node that is faulted or rejoining is recovery time, not an outage.
 import type { ScenarioView } from '../../check.ts'
-import type { Tolerance } from '../../tolerance.ts'
-import type { EndpointAnalysis, Interruption } from '../analysis/availability.ts'
-import { evidenceOf } from '../analysis/evidence.ts'
-import { ended, type FaultTimeline } from '../analysis/faults.ts'
-import { faultsAndFencingsOf } from '../analysis/fencings.ts'
+import type { Interruption } from '../analysis/availability.ts'
+import { nodesOf } from '../analysis/evidence.ts'
+import { windowsOf } from '../analysis/phases.ts'
+import { isTotal, type FailureRun, type Stream } from '../analysis/streams.ts'
+import type { TimeWindow } from '../analysis/watch.ts'
+import { settlesMs } from './outages.ts'
 
-export const othersServe: Tolerance = {
-  name: 'other-nodes-serve',
-  allows:
-    "no answer at a faulted node's own endpoint until the cluster is healthy again, " +
-    'if the endpoints of all nodes together meet the outage limit',
-  reason: 'A node that hangs, restarts or boots cannot answer. `limits.convergence` limits its recovery.',
-}
-
-/** Whether the interruption is that of a faulted node alone: clients of any node waited at most `limitMs` during it. */
-export function isOfFaultedNodeOnly(
-  view: ScenarioView,
-  endpoints: EndpointAnalysis,
-  interruption: Interruption,
-  limitMs: number,
-): boolean {
-  const { after, before, open } = interruption
-  return (
-    endpoints.nodesNeedEachOther &&
-    !open &&
-    faultsBeforeRejoining(view, interruption).length > 0 &&
-    endpoints
-      .servicesOf(view)
-      .flatMap(({ interruptions }) => interruptions)
-      .every(({ from, to, ms, errorMs }) => to <= after || from >= before || ms + errorMs <= limitMs)
-  )
-}
-
-/** The faults on the endpoint's node whose recovery contains the interruption: it ended with a healthy cluster. */
-export function faultsBeforeRejoining(view: ScenarioView, { surface, failed }: Interruption): FaultTimeline[] {
-  if (!failed) return []
-  const healthy = timesSeenHealthy(view)
+/** Whether the attempts went to such a node, or may have because their client picks nodes itself. */
+export function isOnFaultedNode(view: ScenarioView, stream: Stream, run: FailureRun): boolean {
   // The first attempt may have been in flight when the fault began.
-  const failedAt = surface.readings.find(({ t }) => t === failed.first)?.end ?? failed.first
-  return faultsAndFencingsOf(view).filter(
-    fault =>
-      fault.node === surface.door.node &&
-      fault.effect !== 'unharmed' &&
-      fault.began <= failedAt &&
-      failed.last <= (healthy.find(({ from }) => from > ended(fault))?.to ?? -Infinity),
-  )
+  const failed = { from: run.attempts[0]?.end ?? run.from, to: run.attempts.at(-1)?.t ?? run.to }
+  // Health is sampled from the probes, and the workload's clients reconnect a little later than those.
+  const nodes = faultedNodesIn(view, stream.surface ? failed : { ...failed, to: failed.to - settlesMs })
+  if (stream.picksNodes) return nodes.length > 0 && !isTotal(run)
+  return stream.endpoints.nodesNeedEachOther && nodes.some(node => node === stream.node)
 }
 
-/**
- * A health check may pass before a former primary has restarted as a standby. If the direction of replication is
- * checked next, the node has rejoined only when that holds too.
- */
-function timesSeenHealthy(view: ScenarioView): { from: number; to: number }[] {
-  const passed = evidenceOf(view).steps.filter(({ outcome }) => outcome === 'pass')
-  return passed.flatMap(({ check, t }, index) => {
-    const next = passed[index + 1]
-    if (check !== 'cluster-converges') return []
-    return { from: t, to: next?.check === 'standbys-follow-the-primary' ? next.t : t }
-  })
+/** The interruptions at a faulted node's endpoint during which clients of any node waited at most `limitMs`. */
+export function whileOthersServe(view: ScenarioView, stream: Stream, limitMs: number): Interruption[] {
+  const outages = stream.endpoints
+    .servicesOf(view)
+    .flatMap(({ interruptions }) => interruptions)
+    .filter(({ ms, errorMs }) => ms + errorMs > limitMs)
+  return stream.failures
+    .filter(run => isOnFaultedNode(view, stream, run) && !outages.some(one => one.from < run.to && one.to > run.from))
+    .flatMap(({ interruption }) => interruption ?? [])
+}
+
+/** The nodes that were between a fault and their recovery for this whole time. */
+export function faultedNodesIn(view: ScenarioView, { from, to }: TimeWindow): string[] {
+  return nodesOf(view).filter(node =>
+    windowsOf(view, ['faulted', 'failed-over', 'rejoining'], node).some(away => away.from <= from && to <= away.to),
+  )
 }

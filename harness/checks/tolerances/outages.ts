@@ -1,5 +1,37 @@
 // The tolerances that all outage checks share.
+import { noOutage } from '../../scenario.ts'
+import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
+
+/** Attempts may fail for this long before and after a service goes down or comes back. */
+export const settlesMs = 3000
+/** A longer gap is not a lost packet, which TCP resends after 1 s (RFC 6298). */
+export const packetMs = 1500
+/** Networks lose packets. This share of the attempts may go unanswered, and always this many. */
+export const lost = { share: 0.01, always: 3 }
+
+export const oneInterruption: Tolerance = {
+  name: 'one-interruption',
+  allows:
+    'one interruption when a fault begins and one when it ends, ' +
+    `with failed attempts up to ${sayMs(settlesMs)} around each; the second may always last ${sayMs(noOutage.limit)}`,
+  reason:
+    'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length.',
+}
+
+export const linkFlaps: Tolerance = {
+  name: 'link-flaps',
+  allows: `any interruption while link flaps are injected, and for ${sayMs(settlesMs)} after them`,
+  reason: 'Each flap drops the packets of clients, too. `limits.readGap` or `limits.outage` limits each gap.',
+}
+
+export const lostPacket: Tolerance = {
+  name: 'lost-packet',
+  allows:
+    `gaps of up to ${sayMs(packetMs)}, for at most ${lost.share * 100} % of the attempts or ${lost.always} times; ` +
+    "never a prompt refusal, except a single error of an endpoint's command or a register's client",
+  reason: 'Networks lose packets, and TCP sends a lost one again after 1 s (RFC 6298).',
+}
 
 export const noMajority: Tolerance = {
   name: 'nobody-may-serve',
@@ -7,16 +39,12 @@ export const noMajority: Tolerance = {
   reason: 'A cluster without a majority, or with only a stale standby, has to refuse clients to protect its data.',
 }
 
-export const nodeIsDown: Tolerance = {
-  name: 'node-is-down',
-  allows: "no answer at a node's own endpoint while a fault keeps that node off, frozen, stopped or unreachable",
-  reason: 'The fault itself takes that endpoint away. The endpoints of the other nodes are judged as usual.',
-}
-
-export const minorityMayRefuse: Tolerance = {
-  name: 'minority-may-refuse',
-  allows: "refusals at a node's own endpoint while a partition keeps that node in a minority",
-  reason: 'A node that cannot reach a majority cannot know whether its data is current.',
+export const faultedNode: Tolerance = {
+  name: 'faulted-node',
+  allows:
+    'failures on a faulted node until it has recovered: at its own endpoint, ' +
+    'and for up to half of the operations of a client that picks nodes itself',
+  reason: 'A node that is down, partitioned or rejoining cannot serve. The other nodes are judged as usual.',
 }
 
 export const lateDuringAudits: Tolerance = {
@@ -37,17 +65,4 @@ export const blockedPings: Tolerance = {
   reason: 'Many networks drop pings. Connections and requests are judged as usual.',
 }
 
-export const rejoiningNode: Tolerance = {
-  name: 'rejoining-node',
-  allows: 'an interruption at the endpoint of the faulted node while other nodes serve, within `limits.convergence`',
-  reason: 'A former primary restarts its service to become a standby.',
-}
-
-export const outageTolerances = [
-  noMajority,
-  nodeIsDown,
-  minorityMayRefuse,
-  lateDuringAudits,
-  presenterPause,
-  blockedPings,
-]
+export const outageTolerances = [noMajority, faultedNode, lateDuringAudits, presenterPause, blockedPings]

@@ -2,36 +2,19 @@
 import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
-import { primaryLost, verdictOn, viewOf, type Served } from '../served.ts'
+import { verdictOn, viewOf, type Served } from '../served.ts'
 
 const failover = { from: 10, to: 15 }
 const limits = { outageMs: 10_000 }
 const after = (...more: NonNullable<Served['requests']>): Served => ({ requests: [failover, ...more] })
 const twoLost = ['n1', 'n2'].map(node => ({ effect: 'off' as const, node, from: 10, to: 40 }))
-const ownEndpoint = (to: number, faults: Served['faults']): Served => ({
-  eachNode: true,
-  limits,
-  faults,
-  requests: [{ node: 'n1', from: 10, to }],
-})
-/** The fault on n1 is healed at 60 s, and the cluster is seen healthy at 90 s. */
 const recovering = (effect: 'off' | 'hurt', ...requests: NonNullable<Served['requests']>): Served => ({
   eachNode: true,
   limits,
   faults: [{ effect, node: 'n1', from: 10, to: 60 }],
   requests,
-  more: [
-    { t: 90_000, type: 'step', step: 's', phase: 'end', title: 'healthy', check: 'cluster-converges', outcome: 'pass' },
-  ],
 })
-/** The same, but n1 restarts at 70 s and again at `from`, and follows the primary only at 98 s. */
-const restarting = (from: number): Served => {
-  const served = recovering('hurt', { node: 'n1', from: 70, to: 73 }, { node: 'n1', from, to: from + 1, status: 503 })
-  const follows = { ...served.more?.[0], t: 98_000, step: 'd', check: 'standbys-follow-the-primary' } as HistoryEvent
-  return { ...served, more: [...(served.more ?? []), follows] }
-}
 const n1Until = (to: number) => ({ node: 'n1', from: 10, to })
-const partition = (...peers: string[]) => [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60, peers }]
 const pause = (from: number, to: number): HistoryEvent[] => [
   { t: from * 1000, type: 'pause', pause: 'p', phase: 'begin', undoes: 'power off n1' },
   { t: to * 1000, type: 'pause', pause: 'p', phase: 'end' },
@@ -46,25 +29,23 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
     { limits, faults: twoLost, requests: [{ from: 10, to: 49 }] },
     { limits, faults: twoLost, requests: [{ from: 10, to: 51 }] },
   ],
-  ['node-is-down', 'outage-shorter-than-bound', ownEndpoint(69, primaryLost), ownEndpoint(71, primaryLost)],
-  ['other-nodes-serve', 'outage-shorter-than-bound', recovering('off', n1Until(89)), recovering('off', n1Until(92))],
   [
-    'other-nodes-serve',
+    'faulted-node',
+    'outage-shorter-than-bound',
+    recovering('off', n1Until(89)),
+    recovering('off', n1Until(65), { node: 'n1', from: 80, to: 92 }),
+  ],
+  [
+    'faulted-node',
     'outage-shorter-than-bound',
     recovering('hurt', n1Until(65), { from: 10, to: 18 }),
     recovering('hurt', n1Until(65), { from: 10, to: 22 }),
   ],
   [
-    'other-nodes-serve',
+    'faulted-node',
     'outage-shorter-than-bound',
     recovering('hurt', n1Until(65)),
     recovering('hurt', { node: 'n2', from: 10, to: 65 }),
-  ],
-  [
-    'minority-may-refuse',
-    'outage-shorter-than-bound',
-    ownEndpoint(60, partition('n2', 'n3')),
-    ownEndpoint(60, partition('n2')),
   ],
   [
     'presenter-pause',
@@ -93,54 +74,41 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
   ['lost-packet', 'no-read-refused-in-service', after({ from: 30, to: 31.5 }), after({ from: 30, to: 32 })],
   ['lost-packet', 'no-read-refused-in-service', after(...gaps(20, 30, 40)), after(...gaps(20, 30, 40, 50))],
   [
-    'late-answer',
-    'no-read-refused-in-service',
-    after({ from: 30, to: 31, slowMs: 1200 }),
-    after({ from: 30, to: 33, slowMs: 2600 }),
-  ],
-  [
     'slower-after-failover',
     'no-read-refused-in-service',
     after({ from: 15, to: 110, slowMs: 390 }),
     after({ from: 15, to: 110, slowMs: 410 }),
   ],
   [
-    'warming-up',
+    'slower-after-failover',
     'no-read-refused-in-service',
-    after({ from: 15, to: 25, slowMs: 1000 }),
+    after({ from: 15, to: 25, slowMs: 1000 }, { from: 25, to: 110, slowMs: 100 }),
     after({ from: 15, to: 26, slowMs: 1000 }),
   ],
   [
-    'still-settling',
+    'one-interruption',
     'recovery-interrupts-nobody',
     { ...after({ from: 61, to: 64 }), limits: { recoveryGapMs: 1500 } },
     { ...after({ from: 61, to: 65 }), limits: { recoveryGapMs: 1500 } },
   ],
   [
-    'still-settling',
+    'faulted-node',
     'recovery-interrupts-nobody',
-    { requests: [{ from: 62.5, to: 70 }] },
-    { requests: [{ from: 63.5, to: 70 }] },
+    recovering('off', n1Until(64), { node: 'n1', from: 68, to: 80 }),
+    recovering('off', n1Until(64), { node: 'n1', from: 80, to: 90 }),
   ],
   [
-    'rejoining-node',
-    'recovery-interrupts-nobody',
-    { eachNode: true, requests: [{ node: 'n1', from: 70, to: 80 }] },
-    { eachNode: true, requests: [{ node: 'n2', from: 70, to: 80 }] },
+    'faulted-node',
+    'no-write-refused-in-service',
+    { eachNode: true, writes: [{ from: 10, to: 60, every: 2 }] },
+    { eachNode: true, writes: [2, 3].map(every => ({ from: 10, to: 60, every })) },
   ],
-  [
-    'rejoining-node',
-    'recovery-interrupts-nobody',
-    { eachNode: true, requests: [{ node: 'n1', from: 70, to: 80 }] },
-    { eachNode: true, requests: [{ from: 70, to: 80 }] },
-  ],
-  ['rejoining-node', 'no-read-refused-in-service', restarting(96), restarting(99)],
   ['writes-may-wait', 'no-write-fails', { writes: [failover] }, { writes: [{ ...failover, refused: true }] }],
   [
-    'writes-around-an-outage',
+    'one-interruption',
     'no-write-refused-in-service',
-    { writes: [failover, { from: 15.2, to: 15.4, refused: true }] },
-    { writes: [failover, { from: 15.8, to: 16, refused: true }] },
+    { writes: [failover, { from: 17.6, to: 17.8, refused: true }] },
+    { writes: [failover, { from: 18.4, to: 18.6, refused: true }] },
   ],
 ])('%s, in %s', (tolerance, check, inside, outside) => {
   expect(verdictOn(check, inside)).toMatchObject({ verdict: 'pass', tolerances: expect.arrayContaining([tolerance]) })
@@ -159,10 +127,10 @@ test('the outage that continues after a slow boot has restored quorum is no seco
   expect(slowBoot({ from: 10, to: 46 }, { from: 50, to: 58 })).toBe('fail')
 })
 
-test('an endpoint may be silent for 2 s when its probes stop', () => {
+test('an endpoint may be silent for 1.5 s when its probes stop', () => {
   const silentFrom = (from: number) => verdictOn('outage-shorter-than-bound', { requests: [{ from, to: 110 }] })
-  expect(silentFrom(108)).toMatchObject({ verdict: 'pass', tolerances: ['silent-at-the-end'] })
-  expect(silentFrom(107.5).verdict).toBe('unknown')
+  expect(silentFrom(108.5)).toMatchObject({ verdict: 'pass', tolerances: ['lost-packet'] })
+  expect(silentFrom(108).verdict).toBe('unknown')
 })
 
 test('a run that needs no tolerance lists none', () => {
@@ -178,4 +146,9 @@ test("'overloaded-host' explains lateness up to the measured delay, and never a 
   expect(verdictOn('outage-shorter-than-bound', { ...stood, requests: [{ from: 10, to: 23 }] }).verdict).toBe('fail')
   const refused = { ...after({ from: 30, to: 31, status: 500 }), host: { ...host, waitMs: 900 } }
   expect(verdictOn('no-read-refused-in-service', refused).verdict).toBe('fail')
+})
+
+test('late answers are an interruption only if nothing else is answered meanwhile', () => {
+  const late = (slowMs: number) => verdictOn('no-read-refused-in-service', after({ from: 30, to: 33, slowMs })).verdict
+  expect([1200, 2600].map(late)).toEqual(['pass', 'fail'])
 })

@@ -70,7 +70,7 @@ describe('lists-are-current', () => {
     ['one without a record of 4.9 s ago', 'isolate', [list('newer')], ['pass', 'replica-lag']],
     ['one without a record of 5.1 s ago', 'isolate', [list('older')], ['fail']],
     ['a record that is lost for good is no stale read', 'power-off', [list('lost')], ['pass']],
-    ['no list in a partition', 'isolate', [refused], ['pass', 'list-refused-in-partition']],
+    ['no list in a partition', 'isolate', [refused], ['unknown']],
     ['no list while a node is off', 'power-off', [refused], ['fail']],
     ['no samples', 'power-off', [], ['unknown']],
   ])('%s', (_, kind, events, expected) =>

@@ -95,13 +95,14 @@ test.each<[string, ScenarioView, unknown]>([
 })
 
 test.each([
-  ['after the fault began', 9, 'pass'],
-  ['before the fault began', 7, 'fail'],
-])('a command that needs 2 s to start is refused %s', (_, seconds, verdict) => {
+  ['after the fault began', 9, ['one-interruption']],
+  ['before the fault began', 7, undefined],
+])('a command that needs 2 s to start is refused %s', (_, seconds, tolerances) => {
   const refusal = { error: 'exit code 1', value: undefined }
   const samples = probe('command', slowStart).map(one => (one.t === seconds * 1000 ? { ...one, ...refusal } : one))
   const check = describedChecks.find(({ name }) => name === 'no-read-refused-in-service')
-  expect(check?.judge(viewWith({ request: 'command' }, samples))).toMatchObject({ verdict })
+  const judged = check?.judge(viewWith({ request: 'command' }, samples))
+  expect([judged?.verdict, judged?.tolerances]).toEqual(['pass', tolerances])
 })
 
 test('a run from before endpoints had expectations says how little it checked', () => {

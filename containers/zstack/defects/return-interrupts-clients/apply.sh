@@ -1,5 +1,5 @@
 #!/bin/sh
-# The interruption must exceed 3.5 s: a node may return right after the heal, when `still-settling` allows that much.
+# The interruption must exceed 3.5 s: a node may return right after the heal, when `one-interruption` allows that much.
 set -eu
 PYTHONPATH=/usr/lib/haywire python3 -B - <<'PYTHON'
 from replace import replace

@@ -39,5 +39,5 @@ export const endpoints = analyzeEndpoints(
     when: withoutQuorum,
     until: message('reason.quorum-was-back', 'quorum was back'),
   },
-  { nodesNeedEachOther: true },
+  { nodesNeedEachOther: true, usersClients: true },
 )

@@ -141,13 +141,14 @@ export const describedChecks: Check[] = [
   writesStallShorterThanLimit({
     statement: 'Writes never stall for longer than the limit.',
     writes: records,
+    endpoints,
     nobodyMayServe: view => ({
       surely: withoutQuorum(view),
       inDoubt: [],
     }),
   }),
   noReadRefusedInService({ door: endpoint, doors: endpoints }),
-  noWriteFails(records),
+  noWriteFails(records, endpoints),
   noWriteRefusedInService({
     statement: 'No write is rejected while the cluster is acknowledging others.',
     allWrites: [records],

@@ -80,6 +80,7 @@ export const ssmChecks: Check[] = [
       'While clients are writing and a server that may serve is up, the time between acknowledged accounts never ' +
       'exceeds the limit.',
     writes: accounts,
+    endpoints: vip,
     // No server may serve while only a stale standby is up.
     nobodyMayServe(view) {
       const { trials, doubts } = trialsOf(view)

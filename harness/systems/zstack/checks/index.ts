@@ -78,6 +78,7 @@ export const zstackChecks: Check[] = [
     statement:
       'While the cluster has quorum and clients are creating zones, the time between acknowledged zones never exceeds the limit.',
     writes: zones,
+    endpoints: managementVm,
     nobodyMayServe: view => ({ surely: closed(view), inDoubt: [] }),
   }),
   noReadRefusedInService({ door: endpoint, doors: managementVm }),

@@ -1,0 +1,129 @@
+// Groups a stream's failures into disturbances, each of which lasts until the share of failures is normal again.
+import type { ScenarioView } from '../../check.ts'
+import { isOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { settlesMs } from '../tolerances/outages.ts'
+import { ended, faultsOf } from './faults.ts'
+import { againstBaseline, fewestFailures, sayShare, type Share } from './shares.ts'
+import { tooLate, violation, type Finding } from './findings.ts'
+import { fromTo, type AppliedLimit } from './say.ts'
+import { during } from './sorted.ts'
+import { hasFailed, isTotal, type Attempt, type FailureRun, type Stream } from './streams.ts'
+import type { TimeWindow } from './watch.ts'
+
+export interface Disturbance extends TimeWindow {
+  stream: Stream
+  runs: FailureRun[]
+  /** when the last fault before it was requested; -Infinity if there is none */
+  faultAt: number
+  /** the lower end of its length */
+  provenMs: number
+  /** some attempts kept failing while others succeeded */
+  isPartial: boolean
+}
+
+/** If one backend of three is dead, this many successes in a row happen by chance once in 3,000 tries. */
+export const normalAfter = 20
+
+/** In order of time. Failures on a faulted node and during link flaps are left out. */
+export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[] {
+  const runs = stream.failures.filter(run => !isOnFaultedNode(view, stream, run) && !isInFlaps(view, run))
+  return [...Map.groupBy(runs, run => faultBefore(view, run))].flatMap(([faultAt, own]) =>
+    split(own, (chain, run) => isNormalIn(stream, { from: spanOf(chain).to, to: run.from }) || isRelapse(chain, run))
+      .flatMap(chain => (isPartial(stream, chain) ? [chain] : aroundLongest(chain)))
+      .map(chain => {
+        const span = spanOf(chain)
+        const last = chain.at(-1) as FailureRun
+        const provenMs = last.from + last.provenMs - span.from
+        return { ...span, stream, runs: chain, faultAt, provenMs, isPartial: isPartial(stream, chain) }
+      }),
+  )
+}
+
+/** Partial failure counts as an outage, unless the scenario degrades the cluster on purpose, as with packet loss. */
+export function partialOutagesOf(view: ScenarioView, stream: Stream): Disturbance[] {
+  if (view.begin?.promises?.includes('no-read-refused-in-service') === false) return []
+  return disturbancesOf(view, stream).filter(one => one.isPartial && one.faultAt > -Infinity)
+}
+
+/** The partial outages that missed the limit, and those that may have. */
+export function partialOutagesBeyond(
+  view: ScenarioView,
+  streams: Stream[],
+  { limit, said }: AppliedLimit,
+): { broken: Finding[]; missing: Finding[] } {
+  const long = streams.flatMap(stream => partialOutagesOf(view, stream)).filter(({ from, to }) => to - from > limit)
+  const found = (one: Disturbance): Finding =>
+    violation(`the share of failures to be normal again within ${said}`, sayDisturbance(one), one.from, one.to)
+  return {
+    broken: long
+      .filter(({ provenMs }) => provenMs > limit)
+      .map(one => tooLate({ byMs: one.provenMs - limit, from: one.from, to: one.to }, found(one))),
+    missing: long.map(found),
+  }
+}
+
+export function isInFlaps(view: ScenarioView, { from, to }: TimeWindow): boolean {
+  return faultsOf(view).some(fault => fault.effect === 'blips' && to >= fault.began && from <= ended(fault) + settlesMs)
+}
+
+/** Whether a time without failures is long enough to show that their share is back at the baseline. */
+export function isNormalIn({ attempts, baseline }: Stream, calm: TimeWindow): boolean {
+  const usual = shareOf(baseline)
+  const needed = Math.min(normalAfter, usual.failed > 0 ? usual.attempts / usual.failed : Infinity)
+  return calm.to - calm.from > settlesMs && during(calm, attempts).length > needed
+}
+
+export function shareOf(attempts: Attempt[]): Share {
+  return { failed: attempts.filter(hasFailed).length, attempts: attempts.length }
+}
+
+/** `writing records failed in 25 of 90 (28 %) attempts from 10 s to 40 s` */
+export function sayDisturbance({ stream, from, to }: Disturbance): string {
+  const share = shareOf(during({ from, to }, stream.attempts))
+  return `${stream.name} failed in ${sayShare(share)} attempts ${fromTo(from, to)}`
+}
+
+/** An attempt may have been in flight when the fault began. */
+function faultBefore(view: ScenarioView, { from, attempts: [first] }: FailureRun): number {
+  return faultsOf(view).findLast(({ began }) => began <= (first?.end ?? from))?.began ?? -Infinity
+}
+
+function split(runs: FailureRun[], beginsAnew: (chain: FailureRun[], run: FailureRun) => boolean): FailureRun[][] {
+  const chains: FailureRun[][] = []
+  for (const run of runs) {
+    const chain = chains.at(-1)
+    if (chain && !beginsAnew(chain, run)) chain.push(run)
+    else chains.push([run])
+  }
+  return chains
+}
+
+/** Everything fails again after the service had come back. */
+function isRelapse(chain: FailureRun[], run: FailureRun): boolean {
+  return isTotal(run) && run.from > ((chain.find(isTotal) ?? chain.at(-1))?.to ?? Infinity) + settlesMs
+}
+
+/** Failures away from the longest run are too many to be lost packets, and more than before the first fault. */
+function isPartial(stream: Stream, chain: FailureRun[]): boolean {
+  const main = longestOf(chain)
+  if (chain.length <= fewestFailures || chain.every(run => isNear(run, main))) return false
+  const rest = during(spanOf(chain), stream.attempts).filter(({ t }) => t < main.from || t >= main.to)
+  return againstBaseline(shareOf(rest), shareOf(stream.baseline)) === 'worse'
+}
+
+function aroundLongest(chain: FailureRun[]): FailureRun[][] {
+  const main = longestOf(chain)
+  return split(chain, ([first = main], run) => !isNear(first, main) || !isNear(run, main))
+}
+
+function isNear(run: TimeWindow, main: TimeWindow): boolean {
+  return run.to >= main.from - settlesMs && run.from <= main.to + settlesMs
+}
+
+function longestOf(runs: FailureRun[]): FailureRun {
+  return runs.reduce((longest, run) => (run.provenMs > longest.provenMs ? run : longest))
+}
+
+function spanOf(runs: FailureRun[]): TimeWindow {
+  return { from: runs[0]?.from ?? NaN, to: runs.at(-1)?.to ?? NaN }
+}

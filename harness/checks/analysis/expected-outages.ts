@@ -1,0 +1,79 @@
+// Decides which disturbance is the outage of a fault or of its heal. Clients must be served at all other times.
+import type { ScenarioView } from '../../check.ts'
+import { noOutage } from '../../scenario.ts'
+import { faultedNodesIn } from '../tolerances/faulted-node.ts'
+import { packetMs, settlesMs } from '../tolerances/outages.ts'
+import { isNormalIn, type Disturbance } from './disturbances.ts'
+import { ended, faultsOf } from './faults.ts'
+import { gapLimitOf } from './no-outage.ts'
+import { noticeMs } from './health.ts'
+import { healthOf, phaseAt } from './phases.ts'
+import { limitOf } from './say.ts'
+import type { Stream } from './streams.ts'
+
+/** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
+export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
+  // A heal is recorded when it has finished, so its interruption may begin earlier.
+  const heals = faultsOf(view).map(fault => Math.max(fault.began, ended(fault) - settlesMs))
+  const byTransition = Map.groupBy(
+    disturbances.filter(one => mayBeOutage(view, one)),
+    ({ from, faultAt }) => Math.max(faultAt, ...heals.filter(t => t <= from)),
+  )
+  return [...byTransition.values()].flatMap(own => own.sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, 1))
+}
+
+/** When the faults that were requested by `t` had all been healed, and the cluster could serve again. */
+export function healedAt(view: ScenarioView, { endpoints }: Pick<Stream, 'endpoints'>, t: number): number {
+  return Math.max(
+    ...faultsOf(view).flatMap(fault => (fault.began <= t ? ended(fault) : [])),
+    ...(endpoints.closed?.when(view) ?? []).flatMap(({ from, to }) => (from <= t ? to : [])),
+  )
+}
+
+/** Whether the stream asks a node that was faulted until then. */
+export function isReturning(view: ScenarioView, { node }: Stream, healed: number): boolean {
+  return faultedNodesIn(view, { from: healed - 1, to: healed - 1 }).some(faulted => faulted === node)
+}
+
+function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
+  const { stream, from, faultAt, runs, provenMs, isPartial } = disturbance
+  const isSilence = !isPartial && runs.every(({ refusals }) => refusals.length === 0)
+  const healed = healedAt(view, stream, faultAt)
+  if (faultAt === -Infinity || (!isSilence && mustNotNotice(view, stream))) return false
+  if (isPartial && !endsByItself(disturbance, healed)) return false
+  if (isAfterTakeover(view, disturbance, healed)) return false
+  if (from <= healed + settlesMs) return true
+  if (!stream.surface && phaseAt(view, from).name !== 'recovered') return true
+  // A limit that is meant for lost packets does not allow a refusal.
+  const limitMs = gapLimitOf(view, 'recoveryGapMs')?.limit ?? noOutage.limit
+  // A returning node may drop its clients as it rejoins, too briefly for its status to show it.
+  const rejoins = stream.endpoints.nodesNeedEachOther && isReturning(view, stream, healed) && from < healed + noticeMs
+  return provenMs <= limitMs && (isSilence || rejoins || limitMs > noOutage.limit)
+}
+
+/** A standby may restart to follow the new primary, but the new primary has no reason to stop serving. */
+function isAfterTakeover(
+  view: ScenarioView,
+  { stream, from, faultAt, provenMs }: Disturbance,
+  healed: number,
+): boolean {
+  const roles = healthOf(view).primaries.get(stream.node ?? '') ?? []
+  const roleAt = (t: number): string | undefined => roles.findLast(({ end }) => end <= t)?.state
+  const phase = phaseAt(view, from)
+  const isSettled = phase.name === 'failed-over' && from > phase.from + settlesMs && from < healed - settlesMs
+  return provenMs > packetMs && isSettled && roleAt(faultAt) === 'bad' && roleAt(from - settlesMs) === 'good'
+}
+
+/** A partial failure that lasts until the heal, or to the end, is a failover that never finished. */
+function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolean {
+  const hadTime = (runs[0]?.to ?? to) + settlesMs < healed
+  return isNormalIn(stream, { from: to, to: hadTime ? healed : Infinity })
+}
+
+/** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */
+function mustNotNotice(view: ScenarioView, { surface, node }: Stream): boolean {
+  if (!surface) return false
+  if ((limitOf(view, 'outageMs')?.limit ?? 0) <= packetMs) return true
+  const guaranteed = view.begin?.promises?.includes('reads-see-no-gap') === true && node === undefined
+  return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
+}

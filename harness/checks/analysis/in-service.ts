@@ -1,0 +1,142 @@
+// The rule for all operations: outside an outage, they fail no more often than before the first fault.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { faultedNodesIn, isOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { faultedNode, linkFlaps, lost, lostPacket, oneInterruption, packetMs } from '../tolerances/outages.ts'
+import { disturbancesOf, isInFlaps, shareOf } from './disturbances.ts'
+import { nodesOf } from './evidence.ts'
+import { sinceFault } from './faults.ts'
+import { finding, tooLate, violation, type Finding } from './findings.ts'
+import { latencyOf } from './latency.ts'
+import { phaseAt, timelineOf, windowsOf } from './phases.ts'
+import { fromTo } from './say.ts'
+import { againstBaseline, exceeds, sayShare, type Share } from './shares.ts'
+import { during } from './sorted.ts'
+import { isTotal, medianMs, type FailureRun, type Stream } from './streams.ts'
+import { outagesOfTransitions } from './expected-outages.ts'
+import { without, type TimeWindow } from './watch.ts'
+
+export interface ServiceFindings {
+  broken: Finding[]
+  missing: Finding[]
+  tolerated: (Tolerance | false)[]
+}
+
+export function judgeService(view: ScenarioView, streams: Stream[]): ServiceFindings {
+  const all = streams.flatMap(stream => [...failuresOf(view, stream), latencyOf(view, stream)])
+  return {
+    broken: all.flatMap(({ broken = [] }) => broken),
+    missing: all.flatMap(({ missing = [] }) => missing),
+    tolerated: all.flatMap(({ tolerated = [] }) => tolerated),
+  }
+}
+
+/** The failed attempts and the median response time in each phase: `healthy 0 of 20, 4 ms; faulted 9 of 9 (100 %)`. */
+export function sayPhases(view: ScenarioView, streams: Stream[]): string {
+  return [...Map.groupBy(timelineOf(view).phases, ({ name }) => name)]
+    .flatMap(([name, phases]) => {
+      const attempts = phases.flatMap(phase => streams.flatMap(stream => during(phase, stream.attempts)))
+      const ms = medianMs(attempts)
+      return attempts.length > 0 ? `${name} ${sayShare(shareOf(attempts))}${ms >= 0 ? `, ${sayMs(ms)}` : ''}` : []
+    })
+    .join('; ')
+}
+
+function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
+  const disturbances = disturbancesOf(view, stream)
+  const outages = outagesOfTransitions(view, disturbances)
+  const early = disturbances.flatMap(({ faultAt, runs }) => (faultAt === -Infinity ? runs : []))
+  const later = disturbances.flatMap(one => (one.faultAt === -Infinity || outages.includes(one) ? [] : one.runs))
+  const served = (windows: TimeWindow[]): number =>
+    windows.flatMap(one => without(one, outages)).reduce((sum, one) => sum + during(one, stream.attempts).length, 0)
+  const [degraded, recovered] = [
+    served(windowsOf(view, ['faulted', 'failed-over', 'rejoining'])),
+    served(windowsOf(view, ['recovered'])),
+  ]
+  const byPhase = Map.groupBy(later, ({ from }) => phaseAt(view, from).name === 'recovered')
+  const unended = outages.find(
+    ({ runs }) => runs.at(-1)?.attempts.at(-1)?.t === stream.attempts.at(-1)?.t && runs.some(isGap),
+  )
+  const isUnseen = unended ?? (degraded + recovered === 0 && stream.surface && stream.kind !== 'ping')
+  return [
+    beforeFaults(view, stream, early),
+    ...[...byPhase].flatMap(([isOver, runs]) => compared(view, stream, runs, isOver ? recovered : degraded, early)),
+    {
+      broken: stream.picksNodes ? beyondFaultedNodes(view, stream) : [],
+      missing: isUnseen ? [finding(`${stream.name} was not seen to succeed after the faults`)] : [],
+      tolerated: [
+        outages.length > 0 && oneInterruption,
+        stream.failures.some(run => isInFlaps(view, run)) && linkFlaps,
+        stream.failures.some(run => isOnFaultedNode(view, stream, run)) && faultedNode,
+      ],
+    },
+  ]
+}
+
+/** A healthy product refuses none of the requests that Haywire's own clients send. */
+function beforeFaults(view: ScenarioView, stream: Stream, runs: FailureRun[]): Partial<ServiceFindings> {
+  const share = shareOf(stream.baseline)
+  const refused = stream.endpoints.usersClients ? [] : runs.filter(isRefused)
+  if (refused.length > 0) return { broken: [failure(view, stream, refused, share)] }
+  const gap = runs.find(isGap)
+  if (!gap) return {}
+  const why = `${stream.name} failed ${fromTo(gap.from, gap.to)}, before any fault, so there is no steady baseline`
+  return { missing: [finding(why, gap.from, gap.to)] }
+}
+
+/** Refusals and unanswered attempts are compared separately, so that a lossy network excuses no error. */
+function compared(
+  view: ScenarioView,
+  stream: Stream,
+  runs: FailureRun[],
+  attempts: number,
+  early: FailureRun[],
+): Partial<ServiceFindings>[] {
+  return [...Map.groupBy(runs, isRefused)].map(([refused, own]) => {
+    const before = early.filter(run => isRefused(run) === refused)
+    const share = { failed: countOf(own), attempts: Math.max(attempts, countOf(own)) }
+    const isNoise = refused
+      ? share.failed === 1 && (stream.kind === 'registers' || stream.surface?.door.request === 'command')
+      : !own.some(isGap) && own.length <= Math.max(lost.always, lost.share * attempts)
+    if (isNoise) return { tolerated: [lostPacket] }
+    const isNewGap = own.some(before.length > 1 ? isTotal : isGap) && !before.some(isGap)
+    const usual = { failed: countOf(before), attempts: stream.baseline.length }
+    const result = isNewGap ? 'worse' : againstBaseline(share, usual)
+    const found = failure(view, stream, own, share)
+    if (result === 'worse') return { broken: [found] }
+    const why = `the baseline is too short to tell whether this is usual: ${found.parts?.observed}`
+    return result === 'normal' ? {} : { missing: [finding(why, ...found.at)] }
+  })
+}
+
+/** Clients spread their attempts unevenly, so the faulted nodes may always account for half of them. */
+function beyondFaultedNodes(view: ScenarioView, stream: Stream): Finding[] {
+  return windowsOf(view, ['failed-over', 'rejoining']).flatMap(({ from, to }) => {
+    const runs = stream.failures.filter(run => run.from >= from && run.from <= to && !isTotal(run))
+    const share = { failed: countOf(runs), attempts: during({ from, to }, stream.attempts).length }
+    const faulted = faultedNodesIn(view, { from, to: from }).length / nodesOf(view).length
+    return exceeds(share, Math.max(0.5, faulted)) ? failure(view, stream, runs, share) : []
+  })
+}
+
+function failure(view: ScenarioView, stream: Stream, runs: FailureRun[], share: Share): Finding {
+  const { from, to, refusals, attempts } = (runs.find(isGap) ?? runs[0]) as FailureRun
+  const found = violation(
+    'clients to be served outside an outage',
+    `${stream.name} failed in ${sayShare(share)} attempts, ` +
+      `against ${sayShare(shareOf(stream.baseline))} before the first fault; ` +
+      `first ${fromTo(from, to)} (${sinceFault(view, from)}): ${(refusals[0] ?? attempts[0])?.error ?? 'no answer'}`,
+    from,
+    to,
+  )
+  if (runs.some(isRefused)) return found
+  const byMs = Math.max(1, runs.reduce((sum, run) => sum + run.to - run.from, 0) - packetMs)
+  return tooLate({ byMs, from: runs[0]?.from ?? from, to: runs.at(-1)?.attempts.at(-1)?.end ?? to }, found)
+}
+
+const isRefused = ({ refusals }: FailureRun): boolean => refusals.length > 0
+
+const isGap = ({ provenMs }: FailureRun): boolean => provenMs > packetMs
+
+const countOf = (runs: FailureRun[]): number => runs.reduce((sum, { attempts }) => sum + attempts.length, 0)

@@ -1,0 +1,27 @@
+// Compares shares of failed operations, allowing for chance.
+
+export interface Share {
+  failed: number
+  attempts: number
+}
+
+/** Fewer failures than this give no rate. */
+export const fewestFailures = 3
+
+/** Whether more failed than the `expected` share explains, by three standard deviations. */
+export function exceeds({ failed, attempts }: Share, expected: number): boolean {
+  return failed > attempts * expected + 3 * Math.sqrt(attempts * expected * Math.max(0, 1 - expected))
+}
+
+/** `unclear` if the baseline has failures, but too few attempts to tell. */
+export function againstBaseline(share: Share, { failed, attempts }: Share): 'normal' | 'unclear' | 'worse' {
+  if (share.failed === 0) return 'normal'
+  if (failed === 0) return 'worse'
+  if (!exceeds(share, failed / attempts)) return failed < fewestFailures ? 'unclear' : 'normal'
+  return share.failed / share.attempts > (failed + 3 * Math.sqrt(failed)) / attempts ? 'worse' : 'unclear'
+}
+
+/** `25 of 90 (28 %)` */
+export function sayShare({ failed, attempts }: Share): string {
+  return `${failed} of ${attempts}${failed > 0 ? ` (${Math.max(1, Math.round((100 * failed) / attempts))} %)` : ''}`
+}

@@ -1,0 +1,145 @@
+// Everything that clients do, in one form: the requests of probes, the writes of records, and register operations.
+import type { ScenarioView } from '../../check.ts'
+import type { Writes } from '../../presentation.ts'
+import { registerOps } from '../../workload/register-ops.ts'
+import { packetMs } from '../tolerances/outages.ts'
+import { promptMs, type EndpointAnalysis, type Interruption, type Surface } from './availability.ts'
+import { evidenceOf, nodesOf } from './evidence.ts'
+import { attemptsOf } from './ledger.ts'
+import { isRefusal } from './refusals.ts'
+import { during } from './sorted.ts'
+import { firstFault } from './surfaces.ts'
+import type { TimeWindow } from './watch.ts'
+
+export interface Attempt {
+  t: number
+  end: number
+  /** absent if it succeeded */
+  error?: string
+}
+
+/** Consecutive failed attempts, from the start of the first to the next success. */
+export interface FailureRun extends TimeWindow {
+  attempts: Attempt[]
+  /** those that failed promptly; the others waited in vain, whatever their client calls that */
+  refusals: Attempt[]
+  /** the lower end of its length */
+  provenMs: number
+  interruption?: Interruption
+}
+
+/** One kind of operation at one place. */
+export interface Stream {
+  /** `the HTTP probe of vip`, `writing records` */
+  name: string
+  kind: Surface['kind'] | 'records' | 'registers'
+  /** the node that it always asks */
+  node: string | undefined
+  /** its client has no VIP or load balancer to go through */
+  picksNodes: boolean
+  endpoints: EndpointAnalysis
+  surface?: Surface
+  /** in order of their start */
+  attempts: Attempt[]
+  /** those that ended before the first fault */
+  baseline: Attempt[]
+  failures: FailureRun[]
+}
+
+/** Too many failures in a row to be a client's bad luck in picking a node. */
+export function isTotal({ attempts, provenMs }: FailureRun): boolean {
+  return attempts.length >= 10 && provenMs > packetMs
+}
+
+export const hasFailed = ({ error }: Attempt): boolean => error !== undefined
+
+const streamOfSurface = new WeakMap<Surface, Stream>()
+
+export function probeStreams(view: ScenarioView, endpoints: EndpointAnalysis): Stream[] {
+  return endpoints.surfacesOf(view).map(surface => {
+    const stream = streamOfSurface.get(surface) ?? probeStream(view, endpoints, surface)
+    streamOfSurface.set(surface, stream)
+    return stream
+  })
+}
+
+/** A write that is still in flight is left out. */
+export function writeStream(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes): Stream {
+  const attempts = attemptsOf(view, writes)
+    .filter(({ completed }) => completed < Infinity)
+    .map(({ invoked, completed, outcome, error }) => attemptOf(invoked, completed, outcome, error))
+  return clientStream(view, { name: `writing ${writes.thing}s`, kind: 'records', node: undefined, endpoints, attempts })
+}
+
+/** If a node refuses the operation while all are healthy, that depends on its role, and no single node is judged. */
+export function registerStreams(view: ScenarioView, endpoints: EndpointAnalysis, f: 'get' | 'set'): Stream[] {
+  const ops = evidenceOf(view).ops.filter(op => op.key !== undefined && op.f === registerOps[f])
+  const streams = [...Map.groupBy(ops, ({ node }) => node)].map(([place, own]) =>
+    clientStream(view, {
+      name: `${f === 'get' ? 'reading' : 'updating'} registers${place === undefined ? '' : ` at ${place}`}`,
+      kind: 'registers',
+      node: nodesOf(view).find(node => node === place),
+      endpoints,
+      attempts: own.map(({ t, tookMs = 0, phase, error }) => attemptOf(t, t + tookMs, phase, error)),
+    }),
+  )
+  const dependsOnRole = streams.some(({ baseline }) => baseline.length > 0 && baseline.every(hasFailed))
+  return streams.filter(({ node }) => node === undefined || !dependsOnRole)
+}
+
+/** The median response time of the attempts that succeeded; NaN if none did. */
+export function medianMs(attempts: Attempt[]): number {
+  const times = new Float64Array(attempts.filter(one => !hasFailed(one)).map(({ t, end }) => end - t)).sort()
+  return times[times.length >> 1] ?? NaN
+}
+
+/** Late answers are a matter of latency, unless nothing else was answered meanwhile: then the service hung. */
+function probeStream(view: ScenarioView, endpoints: EndpointAnalysis, surface: Surface): Stream {
+  const attempts = surface.readings.map(requestOf)
+  const failures = endpoints.silencesOf(view).flatMap((interruption): FailureRun[] => {
+    const { failed, before, answered, provenMs } = interruption
+    if (interruption.surface !== surface || !failed || (answered && provenMs <= packetMs)) return []
+    const own = during({ from: failed.first, to: failed.last }, surface.readings)
+    const refusals = own.filter(one => isRefusal(one) && one.end - one.t <= promptMs).map(requestOf)
+    return [{ from: failed.first, to: before, attempts: own.map(requestOf), refusals, provenMs, interruption }]
+  })
+  const { name, kind, door: endpoint } = surface
+  const baseline = baselineOf(view, attempts)
+  return { name, kind, node: endpoint.node, picksNodes: false, endpoints, surface, attempts, baseline, failures }
+}
+
+function requestOf({ t, end, value, error }: Surface['readings'][number]): Attempt {
+  if (value?.ok) return { t, end }
+  return { t, end, error: error ?? (value?.status === undefined ? 'not connected' : `http ${value.status}`) }
+}
+
+function attemptOf(t: number, end: number, outcome: string, error = 'no reason given'): Attempt {
+  return outcome === 'ok' ? { t, end } : { t, end, error }
+}
+
+function baselineOf(view: ScenarioView, attempts: Attempt[]): Attempt[] {
+  const to = firstFault(view)
+  return during({ from: -Infinity, to }, attempts).filter(({ end }) => end < to)
+}
+
+function clientStream(view: ScenarioView, head: Omit<Stream, 'picksNodes' | 'baseline' | 'failures'>): Stream {
+  const { attempts, endpoints } = head
+  const baseline = baselineOf(view, attempts)
+  const waitedMs = promptMs + (medianMs(baseline) || 0)
+  const closed = endpoints.closed?.when(view) ?? []
+  const failures: FailureRun[] = []
+  let run: FailureRun | undefined
+  for (const attempt of attempts) {
+    const { t, end, error } = attempt
+    if (run) run.to = t
+    if (error === undefined || closed.some(({ from, to }) => end >= from && t <= to)) run = undefined
+    else {
+      if (!run) failures.push((run = { from: t, to: t, attempts: [], refusals: [], provenMs: 0 }))
+      run.attempts.push(attempt)
+      run.provenMs = t - run.from
+      if (end - t <= waitedMs && !error.endsWith('timeout')) run.refusals.push(attempt)
+    }
+  }
+  const hasNoVip = endpoints.doorsIn(view).every(({ node }) => node !== undefined)
+  return { ...head, picksNodes: endpoints.usersClients && hasNoVip && head.node === undefined, baseline, failures }
+}
