@@ -61,6 +61,8 @@ export interface Measures {
   convergences?: Convergence[]
   /** what clients wrote, and how much of it survived */
   made?: Tally[]
+  /** ways in which the evidence is weaker than a pass suggests */
+  caveats?: string[]
 }
 
 export interface Outage {

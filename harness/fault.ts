@@ -16,6 +16,8 @@ export interface Fault<P = unknown> {
   custom?: { name: string; description: string }
   /** one line for the console and reports, such as `power off pg-1` */
   title: string
+  /** It only changes data. It is undone after all faults, and is not in the history, where it would excuse outages. */
+  isChange?: true
 }
 
 /** Whether a fault took effect (or was healed), with the evidence or the reason why not. */

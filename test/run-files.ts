@@ -1,5 +1,5 @@
 // A run's journal and history in a folder of its own.
-import { mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { onTestFinished } from 'vitest'
@@ -23,7 +23,8 @@ export function runFiles(): RunFiles {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const historyPath = join(folder, 'history.jsonl')
-  const faults = (): FaultEvent[] => readHistory(historyPath).filter(event => event.type === 'fault')
+  const faults = (): FaultEvent[] =>
+    existsSync(historyPath) ? readHistory(historyPath).filter(event => event.type === 'fault') : []
   return {
     folder,
     journal: new Journal(join(folder, 'journal.jsonl')),

@@ -50,6 +50,7 @@ function printTarget(target: Target, say: Say): void {
   for (const [command, booted] of Map.groupBy(nodes, node => afterBootOf(target, node.name)))
     if (command !== undefined)
       say(`after each boot of ${booted.map(node => node.name).join(', ')}, Haywire runs there: ${command.trim()}`)
+  for (const line of systemOf(target).plannedChanges?.(target) ?? []) say(line)
   if (!workload) return say('workload: none')
   const things = count(workload.perSecond, allWrites[0]?.thing ?? 'record')
   const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'

@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../harness/check.ts'
 import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
 import { powerOffKind } from '../../harness/faults/power-off.ts'
+import { caveatsOfChecks } from '../../harness/systems/checks.ts'
 
 const onSimulator = 'this run was on a simulator; the real product was not tested'
 
@@ -9,6 +10,8 @@ export function caveatsOf(view: ScenarioView): string[] {
   return [
     ...(view.run?.target?.simulator ? [onSimulator] : []),
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
+    ...caveatsOfChecks(view),
+    ...view.events.flatMap(event => (event.type === 'step' && event.isCaveat ? event.title : [])),
     ...durability(view),
     ...startedByHaywire(view),
     ...ignoredRules(view),

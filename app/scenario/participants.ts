@@ -34,6 +34,8 @@ import type { ReadingFound } from './readings.ts'
 import type { Session } from './session.ts'
 import { probesPast } from './steady.ts'
 import { afterFailover, afterLoss, readRecords } from './survivors.ts'
+import { Leases } from '../../harness/leases/lease.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
 
 /** Timeout for reading the table after recovery, and then repeating the entries that differ. */
 const readingLimitMs = 360_000
@@ -100,8 +102,9 @@ export function participantsIn(around: Around): Participant[] {
 }
 
 function observers({ session, facts, story, losses, promises: checks }: Around): Participant[] {
-  const { system, access, browser, history, context } = session
-  return system.observers({ access, browser, history, facts, story, checks }).map(observer => {
+  const { system, access, browser, history, journal, ownership, context } = session
+  const changes = new Leases({ access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) })
+  return system.observers({ changes, access, browser, history, facts, story, checks }).map(observer => {
     const failures: unknown[] = []
     return {
       begins: observer.name,

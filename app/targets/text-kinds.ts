@@ -4,7 +4,7 @@ import type { TextKind } from '../input/misreadings.ts'
 const commandKeys = new Set(
   `holds whole stop start once write read remove status on off freeze thaw cut mend entry set unset show command back
   isPrimary healthCheck here get readContent logIn useLogin logOut clientCommand wipe isEmpty replicatesFrom
-  register deregister renew versionCommand afterBoot`.split(/\s+/),
+  register deregister renew versionCommand afterBoot do undo`.split(/\s+/),
 )
 
 /** Names that the schema does not restrict. */

@@ -33,6 +33,14 @@ clientCommands:
   remove: |
     psql service=demo -qc "delete from haywire where name like '$HAYWIRE_PREFIX%';
       delete from registers where name like '$HAYWIRE_PREFIX%'"
+inSync:
+  settings:
+    command: psql -h /run/postgresql -U postgres -Atqc 'show work_mem'
+    change:
+      do: |
+        curl -sSf -X PATCH -d '{"postgresql": {"parameters": {"work_mem": "5MB"}}}' http://$HAYWIRE_ADDRESS:8008/config
+      undo: |
+        curl -sSf -X PATCH -d '{"postgresql": {"parameters": {"work_mem": null}}}' http://$HAYWIRE_ADDRESS:8008/config
 faults:
   switchover:
     do: /usr/local/sbin/switch-over

@@ -1,6 +1,7 @@
 // Adapts the `inSync` and `checks` of a cluster folder to its running containers.
 import { resolve } from 'node:path'
 import type { InspectionKeys, Source } from '../../harness/systems/described/inspections/keys.ts'
+import { withPipefail } from '../../harness/systems/described/inspections/read-command.ts'
 
 const filesAt = ['secret', 'password', 'ca', 'certificate', 'privateKey', 'passphrase']
 
@@ -10,7 +11,11 @@ export function placedInspections(
   folder: string,
   byClients: (command: string) => string,
 ): InspectionKeys {
-  return JSON.parse(JSON.stringify({ inSync, checks }), (key, value: unknown) => {
+  // The shell that runs a pipeline is the client machine's.
+  const items = Object.entries(inSync ?? {}).map(
+    ([name, item]) => [name, item.clientCommand ? withPipefail(item) : item] as const,
+  )
+  return JSON.parse(JSON.stringify({ inSync: inSync && Object.fromEntries(items), checks }), (key, value: unknown) => {
     if (typeof value !== 'string') return value
     if (key === 'clientCommand') return byClients(value)
     if (key === 'module') return resolve(folder, value)

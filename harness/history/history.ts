@@ -158,6 +158,8 @@ export type StepEvent = WithMessages & {
   seenLast?: string
   /** why the step was not checked: a reading that it needs failed even on the healthy cluster */
   unwatched?: string
+  /** its title says what a pass does not show */
+  isCaveat?: boolean
   /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */
   action?: { name: string; on: string }
   evidence?: Evidence[]

@@ -12,7 +12,7 @@ import { eventually, type PollResult } from '../time/eventually.ts'
 import { patientTimeoutMs, requireBoot, type Boot } from './boot.ts'
 import { awaitBoot, isOff, type FencedNodes } from './fenced-nodes.ts'
 import type { HealReport } from './heal.ts'
-import { noted, openLeases, type BootPhase, type JournalBoot } from './journal.ts'
+import { noted, openFaults, type BootPhase, type JournalBoot } from './journal.ts'
 import { bootLimitMs, faultLimitMs } from './limits.ts'
 
 /** As long as for `onNodes.start`. */
@@ -93,7 +93,7 @@ export class AfterBoot {
     await Promise.all(
       this.#watched.map(async node => {
         // The heal of its fault is still to come, or has reported why it failed.
-        if (lost.includes(node) || openLeases(this.#parts.journal.read()).some(({ fault }) => fault.node === node))
+        if (lost.includes(node) || openFaults(this.#parts.journal.read()).some(({ fault }) => fault.node === node))
           return
         try {
           // Days later, someone may have switched it off on purpose.
@@ -177,7 +177,7 @@ export class AfterBoot {
 
   async #run(node: string, boot: Boot, signal: AbortSignal): Promise<void> {
     const { access, journal, history } = this.#parts
-    const situation = [node, boot.id, ...openLeases(journal.read()).map(({ id }) => id)].join(' ')
+    const situation = [node, boot.id, ...openFaults(journal.read()).map(({ id }) => id)].join(' ')
     const failure = this.#failures.get(situation)
     if (failure) throw failure
     this.#journal(node, 'owed')

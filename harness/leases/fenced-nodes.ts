@@ -4,7 +4,7 @@ import type { FaultKind } from '../fault.ts'
 import { messageOf } from '../text/error-text.ts'
 import { limited } from '../time/deadline.ts'
 import { eventually, type PollResult } from '../time/eventually.ts'
-import { noted, openLeases, type Healer, type Journal } from './journal.ts'
+import { noted, openFaults, type Healer, type Journal } from './journal.ts'
 import { bootLimitMs, faultLimitMs, inspectionTimeoutMs, powerEveryMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 
@@ -27,7 +27,7 @@ export async function fencedNodesOf(
   kinds: Readonly<Record<string, FaultKind>>,
 ): Promise<string[]> {
   const state = journal.read()
-  const faults = openLeases(state).map(({ fault }) => fault)
+  const faults = openFaults(state).map(({ fault }) => fault)
   const ours = faults.filter(({ kind, parameters }) => kinds[kind]?.effect(parameters) === 'off')
   const unsure = by === 'guardian' && faults.length > 0 ? state.powered : []
   using limit = limited(inspectionTimeoutMs(access.target))

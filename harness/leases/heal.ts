@@ -58,7 +58,7 @@ export class NotHealed extends Error {
 /** Heals every open lease that `only` accepts, and continues past errors. */
 export async function healOpenLeases(
   healing: Healing,
-  { only = () => true, signal }: { only?: (lease: { id: string }) => boolean; signal?: AbortSignal } = {},
+  { only = () => true, signal }: { only?: (lease: { id: string; fault: Fault }) => boolean; signal?: AbortSignal } = {},
 ): Promise<HealReport> {
   const report: HealReport = { healed: [], left: [] }
   for (const { id, fault } of openLeases(healing.journal.read()).filter(only)) {
@@ -113,7 +113,7 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
 async function healFaults(healing: Healing, signal: AbortSignal | undefined): Promise<HealReport> {
   const fenced = await fencedNodesOf(healing, healing.kinds)
   const switched = await Promise.allSettled(fenced.map(node => powerOn(node, healing, signal)))
-  const report = await healOpenLeases(healing, { signal })
+  const report = await healOpenLeases(healing, { only: ({ fault }) => !fault.isChange, signal })
   const lost: string[] = []
   for (const [index, node] of fenced.entries())
     try {
@@ -127,7 +127,9 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
       lost.push(node)
     }
   const { healed, left } = await new AfterBoot(healing).onAll(lost, signal)
-  return { healed: [...report.healed, ...healed], left: [...report.left, ...left] }
+  // Undoing a change needs a cluster that works.
+  const changes = await healOpenLeases(healing, { only: ({ fault }) => fault.isChange === true, signal })
+  return { healed: [...report.healed, ...healed, ...changes.healed], left: [...report.left, ...left, ...changes.left] }
 }
 
 /** Runs the follow-up actions without leases, as the run is no longer being judged. */
@@ -263,6 +265,7 @@ export async function healLease(
   const note = (phase: FaultPhase, detail: string, tookMs?: number): void => {
     if (phase === 'healed' || phase === 'proven-healed')
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
+    if (fault.isChange) return
     noted(() =>
       history.append({
         type: 'fault',

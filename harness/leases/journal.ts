@@ -164,6 +164,11 @@ export function openLeases({ leases }: JournalState): JournalLease[] {
   return leases.filter(({ phase }) => !['requested', 'cancelled', 'proven-healed'].includes(phase)).reverse()
 }
 
+/** The same without changes to data, which harm no node. */
+export function openFaults(state: JournalState): JournalLease[] {
+  return openLeases(state).filter(({ fault }) => !fault.isChange)
+}
+
 /** The nodes on which `afterBoot` is still to run. */
 export function owedAfterBoot({ boots = [] }: JournalState): string[] {
   return boots.filter(({ isOwed }) => isOwed).map(({ node }) => node)
@@ -236,7 +241,7 @@ export function parseJournal(text: string): JournalState {
 
   function takeLease(entry: JournalEntry & { type: 'lease' }): void {
     if (entry.phase === 'requested') {
-      faultsEndMs = Math.max(faultsEndMs, Date.parse(entry.deadlineUtc))
+      if (!entry.fault.isChange) faultsEndMs = Math.max(faultsEndMs, Date.parse(entry.deadlineUtc))
       leases.set(entry.id, {
         id: entry.id,
         fault: entry.fault,

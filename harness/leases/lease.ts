@@ -402,7 +402,8 @@ class OpenLease implements Lease {
     detail: string,
     more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description'> = {},
   ): void {
-    const { node } = this.fault
+    const { node, isChange } = this.fault
+    if (isChange) return
     this.#options.history.append({
       type: 'fault',
       id: this.id,

@@ -86,3 +86,7 @@ export function convergences(view: ScenarioView): Convergence[] {
 export function made(view: ScenarioView): Tally[] {
   return measured(view).flatMap(measures => measures.made ?? [])
 }
+
+export function caveatsOfChecks(view: ScenarioView): string[] {
+  return measured(view).flatMap(measures => measures.caveats ?? [])
+}

@@ -6,6 +6,7 @@ import type { Facts } from '../history/facts.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import type { Story } from '../steps/story.ts'
 import type { Target } from '../target.ts'
+import type { Leases } from '../leases/lease.ts'
 
 /** If an observer rejects, the scenario goes on but is inconclusive. */
 export interface Observer {
@@ -29,6 +30,8 @@ export interface ObserverParts<T extends Target = Target> {
   /** the latest samples of the probes */
   facts: Facts
   story: Story
+  /** journals and makes changes to data, which the observer must undo when it stops */
+  changes: Pick<Leases, 'inject'>
   /** the ids of the checks that judge the scenario on this target */
   checks: string[]
 }

@@ -117,6 +117,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   noted(target: T): Omit<RunEvent['target'], keyof Target>
   /** what a person needs to know of a target besides its nodes, in a few words: `VIP 10.0.0.12` */
   described(target: T): string
+  /** for `--plan`: what its observers change on the cluster, and how that is undone */
+  plannedChanges?(target: T): string[]
   /** absent if its logs are not read */
   log?(target: T): ProductLog
   /** the labels that its readings look for */

@@ -75,7 +75,9 @@ export function faultContract({ title, kind, open, ready, skip, timeoutMs = 60_0
         await lease.heal()
         expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
         expect(files.phases()).toEqual(
-          ['requested', 'proven', 'healed', 'proven-healed'].map(phase => `${phase} ${recordedName(fault)}`),
+          fault.isChange
+            ? []
+            : ['requested', 'proven', 'healed', 'proven-healed'].map(phase => `${phase} ${recordedName(fault)}`),
         )
         expect(await leases.putInForce()).toEqual([])
         expect(openLeases(files.journal.read())).toEqual([])

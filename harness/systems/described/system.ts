@@ -24,10 +24,12 @@ import { setup } from './setup.ts'
 import { describedTargetSchema } from './target-schema.ts'
 import type { DescribedTarget } from './target.ts'
 import { ActiveActive } from './topology/active-active.ts'
+import { commandsCanFail, doubtingWrites } from './checks/commands-can-fail.ts'
+import { plannedChanges } from './inspections/change.ts'
 
 export const described = systemWith<Described, DescribedTarget>({
   name: 'described',
-  checks: describedChecks,
+  checks: [...describedChecks.map(doubtingWrites), commandsCanFail],
   ...presentation,
   targetSchema: describedTargetSchema,
   setup,
@@ -43,6 +45,7 @@ export const described = systemWith<Described, DescribedTarget>({
   observers: parts => features.flatMap(feature => feature.observers?.(parts) ?? []),
   described: ({ nodes, doors: endpoints }) =>
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
+  plannedChanges,
   mayFence: true,
   record: {
     script: join(import.meta.dirname, 'on-node/flight-look.py'),

@@ -9,6 +9,7 @@ import { stopNode, stopNodeKind } from '../../../harness/systems/described/fault
 import { faultContract } from '../../faults/contract.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
+import { changeOf, inSyncChangeKind } from '../../../harness/systems/described/inspections/change.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-described-'))
 const stopped = join(folder, 'stopped')
@@ -78,4 +79,13 @@ faultContract({
     await localShell.run(`(${start}) >/dev/null 2>&1`)
     return { access, fault: killService('primary-node', service, start), inForce: async () => running().length === 0 }
   },
+})
+faultContract({
+  title: 'a file that stands for a licence',
+  kind: inSyncChangeKind,
+  open: async () => ({
+    access,
+    fault: changeOf('licence', { do: `touch ${folder}/licence`, undo: `rm -f ${folder}/licence` }, 'primary-node'),
+    inForce: async () => existsSync(join(folder, 'licence')),
+  }),
 })

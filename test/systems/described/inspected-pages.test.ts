@@ -96,6 +96,30 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     expect(one && other && Buffer.compare(one, other) === 0).toBe(isHidden)
   })
 
+  const showing = (html: string, source: Source = {}) =>
+    sessionAt(`/show/${encodeURIComponent(html)}`, source).read({}, untilEnd())
+  const late = (html: string): string =>
+    `<p id=a>Loading...<script>setTimeout(() => a.outerHTML = '${html}', 1200)</script>`
+
+  test.each([
+    ['<strong>n2</strong>: OFFLINE<p>Leader<em style=margin:9px>n1</em>', { text: 'n2: OFFLINE Leader n1' }],
+    ['<p style=text-transform:uppercase>offline', { text: 'offline', styled: 'OFFLINE' }],
+    [late('OFFLINE'), { text: 'OFFLINE', incomplete: undefined }],
+    ['Nodes<iframe src=/down></iframe>', { failure: 'has a frame, /down, that answered 503' }],
+    [
+      'Nodes<script>fetch("/down").then(one => one.text())</script>',
+      { incomplete: 'lacks data, because /down answered 503' },
+    ],
+  ])('the page %s', async (html, output) => {
+    expect(await showing(html)).toMatchObject(output)
+  })
+
+  test('a login form is awaited behind a splash screen, and its text is kept as a negative control', async () => {
+    const form = '<form onsubmit="this.outerHTML = `Nodes`"><label>Word <input></label></form>'
+    const source = { loginSteps: [{ fill: 'Word', with: 'a', enter: true }], expect: ['Nodes'] }
+    expect(await showing(late(form), source)).toMatchObject({ text: 'Nodes', loginPage: 'Word' })
+  })
+
   test('a module reads a page behind HTTP authentication', async () => {
     const session = sessionAt('/basic', { login: { user: 'admin', password }, module: 'shout.mjs' })
     expect((await session.read({}, untilEnd())).text).toBe('WELCOME')

@@ -10,12 +10,13 @@ import { lookAtItem } from '../../../harness/systems/described/inspections/in-sy
 import { lookAtCheck } from '../../../harness/systems/described/inspections/named-check.ts'
 import { trials } from '../../../harness/systems/described/inspections/setup.ts'
 import { placesOf, Sources } from '../../../harness/systems/described/inspections/sources.ts'
-import { hasWords } from '../../../harness/systems/described/inspections/text.ts'
+import { hasWords, nodeIn } from '../../../harness/systems/described/inspections/text.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
 import { trioWith } from './trio.ts'
+import { confirmed } from '../../../harness/systems/described/inspections/confirmed.ts'
 
 function accessWith(key: 'checks' | 'inSync', entry: object): Access<DescribedTarget> {
   const target = trioWith(
@@ -36,6 +37,10 @@ async function tried(key: 'checks' | 'inSync', entry: object): Promise<string> {
   return String(said).replaceAll(/digest \w+/g, 'digest D')
 }
 
+const printedError = (key: string, error: string): string =>
+  `FAILS \`${key}.it\` has checked nothing. n1 printed an error, but reported success: ` +
+  `fix it, and add \`expect\`. It showed "${error}"`
+
 test.each([
   ['checks', { command: 'a', url: 'http://NODE/' }, 'needs exactly one of'],
   ['checks', { command: 'a', steps: [{ click: 'b' }] }, 'does not apply to a `command`'],
@@ -46,6 +51,7 @@ test.each([
   ['checks', { command: 'a', on: 'primary', when: 'no-quorum' }, 'without quorum there is no primary'],
   ['checks', { url: 'http://127.0.0.1/', on: 'primary' }, 'is read only once'],
   ['checks', { page: 'http://NODE/', expect: 'a', loginSteps: [{ fill: 'Password', with: 'b' }] }, 'is a secret'],
+  ['inSync', { clientCommand: 'a', change: { do: 'b', undo: 'c' } }, 'read on at least two nodes'],
   ['inSync', { page: 'http://NODE/' }, 'needs `expect` or `only`'],
   ['inSync', { command: 'a', exitCode: 'any' }, 'equal errors would count as in sync'],
 ] as const)('%s refuses %j', (key, entry, message) => {
@@ -84,6 +90,13 @@ test.each([
   [{ command: 'echo ok; exit 1', expect: 'ok' }, 'FAILS n1 and n2 exited 1: "ok"\n| ok'],
   [{ command: 'echo FAILED token=abc', absent: 'FAILED' }, 'FAILS n1 and n2 showed "FAILED token=…"\n| FAILED token=…'],
   [{ command: 'false | cat', absent: 'ERROR' }, 'FAILS n1 and n2 showed nothing'],
+  [
+    { command: 'echo not healthy', expect: 'healthy' },
+    'FAILS n1 and n2 did not show "healthy", but "not healthy"\n| not healthy',
+  ],
+  [{ command: 'printf "waiting\\rready"', expect: 'ready', absent: 'waiting' }, 'as expected on n1 and n2\n| ready'],
+  [{ command: 'echo Error: no socket >&2', absent: 'OFFLINE' }, printedError('checks', 'Error: no socket')],
+  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'as expected on n1 and n2\n| error: 0'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
   [
     { command: 'true', when: 'no-quorum' },
@@ -108,6 +121,12 @@ test.each([
   ],
   [{ command: 'echo gone >&2', on: ['n1'] }, 'FAILS n1 gave no line to compare: "gone"'],
   [{ command: 'echo a; exit 1' }, 'FAILS n1 exited 1; n2 exited 1'],
+  [{ clientCommand: 'false | wc -l' }, 'FAILS the command exited 1'],
+  [{ command: 'echo NOAUTH Authentication required.' }, printedError('inSync', 'NOAUTH Authentication required.')],
+  [{ command: 'md5sum /dev/null; echo a', only: '^a' }, '1 line with the digest D, on n1 and n2\n| a'],
+  [{ command: 'true | md5sum; echo a', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
+  [{ command: 'printf "a\\n\\033[1mon $HAYWIRE_NODE"', ignore: '^on' }, '1 line with the digest D, on n1 and n2\n| a'],
+  [{ command: 'printf "a%200s" $HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"… n1" +"… n2"'],
   [{ command: 'false | wc -l' }, 'FAILS n1 exited 1; n2 exited 1'],
   [{ command: 'true | sha256sum', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
   [{ command: 'printf "\\377"', on: ['n1'] }, 'FAILS n1 gave something that is not text: pipe it through sha256sum'],
@@ -159,3 +178,42 @@ test.skipIf(!findBrowser())(
     expect(Buffer.from((await taker.notes[0]?.picture?.()) ?? []).toString('latin1', 1, 4)).toBe('PNG')
   },
 )
+
+test.each([
+  ['[ db-1 ]', 'db-1.example.com'],
+  ['db-1.example.org', undefined],
+  ['web', undefined],
+  ['web.west', 'web.west'],
+])('%s names the node %s', (text, node) => {
+  expect(
+    nodeIn(
+      text,
+      ['db-1.example.com', 'web.east', 'web.west'].map(name => ({ name, addresses: {} })),
+    ),
+  ).toBe(node)
+})
+
+test.each([
+  ['checks', '', { expect: 'Acme' }, true],
+  ['checks', '', { absent: 'OFFLINE' }, true],
+  ['inSync', '', {}, true],
+  ['checks', '', { expect: 'Sign in' }, false],
+  ['checks', 'n1,n2', { absent: 'OFFLINE' }, false],
+] as const)('%s on a login form beside %j, with %j, has checked nothing: %s', async (key, beside, keys, isEmpty) => {
+  const server = createServer((_, response) => response.end(`Acme ${beside} <input type="password"> Sign in`))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const said = await tried(key, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, ...keys })
+  expect(said).toMatch(isEmpty ? /^FAILS .* has checked nothing.* has a login page that passes too/ : /^as expected/)
+})
+
+test.each([
+  ['one bad reading', (count: number) => count !== 2, true],
+  ['two bad readings of three', (count: number) => count % 3 === 1, false],
+])('whether an assertion can pass with %s', async (_, isGood, passes) => {
+  let count = 0
+  const look = confirmed(async () => ({ value: undefined, satisfied: isGood((count += 1)), observed: '' }))
+  const polls: boolean[] = []
+  while (polls.length < 20) polls.push((await look(untilEnd())).satisfied)
+  expect(polls.includes(true)).toBe(passes)
+})

@@ -18,6 +18,7 @@ import {
   statusNamesThePrimary,
 } from './shown-primary.ts'
 import { topics } from './topics.ts'
+import { inSyncChangeKind } from './change.ts'
 
 const checks = [nodesStayInSync, ...new Set(Object.values(checkByMoment)), statusNamesThePrimary]
 
@@ -44,6 +45,7 @@ export const inspections: Feature = {
   probes: shownPrimaryProbes,
   presenters: { [shownPrimaryProbe]: presentShownPrimary },
   observers: parts => ((parts.access.target.inSync ?? parts.access.target.checks) ? [new Inspector(parts)] : []),
+  faults: [inSyncChangeKind],
   checks,
   rules: {
     ...ruleFor(

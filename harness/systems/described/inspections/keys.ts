@@ -49,6 +49,14 @@ export interface SyncedItem extends Source {
   confidential?: boolean
   /** default: every node that is not a witness */
   on?: string[]
+  /** it is made while a node is away, must reach every node, and is then undone */
+  change?: ItemChange
+}
+
+/** Commands that run on the primary. */
+export interface ItemChange {
+  do: string
+  undo: string
 }
 
 export const moments = ['before', 'during', 'after', 'no-quorum'] as const

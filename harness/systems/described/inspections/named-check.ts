@@ -8,7 +8,9 @@ import type { NamedCheck } from './keys.ts'
 import { OnlyTimeouts, picturedNow, type Output } from './output.ts'
 import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
 import { placeName, placesOf, readEach, type Sources } from './sources.ts'
-import { hasWords, nearestLine, primaryIn, printable, quoted } from './text.ts'
+import { affirms, hasWords, nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+import { displayed } from '../../../text/displayed-text.ts'
+import { nothingChecked, whyEmptyProof } from './empty-proof.ts'
 
 /** The nodes that can be asked. */
 export interface Reach {
@@ -55,10 +57,10 @@ export async function lookAtCheck(
   }
   const results = await readEach(check, places, async place => {
     const output = await sources.read(`checks.${name}`, check, place, signal)
-    const shown = asEvidence(sources.redacted(printable(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
+    const shown = asEvidence(sources.redacted(displayed(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
     const problem = problemIn(check, output, { place, shown, nodes: sources.target.nodes })
     const picture = problem === undefined ? output.picture : await picturedNow(output.picture)
-    return { where: placeName(check, place), output, shown, problem, picture }
+    return { where: placeName(check, place), place, output, shown, problem, picture }
   })
   const wrong = results.filter(({ problem }) => problem !== undefined)
   // A step keeps only its last notes.
@@ -71,6 +73,12 @@ export async function lookAtCheck(
       ? Array.from(byProblem, ([problem, all]) => `${listed(all.map(({ where }) => where))} ${problem}`).join('; ')
       : `as expected on ${listed(results.map(({ where }) => where))}`
   if (wrong.length > 0 && wrong.every(({ output }) => output.timedOut)) throw new OnlyTimeouts(observed)
+  for (const { where, place, output, shown } of wrong.length > 0 ? [] : results) {
+    const { nodes } = sources.target
+    const holdsOn = (text: string): boolean => problemIn(check, { text }, { place, shown, nodes }) === undefined
+    const why = whyEmptyProof(check, output, { place, nodes, holdsOn, needsAll: check.absent !== undefined })
+    if (why !== undefined) throw nothingChecked(`checks.${name}`, sources.redacted(`${where} ${why}`), shown)
+  }
   const primary = places[0]?.primary
   return {
     value: undefined,
@@ -82,17 +90,18 @@ export async function lookAtCheck(
 /** Completes the sentence `node-1 …`; undefined if the output is as expected. `shown` has no secrets. */
 export function problemIn(
   { expect = [], absent = [], primary: pattern }: NamedCheck,
-  { text: printed, errors = '', failure }: Output,
+  { text: printed, errors = '', styled = '', failure }: Output,
   { place, shown, nodes }: { place: Place; shown: string; nodes: readonly TargetNode[] },
 ): string | undefined {
   const near = (words: string): string => (shown === '' ? 'nothing' : quoted(nearestLine(shown, words)))
   if (failure !== undefined) return shown === '' ? failure : `${failure}: ${quoted(shown)}`
   const text = `${printed}\n${errors}`
-  const missing = expect.map(words => filledIn(words, place)).find(words => !hasWords(text, words))
+  const spellings = [text, styled, withFullNames(text, nodes)]
+  const missing = expect.map(words => filledIn(words, place)).find(words => !spellings.some(one => affirms(one, words)))
   if (missing !== undefined) return `did not show ${quoted(missing)}, but ${near(missing)}`
   // A command that prints nothing lacks every text.
-  if (absent.length > 0 && text.trim() === '') return 'showed nothing'
-  const present = absent.map(words => filledIn(words, place)).find(words => hasWords(text, words))
+  if (absent.length > 0 && displayed(text).trim() === '') return 'showed nothing'
+  const present = absent.map(words => filledIn(words, place)).find(words => spellings.some(one => hasWords(one, words)))
   if (present !== undefined) return `showed ${near(present)}`
   if (pattern === undefined) return undefined
   const named = primaryIn(text, pattern, nodes)

@@ -9,21 +9,21 @@ import type { Observer, ObserverParts, ScenarioTeardown } from '../../observer.t
 import { closedEverywhere } from '../health.ts'
 import { timeoutsFor } from '../limits.ts'
 import type { DescribedTarget } from '../target.ts'
-import { checkByMoment, nodesStayInSync, statusLag } from './checks.ts'
-import { lookAtItem } from './in-sync.ts'
+import { checkByMoment, statusLag } from './checks.ts'
+import { confirmed } from './confirmed.ts'
+import { ItemWatch } from './item-watch.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
 import { expectationOf, lookAtCheck, placesFor, type Reach } from './named-check.ts'
 import { readLimitS } from './output.ts'
 import { isOnEachNode, momentsOf } from './placeholders.ts'
 import { situationAt } from './situation.ts'
-import { placesOf, Sources } from './sources.ts'
+import { Sources } from './sources.ts'
 
 export class Inspector implements Observer {
   readonly name = 'GUI and CLI checks'
   readonly #parts: ObserverParts<DescribedTarget>
   readonly #sources: Sources
-  /** the lines of each `inSync` item, if its nodes agreed before the first fault */
-  readonly #before = new Map<string, string[] | undefined>()
+  readonly #items: ItemWatch[]
   /** `MOMENT NAME` of each check that was asserted */
   readonly #asserted = new Set<string>()
   /** the last assertion on a page */
@@ -32,6 +32,10 @@ export class Inspector implements Observer {
   constructor(parts: ObserverParts<DescribedTarget>) {
     this.#parts = parts
     this.#sources = new Sources(parts.access, parts.browser)
+    const shared = { ...parts, sources: this.#sources, expect: this.#expect.bind(this) }
+    this.#items = Object.entries(parts.access.target.inSync ?? {}).map(
+      ([name, item]) => new ItemWatch(name, item, shared),
+    )
   }
 
   start(): Promise<void> {
@@ -57,19 +61,46 @@ export class Inspector implements Observer {
       isSettled ? this.#inspect('during', reach) : undefined,
       ...ofMinority.map(entry => this.#expectCheck(entry, 'no-quorum', { intact: nodes(withoutQuorum), impaired: [] })),
     ])
+    if (isSettled) await this.#change({ intact: reach.intact, away: nodes(situation.away) }, signal)
     story.stage('heal')
   }
 
   async stop({ finished, healed, decided }: ScenarioTeardown): Promise<void> {
+    const hasRecovered = finished && healed && !decided
     try {
-      if (!finished || !healed || decided) return
+      if (!hasRecovered) return
       // The clients have stopped, and steps of any other stage would extend the time in which they must be seen.
       this.#parts.story.stage('judge')
-      await this.#inspect('after', { intact: this.#sources.target.nodes, impaired: [] })
-      this.#recordUnasserted()
+      await this.#compareItems('after', this.#sources.target.nodes)
     } finally {
-      await this.#sources.closePages()
+      await using _pages = { [Symbol.asyncDispose]: () => this.#sources.closePages() }
+      await this.#finish(hasRecovered)
     }
+  }
+
+  /** One change may show in several items, so they are read once every change is made. */
+  async #change(nodes: { intact: TargetNode[]; away: TargetNode[] }, signal: AbortSignal): Promise<void> {
+    let origin: string | undefined
+    try {
+      for (const item of this.#items) origin = (await item.change(nodes, signal)) ?? origin
+    } finally {
+      await Promise.all(this.#items.map(async item => origin && item.follow(nodes.intact, origin)))
+    }
+  }
+
+  /** The checks after recovery run once the changes are undone, since they may expect the original state. */
+  async #finish(hasRecovered: boolean): Promise<void> {
+    const failures: unknown[] = []
+    for (const item of this.#items.toReversed()) await item.undo().catch((error: unknown) => failures.push(error))
+    if (failures.length > 0) throw failures[0]
+    if (!hasRecovered) return
+    const reach = { intact: this.#sources.target.nodes, impaired: [] }
+    await Promise.all([
+      ...this.#items.map(item => item.expectOriginal()),
+      ...this.#checksAt('after').map(entry => this.#expectCheck(entry, 'after', reach)),
+    ])
+    this.#recordUnasserted()
+    this.#recordCaveats()
   }
 
   async #isServed({ intact, impaired }: Reach, signal: AbortSignal): Promise<boolean> {
@@ -83,25 +114,19 @@ export class Inspector implements Observer {
   }
 
   async #inspect(moment: Moment, reach: Reach): Promise<void> {
-    const sources = this.#sources
     await Promise.all([
       ...this.#checksAt(moment).map(entry => this.#expectCheck(entry, moment, reach)),
-      ...Object.entries(sources.target.inSync ?? {}).map(async ([name, item]) => {
-        const places = placesOf(item, reach.intact)
-        const before = this.#before.get(name)
-        // Its failure before the first fault is recorded, and one copy alone has nothing to be compared with.
-        if (moment !== 'before' && places.length < (before ? 1 : 2)) return
-        const title = titleAt(moment, message('step.in-sync', '{name} is in sync', { name }))
-        const lines = await this.#expect(title, item, places.length, {
-          check: nodesStayInSync.name,
-          expected: before
-            ? message('reason.same-lines-as-before', 'the same lines as before the first fault')
-            : message('reason.same-lines-everywhere', 'the same lines on every node'),
-          look: signal => lookAtItem(name, item, { places, before, sources }, signal),
-        })
-        if (moment === 'before') this.#before.set(name, lines)
-      }),
+      this.#compareItems(moment, reach.intact),
     ])
+  }
+
+  async #compareItems(moment: Moment, nodes: TargetNode[]): Promise<void> {
+    await Promise.all(
+      this.#items.map(item => {
+        const title = titleAt(moment, message('step.in-sync', '{name} is in sync', { name: item.name }))
+        return moment === 'before' ? item.start(title) : item.compare(title, nodes)
+      }),
+    )
   }
 
   async #expectCheck([name, check]: [string, NamedCheck], moment: Moment, reach: Reach): Promise<void> {
@@ -126,7 +151,8 @@ export class Inspector implements Observer {
       // The time that a page waits for its turn counts toward its lag.
       const lagS = Math.round(Math.max(0, due - now(history.clock)) / 100) / 10
       const within = `${lagS + readLimitS * (page === undefined ? 1 : places)}s` as const
-      return story.expect(title, { ...expectation, within, every: '1s' }).catch(() => undefined)
+      const look = page === undefined ? confirmed(expectation.look) : expectation.look
+      return story.expect(title, { ...expectation, look, within, every: '1s' }).catch(() => undefined)
     }
     if (page === undefined) return assert()
     // As in `readEach`, one page is read at a time.
@@ -137,6 +163,21 @@ export class Inspector implements Observer {
 
   #checksAt(moment: Moment): [string, NamedCheck][] {
     return Object.entries(this.#sources.target.checks ?? {}).filter(([, check]) => momentsOf(check).includes(moment))
+  }
+
+  #recordCaveats(): void {
+    const all = this.#items.flatMap(({ name, caveats }) => caveats.map(caveat => ({ name, caveat })))
+    for (const [index, [caveat, items]] of [...Map.groupBy(all, one => one.caveat)].entries()) {
+      const title = `inSync ${items.map(({ name }) => name).join(', ')}: ${caveat}`
+      this.#parts.history.append({
+        type: 'step',
+        step: `inSync#${index}`,
+        phase: 'end',
+        stage: 'judge',
+        title,
+        isCaveat: true,
+      })
+    }
   }
 
   /** A check that was never asserted is reported as not checked. */

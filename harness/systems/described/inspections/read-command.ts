@@ -31,15 +31,17 @@ limit=$(command -v timeout >/dev/null && echo timeout ${readLimitS})
 }
 
 /**
- * Makes a pipeline on a node fail if any part of it does, since `cat missing | wc -l` prints the same on every node.
+ * Makes a pipeline fail if any part of it does, since `cat missing | wc -l` prints the same on every node.
  * That needs bash. Exit code 141 is SIGPIPE, which `head` causes.
  */
 export function withPipefail<Read extends Source>(source: Read): Read {
-  if (!source.command?.includes('|') || source.exitCode !== undefined) return source
-  const command = quote(source.command)
+  const key = source.command === undefined ? 'clientCommand' : 'command'
+  const written = source[key]
+  if (!written?.includes('|') || source.exitCode !== undefined) return source
+  const command = quote(written)
   return {
     ...source,
-    command: `command -v bash >/dev/null || exec sh -c ${command}
+    [key]: `command -v bash >/dev/null || exec sh -c ${command}
 bash --posix -o pipefail -c ${command}; code=$?; [ $code = 141 ] || exit $code`,
   }
 }

@@ -1,11 +1,10 @@
 // Opens the page of a source in a browser, logs in if it asks for that, and returns its visible text.
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import type { Page, Request } from 'playwright-core'
+import type { Page } from 'playwright-core'
 import type { KeptBrowser } from '../../../access/browser.ts'
 import { PageReader } from '../../../access/page-reader.ts'
 import { pictureOf } from '../../../access/picture.ts'
-import { wordsOf } from '../../../access/secrets-on-page.ts'
 import { readSecret } from '../../../access/secrets.ts'
 import type { Seen } from '../../../access/seen.ts'
 import { dropped, NoPage, Tab } from '../../../access/tab.ts'
@@ -17,12 +16,14 @@ import { readLimitS, type Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
 import { loginComplaint, noTrial, passwordTrial, type PasswordTrial } from '../../../access/password-trial.ts'
+import { PageRequests } from './page-requests.ts'
+import { displayedOn, textOf } from './page-text.ts'
 
 /** The default export of a source's `module`. */
 type PageFunction = (page: Page, about: { node?: string; primary?: string }) => unknown
 
 const stepLimitS = 8
-/** A page that keeps a request open is read after this time. */
+/** How long to wait for a page's network to be quiet. */
 const idleLimitMs = 3000
 /** A login that was cut short may have been rejected, and a product may lock an account after a few of those. */
 const mostUnansweredLogins = 2
@@ -34,6 +35,11 @@ export class PageSession {
   readonly #url: string
   readonly #folder: string
   #sentLogins = 0
+  /** the text of the page that asked for the login */
+  #loginPage: string | undefined
+  /** the paths of requests that the page keeps open, to be told of changes */
+  readonly #keptOpen = new Set<string>()
+  #hasLoaded = false
 
   /** `folder` is where a relative `module` is. */
   constructor(source: Source, browser: KeptBrowser, { url, folder }: { url: string; folder: string }) {
@@ -97,7 +103,9 @@ export class PageSession {
       await using page = await (await this.#tab.page()).context().newPage()
       await page.goto(this.#url, { signal, timeout: readLimitS * 1000 })
       await idle(page)
-      return await this.#asksForLogin(new PageReader(page, { within: `${stepLimitS}s` }), signal)
+      const reader = new PageReader(page, { within: `${stepLimitS}s` })
+      await this.#formOrContent(reader, place, signal)
+      return await this.#asksForLogin(reader, signal)
     }, signal)
     if (!isOut) await this.#tab.keepCookies()
     return isOut
@@ -106,7 +114,7 @@ export class PageSession {
   async #read(place: Place, signal: AbortSignal): Promise<Output> {
     const page = await this.#tab.page()
     const reader = new PageReader(page, { within: `${stepLimitS}s` })
-    using requests = watchRequests(page)
+    using requests = new PageRequests(page, this.#source.acceptStatus)
     const url = this.#url
     const open = async (): Promise<void> => {
       await this.#tab.goTo(page, url, signal, readLimitS * 1000).catch((error: unknown) => {
@@ -121,7 +129,8 @@ export class PageSession {
       if (!isDenied || !(await this.#asksForLogin(reader, signal))) throw error
     })
     const { returned, failure, timedOut } = await (async () => {
-      if (await this.#logIn(reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
+      if (this.#source.loginSteps) await this.#formOrContent(reader, place, signal)
+      if (await this.#logIn(page, reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
       for (const step of this.#source.steps ?? []) await take(step, reader, place, signal)
       return { returned: await this.#callModule(page, place), failure: undefined, timedOut: false }
     })().catch((error: unknown) => {
@@ -129,26 +138,46 @@ export class PageSession {
       const timedOut = error instanceof Error && error.name === 'TimeoutError'
       return { returned: undefined, failure: `failed (${messageOf(error).split('\n')[0]})`, timedOut }
     })
+    if (failure === undefined) await this.#data(reader, requests, signal)
     const seen = await settled(reader, signal)
-    // This fails if the page reloads itself at this moment.
-    const blocks = await page
-      .locator('pre:visible')
-      .allInnerTexts()
-      .catch(() => [])
+    const shown = await displayedOn(page, seen)
+    const problem = failure ?? (await requests.brokenFrame())
     requests.throwIfDropped()
     return {
-      ...(typeof returned === 'string' ? { text: returned } : { text: textOf(seen, blocks), masked: wordsOf(seen) }),
-      ...(failure !== undefined && { failure, timedOut }),
+      ...(typeof returned === 'string' ? { text: returned } : shown),
+      // A module may check the page itself.
+      loginPage: this.#source.module === undefined ? (shown.loginPage ?? this.#loginPage) : undefined,
+      incomplete: isLoading(seen) ? `was still loading after ${stepLimitS} s` : requests.missingData,
+      ...(problem !== undefined && { failure: problem, timedOut }),
       picture: () => pictureOf(page),
     }
   }
 
+  /** Waits out a splash screen. A session that has been read before is likely to need no form. */
+  async #formOrContent(reader: PageReader, place: Place, signal: AbortSignal): Promise<void> {
+    const { loginSteps = [], steps = [], expect = [] } = this.#source
+    const signs = [loginSteps[0], steps[0], ...expect.map(words => ({ waitFor: filledIn(words, place) }))]
+    const isReady = (seen: Seen): boolean =>
+      signs.some(step => step && isPossible(step, seen)) || (this.#hasLoaded && !isLoading(seen))
+    await happens(reader.until('the login form or the content', seen => isReady(seen) || undefined, signal))
+    this.#hasLoaded = true
+  }
+
+  /** Waits for what the page is still fetching. */
+  async #data(reader: PageReader, requests: PageRequests, signal: AbortSignal): Promise<void> {
+    const hasArrived = (seen: Seen): boolean =>
+      !isLoading(seen) && requests.pending.every(path => this.#keptOpen.has(path))
+    if (await happens(reader.until('the data', seen => hasArrived(seen) || undefined, signal))) return
+    for (const path of requests.pending) this.#keptOpen.add(path)
+  }
+
   /** False if the page did not ask for a login. */
-  async #logIn(reader: PageReader, place: Place, signal: AbortSignal): Promise<boolean> {
+  async #logIn(page: Page, reader: PageReader, place: Place, signal: AbortSignal): Promise<boolean> {
     const { loginSteps = [] } = this.#source
     const lastField = loginSteps.findLast(step => 'fill' in step)
     const sending = sendingStepOf(loginSteps)
     if (!lastField || !(await this.#asksForLogin(reader, signal))) return false
+    this.#loginPage = (await displayedOn(page, await reader.look(signal))).text
     for (const step of loginSteps) {
       await take(step, reader, place, signal)
       // Counted at once, because a later step, such as a `waitFor`, fails after a rejection.
@@ -212,34 +241,23 @@ async function settled(reader: PageReader, signal: AbortSignal): Promise<Seen> {
     last = seen
     return isSame ? seen : undefined
   }
-  return reader
-    .within('2s')
-    .until('the page stops changing', unchanged, signal)
-    .catch((error: unknown) => {
-      if (error instanceof NotObserved) return last
+  await happens(reader.within('2s').until('the page stops changing', unchanged, signal))
+  return last
+}
+
+/** False if the wait runs out. */
+function happens(wait: Promise<unknown>): Promise<boolean> {
+  return wait.then(
+    () => true,
+    (error: unknown) => {
+      if (error instanceof NotObserved) return false
       throw error
-    })
-}
-
-/** A phrase has no line breaks, so one that is a preformatted block, such as JSON, gets them back from `blocks`. */
-function textOf(seen: Seen, blocks: string[] = []): string {
-  const withBreaks = new Map(blocks.map(block => [block.replaceAll(/\s+/g, ' ').trim(), block.trim()]))
-  return seen
-    .lines()
-    .map(line => line.flatMap(({ text }) => withBreaks.get(text) || text || []).join(' '))
-    .join('\n')
-}
-
-/** Chromium drops a page's own requests too when a container starts. What it then shows is incomplete. */
-function watchRequests(page: Page): Disposable & { throwIfDropped(): void } {
-  const errors: Error[] = []
-  const failed = (request: Request): void => void errors.push(new Error(request.failure()?.errorText))
-  page.on('requestfailed', failed)
-  return {
-    throwIfDropped() {
-      const error = errors.find(dropped)
-      if (error) throw error
     },
-    [Symbol.dispose]: () => void page.off('requestfailed', failed),
-  }
+  )
+}
+
+function isLoading(seen: Seen): boolean {
+  return seen.phrases.some(({ text }) =>
+    /^(?:loading|please wait|加载中|chargement|caricamento)[\p{L} ,]*(?:…|\.{3})$/iu.test(text),
+  )
 }

@@ -5,6 +5,7 @@ import { probedEndpointsOf } from '../probed-endpoints.ts'
 import type { Source } from './keys.ts'
 import { readLimitS, type Output } from './output.ts'
 import { urlAt, type Place } from './placeholders.ts'
+import { loginWords } from './empty-proof.ts'
 
 export async function readUrl(source: Source, place: Place, nodes: TargetNode[]): Promise<Output> {
   const { url = '', acceptStatus = [], serverName, expect: _, ...request } = source
@@ -21,5 +22,6 @@ export async function readUrl(source: Source, place: Place, nodes: TargetNode[])
     return { text: '', failure: `gave no answer (${response.error})`, timedOut: response.error === 'timeout' }
   const { status, body } = response
   const isGood = (status >= 200 && status < 300) || acceptStatus.includes(status)
-  return { text: body, ...(isGood ? {} : { failure: `answered ${status}` }) }
+  const isLogin = body.match(/<input\b[^<>]*\btype=["']?password/gi)?.length === 1 && loginWords.test(body)
+  return { text: body, ...(isLogin && { loginPage: body }), ...(isGood ? {} : { failure: `answered ${status}` }) }
 }

@@ -55,6 +55,7 @@ export const inSyncSchema = byName<SyncedItem>(
     ignore: oneOrMore(pattern).optional(),
     confidential: z.boolean().optional(),
     on: nodeNames.optional(),
+    change: z.strictObject({ do: command, undo: command }).optional(),
   }),
   itemMistakes,
 )
@@ -174,6 +175,11 @@ function typedPasswords({ loginSteps, steps }: Source): Mistake[] {
 function itemMistakes(item: SyncedItem): Mistake[] {
   return [
     ...mistakeIf(usesPrimary(item), [], 'cannot refer to the primary, because it must be the same after a failover'),
+    ...mistakeIf(
+      item.change && (!isOnEachNode(item) || item.on?.length === 1),
+      ['change'],
+      'needs an item that is read on at least two nodes: use NODE as the host, or $HAYWIRE_ADDRESS',
+    ),
     ...mistakeIf(item.exitCode === 'any', ['exitCode'], 'cannot be `any`: equal errors would count as in sync'),
     ...mistakeIf(
       item.page && !(item.expect ?? item.only),

@@ -10,6 +10,7 @@ import { lookAtCheck } from './named-check.ts'
 import { readLimitS } from './output.ts'
 import { isOnEachNode, momentsOf } from './placeholders.ts'
 import { placesOf, Sources } from './sources.ts'
+import { requireValidSyntax } from './change.ts'
 
 type Trial = CommandInspection<DescribedTarget>['see']
 
@@ -21,7 +22,7 @@ export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandIn
 }
 
 function tryItem(name: string, item: SyncedItem): Trial {
-  return withSources(item, async (sources, signal) => {
+  const read = withSources(item, async (sources, signal) => {
     const places = placesOf(item, sources.target.nodes)
     const { result } = await tryOut(
       item,
@@ -32,6 +33,11 @@ function tryItem(name: string, item: SyncedItem): Trial {
     if (!result.satisfied) throw new Error(result.observed)
     return withOutput(result.observed, result.value?.join('\n'))
   })
+  return async (access, signal) => {
+    const node = placesOf(item, access.target.nodes)[0]?.node
+    if (item.change && node) await requireValidSyntax({ ...item.change, item: name }, node.name, { access, signal })
+    return read(access, signal)
+  }
 }
 
 /** A check that is only for faults need not hold now, but what it shows now helps to write it. */
@@ -87,6 +93,7 @@ async function tryOut<T>(
   if (page !== undefined)
     await eventually('the page is read', noted, { within: `${readLimitS * places}s`, every: '1s', signal }).catch(
       (error: unknown) => {
+        if (error instanceof NotObserved && error.blind) throw error.blind
         if (!result || !(error instanceof NotObserved)) throw error
       },
     )

@@ -30,6 +30,7 @@ import { readLimitS } from './output.ts'
 import { momentsOf, usesPrimary } from './placeholders.ts'
 import { placesOf, Sources } from './sources.ts'
 import { nodeIn, primaryIn } from './text.ts'
+import { doubtsAbout, type Status } from './status-stays-right.ts'
 
 export const shownPrimaryProbe = 'shown-primary'
 
@@ -110,6 +111,7 @@ export const statusNamesThePrimary: Check = {
           ...(readings.some(({ value }) => value?.primary) ? [] : [finding(`${surface} never named a primary`)]),
           ...missingFrom(view, `sample of ${surface}`, readings, gapMs),
         ]),
+        ...statusesIn(view).flatMap(status => doubtsAbout(view, status)),
       ]
     },
   }),
@@ -125,6 +127,10 @@ const shownIn = memoized(view => {
   )
   return { odd, surfaces: Array.from(bySurface, ([surface, readings]) => ({ surface, readings })) }
 })
+
+function statusesIn(view: ScenarioView): Status[] {
+  return shownIn(view).surfaces.map(one => ({ ...one, informed: informed(view, one.readings[0]?.node) }))
+}
 
 function viewsOfChecks(view: ScenarioView): View[] {
   return shownIn(view).surfaces.map(({ surface, readings }) => {

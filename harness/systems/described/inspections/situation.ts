@@ -4,7 +4,7 @@ import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
 import { fencingsOf } from '../../../checks/analysis/fencings.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
-import { isDown } from '../../../checks/analysis/losses.ts'
+import { isDown, isLoss } from '../../../checks/analysis/losses.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import type { Effect } from '../../../history/history.ts'
 import { byMajority } from '../checks/endpoints.ts'
@@ -15,6 +15,8 @@ export interface Situation {
   intact: string[]
   /** a fault affects them, but they run and may still be the primary */
   impaired: string[]
+  /** the nodes that are lost or stopped */
+  away: string[]
   /** the nodes that run and can be reached, but have no quorum */
   withoutQuorum: string[]
   hasQuorum: boolean
@@ -51,6 +53,7 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
   return {
     intact: inMajority.filter(node => effectsOn(node).length === 0),
     impaired: inMajority.filter(node => effectsOn(node).length > 0),
+    away: nodesOf(view).filter(node => effectsOn(node).some(one => isLoss(one) || one === 'stopped')),
     withoutQuorum: reachable.filter(node => inMinority.has(node) && effectsOn(node).every(one => one === 'cut-apart')),
     hasQuorum: !minorities.some(({ isAlone }) => isAlone),
     wasServed: passed.some(({ check }) => check === 'outage-shorter-than-bound'),

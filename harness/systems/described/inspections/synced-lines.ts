@@ -5,7 +5,8 @@ import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { SyncedItem } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
-import { hasWords, printable, quoted } from './text.ts'
+import { affirms, quoted } from './text.ts'
+import { displayed } from '../../../text/displayed-text.ts'
 
 /** A diff needs memory for the square of this. */
 const mostLines = 2000
@@ -21,14 +22,14 @@ const digestsOfNothing = ['md5', 'sha1', 'sha256', 'sha512'].map(kind => createH
  */
 export function linesOf(
   { expect = [], only = '', ignore = [], confidential = false }: SyncedItem,
-  { text, errors = '', failure }: Output,
+  { text, errors = '', styled = '', failure }: Output,
   { place, redacted }: { place: Place; redacted(text: string): string },
 ): { lines: string[] } | { problem: string } {
   const said = confidential || errors.trim() === '' ? '' : `: ${quoted(withoutSecrets(redacted(errors)))}`
   if (failure !== undefined) return { problem: `${confidential ? failure.replace(/ \(.*/, '') : failure}${said}` }
   if (text.includes('\0') || text.includes('\uFFFD')) return { problem: `gave something that is not text: ${hashIt}` }
-  if (digestsOfNothing.some(hex => text.includes(hex))) return { problem: `gave the checksum of empty input${said}` }
-  const missing = expect.map(words => filledIn(words, place)).find(words => !hasWords(text, words))
+  if (isChecksumOfNothing(text)) return { problem: `gave the checksum of empty input${said}` }
+  const missing = expect.map(words => filledIn(words, place)).find(words => !affirms(`${text}\n${styled}`, words))
   if (missing !== undefined) return { problem: `did not show ${quoted(missing)}` }
   const [kept, ignored] = [new RegExp(only), ignore.map(pattern => new RegExp(pattern))]
   let isInKey = false
@@ -36,8 +37,9 @@ export function linesOf(
     if (/-----BEGIN .*PRIVATE KEY/.test(line)) isInKey = true
     const isSecret = confidential || isInKey
     if (line.includes('-----END ')) isInKey = false
-    if (line.trim() === '' || !kept.test(line) || ignored.some(pattern => pattern.test(line))) return []
-    const shown = isSecret ? '…' : withoutSecrets(redacted(printable(line)))
+    const visible = displayed(line)
+    if (visible.trim() === '' || !kept.test(visible) || ignored.some(pattern => pattern.test(visible))) return []
+    const shown = isSecret ? '…' : withoutSecrets(redacted(visible))
     return shown === line ? line : `${shown} (digest ${digestOf(line)})`
   })
   if (lines.length > mostLines) return { problem: `gave more than ${mostLines} lines: ${hashIt}` }
@@ -54,4 +56,11 @@ export function digestOf(text: string): string {
 /** The lines that only `from` has, after `-`, and those that only `to` has, after `+`. */
 export function changesBetween(from: string[], to: string[]): string[] {
   return diff(from, to).flatMap(([side, line]) => (side === 0 ? [] : `${side > 0 ? '-' : '+'}${line}`))
+}
+
+/** One empty file among several is content. An empty pipe is not, and its checksum names no file. */
+function isChecksumOfNothing(text: string): boolean {
+  const lines = text.trim().split('\n')
+  const empty = lines.filter(line => digestsOfNothing.some(hex => line.includes(hex)))
+  return empty.length === lines.length || empty.some(line => /\(stdin\)|\s\*?-\s*$/.test(line))
 }
