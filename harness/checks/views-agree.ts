@@ -121,8 +121,9 @@ function departuresOf({ looks }: View, { says, from, to }: Stretch, phase: Phase
   const agreed = runsOf(samples, 'good').filter(run => run.to >= Math.max(from, phase.from))
   return runsOf(samples, 'bad')
     .filter((run, index) => index > 0 || run.from > healed + noticeMs)
-    .filter(run => Math.min(run.to, phase.to) - run.from >= stableMs)
+    .filter(run => run.samples.length > 1 && run.from < phase.to)
     .filter(run => agreed.some(one => one.to < run.from) && agreed.some(one => one.from > run.to))
+    .filter((run, _, all) => all.length > 1 || Math.min(run.to, phase.to) - run.from >= stableMs)
 }
 
 /** Builds a view from readings. `limitMs` is the longest gap after which its last answer still holds. */

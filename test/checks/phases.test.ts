@@ -79,6 +79,10 @@ describe('recovery within 30 s', () => {
     ['a node that is unreachable again', 'fail', [['a', 'unreachable', [40, 44]]]],
   ])('%s: %s', (_, verdict, changes) => expect(recovery(story(changes)).verdict).toBe(verdict))
 
+  test('a node that has just booted needs no restart to rejoin', () => {
+    expect(recovery(story([['a', sick, [30, 36]]], hit(12, 20, 'a'))).verdict).toBe('fail')
+  })
+
   test('a failback is part of rejoining, unless the target rules it out', () => {
     const failback: Change[] = [
       ['b', { holds: false }, [40, 100]],

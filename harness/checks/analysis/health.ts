@@ -64,6 +64,8 @@ export interface Health {
 export interface Transition extends TimeWindow {
   /** the nodes that return from a fault */
   returning: string[]
+  /** those that have booted, and so have no stale state that could make them look well */
+  booted?: string[]
   /** one of them may take the primary role back, as a part of rejoining */
   mayFailBack?: boolean
 }
@@ -140,7 +142,9 @@ function stepsOfRejoining(
   from: number,
 ): { restart: number; failback: number } {
   const later = (samples: Sample[] = []): Sample[] => takenIn({ from, to: window.to }, samples)
-  const restarts = window.returning.flatMap(node => confirmedBad(later(nodes.get(node)))[0]?.from ?? [])
+  const restarts = window.returning
+    .filter(node => !window.booted?.includes(node))
+    .flatMap(node => confirmedBad(later(nodes.get(node)))[0]?.from ?? [])
   const failbacks = window.returning.flatMap(node => later(primaries.get(node)).find(isGood)?.t ?? [])
   return {
     restart: Math.min(...restarts.filter(t => t - window.from < noticeMs)),

@@ -98,7 +98,8 @@ export function afterHeal(
 ): Transition {
   const harmed = [...faults.filter(({ effect }) => effect !== 'unharmed'), ...fencings].map(({ node }) => node)
   const returning = harmed.length > 0 ? harmed : nodesOf(view)
-  return { from: healed, to: until, returning, mayFailBack: lacks(view, 'no-failback') }
+  const booted = [...faults.filter(({ effect }) => effect === 'off'), ...fencings].map(({ node }) => node)
+  return { from: healed, to: until, returning, booted, mayFailBack: lacks(view, 'no-failback') }
 }
 
 const healthBySystem = new Map<string, (view: ScenarioView) => Health>()
