@@ -11,6 +11,7 @@ import { eventLogs, readEvents } from './pages/event-log.ts'
 import { SsmGui, type Way } from './gui.ts'
 import { describeInventory, nothingToCompare, usesLicences } from './licensing/inventory.ts'
 import { accountList, accountsIn, contentsOf } from './pages/inventory.ts'
+import { firstPage } from './pages/paged.ts'
 import { readSecurityPage, security } from './pages/security.ts'
 import { readSchedules, readSynchronizations, synchronization } from './pages/synchronization.ts'
 import { readSystemHealth } from './pages/system-health.ts'
@@ -172,12 +173,12 @@ const atVip: Record<string, Kind> = {
     secondLogin: true,
     source: words.smartLicensing.source,
     sameDuringLoss: true,
-    // One account only, because each takes seconds. Usage is left out: products report it at any time.
+    // All pages of all accounts could take minutes. Usage is left out: products report it at any time.
     async read(gui, { target, signal }) {
       const account = target.licensing?.account ?? target.api?.account ?? 'Default'
       const names = (await accountList(gui, signal)).map(({ name }) => name)
       if (!names.includes(account)) throw new Error(`there is no account ${account}; name one in \`licensing.account\``)
-      const { instances, licences } = await contentsOf(gui, account, names, signal)
+      const { instances, licences } = await contentsOf(gui, account, names, signal, firstPage)
       return rowsResult([
         ...instances.map(({ name, productType }) => `${name} ${productType}`).sort(),
         ...licences.flatMap(({ license, purchased }) => (purchased > 0 ? `${license} ${purchased}` : [])),

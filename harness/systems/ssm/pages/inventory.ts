@@ -42,8 +42,14 @@ export function accountList(gui: SsmGui, signal: AbortSignal): Promise<Account[]
 }
 
 /** `names` are those of all local accounts, by which the page's account selector is recognized. */
-export function contentsOf(gui: SsmGui, account: string, names: string[], signal: AbortSignal): Promise<Contents> {
-  return inWindow(gui, [], signal, window => readContents(account, names, window))
+export function contentsOf(
+  gui: SsmGui,
+  account: string,
+  names: string[],
+  signal: AbortSignal,
+  rowsOf = allRows,
+): Promise<Contents> {
+  return inWindow(gui, [], signal, window => readContents(account, names, window, rowsOf))
 }
 
 export function synchronizationsIn(gui: SsmGui, signal: AbortSignal): Promise<Synchronization[]> {
@@ -60,7 +66,12 @@ export function inWindow<T>(
 }
 
 /** Smart Licensing > Inventory, for the local virtual account that it opens with (SSM-37, SSM-38). */
-async function readContents(account: string, names: string[], window: OpenWindow): Promise<Contents> {
+async function readContents(
+  account: string,
+  names: string[],
+  window: OpenWindow,
+  rowsOf: typeof allRows,
+): Promise<Contents> {
   const { reader, words, signal } = window
   const smartLicensing = anyOf(words.smartLicensing)
   if (!(await reader.look(signal)).button(smartLicensing)) await reader.press(anyOf(words.licensingWorkspace), signal)
@@ -68,9 +79,9 @@ async function readContents(account: string, names: string[], window: OpenWindow
   await chooseAccount(account, names, window)
   await reader.press('Inventory', signal)
   await reader.press('Product Instances', signal)
-  const instances = await allRows({ called: `the product instances of ${account}`, read: readInstances }, window)
+  const instances = await rowsOf({ called: `the product instances of ${account}`, read: readInstances }, window)
   await reader.press('Licenses', signal)
-  return { instances, licences: await allRows({ called: `the licences of ${account}`, read: readLicences }, window) }
+  return { instances, licences: await rowsOf({ called: `the licences of ${account}`, read: readLicences }, window) }
 }
 
 /** The page names the current account at the top, in a list or as the title of a menu. */

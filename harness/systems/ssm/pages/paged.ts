@@ -25,6 +25,11 @@ export async function allRows<Row>(list: PagedList<Row>, window: OpenWindow): Pr
   return (await Array.fromAsync(pagesOf(list, window))).flat()
 }
 
+export async function firstPage<Row>(list: PagedList<Row>, window: OpenWindow): Promise<Row[]> {
+  const first = await pagesOf(list, window).next()
+  return first.done ? [] : first.value
+}
+
 /** Yields the rows of each page while the window shows it. */
 export async function* pagesOf<Row>(
   list: PagedList<Row>,
