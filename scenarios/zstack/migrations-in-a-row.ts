@@ -11,6 +11,7 @@ export default zstackScenario(
     long: true,
     covers: ['ZST-36', 'ZST-83'],
     checks: ['planned-work-interrupts-nobody', 'one-start-for-each-fault'],
+    changes: [{ fact: '^date-header: clock$', why: "each migration stops the VM's clock for a moment" }],
     limit: '10min',
   },
   async zstack => {

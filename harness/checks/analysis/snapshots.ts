@@ -88,7 +88,11 @@ export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], a
   const seenBefore = (snapshot: StateSnapshot): StateSnapshot | undefined =>
     before.find(one => idOf(one) === idOf(snapshot))
   const readable = after.filter(snapshot => snapshot.facts && seenBefore(snapshot)?.facts)
-  const own = [...changesIn(before, after, allowed), ...after.flatMap(one => errorsIn(one, seenBefore(one)))]
+  const errors = after.flatMap(snapshot => errorsIn(snapshot, seenBefore(snapshot)))
+  const own = [
+    ...changesIn(before, after, allowed),
+    ...errors.filter(({ face: { reading }, fact }) => !tolerated({ reading }, fact, allowed).free),
+  ]
   const known = new Set(own.map(({ face: snapshot, fact }) => `${snapshot.reading} ${fact}`))
   const apart = [...Map.groupBy(readable, ({ reading }) => reading).values()].flatMap(snapshots => {
     const [first, ...others] = snapshots
@@ -168,7 +172,7 @@ function pairs(was: Record<string, string>, is: Record<string, string>): { fact:
  * `free`: any value is allowed. `alike`: it must be equal on all nodes. `passing`: strips the parts that may differ.
  */
 function tolerated(
-  { reading, compared = '' }: StateSnapshot,
+  { reading, compared = '' }: Pick<StateSnapshot, 'reading' | 'compared'>,
   fact: string,
   allowed: MayDiffer[],
 ): { free: boolean; alike: boolean; passing: (value: string) => string } {

@@ -78,6 +78,13 @@ test('what stays different is told in the end, and ends nothing', async () => {
   ])
 })
 
+test('a clock may move only if the scenario says so', () => {
+  const at = (aheadMs: number) => [{ t: 1, at: 'after' as const, ...reading, clock: { aheadMs, errorMs: 0 } }]
+  expect(differencesIn(at(0), at(-5000), [])).toEqual([])
+  expect(differencesIn(at(0), at(-6000), [])).toMatchObject([{ fact: 'clock', is: '6 s behind the test host' }])
+  expect(differencesIn(at(0), at(-6000), [{ fact: ': clock$', why: 'the VM is paused' }])).toEqual([])
+})
+
 test('what this run makes may differ', () => {
   const mayDiffer = mayDifferIn(
     {},
