@@ -1,5 +1,6 @@
 // This host in place of a node: each command in a shell of its own.
-import { execFile } from 'node:child_process'
+import { execFile, spawn } from 'node:child_process'
+import { createInterface } from 'node:readline'
 import type { Shell } from '../harness/access.ts'
 import { withEnvAsInput } from '../harness/user-environment.ts'
 
@@ -14,5 +15,14 @@ export const localShell: Shell = {
         .stdin?.on('error', () => undefined)
         .end(stdin)
     }),
-  stream: () => Promise.reject(new Error('no streams')),
+  async stream(command, { onLine, signal }) {
+    const child = spawn('sh', ['-c', command], { stdio: ['pipe', 'pipe', 'ignore'] })
+    child.stdin.on('error', () => undefined)
+    signal.addEventListener('abort', () => child.stdin.end())
+    createInterface(child.stdout).on('line', onLine)
+    return {
+      write: text => void child.stdin.write(text),
+      ended: new Promise(resolve => child.once('close', code => resolve({ code }))),
+    }
+  },
 }

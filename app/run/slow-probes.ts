@@ -19,7 +19,7 @@ const browser = new KeptBrowser()
 const probes = system.watch(target)
 
 watchFromClient(access, system.doors(target), sampling)
-for (const probe of probes) probe.start({ access, browser, looking: sampling })
+for (const probe of probes) probe.start({ access, browser, looking: sampling, context })
 
 parentPort?.once('message', () => void end())
 

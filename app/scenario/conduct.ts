@@ -97,6 +97,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     story,
     browser,
     workload: clients.load,
+    sampled: { facts, clock: history.clock },
     alsoWrite: (other, perSecond) => clients.alsoWrite(other, perSecond, signal),
     unique: uniqueOf(context),
     activeAtFirst: () => session.activeAtFirst,
@@ -123,6 +124,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   if (blind) return blind
   await noteProductVersions(session, signal)
   const { promises: checks, bounds: limits } = announce(scenario, session, performance.now() - asked)
+  history.append(...(session.calibrated?.samples ?? []).map(sample => ({ type: 'sample' as const, ...sample })))
   using baseline = new Baseline(session)
 
   const troubles: string[] = []

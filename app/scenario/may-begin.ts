@@ -57,6 +57,9 @@ export async function becomesSteady(
   if (context.defects.length > 0) return undefined
   const leftovers = await earlierLeftovers(session, signal)
   if (leftovers !== undefined) return { ...notBegun(scenario, 'unfit', leftovers), clusterInDoubt: true }
+  // This comes first, because a broken command would make the cluster look unhealthy.
+  const untrusted = await resultIfUntrusted(scenario, session, signal)
+  if (untrusted) return untrusted
   const before = endOfHistory(context.historyPath)
   const from = now(history.clock)
   const { hostLateMs: limitMs } = limitsFor(scenario, context.target).bounds
@@ -71,7 +74,7 @@ export async function becomesSteady(
       },
     )
     session.activeAtFirst ??= value
-    return undefined
+    return await resultIfUntrusted(scenario, session, signal)
   } catch (error) {
     const spoiled = hostTooLate(readHistory(context.historyPath, { after: before }), { from, limitMs })
     const off = await nodesThatAreOff(session)
@@ -107,6 +110,13 @@ export async function readInPeace(
   target.unwatched = { ...target.unwatched, ...uncheckedBy(findings) }
   const lacking = lackingFor(target, scenario)
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)
+}
+
+/** Measures the user's commands once per run. If a node cannot be reached, the next call tries again. */
+async function resultIfUntrusted(scenario: Scenario, session: Session, signal: AbortSignal): Promise<ScenarioResult | undefined> {
+  session.calibrated ??= await session.system.calibrate?.(session.access, signal).catch(() => undefined)
+  const why = session.calibrated?.problems.join('\n')
+  return why ? { ...notBegun(scenario, 'unfit', why), clusterInDoubt: true } : undefined
 }
 
 function notBegun(scenario: Scenario, verdict: ScenarioResult['verdict'], why: string): ScenarioResult {

@@ -7,7 +7,7 @@ import { Journal } from '../../harness/leases/journal.ts'
 import type { Ownership } from '../../harness/leases/ownership.ts'
 import { clockOf, interruptChannel, type RunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
-import type { System } from '../../harness/systems/system.ts'
+import type { Calibrated, System } from '../../harness/systems/system.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
 
@@ -24,6 +24,7 @@ export interface Session {
   activeAtFirst: string | undefined
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
+  calibrated?: Calibrated | undefined
   /** every version that the product has reported in this run */
   productVersions: Set<string>
   /** aborted when the run is interrupted */

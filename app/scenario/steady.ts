@@ -15,9 +15,9 @@ const steadyWithin: Duration = '30s'
 const settledWithinMs = 90_000
 /**
  * How far probes may lag behind: they batch samples for 50 ms, retry a database after a second for up to 2 s, and wait
- * for a page as long as a browser does.
+ * for a page as long as a browser does. A costly status command rests for 10 s, and may then take as long.
  */
-const probesCatchUpWithin: Duration = '15s'
+const probesCatchUpWithin: Duration = '45s'
 
 /** Waits until the cluster is healthy, and resolves with how long that took, in ms. */
 export async function isSteady(

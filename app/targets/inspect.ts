@@ -39,8 +39,12 @@ export interface TargetFinding {
 
 type Seen = string | (Pick<Required<TargetFinding>, 'programs'> & Pick<TargetFinding, 'hazards'>)
 
-/** Timeout for each test. They run in parallel; the health check comes last. */
-const limitMs = 25_000
+/**
+ * A user's commands have timeouts of their own, which say more, so their limit only ends a test that is stuck. Tests
+ * run in parallel; the health check comes last.
+ */
+const limitsMs = { access: 40_000, commands: 300_000 }
+const ofAccess = new Set(['console', 'root', 'power', 'pages', 'client'])
 
 /** Calls `found` with each result as soon as it is known. */
 export async function inspectTarget(
@@ -54,6 +58,7 @@ export async function inspectTarget(
     subject: Pick<TargetFinding, 'what' | 'node'>,
     see: (signal: AbortSignal) => Promise<Seen>,
   ): Promise<TargetFinding> => {
+    const limitMs = ofAccess.has(subject.what) ? limitsMs.access : limitsMs.commands
     using limit = limited(limitMs, signal)
     // The advice is for logins to nodes; power drivers give their own.
     const reason = subject.what === 'power' ? (error: unknown) => (error as Error).message : explainError

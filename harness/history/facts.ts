@@ -15,6 +15,10 @@ export interface Facts {
   lastLook(probe: string, who: string): number | undefined
   /** Like `lastLook`, but only samples without an error count. */
   lastAnswer(probe: string, who: string): number | undefined
+  /** The sample that began last. */
+  lastSample(probe: string, who: string): SampleEvent | undefined
+  /** The time of the last event of this type, including one that was written just now; 0 if none was seen. */
+  lastEvent(type: HistoryEvent['type']): number
   close(): void
 }
 
@@ -29,18 +33,26 @@ export interface SlowFacts {
 export function followFacts(historyPath: string, slow: readonly SlowFacts[]): Facts {
   const history = new HistoryTail(historyPath, { last: recent })
   const known: KnownFacts = new Map()
-  const samples = new Map<string, number>()
+  const samples = new Map<string, SampleEvent>()
+  const times = new Map<string, number>()
   const answers = new Map<string, number>()
   const waiting = new Waiters<void>()
+  let isOpen = true
   readChanges()
   const watcher = watch(historyPath, () => {
     if (readChanges()) waiting.wake()
   })
   return {
     changed: signal => waiting.wait(signal),
-    lastLook: (probe, who) => samples.get(`${probe} ${who}`),
+    lastLook: (probe, who) => samples.get(`${probe} ${who}`)?.t,
+    lastSample: (probe, who) => samples.get(`${probe} ${who}`),
+    lastEvent(type) {
+      if (isOpen && readChanges()) waiting.wake()
+      return times.get(type) ?? 0
+    },
     lastAnswer: (probe, who) => answers.get(`${probe} ${who}`),
     close() {
+      isOpen = false
       watcher.close()
       history.close()
     },
@@ -49,9 +61,10 @@ export function followFacts(historyPath: string, slow: readonly SlowFacts[]): Fa
   function readChanges(): boolean {
     const events = history.read()
     for (const event of events) {
+      times.set(event.type, event.t)
       if (event.type !== 'sample') continue
       const who = whose(event)
-      samples.set(who, Math.max(event.t, samples.get(who) ?? 0))
+      if (event.t >= (samples.get(who)?.t ?? -Infinity)) samples.set(who, event)
       if (event.error === undefined) answers.set(who, Math.max(event.t, answers.get(who) ?? 0))
     }
     return takeIn(events, known, slow)

@@ -1,6 +1,7 @@
 // Runs a flight recorder on each node, which logs the node's role even while it is partitioned. After the heal, the
 // record is fetched, converted to the run's clock and deleted.
 import { readFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../access.ts'
 import { sinceStart, type RunClock } from '../time/clock.ts'
@@ -15,8 +16,6 @@ import { runFromStdin, scriptOnNode, withOptions } from './on-node.ts'
 import { rounded } from './samples.ts'
 import { nodeEnvOf } from '../own-commands.ts'
 
-/** A recorder that is never stopped exits after this time. No scenario lasts an hour. */
-const lifeS = 3600
 /** How often to check that the recorder runs, as a node comes back from a power loss without it. */
 const pollEveryMs = 1000
 const sampleTimeoutMs = 3000
@@ -48,6 +47,17 @@ export interface NodeRecord<T extends Target = Target> {
 /** The system's script followed by the recorder that calls it. */
 export function recorderScript(path: string): string {
   return `${readFileSync(path, 'utf8')}\n${scriptOnNode('flight-recorder.py')}`
+}
+
+/** A recorder that is never stopped exits after this time: an hour, and more if the target's limits are long. */
+export function longestLifeS({ bounds }: Pick<Target, 'bounds'>): number {
+  const limitsMs = Object.entries(bounds).map(([name, limit = 0]) => (name.endsWith('Ms') ? limit : 0))
+  return 3600 + Math.round((10 * Math.max(0, ...limitsMs)) / 1000)
+}
+
+/** On disk rather than in /run, so that the record survives a power loss. */
+export function flightRecordOf(run: string): string {
+  return `/var/lib/haywire-flight-${run.replaceAll(/[^\w.-]/g, '-')}/flight.jsonl`
 }
 
 export class FlightRecorders {
@@ -109,7 +119,7 @@ export class FlightRecorders {
   async #startOn(node: string): Promise<Recorder> {
     const { script: path, options: own } = this.#record
     const { target } = this.#context
-    const script = withOptions(recorderScript(path), { ...own(target), folder: this.#folder, lifeS })
+    const script = withOptions(recorderScript(path), { ...own(target), folder: this.#folder, lifeS: longestLifeS(target) })
     const { code, stdout, stderr } = await this.#access
       .root(node)
       .run(runFromStdin(script, 'flight-recorder.py', { folder: this.#folder }), {
@@ -144,7 +154,7 @@ export class FlightRecorders {
     await this.#onEach('the flight record could not be fetched', async node => {
       const { code, stdout, stderr } = await this.#access
         .root(node)
-        .run(`cat ${quote(`${this.#folder}/flight.jsonl`)}`, { signal, timeoutMs: fetchLimitMs })
+        .run(`cat ${quote(flightRecordOf(this.#context.run))}`, { signal, timeoutMs: fetchLimitMs })
       if (code !== 0) throw new Error(stderr.trim())
       const samples = readFlightRecord(stdout, {
         node,
@@ -176,9 +186,8 @@ export class FlightRecorders {
     return this.#context.target.nodes.map(({ name }) => name)
   }
 
-  /** On disk rather than in /run, so that the record survives a power loss. */
   get #folder(): string {
-    return `/var/lib/haywire-flight-${this.#context.run.replaceAll(/[^\w.-]/g, '-')}`
+    return dirname(flightRecordOf(this.#context.run))
   }
 
   /** The node's recorder, if it runs. The same command shows whether the node's clock has stood still. */

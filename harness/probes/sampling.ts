@@ -61,3 +61,8 @@ export function shortly(error: unknown): string {
   if (error instanceof AccessError) return kinds[error.kind]
   return wireWord(error).split('\n')[0] ?? ''
 }
+
+/** Whether a sample's error is about reaching the node, rather than something that the node said. */
+export function isSilence(error: string | undefined): boolean {
+  return Object.values(kinds).some(kind => kind === error)
+}

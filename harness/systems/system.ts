@@ -5,7 +5,7 @@ import type { KeptBrowser } from '../access/browser.ts'
 import type { Check } from '../check.ts'
 import type { Cluster } from '../cluster.ts'
 import type { Endpoint } from '../endpoints/endpoint.ts'
-import type { SlowFacts } from '../history/facts.ts'
+import type { Facts, SlowFacts } from '../history/facts.ts'
 import type { FaultContext, FaultKind } from '../fault.ts'
 import type { Held } from '../workload/held.ts'
 import type { MayDiffer, RunEvent } from '../history/history.ts'
@@ -14,6 +14,9 @@ import type { ProductLog } from '../logs.ts'
 import type { NodeRecord } from '../probes/flight-record.ts'
 import type { Sampling } from '../probes/sampling.ts'
 import type { ProductNodeState } from '../probes/node-state.ts'
+import type { Sample } from '../probes/samples.ts'
+import type { RunContext } from '../run-context.ts'
+import type { RunClock } from '../time/clock.ts'
 import type { Limit, Scenario } from '../scenario.ts'
 import type { Story } from '../steps/story.ts'
 import type { Target } from '../target.ts'
@@ -33,7 +36,15 @@ export interface SlowProbe<T extends Target = Target> extends SlowFacts {
   node?: string
   /** A scenario is judged only after this probe has sampled the recovered cluster. */
   awaited: boolean
-  start(parts: { access: Access<T>; browser: KeptBrowser; looking: Sampling }): void
+  start(parts: { access: Access<T>; browser: KeptBrowser; looking: Sampling; context: Pick<RunContext, 'run' | 'historyPath'> }): void
+}
+
+/** What was learned about the user's commands before the first fault. */
+export interface Calibrated {
+  /** why a command cannot be trusted; no fault is injected then */
+  problems: string[]
+  /** recorded at the start of each scenario */
+  samples: Omit<Sample, 't'>[]
 }
 
 export interface Opened<Given> {
@@ -66,6 +77,8 @@ export interface Parts<T extends Target = Target> {
   story: Story
   browser: KeptBrowser
   workload: Load
+  /** the probes' samples; absent outside a run */
+  sampled?: { facts: Facts; clock: RunClock }
   /**
    * Starts clients of another kind in addition to the workload. They write at this rate until everything is healed;
    * then their writes are read back.
@@ -105,6 +118,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   doors(target: T): Endpoint[]
   /** its own slow probes; a run waits only for those that ask for it */
   watch(target: T): SlowProbe<T>[]
+  /** Measures the user's commands, once per run. */
+  calibrate?(access: Access<T>, signal: AbortSignal): Promise<Calibrated>
   /** what records evidence before, during and after each scenario */
   observers(parts: ObserverParts<T>): Observer[]
   /** how long a cluster that is healthy again is watched: by then a failback or a late outage has shown */

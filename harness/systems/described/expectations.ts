@@ -3,10 +3,11 @@ import type { Cluster, ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { isolate } from '../../faults/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/pause-process.ts'
+import { messageOf } from '../../text/error-text.ts'
 import { message } from '../../message.ts'
 import type { Story } from '../../steps/story.ts'
 import { hasContainers, hasRootShell, dataNodesOf } from '../../target.ts'
-import { eventually } from '../../time/eventually.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
 import { othersThan } from '../any-cluster.ts'
 import { expectWritten } from '../expectations.ts'
 import { OwnUpgrades } from '../own-upgrades.ts'
@@ -17,20 +18,20 @@ import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
 import { stopNode, thoseThatRun } from './faults/stop-node.ts'
 import { unheardNode } from './faults/unheard-node.ts'
-import { askSurvivors } from './fencing/ask-survivors.ts'
-import { askNodes, holdsService, withFailures } from './on-nodes.ts'
-import { onePrimaryPoll } from './one-primary-poll.ts'
+import { withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
 import { partitionAtPeers } from './quorum/partition-at-peers.ts'
 import { smallerSide } from './quorum/smaller-side.ts'
 import { wipeNode } from './quorum/wipe-node.ts'
+import { primariesAmong } from './sampler/primaries.ts'
+import { askedStatus, noAnswer, type Status } from './sampler/status.ts'
 import { onService } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 import { shutDown } from '../../faults/shut-down.ts'
 
 /** A busy node may answer late. */
-const primaryWithin = '10s'
+const primaryWithin = '30s'
 
 export type Which = Parameters<ClusterDriver['primary']>[0]
 
@@ -39,6 +40,7 @@ interface Parts {
   story: Story
   workload: Load
   returnedEarly?: () => string[]
+  status?: Status
 }
 
 export class Described implements ClusterDriver, ServiceFaults {
@@ -50,9 +52,11 @@ export class Described implements ClusterDriver, ServiceFaults {
   protected readonly timeouts: ReturnType<typeof timeoutsFor>
   /** the service whose primary the scenario asked for last */
   #service: string | undefined
+  readonly #status: Status
   readonly #returnedEarly: () => string[]
 
-  constructor({ cluster, story, workload, returnedEarly = () => [] }: Parts) {
+  constructor({ cluster, story, workload, returnedEarly = () => [], status = askedStatus(cluster.access) }: Parts) {
+    this.#status = status
     this.#returnedEarly = returnedEarly
     this.cluster = cluster
     this.story = story
@@ -97,12 +101,9 @@ export class Described implements ClusterDriver, ServiceFaults {
       for: this.timeouts.noticed,
       every: '1s',
       look: async signal => {
-        const { holding, explained } = await this.holding([primary], signal)
-        return {
-          value: holding,
-          satisfied: holding.length === 1,
-          observed: holding.length === 1 ? `${primary}` : explained(`not ${primary}`),
-        }
+        const first = await this.#isPrimary(primary, signal)
+        // One "no" may be the command's mistake.
+        return first.satisfied ? first : this.#isPrimary(primary, signal)
       },
     })
   }
@@ -116,9 +117,9 @@ export class Described implements ClusterDriver, ServiceFaults {
       ),
       within: this.timeouts.whole,
       every: '1s',
-      look: signal => health(this.cluster.access, signal),
+      look: signal => health(this.cluster.access, signal, this.#status),
     })
-    await expectReplication(this.cluster.access, this.story, this.timeouts.whole)
+    await expectReplication(this.cluster.access, this.story, this.timeouts.whole, this.#status)
   }
 
   mustServe(nodes: readonly ClusterNode[]): boolean {
@@ -188,7 +189,6 @@ export class Described implements ClusterDriver, ServiceFaults {
   protected async expectServedBy(by: ClusterNode[]): Promise<void> {
     const { target } = this.cluster
     let returned: ClusterNode | undefined
-    const primaryAmong = onePrimaryPoll(this.timeouts.twoPrimaries)
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
         check: 'service-is-held',
@@ -196,10 +196,12 @@ export class Described implements ClusterDriver, ServiceFaults {
         within: this.timeouts.held,
         every: '500ms',
         look: async signal => {
-          const { holding, explained } = await this.holding(by, signal, this.#service, askSurvivors)
+          const { holding, explained } = await this.holding(by, signal, this.#service, 1)
           returned = holding.length === 0 ? await this.#returnedPrimary(signal) : undefined
           if (returned) return { value: holding, satisfied: true, observed: `${returned}, which was rebooted` }
-          return primaryAmong(holding, explained(holding.length > 0 ? sayNodes(holding) : `not ${by.join(' or ')}`))
+          // Several primaries are for the check of split brain to judge.
+          const satisfied = holding.length > 0
+          return { value: holding, satisfied, observed: satisfied ? sayNodes(holding) : explained(`not ${by.join(' or ')}`) }
         },
       })
     if (returned)
@@ -210,6 +212,17 @@ export class Described implements ClusterDriver, ServiceFaults {
     const services = Object.keys(target.services ?? {})
     for (const service of services) if (service !== (this.#service ?? services[0])) await this.#expectHeld(service, by)
     await this.expectAnswers(() => closedEverywhere(target, by))
+  }
+
+  /** By the node's next answer. Missing samples are skipped. */
+  async #isPrimary(node: ClusterNode, signal: AbortSignal): Promise<PollResult<ClusterNode[]>> {
+    const { value } = await eventually(
+      `${node} reports its role`,
+      async signal => ({ value: await this.holding([node], signal), satisfied: true, observed: 'it does' }),
+      { within: primaryWithin, every: '200ms', signal },
+    ).catch((error: unknown) => Promise.reject(noAnswer(messageOf(error))))
+    const satisfied = value.holding.length === 1
+    return { value: value.holding, satisfied, observed: satisfied ? `${node}` : value.explained(`not ${node}`) }
   }
 
   /** A node that boots faster than the cluster fails over may rightly get its role back. */
@@ -238,12 +251,10 @@ export class Described implements ClusterDriver, ServiceFaults {
     asked: readonly ClusterNode[],
     signal: AbortSignal,
     service = this.#service,
-    ask: typeof askSurvivors = askNodes,
+    enough?: number,
   ): Promise<{ holding: ClusterNode[]; explained: (observed: string) => string }> {
-    const words = await ask(this.cluster.access, signal, asked, service)
-    const silent = words.find(([, word]) => holdsService(word, service) === null)
-    if (silent) throw new Error(withFailures(`\`isPrimary\` gave no answer on ${silent[0]}`, [silent]))
-    const holding = words.flatMap(([name, word]) => (holdsService(word, service) ? [this.cluster.node(name)] : []))
+    const { primaries, words } = await primariesAmong(asked, { status: this.#status, service, enough, signal })
+    const holding = primaries.map(name => this.cluster.node(name))
     return { holding, explained: observed => (holding.length === 0 ? withFailures(observed, words) : observed) }
   }
 
@@ -256,14 +267,14 @@ export class Described implements ClusterDriver, ServiceFaults {
       within: this.timeouts.held,
       every: '500ms',
       look: async signal => {
-        const { holding, explained } = await this.holding(by, signal, service, askSurvivors)
+        const { holding, explained } = await this.holding(by, signal, service, 1)
         const elsewhere = await Promise.allSettled(
           holding.length > 0 ? [] : others.map(node => this.holding([node], signal, service)),
         )
         const all = [...holding, ...elsewhere.flatMap(one => (one.status === 'fulfilled' ? one.value.holding : []))]
         return {
           value: all,
-          satisfied: all.length === 1,
+          satisfied: all.length > 0,
           observed: all.length > 0 ? sayNodes(all) : explained('no node'),
         }
       },

@@ -10,6 +10,7 @@ import type { Observer, ObserverParts } from '../observer.ts'
 import type { CommandInspection, SetupTopic } from '../setup.ts'
 import type { Rules } from '../standard-checks.ts'
 import type { SlowProbe } from '../system.ts'
+import type { NodeCommand } from './sampler/commands.ts'
 import type { DescribedTarget } from './target.ts'
 
 export interface Feature {
@@ -26,6 +27,8 @@ export interface Feature {
   topics?: SetupTopic[]
   /** what `target check` tries */
   trials?(target: DescribedTarget): CommandInspection<DescribedTarget>[]
+  /** its commands that are measured before the first fault */
+  commands?(target: DescribedTarget): NodeCommand[]
   /** what the history records about the target, for checks and reports */
   noted?(target: DescribedTarget): Partial<RunEvent['target']>
   probes?(target: DescribedTarget): SlowProbe<DescribedTarget>[]

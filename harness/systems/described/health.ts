@@ -4,18 +4,30 @@ import { unlike } from '../../steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import { lacking } from './checks/health.ts'
 import { endpointTrials } from './endpoint-trials.ts'
-import { askNodes, holdsService, withFailures } from './on-nodes.ts'
+import { adviceOnPrimaries, holdsService, withFailures, type NodeWord } from './on-nodes.ts'
+import { answersOf, askedStatus, noAnswer } from './sampler/status.ts'
 import type { DescribedTarget } from './target.ts'
 
+/** Rejects if nothing is known to be wrong, but a node gave no answer. */
 export async function health(
   access: Access<DescribedTarget>,
   signal: AbortSignal,
+  status = askedStatus(access),
 ): Promise<PollResult<string | undefined>> {
   const { nodes, onNodes, onWitnesses, services, activeActive } = access.target
   const asked = (onNodes.holds ?? onNodes.whole ?? onWitnesses?.healthCheck) !== undefined
-  const [words, closed] = await Promise.all([asked ? askNodes(access, signal) : [], closedEndpoints(access.target)])
-  const why = (asked ? lacking(words) : undefined) ?? closed[0]
-  if (why !== undefined) return unlike(undefined, withFailures(why, words))
+  const [{ words, silence }, closed] = await Promise.all([
+    answersOf(asked ? nodes : [], node => status.word(node, signal)),
+    closedEndpoints(access.target),
+  ])
+  const [silent] = words.find(([, word]) => !isComplete(word)) ?? []
+  const missing = silence ?? (silent && noAnswer(withFailures(`${silent} gave no answer`, words)))
+  // The primaries can be counted only if every node has answered.
+  const known = missing ? words.map(([node, { whole }]) => [node, { whole: whole !== false }] as const) : words
+  const why = lacking(known) ?? closed[0]
+  const advice = activeActive || status.afterFault() ? '' : adviceOnPrimaries(known)
+  if (why !== undefined) return unlike(undefined, withFailures(why + advice, words))
+  if (missing) throw missing
   const primaryOf = (service?: string): string | undefined => words.find(([, word]) => holdsService(word, service))?.[0]
   const primary = activeActive ? undefined : primaryOf()
   const held = services
@@ -42,4 +54,8 @@ export async function closedEverywhere(target: DescribedTarget, of: readonly { n
   return Object.values(Object.groupBy(whys.entries(), ([index]) => endpoints[index]?.name ?? '')).flatMap((all = []) =>
     all.every(([, why]) => why !== undefined) ? all.flatMap(([, why]) => why ?? []) : [],
   )
+}
+
+function isComplete({ holds, whole: healthy, services = {} }: NodeWord): boolean {
+  return ![holds, healthy, ...Object.values(services)].includes(null)
 }

@@ -3,7 +3,9 @@ import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access } from '../../access.ts'
 import { nodeOf, userShellOn } from '../../own-commands.ts'
+import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
+import { gistOf } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
@@ -20,17 +22,22 @@ export interface NodeWord {
 
 type StatusCommand = keyof typeof statusCommandKeys
 
-/** Timeout for each command on a node, in s. */
-const answerWithinS = 5
+/** How a command ended, and the end of what it printed. */
+export interface Ran {
+  code: number
+  stdout: string
+  stderr: string
+}
+
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
-const nothingSaid = 124
+export const timedOut = 124
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */
 export interface ExplainedWord extends NodeWord {
   failures: Partial<Record<StatusCommand | `services.${string}`, string>>
 }
 
-/** Without what the commands printed: probes write this to the history every few seconds. */
+/** Without what the commands printed. */
 export async function askNode(access: Access<DescribedTarget>, name: string, signal: AbortSignal): Promise<NodeWord> {
   const { failures: _, ...word } = await explainedWord(access, name, signal)
   return word
@@ -95,42 +102,63 @@ export function adviceOnPrimaries(words: readonly (readonly [string, NodeWord | 
     : '; if that is intended, use `services` for services with different primaries, or `activeActive: true`'
 }
 
-const mostFailures = 3
-const keptBytes = 300
-
-async function explainedWord(
+export async function explainedWord(
   access: Access<DescribedTarget>,
   name: string,
   signal: AbortSignal,
+  timeoutMs = leastTimeoutMs,
 ): Promise<ExplainedWord> {
-  const node = nodeOf(access.target, name)
-  const asked = questionsFor(access.target, node?.role === 'witness')
+  const results: Ran[] = []
+  const asked = questionsFor(access.target, name)
+  // A node without commands must still answer.
+  if (asked.length === 0) await runOnNode(access, name, ':', { signal, timeoutMs })
+  for (const { key, service, command } of asked)
+    results.push(await runOnNode(access, name, command, { signal, timeoutMs, name: nameOf(key, service) }))
+  return wordFrom(access.target, name, results)
+}
+
+/** Rejects only if the node gives no answer. `name` is the title of the evidence. */
+export async function runOnNode(
+  access: Access,
+  node: string,
+  command: string,
+  { signal, timeoutMs, name = 'status' }: { signal: AbortSignal; timeoutMs: number; name?: string },
+): Promise<Ran & Cost> {
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
-  const partsOf = (output: string): string[] => output.split(new RegExp(`${mark} (\\d+)`))
-  const evidence = { name: 'status', text: (output: string) => sayWord(asked, partsOf(output)) }
-  const { code: exitCode, stdout } = await userShellOn(access, name).run(
-    [
-      // Every Linux has `timeout`. On other systems, a command that hangs times out on this side.
-      `limit=$(command -v timeout >/dev/null && echo timeout ${answerWithinS} || :)`,
-      // A pipe, because the disk may be full. sed stops at the mark even if a background process keeps the pipe open.
-      ...asked.map(
-        ({ command }) =>
-          `{ $limit sh -c ${quote(command)} </dev/null 2>&1; printf '\\n${mark} %s\\n' $?; } |
-            LC_ALL=C sed '/^${mark} /q' | tail -c ${keptBytes + mark.length}`,
-      ),
-    ].join('\n'),
-    { signal, evidence, timeoutMs: (asked.length * answerWithinS + 2) * 1000 },
-  )
-  const parts = partsOf(stdout)
-  if (asked.length === 0 ? exitCode !== 0 : parts.length <= 2 * asked.length) throw new Error(`${name} gave no answer`)
-  const word: ExplainedWord = { failures: {}, ...givenBy(access.target, node?.role === 'witness') }
-  for (const [index, { key, service }] of asked.entries()) {
-    const code = Number(parts[2 * index + 1])
-    if (service !== undefined) word.services = { ...word.services, [service]: saidBy(code) }
-    if (!(key in word)) word[key] = saidBy(code)
-    const failure = code === 0 ? undefined : describeFailure(code, parts[2 * index] ?? '')
-    if (failure !== undefined) word.failures[service === undefined ? key : (`services.${service}` as const)] = failure
+  // Pipes, because the disk may be full. sed stops at the mark even if a background process keeps its pipe open.
+  const end = `LC_ALL=C sed '/^${mark} /q' | tail -c ${keptBytes}`
+  // Every Linux has `timeout`. On other systems, a command that hangs times out on this side.
+  const script = `limit=$(command -v timeout >/dev/null && echo timeout ${Math.ceil(timeoutMs / 1000)} || :)
+{ { { $limit sh -c ${quote(command)} </dev/null 3>&-; code=$?
+  printf ${mark}:; times; echo ${mark} $code; printf '\\n${mark} \\n' >&2
+} | ${end} >&3; } 2>&1 | ${end} >&2; } 3>&1`
+  const ending = new RegExp(`${mark}:.*?s\\n(\\d+)m([\\d.,]+)s (\\d+)m([\\d.,]+)s\\n.*?${mark} (\\d+)\\n`, 's')
+  const unmarked = (text: string): string => text.replace(`\n${mark} \n`, '')
+  const text = (output: string): string => `exit code ${ending.exec(output)?.[5]}\n${unmarked(output.replace(ending, ''))}`
+  const { stdout, stderr, tookMs } = await userShellOn(access, node).run(script, {
+    signal,
+    evidence: { name, text },
+    timeoutMs: timeoutMs + 2000,
+  })
+  const ended = ending.exec(stdout)
+  if (!ended) throw new Error(`${node} gave no answer`)
+  const at = (group: number): number => Number(ended[group]?.replace(',', '.'))
+  const cpuMs = 1000 * (60 * (at(1) + at(3)) + at(2) + at(4))
+  return { code: at(5), stdout: stdout.slice(0, ended.index), stderr: unmarked(stderr), cpuMs, tookMs }
+}
+
+/** `results` are in the order of `questionsFor`, and may end before the health check. */
+export function wordFrom(target: DescribedTarget, node: string, results: readonly Ran[]): ExplainedWord {
+  const word: ExplainedWord = { failures: {}, ...givenBy(target, node) }
+  for (const [index, { key, service }] of questionsFor(target, node).entries()) {
+    const ran = results[index]
+    if (!ran) break
+    const said = saidBy(ran.code)
+    if (service !== undefined) word.services = { ...word.services, [service]: said }
+    if (!(key in word)) word[key] = said
+    if (said === null || (!said && /\S/.test(ran.stdout + ran.stderr)))
+      word.failures[failureKey(key, service)] = describeEnd(ran)
   }
   return word
 }
@@ -141,23 +169,23 @@ interface Question {
   command: string
 }
 
-/** `isPrimary: no`, each with what its command printed. `parts` alternates between an output and an exit code. */
-function sayWord(asked: Question[], parts: string[]): string {
-  return asked
-    .flatMap(({ key, service }, index) => {
-      const said = saidBy(Number(parts[2 * index + 1] ?? nothingSaid))
-      const name = `${statusCommandKeys[key]}${service === undefined ? '' : ` (${service})`}`
-      return [`${name}: ${said === null ? 'no answer' : said ? 'yes' : 'no'}`, parts[2 * index]?.trim()]
-    })
-    .filter(Boolean)
-    .join('\n')
+/** One line for each answer: `isPrimary: no (exited 1: standby)`. */
+export function sayWord({ holds, whole: healthy, services, failures }: ExplainedWord): string {
+  const line = (said: boolean | null | undefined, key: StatusCommand, service?: string): string[] => {
+    const failure = failures[failureKey(key, service)]
+    const answer = said === null ? 'no answer' : said ? 'yes' : 'no'
+    return said === undefined ? [] : [`${nameOf(key, service)}: ${answer}${failure ? ` (${failure})` : ''}`]
+  }
+  const roles = services && Object.entries(services).flatMap(([service, said]) => line(said, 'holds', service))
+  return [...(roles ?? line(holds, 'holds')), ...line(healthy, 'whole')].join('\n')
 }
 
 /** The first answer for a key is the node's answer, so `holds` is that of the first service. */
-function questionsFor({ onNodes, onWitnesses, services }: DescribedTarget, isWitness: boolean): Question[] {
+export function questionsFor(target: DescribedTarget, node: string): Question[] {
+  const { onNodes, onWitnesses, services } = target
   const question = (key: StatusCommand, command: string | undefined): Question[] =>
     command === undefined ? [] : [{ key, command }]
-  if (isWitness) return question('whole', onWitnesses?.healthCheck)
+  if (nodeOf(target, node)?.role === 'witness') return question('whole', onWitnesses?.healthCheck)
   const roles = services
     ? Object.entries(services).map(([service, { isPrimary }]): Question => ({
         key: 'holds',
@@ -168,21 +196,37 @@ function questionsFor({ onNodes, onWitnesses, services }: DescribedTarget, isWit
   return [...roles, ...question('whole', onNodes.whole)]
 }
 
-/** What is known about a node without asking it. */
-function givenBy({ onNodes, activeActive }: DescribedTarget, isWitness: boolean): NodeWord {
-  if (isWitness) return { witness: true, ...(onNodes.holds !== undefined && { holds: false }) }
-  return activeActive ? { activeActive } : {}
-}
-
-function describeFailure(code: number, output: string): string | undefined {
-  const printed = withoutSecrets(stripVTControlCharacters(output))
-    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
-    .trim()
-  if (printed === '' && code < nothingSaid) return undefined
-  const ended = code === nothingSaid ? `timed out after ${answerWithinS} s` : `exited ${code}`
+export function describeEnd({ code, stdout, stderr }: Ran): string {
+  const output = withoutSecrets(stripVTControlCharacters(`${stdout}\n${stderr}`))
+  const printed = oneLine(output.length > shownCharacters ? gistOf(output, shownCharacters) : output)
+  const ended = code === timedOut ? 'timed out' : `exited ${code}`
   return printed === '' ? ended : `${ended}: ${printed}`
 }
 
-function saidBy(code: number): boolean | null {
-  return code >= nothingSaid ? null : code === 0
+export function oneLine(output: string): string {
+  return stripVTControlCharacters(output)
+    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+    .trim()
+}
+
+export function saidBy(code: number): boolean | null {
+  return code >= timedOut ? null : code === 0
+}
+
+const mostFailures = 3
+const shownCharacters = 160
+const keptBytes = 2000
+
+function nameOf(key: StatusCommand, service: string | undefined): string {
+  return `${statusCommandKeys[key]}${service === undefined ? '' : ` (${service})`}`
+}
+
+function failureKey(key: StatusCommand, service: string | undefined): keyof ExplainedWord['failures'] {
+  return service === undefined ? key : `services.${service}`
+}
+
+/** What is known about a node without asking it. */
+function givenBy({ nodes, onNodes, activeActive }: DescribedTarget, node: string): NodeWord {
+  if (nodeOf({ nodes }, node)?.role !== 'witness') return activeActive ? { activeActive } : {}
+  return { witness: true, ...(onNodes.holds !== undefined && { holds: false }) }
 }

@@ -1,23 +1,48 @@
-// The probe that runs `isPrimary` and `healthCheck` on each node every few seconds.
-import { sampleEvery } from '../../probes/sampling.ts'
+// The probes of `isPrimary`, `healthCheck` and `replicatesFrom`, which share one sampler on each node.
+import { takeIn, type KnownFacts } from '../../history/facts.ts'
+import { HistoryTail } from '../../history/tail.ts'
+import { everyPeriod } from '../../probes/schedule.ts'
 import type { SlowProbe } from '../system.ts'
-import { wordProbe } from './checks/readings.ts'
-import { askNode } from './on-nodes.ts'
+import type { NodeWord } from './on-nodes.ts'
+import { statusCommandsOn } from './sampler/commands.ts'
+import { NodeWatch } from './sampler/watch.ts'
 import type { DescribedTarget } from './target.ts'
 
-/** In ms. The commands start processes on a node, so they run rarely enough to add no real load. */
-const periodMs = 2000
+type Probe = SlowProbe<DescribedTarget>
 
-export function slowProbes({
-  nodes,
-  onNodes: { holds, whole: healthCheck },
-}: DescribedTarget): SlowProbe<DescribedTarget>[] {
-  if ((holds ?? healthCheck) === undefined) return []
-  return nodes.map(({ name }) => ({
-    probe: wordProbe,
-    node: name,
-    awaited: true,
-    start: ({ access, looking: sampling }) =>
-      sampleEvery(periodMs, { probe: wordProbe, node: name }, signal => askNode(access, name, signal), sampling),
-  }))
+/** How often the samples are collected from each node, in ms. */
+const collectEveryMs = 250
+
+export function slowProbes(target: DescribedTarget): Probe[] {
+  const commands = target.nodes.flatMap(({ name }) => statusCommandsOn(target, name))
+  if (commands.length === 0) return []
+  const shared = { awaited: true, start: () => undefined }
+  return [
+    { probe: 'flight', fact, awaited: false, start: watchNodes },
+    ...target.nodes.map(({ name: node }) => ({ probe: 'word', node, fact, ...shared })),
+    ...commands.flatMap(({ probe, node }) => (probe === 'upstream' ? { probe, node, ...shared } : [])),
+  ]
+}
+
+function watchNodes({ access, context, looking: sampling }: Parameters<Probe['start']>[0]): void {
+  const watches = access.target.nodes.map(({ name }) => new NodeWatch(access, name, context.run, sampling))
+  const history = new HistoryTail(context.historyPath)
+  const roles: KnownFacts = new Map()
+  sampling.signal.addEventListener('abort', () => history.close())
+  everyPeriod(
+    collectEveryMs,
+    () => {
+      const events = history.read()
+      const flights = events.filter(event => event.type === 'sample' && event.probe === 'flight')
+      const roleChanged = takeIn(flights, roles, [{ probe: 'flight', fact }])
+      for (const watch of watches) watch.tick(events, roleChanged)
+    },
+    sampling,
+  )
+}
+
+/** Without the commands' output, which may differ each time. */
+function fact(value: unknown): unknown {
+  const { holds, whole: healthy, services } = value as NodeWord
+  return [holds, healthy, services]
 }

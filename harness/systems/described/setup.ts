@@ -10,6 +10,7 @@ import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
 import { askNode, askNodes, sayAnswers, type NodeWord } from './on-nodes.ts'
 import { CommandWriter } from './records.ts'
+import { calibrationTrials } from './sampler/calibration.ts'
 import { inspectServices } from './inspect-services.ts'
 import type { DescribedTarget } from './target.ts'
 import { roleIn } from './topology/roles.ts'
@@ -120,6 +121,7 @@ export const setup: Setup<DescribedTarget> = {
       see: ({ target }: Access<DescribedTarget>) => served({ ...target, doors: { [name]: endpoint } }),
     })),
     ...(described.onNodes.services ? [{ key: 'onNodes.services', see: inspectServices } as const] : []),
+    ...calibrationTrials(described),
     ...commandTests(described),
     ...features.flatMap(feature => feature.trials?.(described) ?? []),
   ],

@@ -1,6 +1,5 @@
 // The generic cluster: a system that is defined entirely by its target file.
 import { join } from 'node:path'
-import { addressOf } from '../../target.ts'
 import { rehearsedLoad, systemWith } from '../system.ts'
 import { capabilities } from './capabilities.ts'
 import { describedChecks } from './checks/index.ts'
@@ -20,6 +19,8 @@ import { slowProbes } from './probes.ts'
 import { readings } from './readings.ts'
 import { writerOf } from './registers/writer.ts'
 import { healthWithReplication } from './replication/expectation.ts'
+import { calibrate } from './sampler/calibration.ts'
+import { askedStatus, sharedStatus } from './sampler/status.ts'
 import { setup } from './setup.ts'
 import { describedTargetSchema } from './target-schema.ts'
 import type { DescribedTarget } from './target.ts'
@@ -47,16 +48,8 @@ export const described = systemWith<Described, DescribedTarget>({
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
   plannedChanges,
   mayFence: true,
-  record: {
-    script: join(import.meta.dirname, 'on-node/flight-look.py'),
-    options: ({ nodes, services = {}, activeActive = false, onNodes: { holds = 'exit 125' } }) => ({
-      holds,
-      services: Object.entries(services).map(([name, { isPrimary }]) => [name, isPrimary]),
-      activeActive,
-      witnesses: nodes.flatMap(({ name, role }) => (role === 'witness' ? name : [])),
-      nodes: Object.fromEntries(nodes.map(node => [node.name, addressOf(node)])),
-    }),
-  },
+  record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
+  calibrate,
   log: productLog,
   readings,
   capabilities: { ...capabilities, ...merged(feature => feature.capabilities) },
@@ -64,10 +57,11 @@ export const described = systemWith<Described, DescribedTarget>({
   faults: [stopNodeKind, killServiceKind, unheardNodeKind, ...features.flatMap(feature => feature.faults ?? [])],
   writer: writerOf,
   held: heldLogins,
-  async open({ cluster, story, workload, returnedEarly }) {
+  async open({ cluster, story, workload, returnedEarly, sampled }) {
+    const status = sampled ? sharedStatus(sampled.facts, sampled.clock) : askedStatus(cluster.access)
     return {
-      given: new (cluster.target.activeActive ? ActiveActive : Described)({ cluster, story, workload, returnedEarly }),
-      health: signal => healthWithReplication(cluster.access, signal),
+      given: new (cluster.target.activeActive ? ActiveActive : Described)({ cluster, story, workload, returnedEarly, status }),
+      health: signal => healthWithReplication(cluster.access, signal, status),
       close: async () => undefined,
     }
   },

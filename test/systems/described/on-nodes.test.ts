@@ -36,21 +36,22 @@ test.each([
   expect(withFailures('unhealthy', await askNodes(accessWith(onNodes), untilEnd()))).toBe(message)
 })
 
-test('the evidence has the answers in words, without the script around the commands', async () => {
+test('the evidence has each exit code and output, without the script around the commands', async () => {
   using taker = new NoteTaker()
   const access = accessWith({ holds: 'echo standby; exit 1', whole: 'true' }, notedShell(localShell, first))
   await taker.during(() => askNode(access, first, untilEnd()))
   expect(taker.notes.map(({ title, text }) => [title, text()])).toEqual([
-    [`status on ${first}`, 'isPrimary: no\nstandby\nhealthCheck: yes'],
+    [`isPrimary on ${first}`, 'exit code 1\nstandby'],
+[`healthCheck on ${first}`, 'exit code 0'],
   ])
 })
 
-test('only the end of a long output is kept', async () => {
-  const [[, word] = []] = await askNodes(accessWith({ whole: 'seq 100000; exit 1' }), untilEnd())
-  expect(word?.failures.whole).toMatch(/^exited 1: [\d ]{250,300} 100000$/)
+test('only the error in a long output is kept', async () => {
+  const [[, word] = []] = await askNodes(accessWith({ whole: 'seq 100000; echo ERROR: no quorum; seq 9; exit 1' }), untilEnd())
+  expect(word?.failures.whole).toBe('exited 1: ERROR: no quorum')
 })
 
-test('output that looks like an answer is none, and a probe records no output', async () => {
+test('output that looks like an answer is none', async () => {
   const access = accessWith({ holds: 'echo whole 0; printf "holds 0"; exit 1', whole: 'echo holds 0; exit 1' })
   expect(await askNode(access, first, untilEnd())).toEqual({ holds: false, whole: false })
 })

@@ -5,7 +5,8 @@ import type { Access } from '../../../harness/access.ts'
 import type { Verdict } from '../../../harness/check.ts'
 import type { HistoryEvent, RunEvent, SampleEvent } from '../../../harness/history/history.ts'
 import { health, lacking } from '../../../harness/systems/described/checks/health.ts'
-import { askSurvivors } from '../../../harness/systems/described/fencing/ask-survivors.ts'
+import { primariesAmong } from '../../../harness/systems/described/sampler/primaries.ts'
+import { askedStatus } from '../../../harness/systems/described/sampler/status.ts'
 import { askNode, askNodes } from '../../../harness/systems/described/on-nodes.ts'
 import { described } from '../../../harness/systems/described/system.ts'
 import { describedTargetSchema } from '../../../harness/systems/described/target-schema.ts'
@@ -147,8 +148,8 @@ test('a node that cannot be asked is left out only if another is the primary of 
   const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
   const shell = access.root('n1')
   access.root = node => (node === 'n1' ? shell : { ...shell, run: () => Promise.reject(new Error('it is off')) })
-  const ask = (service: string) => askSurvivors(access, untilEnd(), [{ name: 'n1' }, { name: 'n2' }], service)
-  expect(await ask('two')).toHaveLength(1)
+  const ask = (service: string) => primariesAmong([{ name: 'n1' }, { name: 'n2' }], { status: askedStatus(access), service, enough: 1, signal: untilEnd() })
+  expect((await ask('two')).primaries).toEqual(['n1'])
   await expect(ask('one')).rejects.toThrow('it is off')
 })
 

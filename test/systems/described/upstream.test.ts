@@ -47,6 +47,7 @@ test.each([
 test('no output means no upstream, unless the command fails', async () => {
   expect(await ask('echo')).toEqual({ kind: 'none' })
   expect(await ask('echo other | grep upstream')).toEqual({ kind: 'none' })
+  expect(await ask('echo Warning: a password is on the command line >&2; exit 1')).toEqual({ kind: 'none' })
   await expect(ask('echo denied >&2; exit 1')).rejects.toThrow('`replicatesFrom` failed on db-2: exit code 1: denied')
 })
 

@@ -3,7 +3,7 @@ import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
 import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
 import type { Complaint } from '../../../checks/analysis/samples.ts'
-import { adviceOnPrimaries, holdsService, type NodeWord } from '../on-nodes.ts'
+import { holdsService, type NodeWord } from '../on-nodes.ts'
 import { endpoints } from './endpoints.ts'
 import { wordProbe, wordsOf } from './readings.ts'
 
@@ -61,7 +61,7 @@ function notOnePrimary(words: Words, service: string | undefined): string | unde
   if (holding.length === 1 || words.every(([, word]) => word?.holds === undefined)) return undefined
   const who = holding.length === 0 ? 'no node is' : `${holding.join(' and ')} are`
   return service === undefined
-    ? `${who} primary (\`isPrimary\`)${adviceOnPrimaries(words)}`
+    ? `${who} primary (\`isPrimary\`)`
     : `${who} primary of the service ${service} (\`services.${service}.isPrimary\`)`
 }
 

@@ -7,18 +7,18 @@ import { dataNodesOf } from '../../../target.ts'
 import type { Duration } from '../../../time/duration.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import { health } from '../health.ts'
-import { askNodes } from '../on-nodes.ts'
+import { primariesAmong } from '../sampler/primaries.ts'
+import { askedStatus, type Status } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
 import { directionCheck, sayDirection, wrongIn } from './direction.ts'
-import { upstreamOf } from './upstream.ts'
 
 type Primary = PollResult<string | undefined>
 
 /** A fault on a cluster that does not replicate could destroy the only copy, so such a cluster is not ready. */
-export async function healthWithReplication(access: Access<DescribedTarget>, signal: AbortSignal): Promise<Primary> {
-  const healthy = await health(access, signal)
+export async function healthWithReplication(access: Access<DescribedTarget>, signal: AbortSignal, status: Status): Promise<Primary> {
+  const healthy = await health(access, signal, status)
   if (!healthy.satisfied || access.target.onNodes.replicatesFrom === undefined) return healthy
-  const direction = await directionNow(access, signal)
+  const direction = await directionNow(access, signal, status)
   return direction.satisfied ? healthy : direction
 }
 
@@ -26,6 +26,7 @@ export async function expectReplication(
   access: Access<DescribedTarget>,
   story: Story,
   within: Duration,
+  status: Status,
 ): Promise<void> {
   if (access.target.onNodes.replicatesFrom === undefined) return
   await story.expect(message('step.replication-direction', 'the direction of replication'), {
@@ -33,17 +34,17 @@ export async function expectReplication(
     expected: message('reason.standbys-follow-the-primary', 'every standby replicates from the primary'),
     within,
     every: '1s',
-    look: signal => directionNow(access, signal),
+    look: signal => directionNow(access, signal, status),
   })
 }
 
-export async function directionNow(access: Access<DescribedTarget>, signal: AbortSignal): Promise<Primary> {
+export async function directionNow(access: Access<DescribedTarget>, signal: AbortSignal, status = askedStatus(access)): Promise<Primary> {
   const nodes = dataNodesOf(access.target.nodes)
-  const [words, upstreams] = await Promise.all([
-    askNodes(access, signal, nodes),
-    Promise.all(nodes.map(async ({ name }) => [name, await upstreamOf(access, name, signal)] as const)),
+  const [{ primaries }, upstreams] = await Promise.all([
+    primariesAmong(nodes, { status, signal }),
+    Promise.all(nodes.map(async ({ name }) => [name, await status.upstream(name, signal)] as const)),
   ])
-  const [primary, ...others] = words.flatMap(([node, { holds }]) => (holds ? node : []))
+  const [primary, ...others] = primaries
   if (primary === undefined || others.length > 0) return unlike(undefined, 'not exactly one node is primary')
   const direction = { primary, upstreams: new Map(upstreams) }
   const wrong = wrongIn(direction)

@@ -1,6 +1,5 @@
 // Replication on a generic cluster: its direction, the replicas' own copies, and the data loss that is acceptable.
 import type { Access } from '../../../access.ts'
-import { sampleEvery } from '../../../probes/sampling.ts'
 import { stated } from '../../../scenario.ts'
 import { dataNodesOf } from '../../../target.ts'
 import { now } from '../../../time/clock.ts'
@@ -17,10 +16,6 @@ import { directionNow } from './expectation.ts'
 import { presentUpstream } from './lane.ts'
 import { replicasHaveTheSameRecords } from './replicas-have-the-same-records.ts'
 import { standbysFollowThePrimary } from './standbys-follow-the-primary.ts'
-import { upstreamOf } from './upstream.ts'
-
-/** In ms, as for the nodes' other status commands. */
-const periodMs = 2000
 
 export const replication: Feature = {
   onNodes: { replicatesFrom: command.optional(), read: command.optional() },
@@ -49,14 +44,6 @@ export const replication: Feature = {
   ],
   trials: ({ onNodes }) =>
     onNodes.replicatesFrom === undefined ? [] : [{ key: 'onNodes.replicatesFrom', see: tryDirection }],
-  probes: ({ nodes, onNodes }) =>
-    (onNodes.replicatesFrom === undefined ? [] : dataNodesOf(nodes)).map(({ name: node }) => ({
-      probe: upstreamProbe,
-      node,
-      awaited: true,
-      start: ({ access, looking: sampling }) =>
-        sampleEvery(periodMs, { probe: upstreamProbe, node }, signal => upstreamOf(access, node, signal), sampling),
-    })),
   presenters: { [upstreamProbe]: presentUpstream },
   observers: parts => (parts.checks.includes(directionCheck) ? [firstAnswers(parts)] : []),
   checks: [standbysFollowThePrimary, replicasHaveTheSameRecords],

@@ -1,47 +1,54 @@
 // Asks a node what it replicates from, and finds that name or address in the target file.
 import { isIP } from 'node:net'
-import { stripVTControlCharacters } from 'node:util'
-import { quote, type Access } from '../../../access.ts'
+import { AccessError, quote, type Access } from '../../../access.ts'
 import { sayEnded } from '../../../host/commands.ts'
-import { userShellOn } from '../../../own-commands.ts'
 import { isOnEachNode } from '../endpoint.ts'
+import { oneLine, runOnNode, timedOut, type Ran } from '../on-nodes.ts'
+import { leastTimeoutMs } from '../sampler/pace.ts'
 import type { DescribedTarget } from '../target.ts'
 import type { Upstream } from './direction.ts'
 
-/** Timeout for each command on the node, in s. */
-const answerWithinS = 5
 const keptCharacters = 120
 
-/** Rejects if the command fails. Exit code 1 without any output means "no upstream", as it does for `grep`. */
 export async function upstreamOf(
+  access: Access<DescribedTarget>,
+  node: string,
+  signal: AbortSignal,
+  timeoutMs = leastTimeoutMs,
+): Promise<Upstream> {
+  const command = access.target.onNodes.replicatesFrom ?? ''
+  const ran = await runOnNode(access, node, command, { signal, timeoutMs, name: 'replicatesFrom' })
+  return upstreamFrom(ran, access, node, signal)
+}
+
+/** Rejects if the command failed. Exit code 1 with nothing but warnings means "no upstream", as it does for `grep`. */
+export async function upstreamFrom(
+  { code, stdout, stderr }: Ran,
   access: Access<DescribedTarget>,
   node: string,
   signal: AbortSignal,
 ): Promise<Upstream> {
   const { target } = access
-  const run = (name: string, command: string) =>
-    userShellOn(access, node).run(
-      `$(command -v timeout >/dev/null && echo timeout ${answerWithinS}) sh -c ${quote(command)} </dev/null`,
-      { signal, evidence: { name }, timeoutMs: (answerWithinS + 2) * 1000 },
-    )
-  const { code, stdout, stderr } = await run('replicatesFrom', target.onNodes.replicatesFrom ?? '')
-  const [printed, errors] = [plain(stdout), plain(stderr)]
-  if (code !== 0 && (code !== 1 || printed + errors !== ''))
-    throw new Error(`\`replicatesFrom\` failed on ${node}: ${sayEnded({ code, stdout, printed: errors || printed })}`)
+  if (code === timedOut) throw new AccessError('timeout', `\`replicatesFrom\` timed out on ${node}`)
+  const [printed, errors] = [plain(stdout), plain(stderr.replaceAll(/^.*\b(?:warn(?:ing)?|deprecated)\b.*$/gim, ''))]
+  if (code !== 0 && (code !== 1 || printed + errors !== '')) {
+    const advice = code === 1 && printed === '' ? ' (if that message is harmless, add `2>/dev/null`)' : ''
+    const ended = sayEnded({ code, stdout, printed: errors || printed })
+    throw new Error(`\`replicatesFrom\` failed on ${node}: ${ended}${advice}`)
+  }
   if (printed === '') return { kind: 'none' }
   const host = hostIn(printed)
   const unknown: Upstream = { kind: 'unknown', name: printed }
   const known = find([host], target)
   if (known || !/^[a-z\d][\w.-]*$/.test(host) || isIP(host)) return known ?? unknown
   // The node's own resolver decides what the name means.
-  const resolved = await run(`address of ${host}`, `getent ahosts ${quote(host)}`)
+  const resolved = await runOnNode(access, node, `getent ahosts ${quote(host)}`, { signal, timeoutMs: leastTimeoutMs, name: `address of ${host}` })
+  if (resolved.code === timedOut) throw new AccessError('timeout', `${node} could not resolve ${host} in time`)
   return find(resolved.stdout.match(/^\S+/gm) ?? [], target) ?? unknown
 }
 
 function plain(output: string): string {
-  return stripVTControlCharacters(output)
-    .replaceAll(/[\s\p{Cc}]+/gu, ' ')
-    .trim()
+  return oneLine(output)
     .slice(0, keptCharacters)
 }
 

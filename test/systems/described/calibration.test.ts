@@ -1,0 +1,56 @@
+// Before the first fault, a command that flickers or is not installed is reported, and the others get their pace.
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import type { Access } from '../../../harness/access.ts'
+import { calibrate } from '../../../harness/systems/described/sampler/calibration.ts'
+import { paceFor } from '../../../harness/systems/described/sampler/pace.ts'
+import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
+import { localShell } from '../../local-shell.ts'
+import { MemoryCluster } from '../../memory-cluster.ts'
+import { temporaryFolder } from '../../reports/literal.ts'
+import { untilEnd } from '../../until-end.ts'
+import { pair } from './pair.ts'
+
+function calibrated(holds: string): ReturnType<typeof calibrate> {
+  const target = { ...pair, nodes: pair.nodes.slice(0, 1), onNodes: { holds } }
+  return calibrate(new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>, untilEnd())
+}
+
+/** Fails in the runs for which the arithmetic condition holds. */
+function failingIf(condition: string): string {
+  const runs = join(temporaryFolder(), 'runs')
+  return `echo >>${runs}; run=$(wc -l <${runs}); [ $((${condition})) = 0 ] || { echo broken pipe; exit 1; }`
+}
+
+test.each(['no-such-cli', 'no-such-cli | grep -q leader', '! no-such-cli | cat', "no-such-cli 2>&1 | grep -E 'a|b'"])(
+  '`%s` is not installed',
+  async command => {
+    expect((await calibrated(command)).problems).toEqual([
+      expect.stringMatching(/^`onNodes.isPrimary` needs a program that n1 cannot run: .*no-such-cli: .*not found$/),
+    ])
+  },
+)
+
+test('a command that flickers is reported with its output', async () => {
+  expect((await calibrated(failingIf('run % 3 == 0'))).problems).toEqual([
+    expect.stringMatching(/^`onNodes.isPrimary` flickers on n1 .* \d+ exited 0; \d+ exited 1: broken pipe\. /),
+  ])
+})
+
+test.each([
+  ['a lone bad answer', () => failingIf('run == 2')],
+  ["the product's own `not found`", () => 'echo Error: key leader: not found >&2; exit 1'],
+])('%s is no problem', async (_, command) => {
+  expect(await calibrated(command())).toMatchObject({
+    problems: [],
+    samples: [{ probe: 'calibration', node: 'n1', value: { key: 'onNodes.isPrimary', sampled: { probe: 'flight' } } }],
+  })
+})
+
+test.each([
+  [2, 5, 200, 10_000],
+  [105, 120, 3000, 10_000],
+  [1000, 2500, 6500, 25_000],
+])('%i ms of CPU in %i ms: every %i ms, with a timeout of %i ms', (cpuMs, tookMs, everyMs, timeoutMs) => {
+  expect(paceFor('flight', { cpuMs, tookMs })).toEqual({ probe: 'flight', everyMs, timeoutMs })
+})
