@@ -8,7 +8,7 @@ export interface Figure {
   name: string
   samplesMs: number[]
   /** the unit of all its numbers, if they are not times */
-  unit?: 'MB'
+  unit?: 'MB' | '% of a core'
   /** the quantile shown, for the basic tool too: 0.5 for the median, 1 for the maximum */
   shown: number
   primitive: { name: string; samplesMs: number[] }
@@ -27,7 +27,7 @@ export interface Measured {
   samples: number
   shown: number
   ms: number
-  unit?: 'MB'
+  unit?: Figure['unit']
   primitive: { name: string; ms: number }
   ratio: number
   mostRatio?: number

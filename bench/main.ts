@@ -20,6 +20,7 @@ import { powerOff } from './power-off.ts'
 import { start } from './start.ts'
 import { watchedByMany } from './viewers.ts'
 import { watched, type Watched } from './watched.ts'
+import { watchingCost } from './watching.ts'
 
 const idleMs = 15_000
 
@@ -39,6 +40,7 @@ const parts: Record<string, () => Promise<Figure[]>> = {
     return onOneTwin(bench => saying('outages', say, () => watched(bench, whileWatched)))
   },
   containers: () => saying('partitions of a container', say, () => containerCut(say, signal)),
+  watching: async () => [await saying('the cost of watching', say, () => watchingCost(say, signal))],
   workload: async () => [await saying('a workload module and pgbench', say, () => moduleRate(say, signal))],
   ...Object.fromEntries(
     Object.entries(fileParts).map(([name, measure]) => [name, () => saying(name, say, () => measure(signal))]),

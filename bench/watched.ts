@@ -9,6 +9,7 @@ import { endOfHistory, readHistory, type HistoryWriter, type SampleEvent } from 
 import { Journal } from '../harness/leases/journal.ts'
 import { beginRun } from '../app/run/begin.ts'
 import { startProbes } from '../app/run/probes.ts'
+import type { RunContext } from '../harness/run-context.ts'
 import { systemOf } from '../harness/systems/index.ts'
 import { now, startClock, type RunClock } from '../harness/time/clock.ts'
 import { eventually } from '../harness/time/eventually.ts'
@@ -21,6 +22,8 @@ const toldWithinMs = 500
 
 export interface Watched extends Bench {
   runDir: string
+  context: RunContext
+  facts: Facts
   clock: RunClock
   history: HistoryWriter
   journal: Journal
@@ -50,6 +53,8 @@ export async function watched<T>(bench: Bench, measure: (run: Watched) => Promis
     return await measure({
       ...bench,
       runDir,
+      context,
+      facts,
       clock,
       history,
       journal,

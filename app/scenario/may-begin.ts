@@ -113,7 +113,11 @@ export async function readInPeace(
 }
 
 /** Measures the user's commands once per run. If a node cannot be reached, the next call tries again. */
-async function resultIfUntrusted(scenario: Scenario, session: Session, signal: AbortSignal): Promise<ScenarioResult | undefined> {
+async function resultIfUntrusted(
+  scenario: Scenario,
+  session: Session,
+  signal: AbortSignal,
+): Promise<ScenarioResult | undefined> {
   session.calibrated ??= await session.system.calibrate?.(session.access, signal).catch(() => undefined)
   const why = session.calibrated?.problems.join('\n')
   return why ? { ...notBegun(scenario, 'unfit', why), clusterInDoubt: true } : undefined

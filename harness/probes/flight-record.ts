@@ -119,7 +119,11 @@ export class FlightRecorders {
   async #startOn(node: string): Promise<Recorder> {
     const { script: path, options: own } = this.#record
     const { target } = this.#context
-    const script = withOptions(recorderScript(path), { ...own(target), folder: this.#folder, lifeS: longestLifeS(target) })
+    const script = withOptions(recorderScript(path), {
+      ...own(target),
+      folder: this.#folder,
+      lifeS: longestLifeS(target),
+    })
     const { code, stdout, stderr } = await this.#access
       .root(node)
       .run(runFromStdin(script, 'flight-recorder.py', { folder: this.#folder }), {

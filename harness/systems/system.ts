@@ -36,7 +36,12 @@ export interface SlowProbe<T extends Target = Target> extends SlowFacts {
   node?: string
   /** A scenario is judged only after this probe has sampled the recovered cluster. */
   awaited: boolean
-  start(parts: { access: Access<T>; browser: KeptBrowser; looking: Sampling; context: Pick<RunContext, 'run' | 'historyPath'> }): void
+  start(parts: {
+    access: Access<T>
+    browser: KeptBrowser
+    looking: Sampling
+    context: Pick<RunContext, 'run' | 'historyPath'>
+  }): void
 }
 
 /** What was learned about the user's commands before the first fault. */

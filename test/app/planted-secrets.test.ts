@@ -175,7 +175,7 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
   expect(posts.join()).toContain('heal.failed')
   expect(history).toMatch(/"probe":"flight".*"holds":true/)
   const commandLines = `${[...onThisHost].join()} ${await node.sh("tr '\\0' '\\n' </run/ps | sort -u")}`
-  expect(commandLines).toContain('flight-recorder.py')
+  expect(commandLines).toContain('sampler.py')
   expect(commandLines).not.toMatch(/referred-4711|"holds"/)
   outputs.set('the webhook', posts.join())
   expect(

@@ -201,7 +201,11 @@ export class Described implements ClusterDriver, ServiceFaults {
           if (returned) return { value: holding, satisfied: true, observed: `${returned}, which was rebooted` }
           // Several primaries are for the check of split brain to judge.
           const satisfied = holding.length > 0
-          return { value: holding, satisfied, observed: satisfied ? sayNodes(holding) : explained(`not ${by.join(' or ')}`) }
+          return {
+            value: holding,
+            satisfied,
+            observed: satisfied ? sayNodes(holding) : explained(`not ${by.join(' or ')}`),
+          }
         },
       })
     if (returned)

@@ -135,7 +135,8 @@ export async function runOnNode(
 } | ${end} >&3; } 2>&1 | ${end} >&2; } 3>&1`
   const ending = new RegExp(`${mark}:.*?s\\n(\\d+)m([\\d.,]+)s (\\d+)m([\\d.,]+)s\\n.*?${mark} (\\d+)\\n`, 's')
   const unmarked = (text: string): string => text.replace(`\n${mark} \n`, '')
-  const text = (output: string): string => `exit code ${ending.exec(output)?.[5]}\n${unmarked(output.replace(ending, ''))}`
+  const text = (output: string): string =>
+    `exit code ${ending.exec(output)?.[5]}\n${unmarked(output.replace(ending, ''))}`
   const { stdout, stderr, tookMs } = await userShellOn(access, node).run(script, {
     signal,
     evidence: { name, text },

@@ -18,7 +18,14 @@ export function slowProbes(target: DescribedTarget): Probe[] {
   if (commands.length === 0) return []
   const shared = { awaited: true, start: () => undefined }
   return [
-    { probe: 'flight', fact, awaited: false, start: watchNodes },
+    // The first entry starts all of them.
+    ...target.nodes.map(({ name: node }, index) => ({
+      probe: 'flight',
+      node,
+      fact,
+      awaited: false,
+      start: index === 0 ? watchNodes : shared.start,
+    })),
     ...target.nodes.map(({ name: node }) => ({ probe: 'word', node, fact, ...shared })),
     ...commands.flatMap(({ probe, node }) => (probe === 'upstream' ? { probe, node, ...shared } : [])),
   ]

@@ -60,7 +60,13 @@ export const described = systemWith<Described, DescribedTarget>({
   async open({ cluster, story, workload, returnedEarly, sampled }) {
     const status = sampled ? sharedStatus(sampled.facts, sampled.clock) : askedStatus(cluster.access)
     return {
-      given: new (cluster.target.activeActive ? ActiveActive : Described)({ cluster, story, workload, returnedEarly, status }),
+      given: new (cluster.target.activeActive ? ActiveActive : Described)({
+        cluster,
+        story,
+        workload,
+        returnedEarly,
+        status,
+      }),
       health: signal => healthWithReplication(cluster.access, signal, status),
       close: async () => undefined,
     }

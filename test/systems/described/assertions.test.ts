@@ -51,7 +51,8 @@ test.each<[keyof typeof assertions, string, string, Says]>([
   const sample = (): void => {
     for (const node of ['n1', 'n2']) {
       const said = says(node, nth)
-      const seen = typeof said === 'string' ? { error: said } : { value: { holds: node === 'n1', whole: true, ...said } }
+      const seen =
+        typeof said === 'string' ? { error: said } : { value: { holds: node === 'n1', whole: true, ...said } }
       if (said !== 'nothing') history.append({ type: 'sample', probe: 'word', node, ...seen })
     }
     nth += 1

@@ -42,12 +42,15 @@ test('the evidence has each exit code and output, without the script around the 
   await taker.during(() => askNode(access, first, untilEnd()))
   expect(taker.notes.map(({ title, text }) => [title, text()])).toEqual([
     [`isPrimary on ${first}`, 'exit code 1\nstandby'],
-[`healthCheck on ${first}`, 'exit code 0'],
+    [`healthCheck on ${first}`, 'exit code 0'],
   ])
 })
 
 test('only the error in a long output is kept', async () => {
-  const [[, word] = []] = await askNodes(accessWith({ whole: 'seq 100000; echo ERROR: no quorum; seq 9; exit 1' }), untilEnd())
+  const [[, word] = []] = await askNodes(
+    accessWith({ whole: 'seq 100000; echo ERROR: no quorum; seq 9; exit 1' }),
+    untilEnd(),
+  )
   expect(word?.failures.whole).toBe('exited 1: ERROR: no quorum')
 })
 

@@ -78,7 +78,9 @@ test('the roles from a partition arrive after it, each of them once', async () =
   await until(() => linesIn(runs).length >= count && of('word').some(({ error }) => error === 'unreachable'))
   link = new AbortController()
   await until(() => of('flight').length > count)
-  expect(of('flight')).toMatchObject(of('flight').map((_, run) => ({ value: { failures: { holds: `exited 1: ${run + 1}` } } })))
+  expect(of('flight')).toMatchObject(
+    of('flight').map((_, run) => ({ value: { failures: { holds: `exited 1: ${run + 1}` } } })),
+  )
 })
 
 test.each([

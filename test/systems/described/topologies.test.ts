@@ -4,10 +4,11 @@ import { checksOn, unseenOn } from '../../../app/catalogue/capabilities.ts'
 import type { Access } from '../../../harness/access.ts'
 import type { Verdict } from '../../../harness/check.ts'
 import type { HistoryEvent, RunEvent, SampleEvent } from '../../../harness/history/history.ts'
-import { health, lacking } from '../../../harness/systems/described/checks/health.ts'
+import { health } from '../../../harness/systems/described/checks/health.ts'
+import { health as healthNow } from '../../../harness/systems/described/health.ts'
 import { primariesAmong } from '../../../harness/systems/described/sampler/primaries.ts'
 import { askedStatus } from '../../../harness/systems/described/sampler/status.ts'
-import { askNode, askNodes } from '../../../harness/systems/described/on-nodes.ts'
+import { askNode } from '../../../harness/systems/described/on-nodes.ts'
 import { described } from '../../../harness/systems/described/system.ts'
 import { describedTargetSchema } from '../../../harness/systems/described/target-schema.ts'
 import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
@@ -75,7 +76,13 @@ test.each([
   [['activeActive: true', 'onNodes: { isPrimary: exit 0 }'], undefined],
   [['activeActive: true', `onNodes: { isPrimary: ${on('n1')} }`], 'n2 accepts no writes (`isPrimary`)'],
 ])('health with %s', async (lines, why) => {
-  expect(lacking(await askNodes(accessWith(...lines), untilEnd()))).toBe(why)
+  const access = accessWith(...lines)
+  access.target.doors = {}
+  const found = await healthNow(access, untilEnd()).catch((error: Error) => ({
+    satisfied: false,
+    observed: error.message,
+  }))
+  expect(found.satisfied ? undefined : found.observed.split('; `')[0]).toBe(why)
 })
 
 test("the timeline names a node's services", async () => {
@@ -148,7 +155,13 @@ test('a node that cannot be asked is left out only if another is the primary of 
   const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
   const shell = access.root('n1')
   access.root = node => (node === 'n1' ? shell : { ...shell, run: () => Promise.reject(new Error('it is off')) })
-  const ask = (service: string) => primariesAmong([{ name: 'n1' }, { name: 'n2' }], { status: askedStatus(access), service, enough: 1, signal: untilEnd() })
+  const ask = (service: string) =>
+    primariesAmong([{ name: 'n1' }, { name: 'n2' }], {
+      status: askedStatus(access),
+      service,
+      enough: 1,
+      signal: untilEnd(),
+    })
   expect((await ask('two')).primaries).toEqual(['n1'])
   await expect(ask('one')).rejects.toThrow('it is off')
 })

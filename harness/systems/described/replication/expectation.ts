@@ -15,7 +15,11 @@ import { directionCheck, sayDirection, wrongIn } from './direction.ts'
 type Primary = PollResult<string | undefined>
 
 /** A fault on a cluster that does not replicate could destroy the only copy, so such a cluster is not ready. */
-export async function healthWithReplication(access: Access<DescribedTarget>, signal: AbortSignal, status: Status): Promise<Primary> {
+export async function healthWithReplication(
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+  status: Status,
+): Promise<Primary> {
   const healthy = await health(access, signal, status)
   if (!healthy.satisfied || access.target.onNodes.replicatesFrom === undefined) return healthy
   const direction = await directionNow(access, signal, status)
@@ -38,7 +42,11 @@ export async function expectReplication(
   })
 }
 
-export async function directionNow(access: Access<DescribedTarget>, signal: AbortSignal, status = askedStatus(access)): Promise<Primary> {
+export async function directionNow(
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+  status = askedStatus(access),
+): Promise<Primary> {
   const nodes = dataNodesOf(access.target.nodes)
   const [{ primaries }, upstreams] = await Promise.all([
     primariesAmong(nodes, { status, signal }),

@@ -42,14 +42,17 @@ export async function upstreamFrom(
   const known = find([host], target)
   if (known || !/^[a-z\d][\w.-]*$/.test(host) || isIP(host)) return known ?? unknown
   // The node's own resolver decides what the name means.
-  const resolved = await runOnNode(access, node, `getent ahosts ${quote(host)}`, { signal, timeoutMs: leastTimeoutMs, name: `address of ${host}` })
+  const resolved = await runOnNode(access, node, `getent ahosts ${quote(host)}`, {
+    signal,
+    timeoutMs: leastTimeoutMs,
+    name: `address of ${host}`,
+  })
   if (resolved.code === timedOut) throw new AccessError('timeout', `${node} could not resolve ${host} in time`)
   return find(resolved.stdout.match(/^\S+/gm) ?? [], target) ?? unknown
 }
 
 function plain(output: string): string {
-  return oneLine(output)
-    .slice(0, keptCharacters)
+  return oneLine(output).slice(0, keptCharacters)
 }
 
 /** Drops a port (`db-1:5432`, `db-1|5432`, `[2001:db8::1]:5432`) or a prefix length. */

@@ -27,7 +27,12 @@ export type Words = (readonly [node: string, word: ExplainedWord])[]
 /** Outside a run there are no samples, so each question runs the commands. */
 export function askedStatus(access: Access<DescribedTarget>): Status {
   const word: Status['word'] = (node, signal) => explainedWord(access, node, signal, mostTimeoutMs)
-  return { afterFault: () => false, role: word, word, upstream: (node, signal) => upstreamOf(access, node, signal, mostTimeoutMs) }
+  return {
+    afterFault: () => false,
+    role: word,
+    word,
+    upstream: (node, signal) => upstreamOf(access, node, signal, mostTimeoutMs),
+  }
 }
 
 /** A sample counts only if it began after the run's latest step or fault. */

@@ -1,0 +1,78 @@
+// Measures the CPU that watching costs a node through a failover, if each status command takes 100 ms of CPU.
+import { setTimeout as pause } from 'node:timers/promises'
+import { knownTwin } from '../app/targets/twins.ts'
+import { Cluster } from '../harness/cluster.ts'
+import { Leases } from '../harness/leases/lease.ts'
+import { FlightRecorders } from '../harness/probes/flight-record.ts'
+import { Story } from '../harness/steps/story.ts'
+import { Described } from '../harness/systems/described/expectations.ts'
+import { sharedStatus } from '../harness/systems/described/sampler/status.ts'
+import { described } from '../harness/systems/described/system.ts'
+import type { DescribedTarget } from '../harness/systems/described/target.ts'
+import { accessTo, faultKinds } from '../harness/systems/index.ts'
+import { rehearsedLoad } from '../harness/systems/system.ts'
+import type { Bench } from './bench.ts'
+import { against, type Figure } from './figure.ts'
+import { watched, type Watched } from './watched.ts'
+
+const burn = "python3 -Sc 'import time\nwhile time.process_time() < 0.1: pass'"
+const unwatchedMs = 15_000
+const recoveryWatchMs = 30_000
+/** Linux reports CPU time in ticks of this length. */
+const tickMs = 10
+
+/** All processes of the node count, less what they use unwatched. So the SSH server and the fault count too. */
+export async function watchingCost(say: (line: string) => void, signal: AbortSignal): Promise<Figure> {
+  const lab = await knownTwin('keepalived').up({ defects: [], say, signal })
+  const plain = lab.target as DescribedTarget
+  const { holds, whole: healthCheck } = plain.onNodes
+  const onNodes = { ...plain.onNodes, holds: `${burn}; ${holds}`, whole: `${burn}; ${healthCheck}` }
+  const target = { ...plain, onNodes }
+  const bench = { target, access: accessTo(target), signal }
+  try {
+    const unwatched = await percentDuring(bench, () => pause(unwatchedMs, undefined, { signal }))
+    const all = await watched(bench, run => percentDuring(bench, () => stopOfThePrimary(run)))
+    return {
+      name: 'watching a node whose status commands take 100 ms of CPU each',
+      samplesMs: [all - unwatched],
+      unit: '% of a core',
+      ...against(10),
+    }
+  } finally {
+    await bench.access.close()
+    await lab.down()
+  }
+}
+
+/** The mean of the nodes. */
+async function percentDuring({ target, access, signal }: Bench, work: () => Promise<void>): Promise<number> {
+  const ticks = "cat /proc/[0-9]*/stat | sed 's/.*) //' | awk '{ sum += $12 + $13 + $14 + $15 } END { print sum }'"
+  const usedMs = async (): Promise<number> => {
+    const results = await Promise.all(target.nodes.map(({ name }) => access.root(name).run(ticks, { signal })))
+    return results.reduce((sum, { stdout }) => sum + Number(stdout) * tickMs, 0) / results.length
+  }
+  const [before, began] = [await usedMs(), performance.now()]
+  await work()
+  return (100 * ((await usedMs()) - before)) / (performance.now() - began)
+}
+
+async function stopOfThePrimary(run: Watched): Promise<void> {
+  const { target, access, history, signal } = run
+  const recorders = described.record && new FlightRecorders({ ...run, record: described.record })
+  const cluster = new Cluster(target, access, new Leases({ ...run, kinds: faultKinds })) as Cluster<DescribedTarget>
+  const story = new Story({ scenario: 'bench', history, evidenceDir: run.runDir, signal, without: [] })
+  const given = new Described({ cluster, story, workload: rehearsedLoad, status: sharedStatus(run.facts, run.clock) })
+  try {
+    await recorders?.start(signal)
+    const primary = await given.primary()
+    {
+      await using _stop = await cluster.inject(given.stopNode(primary))
+      await given.expectServed(cluster.nodes.filter(node => node !== primary))
+      await given.expectPrimaryStays(await given.primary())
+    }
+    await given.expectHealthy()
+    await pause(recoveryWatchMs, undefined, { signal })
+  } finally {
+    await recorders?.remove(signal)
+  }
+}
