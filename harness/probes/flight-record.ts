@@ -51,7 +51,7 @@ export function recorderScript(path: string): string {
 
 /** A recorder that is never stopped exits after this time: an hour, and more if the target's limits are long. */
 export function longestLifeS({ bounds }: Pick<Target, 'bounds'>): number {
-  const limitsMs = Object.entries(bounds).map(([name, limit = 0]) => (name.endsWith('Ms') ? limit : 0))
+  const limitsMs = Object.entries(bounds).map(([name, limit]) => (name.endsWith('Ms') ? limit : 0))
   return 3600 + Math.round((10 * Math.max(0, ...limitsMs)) / 1000)
 }
 

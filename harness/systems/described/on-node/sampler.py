@@ -79,11 +79,17 @@ class Command(object):
 
     def wait(self, printed, deadline):
         if self.shell is None:
-            pipes = dict.fromkeys(['stdin', 'stdout', 'stderr'], subprocess.PIPE)
             self.shell = subprocess.Popen(
-                ['sh', '-c', LOOP], env=self.environment, close_fds=True, preexec_fn=in_own_session, **pipes
+                ['sh', '-c', LOOP],
+                stdin=subprocess.PIPE,
+                stdout=subprocess.PIPE,
+                stderr=subprocess.PIPE,
+                env=self.environment,
+                close_fds=True,
+                preexec_fn=in_own_session,
             )
             self.shell_cpu_s = 0.0
+        assert self.shell.stdin
         os.write(self.shell.stdin.fileno(), b'\n')
         names = {getattr(self.shell, name).fileno(): name for name in printed}
         size, ended = 0, None
@@ -111,7 +117,7 @@ class Command(object):
             return
         if shell.poll() is None:
             os.killpg(shell.pid, signal.SIGKILL)
-        for pipe in (shell.stdin, shell.stdout, shell.stderr):
+        for pipe in filter(None, [shell.stdin, shell.stdout, shell.stderr]):
             pipe.close()
         shell.wait()
 
