@@ -133,8 +133,11 @@ export async function runOnNode(
 { { { $limit sh -c ${quote(command)} </dev/null 3>&-; code=$?
   printf ${mark}:; times; echo ${mark} $code; printf '\\n${mark} \\n' >&2
 } | ${end} >&3; } 2>&1 | ${end} >&2; } 3>&1`
-  const ending = new RegExp(`${mark}:.*?s\\n(\\d+)m([\\d.,]+)s (\\d+)m([\\d.,]+)s\\n.*?${mark} (\\d+)\\n`, 's')
-  const unmarked = (text: string): string => text.replace(`\n${mark} \n`, '')
+  const ending = new RegExp(
+    `${mark}:.*?s\\r?\\n(\\d+)m([\\d.,]+)s (\\d+)m([\\d.,]+)s\\r?\\n.*?${mark} (\\d+)\\r?\\n`,
+    's',
+  )
+  const unmarked = (text: string): string => text.replace(new RegExp(`\\r?\\n${mark} \\r?\\n`), '')
   const text = (output: string): string =>
     `exit code ${ending.exec(output)?.[5]}\n${unmarked(output.replace(ending, ''))}`
   const { stdout, stderr, tookMs } = await userShellOn(access, node).run(script, {
@@ -146,7 +149,7 @@ export async function runOnNode(
   if (!ended) throw new Error(`${node} gave no answer`)
   const at = (group: number): number => Number(ended[group]?.replace(',', '.'))
   const cpuMs = 1000 * (60 * (at(1) + at(3)) + at(2) + at(4))
-  return { code: at(5), stdout: stdout.slice(0, ended.index), stderr: unmarked(stderr), cpuMs, tookMs }
+  return { code: at(5), stdout: unmarked(stdout.slice(0, ended.index)), stderr: unmarked(stderr), cpuMs, tookMs }
 }
 
 /** `results` are in the order of `questionsFor`, and may end before the health check. */

@@ -63,3 +63,9 @@ test('a background process that keeps the output open does not delay the answer'
   const access = accessWith({ holds: '(while echo tick; do sleep 0.1; done) &' })
   expect(await askNode(access, first, untilEnd())).toEqual({ holds: true })
 })
+
+test('the answer is also read from a terminal', async () => {
+  const run: typeof localShell.run = (script, options) => localShell.run(`(${script}) 2>&1 | sed 's/$/\\r/'`, options)
+  const [[, word] = []] = await askNodes(accessWith({ whole: 'echo no; exit 1' }, { ...localShell, run }), untilEnd())
+  expect(word).toEqual({ whole: false, failures: { whole: 'exited 1: no' } })
+})
