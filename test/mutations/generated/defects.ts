@@ -58,9 +58,9 @@ export const defects: Mutation[] = [
   shaped('status: names no primary', status.empty, noPass(recovered, persistent)),
   shaped('status: crashes', status.crashed, noPass(recovered, [...persistent, 'bursts'])),
 
-  shaped('endpoint: refuses', endpoint.refused, fails(inService)),
-  shaped('endpoint: is silent', endpoint.silent, fails(inService)),
-  shaped('endpoint: answers 500', endpoint.error, fails(inService)),
+  outage('endpoint: refuses', endpoint.refused),
+  outage('endpoint: is silent', endpoint.silent),
+  outage('endpoint: answers 500', endpoint.error),
   shaped('endpoint: answers 500 to a third', partly(endpoint.error), fails(recovered)),
   shaped('endpoint: is slow', endpoint.slow, fails(recovered, persistent)),
   shaped('clock: is an hour ahead', clock.wrong, fails(inService, persistent)),
@@ -121,6 +121,14 @@ export const defects: Mutation[] = [
   },
   { name: 'limit: recovery exceeds it', ...fails({ rejoining: nodes }), mutate: outlasts(health.bad) },
 ].flat()
+
+/** An outage that fills the whole phase could also be a recovery that needs more time. */
+function outage<E extends HistoryEvent>(name: string, change: Change<E>): Mutation[] {
+  return [
+    ...shaped(name, change, fails(inService, [...again, 'bursts'])),
+    ...shaped(`${name} for a whole phase`, change, noPass(inService, ['throughout'])),
+  ]
+}
 
 /** For less than one poll's period. */
 function overlaps(place: Place): History | undefined {
