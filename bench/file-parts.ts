@@ -1,5 +1,6 @@
 // The parts of the benchmark that only read and write files, and so need no container engine.
 import type { Figure } from './figure.ts'
+import { fixedWaits } from './fixed-waits.ts'
 import { largeHistory, manyFaults, manyScenarios } from './growth.ts'
 import { help } from './help.ts'
 import { millionOperations } from './million-operations.ts'
@@ -7,6 +8,7 @@ import { millionOperations } from './million-operations.ts'
 export const fileParts: Record<string, (signal: AbortSignal) => Promise<Figure[]>> = {
   checker: millionOperations,
   help,
+  waits: fixedWaits,
   scenarios: manyScenarios,
   'long-scenario': manyFaults,
   'large-history': largeHistory,

@@ -20,6 +20,8 @@ export interface RunContext {
   without: string[]
   /** checks whose first failure ends the scenario early */
   until: string[]
+  /** the checks that the planted defects are meant to fail; no other failure ends a scenario before they have */
+  expectedFailures?: string[]
   /** the number of this run's lock on the cluster, if several test hosts share it */
   epoch?: number
   /** the run pauses for a presenter */

@@ -3,7 +3,7 @@ import type { Check } from './check.ts'
 import type { Disruption } from './disruption.ts'
 import { milliseconds, type Duration } from './time/duration.ts'
 import type { LimitValues, MayDiffer } from './history/history.ts'
-import { bootLimitMs } from './leases/limits.ts'
+import { bootLimitMs, statedWaitsMs } from './leases/limits.ts'
 import type { ExpectedLine } from './logs.ts'
 import type { Need } from './needs.ts'
 import type { Target } from './target.ts'
@@ -154,8 +154,10 @@ export function limitFor(
   const usually = sum((_, usual) => usual)
   // Two nodes may be switched on one after the other, and a fault in a kernel may end in a reboot.
   const boots = !target.twin && (needs.includes('power') || needs.includes('own-kernel')) ? 2 * bootLimitMs(target) : 0
-  return (
-    boots +
-    milliseconds(limit) * (usually === 0 ? 1 : sum((name, usual) => Math.max(usual, there[name] ?? 0)) / usually)
-  )
+  const growth = usually === 0 ? 1 : sum((name, usual) => Math.max(usual, there[name] ?? 0)) / usually
+  const roundMs = statedWaitsMs(target) + (target.bounds.convergenceMs ?? 0)
+  return boots + Math.max(milliseconds(limit) * growth, mostRounds * roundMs)
 }
+
+/** The longest scenarios have ten failovers, each of which may use up its limits. One more allows for the rest. */
+const mostRounds = 11

@@ -1,7 +1,5 @@
 // `haywire run --plan`: every step, fault, node and undo, in the order in which a run would take them.
-import { isDeepStrictEqual } from 'node:util'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
-import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
 import { afterBootOf } from '../../harness/leases/after-boot.ts'
 import { limitName, limitUnit } from '../../harness/limit-names.ts'
 import { limitsFor, nobodyStates } from '../../harness/scenario.ts'
@@ -9,28 +7,42 @@ import { formatAmount } from '../../harness/units.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { addressOf, type Target } from '../../harness/target.ts'
 import { count } from '../../reports/say.ts'
+import { sayMinutes } from '../../reports/terminal/progress.ts'
 import { checksOn, unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
-import { recoveryWatchOf, recoveryWatchTitle } from './recovery-watch.ts'
-import { refusedBy, dryRun } from './dry-run.ts'
+import { recoveryWatchTitle } from './recovery-watch.ts'
+import { Schedule, type PlannedEvent, type ScheduleOptions } from './schedule.ts'
 
 type Say = (line: string) => void
 
-export async function printPlan(target: Target, scenarios: CatalogueEntry[], say: Say): Promise<void> {
+export async function printPlan(
+  target: Target,
+  scenarios: CatalogueEntry[],
+  say: Say,
+  options?: ScheduleOptions,
+): Promise<void> {
   printTarget(target, say)
+  const schedule = new Schedule(target, options)
+  const total = { fixedMs: 0, expectedMs: 0 }
   for (const scenario of scenarios) {
     say(`\n${scenario.id}: ${scenario.title}`)
     if (scenario.destroys) say(`warning: ${damageBy(scenario)}`)
-    const refused = await refusedBy(target, scenario)
+    const { refused, events, fixedMs, expectedMs } = await schedule.add(scenario)
+    total.fixedMs += fixedMs
+    total.expectedMs += expectedMs
     if (refused) {
       say(`skipped: ${refused}`)
       continue
     }
-    await printSteps(target, scenario, say)
+    for (const line of events.flatMap(lineOf)) say(line)
     printLimits(target, scenario, say)
     printChecks(target, scenario, say)
   }
   say('\nLEASE stands for the id that a fault gets when it is injected.')
+  say(
+    `\nexpected total time: about ${sayMinutes(total.expectedMs)}, of which ${sayMinutes(total.fixedMs)} are fixed ` +
+      'waits. The rest depends on how fast the cluster recovers.',
+  )
   say('\nThis is only a plan. Nothing was changed.')
 }
 
@@ -87,31 +99,7 @@ function printChecks(target: Target, scenario: CatalogueEntry, say: Say): void {
     say(`not checked: ${checks.map(([check]) => check).join(', ')}, because ${why}`)
 }
 
-/** The scenario's own steps, and the watches that a run adds to them. */
-async function printSteps(target: Target, scenario: CatalogueEntry, say: Say): Promise<void> {
-  const watch = recoveryWatchOf(target, scenario)
-  const sayWatch = (): void =>
-    watch && say(`  do      ${recoveryWatchTitle}, until it has been healthy for ${readable(watch.length)}`)
-  const faults = { injected: 0, inForce: 0 }
-  let settled = false
-  let previous: DryRunEvent | undefined
-  await dryRun(target, scenario, event => {
-    if (event.does === 'stage' && event.stage === 'settle') settled = faults.injected > 0
-    if (event.does === 'fault') {
-      if (watch?.betweenFaults && settled && faults.inForce === 0 && !event.atOnce) sayWatch()
-      faults.injected += 1
-      faults.inForce += 1
-    }
-    if (event.does === 'heal') faults.inForce -= 1
-    if (event.does === 'fault' || event.does === 'heal') settled = false
-    // Faults that were injected together are held together.
-    if (event.does !== 'hold' || !isDeepStrictEqual(event, previous)) lineOf(event).forEach(say)
-    previous = event
-  })
-  if (faults.injected > 0) sayWatch()
-}
-
-function lineOf(event: DryRunEvent): string[] {
+function lineOf(event: PlannedEvent): string[] {
   switch (event.does) {
     case 'stage':
       return [`stage: ${event.stage}`]
@@ -133,6 +121,10 @@ function lineOf(event: DryRunEvent): string[] {
     case 'heal':
       return [`  heal    on ${event.fault.node}: ${event.fault.title}`]
     case 'hold':
-      return [`  hold    for ${readable(event.length)}`]
+      return [`  hold    for ${readable(event.length)}${event.until ? ', or until the failover is complete' : ''}`]
+    case 'watch':
+      return event.repeated
+        ? ['  do      confirm the recovery; watch in full only if the node has not returned in this way before']
+        : [`  do      ${recoveryWatchTitle}, until it has been healthy for ${readable(`${event.ms}ms`)}`]
   }
 }

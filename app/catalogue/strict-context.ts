@@ -26,9 +26,11 @@ export function withStrictCalls(definition: ScenarioDefinition): ScenarioDefinit
 function strict(t: ScenarioContext, calls: Calls): ScenarioContext {
   const strictLease = <Held extends Pick<Lease, 'hold'>>(lease: Held): Held =>
     overriding<Pick<Lease, 'hold'>>(lease, {
-      hold(length, signal) {
+      hold(length, signal, options) {
         milliseconds(length)
-        return calls.track('hold()', lease.hold(length, signal))
+        if (options !== undefined && options.until !== 'failover')
+          throw new TypeError("The only option of hold() is { until: 'failover' }.")
+        return calls.track('hold()', lease.hold(length, signal, options))
       },
     }) as Held
   const injections: Pick<Cluster, 'inject' | 'injectAll'> = {

@@ -52,7 +52,7 @@ export function runCommand(): Command {
         .conflicts('repeat'),
     )
     .option('--rerun <n>', rerunHelp, nonNegativeInteger, 0)
-    .option('--strict', strictHelp)
+    .option('--strict', `watch every recovery in full, and ${strictHelp}`)
     .option('--pause', 'wait for Enter before each fault and after each result, for live demos')
     .option('--keep', 'leave the twin running; skips scenarios that destroy it, unless you name them')
     .option('--hand-back', 'at the end, fail back to the original primary; skips scenarios that destroy the cluster')
@@ -105,7 +105,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
   if (options.plan) {
     for (const part of parts)
-      await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`))
+      await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`), options)
     return
   }
   if (options.pause && !process.stdin.isTTY && !wantsDashboard(options))

@@ -16,7 +16,10 @@ export interface BegunRun {
 /** Throws if the run's folder cannot be written. */
 export function beginRun(
   clock: RunClock,
-  run: Pick<RunContext, 'runDir' | 'target' | 'seed' | 'scenarios' | 'without' | 'until' | 'defects' | 'paced'>,
+  run: Pick<
+    RunContext,
+    'runDir' | 'target' | 'seed' | 'scenarios' | 'without' | 'until' | 'defects' | 'paced' | 'expectedFailures'
+  >,
   plan?: RunPlan,
 ): BegunRun {
   const { runDir, target, seed } = run

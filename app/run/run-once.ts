@@ -21,6 +21,7 @@ import { beginRun, type BegunRun } from './begin.ts'
 import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { configurationText } from '../scenario/configuration.ts'
 import type { Defect } from '../catalogue/defect.ts'
+import { expectedTimes } from '../catalogue/schedule.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { versions } from '../project.ts'
 import { endRun } from './end.ts'
@@ -99,6 +100,8 @@ export async function runOnce(options: RunOptions): Promise<{
     interrupted,
     abandoned,
   } = options
+  // The body of a scenario that another runner conducts may be a test, which has no dry run.
+  const expectedMs = options.runner ? [] : await expectedTimes(target, scenarios, options)
   const clock = startClock()
   const plan = {
     scenarios: scenarios.map(headOf),
@@ -118,6 +121,7 @@ export async function runOnce(options: RunOptions): Promise<{
         until,
         ...(presenter ? { paced: true } : {}),
         defects: defects.map(({ name }) => name),
+        expectedFailures: defects.flatMap(({ breaks = [] }) => breaks),
       },
       plan,
     ),
@@ -136,6 +140,7 @@ export async function runOnce(options: RunOptions): Promise<{
   const live = followLive(context.historyPath, {
     screen,
     presentation: systemOf(target),
+    expectedMs,
     several: options.brief || scenarios.length > 1,
     now: () => now(clock),
   })

@@ -16,13 +16,15 @@ import { Story } from '../../harness/steps/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { NotObserved } from '../../harness/time/eventually.ts'
-import { aborted, limited } from '../../harness/time/deadline.ts'
+import { aborted, either, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { announce } from './announce.ts'
 import { Baseline } from './baseline.ts'
 import { Clients } from './clients.ts'
 import { stateSnapshotsFor } from './state-snapshots.ts'
 import { Leftovers } from './leftovers.ts'
+import { Holds } from './holds.ts'
+import { LiveView } from './live-view.ts'
 import { Losses } from './losses.ts'
 import { becomesSteady, readInPeace, resultIfNotStarted } from './may-begin.ts'
 import { scenarioResultOf } from './outcome.ts'
@@ -30,6 +32,7 @@ import { Packets } from './packets.ts'
 import { outlookOf } from './outlook.ts'
 import { Pace } from './pace.ts'
 import { participantsIn } from './participants.ts'
+import { brokenInvariant, failureSoFar } from './proven-failure.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
 import type { ScenarioResult } from './result.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
@@ -70,7 +73,9 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     ...(ownership && { ownership }),
     ...(pace ? { pace } : {}),
   })
-  using recovery = new RecoveryWatch(scenario, session, limit)
+  using live = new LiveView(context.historyPath)
+  const recovery = new RecoveryWatch(scenario, session, { limit, live })
+  const holds = new Holds(live, session)
   const facts = followFacts(context.historyPath, system.watch(target))
   const { evidenceDir, without } = context
   const story = new Story({
@@ -89,9 +94,12 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const opened = await system.open({
     cluster: new Cluster(target, access, {
       async inject(fault, options) {
-        const watching = leases.open === 0 && !options?.atOnce ? recovery.beforeFault() : undefined
-        if (watching) await watching
-        return losses.inject(fault, options)
+        if (leases.open === 0 && !options?.atOnce) {
+          await recovery.beforeFault()
+          const failure = failureSoFar(live.read(), decisive)
+          if (failure) throw failure
+        }
+        return holds.of(await losses.inject(fault, options), signal)
       },
     }),
     story,
@@ -125,6 +133,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   await noteProductVersions(session, signal)
   const { promises: checks, bounds: limits } = announce(scenario, session, performance.now() - asked)
   history.append(...(session.calibrated?.samples ?? []).map(sample => ({ type: 'sample' as const, ...sample })))
+  const decisive = { checks, expected: context.expectedFailures }
   using baseline = new Baseline(session)
 
   const troubles: string[] = []
@@ -158,6 +167,16 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const enough = { historyPath: context.historyPath, scenario: scenario.id, checks: until }
   if (until.length > 0) foregone({ ...enough, signal }).catch((why: unknown) => decided.abort(why))
   let bodyError: unknown
+  const settled = new AbortController()
+  using observing = either(signal, settled.signal)
+  brokenInvariant(live, decisive, observing.signal).then(
+    failure => {
+      bodyError ??= failure
+      decided.abort(failure)
+    },
+    // The complete history is judged in any case.
+    () => undefined,
+  )
   try {
     await clients.start(signal)
     await gatherUnsyncedWrites(scenario, access, signal)
@@ -168,7 +187,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     // A fault that the scenario leaves in force is undone first.
     if (leases.open === 0) await pace?.atTheEnd()
   } catch (error) {
-    bodyError = error
+    bodyError ??= error
   }
 
   // Healing has its own timeout, because the body may have ended by timeout, by Ctrl-C or by an early verdict.
@@ -178,7 +197,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const { left: unhealed, lapsed } = await leases.healAll(healing.signal)
   troubles.push(...lapsed)
   if (bodyError !== undefined && unhealed.length === 0) unhealed.push(...(await leases.putInForce()))
-  const settling = settlesWithin(bodyError === undefined, limits)
+  const settling = settlesWithin(bodyError, limits)
   using fetching = limited(milliseconds(settling) + milliseconds(afterwards))
   const after = fetching.signal
   // If the early verdict stands, the rest can be skipped. Judge again, since a heal may excuse an earlier failure.
@@ -191,7 +210,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
       if (bodyError === undefined) {
         using _ = fetching.stopClock()
         // A failback that began during the watch has to end before it can be judged.
-        if (await recovery.atTheEnd()) await isSteady(opened, { ...waiting, signal: interrupted })
+        if (await recovery.atTheEnd(decided.signal)) await isSteady(opened, { ...waiting, signal: interrupted })
       }
       await recordSettled(scenario, session, facts, { steadyAfterMs, signal: after })
     })
@@ -199,6 +218,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     if (bodyError === undefined)
       await attempt('writing', () => clients.acknowledgedAgain({ stallMs: limits.writeStallMs, signal: interrupted }))
   }
+  settled.abort()
   const ending = { signal: after, decided: stands, healed: unhealed.length === 0, finished: bodyError === undefined }
   for (const { ends, stop } of participants.toReversed()) await attempt(ends, async () => stop?.(ending))
 

@@ -1,120 +1,146 @@
 // Keeps probes, clients and flight recorders running after the cluster is healthy again, until a failback or a late
-// outage would have shown.
+// outage would have shown. A return that the run has watched before only has to be confirmed.
 import { setTimeout as pause } from 'node:timers/promises'
-import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
+import type { ScenarioView } from '../../harness/check.ts'
 import { ended, faultsOf } from '../../harness/checks/analysis/faults.ts'
+import { stableMs } from '../../harness/checks/analysis/health.ts'
+import { healthOf, timelineOf } from '../../harness/checks/analysis/phases.ts'
 import { finalWatchStep } from '../../harness/checks/analysis/recovery.ts'
-import { milliseconds, sayMs } from '../../harness/time/duration.ts'
-import { HistoryTail } from '../../harness/history/tail.ts'
-import { endOfHistory, readHistory, type HistoryEvent, type StepEvent } from '../../harness/history/history.ts'
+import type { Sample } from '../../harness/checks/analysis/samples.ts'
+import { hasBaseline, isServedNormally } from '../../harness/checks/analysis/served.ts'
 import type { Scenario } from '../../harness/scenario.ts'
-import { convergences } from '../../harness/systems/checks.ts'
 import { now } from '../../harness/time/clock.ts'
-import type { Deadline } from '../../harness/time/deadline.ts'
-import { eventually, type PollResult } from '../../harness/time/eventually.ts'
+import { either, type Deadline } from '../../harness/time/deadline.ts'
+import { milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { recoveryWatchOf, recoveryWatchTitle, type RecoveryWatchPlan } from '../catalogue/recovery-watch.ts'
+import { WatchedReturns, type Return } from '../catalogue/waits.ts'
+import type { LiveView } from './live-view.ts'
+import { primariesAt } from './roles.ts'
 import type { Session } from './session.ts'
 
-/** Two rounds of the slowest status probes. */
-const probesLag = '10s'
+/** How long missing evidence may extend a phase: more than two rounds of the slowest status probes. */
+const extensionMs = 20_000
 
-export class RecoveryWatch implements Disposable {
+export class RecoveryWatch {
   readonly #scenario: string
   readonly #session: Session
   readonly #plan: RecoveryWatchPlan | undefined
   readonly #limit: Deadline
-  readonly #tail: HistoryTail
-  readonly #events: HistoryEvent[]
+  readonly #live: LiveView
   #watches = 0
-  #watching: Promise<unknown> | undefined
+  #watching: Promise<void> | undefined
 
-  /** Create it before the scenario's first event. The time spent watching does not count against `limit`. */
-  constructor(scenario: Scenario, session: Session, limit: Deadline) {
-    const { historyPath, target } = session.context
+  /** The time spent watching does not count against `limit`. */
+  constructor(scenario: Scenario, session: Session, { limit, live }: { limit: Deadline; live: LiveView }) {
     this.#scenario = scenario.id
     this.#session = session
-    this.#plan = recoveryWatchOf(target, scenario)
+    this.#plan = recoveryWatchOf(session.context.target, scenario)
     this.#limit = limit
-    // Only the run's own event, which names the system and its nodes.
-    this.#events = readHistory(historyPath, { after: endOfHistory(historyPath) })
-    this.#tail = new HistoryTail(historyPath, { last: 1 })
+    this.#live = live
   }
 
-  /** The next fault could hide a failback, or the recovery itself. Faults that are injected together share one watch. */
-  beforeFault(): Promise<unknown> | undefined {
-    if (this.#watching) return this.#watching
-    const sinceFault = this.#stepsSinceLastFault()
-    if (this.#plan?.betweenFaults && sinceFault.some(({ stage }) => stage === 'settle')) {
-      this.#watches += 1
-      this.#watching = this.#watch(`${this.#scenario}#recovered-${this.#watches}`, this.#limit.signal)
-    } else if (sinceFault.some(({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass'))
-      this.#watching = this.#probesSeeRecovery()
-    this.#watching = this.#watching?.finally(() => {
+  /** A fault could hide a failback, or the recovery itself. Faults that are injected together share one wait. */
+  beforeFault(): Promise<void> {
+    this.#watching ??= this.#beforeFault().finally(() => {
       this.#watching = undefined
     })
     return this.#watching
   }
 
   /** Call it when the cluster is healthy after the last heal. Resolves with false if there was no fault. */
-  atTheEnd(): Promise<boolean> {
-    return this.#watch(finalWatchStep(this.#scenario), this.#session.interrupted)
-  }
-
-  [Symbol.dispose](): void {
-    this.#tail.close()
-  }
-
-  /** None before the first fault. */
-  #stepsSinceLastFault(): StepEvent[] {
-    const events = this.#read()
-    const lastFault = events.findLastIndex(({ type }) => type === 'fault')
-    return lastFault < 0 ? [] : events.slice(lastFault).filter(event => event.type === 'step')
-  }
-
-  /** An assertion may see a healthy cluster before the probes do, but the check judges their samples. */
-  async #probesSeeRecovery(): Promise<void> {
-    const observe = async (): Promise<PollResult<undefined>> => {
-      const view = this.#view()
-      return { value: undefined, satisfied: !view || convergences(view).at(-1)?.ms !== null, observed: 'not yet' }
+  async atTheEnd(decided: AbortSignal): Promise<boolean> {
+    if (!this.#plan || faultsOf(this.#live.read()).length === 0) return false
+    using over = either(this.#session.interrupted, decided)
+    try {
+      await this.#watch(finalWatchStep(this.#scenario), this.#plan, { leastMs: stableMs, signal: over.signal })
+    } catch (error) {
+      if (!decided.aborted) throw error
     }
-    const { signal } = this.#limit
-    // If they never do, the check says so.
-    await eventually('the probes see a healthy cluster', observe, { within: probesLag, every: '500ms', signal }).catch(
-      () => signal.throwIfAborted(),
-    )
-  }
-
-  async #watch(step: string, signal: AbortSignal): Promise<boolean> {
-    const { history } = this.#session
-    const since = this.#healthySince()
-    if (!this.#plan || since === undefined) return false
-    const { length } = this.#plan
-    const common = { type: 'step', step, stage: 'settle', title: recoveryWatchTitle, for: length } as const
-    using _ = this.#limit.stopClock()
-    history.append({ ...common, phase: 'begin' })
-    // A timer may fire up to a millisecond early.
-    await pause(Math.max(0, since + milliseconds(length) - now(history.clock)) + 2, undefined, { signal })
-    history.append({ ...common, phase: 'end', observed: `watched since ${sayMs(since)}` })
     return true
   }
 
-  /** Since when the probes see a healthy cluster; now, if they cannot tell. Undefined before the first fault. */
-  #healthySince(): number | undefined {
-    const view = this.#view()
-    const faults = view ? faultsOf(view) : []
-    if (!view || faults.length === 0) return undefined
-    const present = now(this.#session.history.clock)
-    const tookMs = convergences(view).at(-1)?.ms ?? Infinity
-    const proven = faults.map(({ phases }) => phases['proven-healed'] ?? present)
-    return Math.min(present, Math.max(...faults.map(fault => ended(fault) + tookMs), ...proven))
+  async #beforeFault(): Promise<void> {
+    const { signal } = this.#limit
+    const { events } = this.#live.read()
+    const lastFault = events.findLastIndex(({ type }) => type === 'fault')
+    const steps = lastFault < 0 ? [] : events.slice(lastFault).filter(event => event.type === 'step')
+    if (this.#plan?.betweenFaults && steps.some(({ stage }) => stage === 'settle')) {
+      this.#watches += 1
+      await this.#watch(`${finalWatchStep(this.#scenario)}-${this.#watches}`, this.#plan, { leastMs: 0, signal })
+    } else if (steps.some(({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass'))
+      await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
+    // The scenario means this fault to come before the recovery.
+    else if (lastFault >= 0) return
+    await this.#live.until(hasBaseline, { capMs: extensionMs, signal })
   }
 
-  #view(): ScenarioView | undefined {
-    return scenariosOf(this.#read().toSorted((a, b) => a.t - b.t)).at(-1)
+  async #watch(
+    step: string,
+    { length, betweenFaults: judgesFailback }: RecoveryWatchPlan,
+    { leastMs, signal }: { leastMs: number; signal: AbortSignal },
+  ): Promise<void> {
+    const { history } = this.#session
+    const watched = (this.#session.watchedReturns ??= new WatchedReturns())
+    using _ = this.#limit.stopClock()
+    const asked = now(history.clock)
+    // An assertion may see a healthy cluster before the probes do, but the checks judge their samples.
+    await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
+    const view = this.#live.read()
+    const returns = returnsIn(view)
+    const repeated = !view.run?.plan?.strict && watched.cover(returns, judgesFailback)
+    const lengthMs = Math.min(milliseconds(length), repeated ? leastMs : Infinity)
+    const since = Number.isFinite(recoveredIn(view)) ? recoveredIn(view) : asked
+    const common = { type: 'step', step, stage: 'settle', title: recoveryWatchTitle } as const
+    const extent = { for: `${lengthMs / 1000}s`, ...(repeated && { repeated }) } as const
+    history.append({ ...common, ...extent, phase: 'begin' })
+    let observed: string | undefined
+    try {
+      // A timer may fire up to a millisecond early.
+      await pause(Math.max(0, since + lengthMs - now(history.clock)) + 2, undefined, { signal })
+      // A node that restarts in order to rejoin moves the recovery, and the watch with it.
+      const hasLasted = (later: ScenarioView): boolean => now(history.clock) - recoveredIn(later) >= lengthMs
+      const isComplete = await this.#live.until(later => hasLasted(later) && isConfirmed(later), {
+        capMs: lengthMs + extensionMs,
+        signal,
+      })
+      await this.#live.until(isServedNormally, { capMs: extensionMs, signal })
+      if (isComplete && recoveredIn(this.#live.read()) <= since) watched.add(returns, judgesFailback)
+      observed = `watched since ${sayMs(since)}`
+    } finally {
+      history.append({ ...common, ...extent, phase: 'end', observed: observed ?? 'ended early' })
+    }
   }
+}
 
-  #read(): HistoryEvent[] {
-    for (const event of this.#tail.read()) this.#events.push(event)
-    return this.#events
+/** Since when the cluster has been healthy and every heal proven; Infinity if it is not. */
+function recoveredIn(view: ScenarioView): number {
+  const proven = faultsOf(view).map(fault => fault.phases['proven-healed'] ?? ended(fault))
+  const seen = healthOf(view).nodes.size > 0 ? timelineOf(view).episodes.at(-1)?.recovered : 0
+  return Math.max(seen ?? Infinity, ...proven)
+}
+
+/** Whether the cluster has recovered, each node's last two answers are good, and no bad sample awaits confirmation. */
+function isConfirmed(view: ScenarioView): boolean {
+  const healed = timelineOf(view).episodes.at(-1)?.healed ?? Infinity
+  const recovered = recoveredIn(view)
+  const { nodes, sources } = healthOf(view)
+  const isGood = ({ t, state }: Sample): boolean => t >= healed && state === 'good'
+  const isOpen = (samples: Sample[]): boolean => {
+    const last = samples.findLast(({ state }) => state !== 'missing')
+    return last?.state === 'bad' && last.t >= recovered
   }
+  return recovered < Infinity && [...nodes.values()].every(own => own.slice(-2).every(isGood)) && !sources.some(isOpen)
+}
+
+/** Each node returns from the fault that was healed last. */
+function returnsIn(view: ScenarioView): Return[] {
+  const { faults = [] } = timelineOf(view).episodes.at(-1) ?? {}
+  const primaries = primariesAt(view, Infinity)
+  const harms = faults.filter(({ effect }) => effect !== 'unharmed').sort((a, b) => ended(a) - ended(b))
+  return [...new Map(harms.map(harm => [harm.node, harm])).values()].map(({ node, fault, effect, began }) => ({
+    node,
+    fault,
+    effect,
+    wasDemoted: primariesAt(view, began).includes(node) && !primaries.includes(node),
+  }))
 }

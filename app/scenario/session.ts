@@ -8,6 +8,7 @@ import type { Ownership } from '../../harness/leases/ownership.ts'
 import { clockOf, interruptChannel, type RunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import type { Calibrated, System } from '../../harness/systems/system.ts'
+import type { WatchedReturns } from '../catalogue/waits.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
 
@@ -25,6 +26,8 @@ export interface Session {
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
   calibrated?: Calibrated | undefined
+  /** the returns of nodes that this run has watched in full */
+  watchedReturns?: WatchedReturns
   /** every version that the product has reported in this run */
   productVersions: Set<string>
   /** aborted when the run is interrupted */

@@ -8,6 +8,7 @@ import type { Opened } from '../../harness/systems/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import type { Session } from './session.ts'
+import { Foregone } from './stop-early.ts'
 
 /** Timeout for becoming healthy before the first fault. After another scenario, the recovery limit applies. */
 const steadyWithin: Duration = '30s'
@@ -58,8 +59,10 @@ export function steadyWithinFor(scenario: Scenario, { activeAtFirst, context: { 
   return atLeast(steadyWithin, activeAtFirst === undefined ? 0 : convergenceMs)
 }
 
-export function settlesWithin(finished: boolean, { convergenceMs = 0 }: LimitValues): Duration {
-  return finished ? `${Math.max(settledWithinMs, convergenceMs)}ms` : '3s'
+/** After a proven failure the cluster still gets time to recover, so that its data can be read back. */
+export function settlesWithin(bodyError: unknown, { convergenceMs = 0 }: LimitValues): Duration {
+  if (bodyError instanceof Foregone) return `${settledWithinMs}ms`
+  return bodyError === undefined ? `${Math.max(settledWithinMs, convergenceMs)}ms` : '3s'
 }
 
 /** Resolves when each of these probes has started a sample after that time. */

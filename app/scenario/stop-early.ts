@@ -13,6 +13,10 @@ const writtenWithin: Duration = '500ms'
 
 export class Foregone extends Error {
   override name = 'Foregone'
+
+  static by(check: string): Foregone {
+    return new Foregone(`${check} has failed, so the scenario stops early`)
+  }
 }
 
 /** Rejects with Foregone as soon as one of these checks fails, or with the signal's reason if that comes first. */
@@ -24,7 +28,7 @@ export async function foregone({
   for (;;) {
     await sleep(milliseconds(every), undefined, { signal })
     const red = await redForGood(seen, signal)
-    if (red !== undefined) throw new Foregone(`${red} has failed, so the scenario stops early`)
+    if (red !== undefined) throw Foregone.by(red)
   }
 }
 

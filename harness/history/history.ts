@@ -154,6 +154,8 @@ export type StepEvent = WithMessages & {
   for?: string
   /** the last poll got no usable answer, for example because a page did not load */
   unseen?: boolean
+  /** a watch was cut short, because the run had watched the same return in full */
+  repeated?: true
   /** the last observation of a wait that timed out */
   seenLast?: string
   /** why the step was not checked: a reading that it needs failed even on the healthy cluster */

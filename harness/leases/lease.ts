@@ -9,7 +9,7 @@ import { healLease, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
 import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.ts'
 import { noted, type Journal } from './journal.ts'
-import { faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
+import { deadlineMs, faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import type { PowerWatch, WatchedFault } from './power-watch.ts'
 import { now } from '../time/clock.ts'
@@ -42,8 +42,11 @@ export interface Lease extends AsyncDisposable {
   /** what the product printed when the fault was injected (`said`) and healed (`saidAtHeal`) */
   readonly said: string
   readonly saidAtHeal: string
-  /** Waits until `length` has passed since the fault was proven. */
-  hold(length: Duration, signal: AbortSignal): Promise<void>
+  /**
+   * Waits until `length` has passed since the fault was proven. With `until: 'failover'` it ends sooner, once another
+   * node has served for 10 s and the former primary is seen to have given up its role.
+   */
+  hold(length: Duration, signal: AbortSignal, options?: { until?: 'failover' }): Promise<void>
   /** Undoes the fault and verifies that it is gone. Repeated calls heal it once; a call after a failure retries. */
   heal(): Promise<void>
 }
@@ -132,7 +135,8 @@ export class Leases {
     const effect = this.#options.kinds[fault.kind]?.effect(fault.parameters) ?? 'unharmed'
     const { access, pace } = this.#options
     const usual = effect === 'unharmed' || !pace ? usualLength(effect, access.target) : pace.usualLength
-    const lease = new OpenLease(fault, milliseconds(length ?? usual), this.#options, {
+    const lengthMs = length ? milliseconds(length) : deadlineMs(usual, access.target)
+    const lease = new OpenLease(fault, lengthMs, this.#options, {
       closed: () => this.#open.delete(lease),
       // Heal the fault even if the pause cannot be recorded.
       beforeHeal: id => this.#pause({ does: 'heal', id, fault }).catch(() => undefined),

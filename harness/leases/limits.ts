@@ -1,5 +1,5 @@
 // Timeouts for booting a node and for injecting and healing faults.
-import type { Duration } from '../time/duration.ts'
+import { milliseconds, type Duration } from '../time/duration.ts'
 import type { FaultKind } from '../fault.ts'
 import type { Effect } from '../history/history.ts'
 import type { Target } from '../target.ts'
@@ -43,6 +43,22 @@ export function inspectionTimeoutMs({ power }: Pick<Target, 'power'>): number {
 export function usualLength(effect: Effect, { power }: Pick<Target, 'power'>): Duration {
   if (effect === 'unharmed') return '180min'
   return power?.driver === 'engine' ? '5min' : '30min'
+}
+
+/** How long a scenario may wait during one fault because the target's limits allow it. */
+export function statedWaitsMs({ bounds }: Pick<Target, 'bounds'>): number {
+  const { outageMs = 0, writeStallMs = 0, giveUpMs = 0, toldMs = 0, viewsAgreeMs = 0 } = bounds
+  return Math.max(outageMs, writeStallMs) + Math.max(giveUpMs, toldMs) + viewsAgreeMs
+}
+
+/** The usual deadline, unless the target's limits need a longer one. A fault may have to outlast two failovers. */
+export function deadlineMs(usual: Duration, target: Pick<Target, 'power' | 'bounds'>): number {
+  return Math.max(milliseconds(usual), 2 * statedWaitsMs(target) + faultLimitMs(target))
+}
+
+/** The deadline of a partition, whatever each of its parts does to its node. */
+export function partitionLength(target: Pick<Target, 'power' | 'bounds'>): Duration {
+  return `${deadlineMs('30min', target)}ms`
 }
 
 /** How often to ask whether a silent node has power. A BMC is slow, and the cluster's fence agent needs it too. */

@@ -8,12 +8,12 @@ import { Story, type Expectation, type Stage } from './story.ts'
 /** One thing that a scenario would do. */
 export type DryRunEvent =
   | { does: 'stage'; stage: Stage }
-  | { does: 'step'; title: string }
+  | { does: 'step'; title: string; for?: Duration }
   | { does: 'measure'; probe: string; node: string }
   | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'check' | 'expected' | 'rows' | 'within' | 'for'>)
   | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
   | { does: 'heal'; fault: Fault }
-  | { does: 'hold'; length: Duration }
+  | { does: 'hold'; length: Duration; until?: 'failover' }
 
 type EmitEvent = (event: DryRunEvent) => void
 
@@ -33,6 +33,10 @@ export class RehearsedStory extends Story {
   override async step<T>(title: string, body: () => Promise<T>): Promise<T> {
     this.#emit({ does: 'step', title })
     return body()
+  }
+
+  override async pause(title: string, length: Duration): Promise<void> {
+    this.#emit({ does: 'step', title, for: length })
   }
 
   override async measure(probe: string, node: string): Promise<void> {
@@ -82,7 +86,7 @@ export class RehearsedLeases {
       saidAtHeal: '',
       heal,
       [Symbol.asyncDispose]: heal,
-      hold: async (length: Duration) => emit({ does: 'hold', length }),
+      hold: async (length, _, options) => emit({ does: 'hold', length, ...options }),
     }
   }
 }

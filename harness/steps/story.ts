@@ -1,6 +1,7 @@
 // Runs the steps and assertions of a scenario, and records each in the history with its evidence.
+import { setTimeout as pause } from 'node:timers/promises'
 import { textOf } from '../text/error-text.ts'
-import type { Duration } from '../time/duration.ts'
+import { milliseconds, type Duration } from '../time/duration.ts'
 import { always, eventually, NotObserved, observeOnce, type PollResult } from '../time/eventually.ts'
 import { EvidenceFolder } from './evidence-folder.ts'
 import type { Evidence, HistoryWriter, Outcome, StepEvent } from '../history/history.ts'
@@ -104,6 +105,11 @@ export class Story {
       this.#history.append({ ...common, phase: 'end', outcome: 'unknown', observed: textOf(error), evidence })
       throw error
     }
+  }
+
+  /** A step that only lets time pass. The plan counts it as a fixed wait. */
+  pause(title: string, length: Duration): Promise<void> {
+    return this.step(title, () => pause(milliseconds(length), undefined, { signal: this.signal }))
   }
 
   /** Takes one measurement on a node, and records it or its error as a sample of `probe` for the checks. */

@@ -177,10 +177,7 @@ const usual = {
   commands: [],
   watch: () => [],
   observers: () => [],
-  recoveryWatch: ({ bounds: { outageMs = 0 } }: Target) => ({
-    limit: Math.max(30_000, outageMs),
-    source: 'most clusters notice a change and act on it within 30 s; a slower one within its `limits.outage`',
-  }),
+  recoveryWatch: () => ({ limit: 30_000, source: 'most clusters notice a change and act on it within 30 s' }),
   mayFence: false,
   noted: () => ({}),
   described: ({ nodes }: Target) => `${nodes.length} nodes`,

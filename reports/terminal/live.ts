@@ -20,6 +20,7 @@ import { oneLine, plain } from '../redact.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import { precise, sayFirst } from '../say.ts'
 import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
+import { Progress } from './progress.ts'
 import type { Paint, Screen } from './screen.ts'
 import { remindEveryMs, sayWaiting } from './waiting.ts'
 
@@ -191,7 +192,7 @@ function awaited({ scenario, step, faults, since, faulted }: LiveState): string 
 const mostLines = 3
 
 /** The block that is redrawn in place. */
-export function blockOf(state: LiveState, nowT: number, paint: Paint): string[] {
+export function blockOf(state: LiveState, nowT: number, paint: Paint, progress?: string): string[] {
   const { scenario, step, faults, made } = state
   const row = (name: string, text: string): string => ` ${paint('dim', name.padEnd(11))} ${text}`
   const fresh = [...state.words.values()].filter(({ t }) => t > nowT - freshMs)
@@ -206,6 +207,7 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint): string[] 
   return [
     '',
     `${paint('bold', oneLine(scenario?.title ?? state.target))}  ${paint('dim', clockText(nowT))}`,
+    ...(progress === undefined ? [] : [row('progress', progress)]),
     row(
       oneLine(step?.stage || 'step'),
       step
@@ -291,11 +293,14 @@ export function followLive(
     screen,
     presentation,
     several,
+    expectedMs = [],
     now,
   }: {
     screen: Screen
     presentation: Presentation & { checks?: readonly TitledCheck[] }
     several: boolean
+    /** how long each scenario should take */
+    expectedMs?: readonly number[]
     /** the run's clock, in ms */
     now(): number
   },
@@ -304,6 +309,8 @@ export function followLive(
   const history = new HistoryTail(path)
   const checks = [...(presentation.checks ?? [])]
   const over = new AbortController()
+  const progress = new Progress(expectedMs, now())
+  const withProgress = (line: string): string => [line, progress.say(now()) ?? []].flat().join('; ')
   let saidAt = now()
   const say = (lines: string[]): void => {
     if (lines.length === 0) return
@@ -315,15 +322,17 @@ export function followLive(
       history.read().flatMap(event => {
         if (event.type === 'scenario') checks.unshift(...customChecksIn({ begin: event }))
         const lines = take(state, event, presentation, screen.paint)
+        if (event.type === 'scenario' && event.phase === 'begin' && !screen.live && expectedMs.length > 0)
+          return [withProgress(lines.at(-1) ?? '')]
         return several && event.type !== 'pause' ? [] : lines
       }),
     )
   const following = (async () => {
     while (!over.signal.aborted) {
       refresh()
-      if (screen.live) screen.show(blockOf(state, now(), screen.paint))
+      if (screen.live) screen.show(blockOf(state, now(), screen.paint, progress.say(now())))
       else if (now() - saidAt >= remindEveryMs)
-        say([...(several ? [] : heldSoFar(state, screen.paint)), waitingLine(state, now(), screen.paint)])
+        say([...(several ? [] : heldSoFar(state, screen.paint)), withProgress(waitingLine(state, now(), screen.paint))])
       await pause(pollMs, undefined, { signal: over.signal }).catch(() => undefined)
     }
     refresh()
@@ -333,6 +342,7 @@ export function followLive(
   })()
   return {
     ended(scenario) {
+      progress.scenarioEnded(now())
       if (several) say([endingLine({ ...scenario, failures: withTitles(scenario.failures ?? [], checks) })])
     },
     async stop() {

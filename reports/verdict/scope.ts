@@ -102,6 +102,8 @@ export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(vie
   return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !unseen.some(one => one.check === check))
 }
 
+const watchedOnce = 'recovery was watched in full once for each node and kind of return; --strict watches every one'
+
 /** The scope of one scenario. It has no view if it never started. */
 export function scopeOf(
   view: ObservedScenario | undefined,
@@ -119,7 +121,11 @@ export function scopeOf(
     ...(neverPrimary && { neverPrimary }),
     notChecked: notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item })),
     noLimit: outagesWithoutLimit(view).map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
-    caveats: [...view.caveats, ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : [])],
+    caveats: [
+      ...view.caveats,
+      ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : []),
+      ...(view.outline.some(event => event.type === 'step' && event.repeated) ? [watchedOnce] : []),
+    ],
   }
 }
 

@@ -17,7 +17,7 @@ export default scenario(
 
     t.stage('fault')
     // The partition comes first, because only a running node can send the packets that prove it.
-    await using partition = await t.cluster.inject(t.partitionAtPeers(primary), { for: '30min' })
+    await using partition = await t.cluster.injectAll([t.partitionAtPeers(primary)])
     await using powerLoss = await t.cluster.inject(powerOff(primary), { atOnce: true })
     t.stage('observe')
     await t.expectServed(others)

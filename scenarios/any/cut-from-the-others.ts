@@ -20,7 +20,7 @@ export default scenario(
     // The check `minority-holds-nothing` decides whether the partitioned node may be the one that serves.
     const anyNode = [...othersThan(primary, t.cluster), primary]
     await t.expectServed(anyNode)
-    await partition.hold(t.detectionTime, t.signal)
+    await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
     await t.expectServed(anyNode)
 
     t.stage('heal')

@@ -1,5 +1,5 @@
 // Each service of the primary hangs in turn: it keeps its connections, does not respond, and later resumes.
-import { message, scenario } from 'haywire'
+import { scenario } from 'haywire'
 
 export default scenario(
   {
@@ -14,9 +14,7 @@ export default scenario(
       t.stage('fault')
       await using fault = await t.cluster.inject(hang)
       t.stage('observe')
-      await t.step(message('step.it-hangs', 'keep the service paused for {time}', { time: t.detectionTime }), () =>
-        fault.hold(t.detectionTime, t.signal),
-      )
+      await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
 
       t.stage('heal')
       await fault.heal()

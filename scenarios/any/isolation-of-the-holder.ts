@@ -15,7 +15,7 @@ export default scenario(
     await using partition = await t.cluster.inject(isolate(primary))
     t.stage('observe')
     await t.expectServed(othersThan(primary, t.cluster))
-    await partition.hold(t.detectionTime, t.signal)
+    await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
 
     t.stage('heal')
     await partition.heal()

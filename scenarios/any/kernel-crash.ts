@@ -16,7 +16,7 @@ export default scenario(
     await using crash = await t.cluster.inject(crashKernel(primary))
     t.stage('observe')
     await t.expectServed(othersThan(primary, t.cluster))
-    await crash.hold(t.detectionTime, t.signal)
+    await crash.hold(t.detectionTime, t.signal, { until: 'failover' })
 
     t.stage('heal')
     await crash.heal()

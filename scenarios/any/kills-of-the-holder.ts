@@ -1,5 +1,5 @@
 // Each service of the primary is killed in turn.
-import { message, scenario } from 'haywire'
+import { scenario } from 'haywire'
 
 export default scenario(
   {
@@ -14,10 +14,7 @@ export default scenario(
       t.stage('fault')
       await using fault = await t.cluster.inject(kill)
       t.stage('observe')
-      await t.step(
-        message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
-        () => fault.hold(t.detectionTime, t.signal),
-      )
+      await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
 
       t.stage('heal')
       await fault.heal()

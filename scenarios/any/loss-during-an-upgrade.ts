@@ -20,7 +20,7 @@ export default scenario(
     await using fault = await t.cluster.inject(powerOff(lost))
     t.stage('observe')
     await t.expectServed(othersThan(lost, t.cluster))
-    await fault.hold(t.detectionTime, t.signal)
+    await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
     t.stage('heal')
     await fault.heal()
     t.stage('settle')

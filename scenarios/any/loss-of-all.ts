@@ -1,5 +1,4 @@
 // All nodes lose power at once, and get it back.
-import { setTimeout as pause } from 'node:timers/promises'
 import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 
@@ -13,9 +12,7 @@ export default scenario(
     t.stage('steady')
     await t.expectServed(t.cluster.nodes)
     // A cluster that does not sync needs writes to lose.
-    await t.step(message('step.clients-go', 'clients go on for {time}', { time: '5s' }), async () => {
-      if (!t.dryRun) await pause(5000, undefined, { signal: t.signal })
-    })
+    await t.story.pause(message('step.clients-go', 'clients go on for {time}', { time: '5s' }), '5s')
 
     t.stage('fault')
     const faults = await Promise.all(t.cluster.nodes.map(node => t.cluster.inject(powerOff(node))))

@@ -22,7 +22,7 @@ export default scenario(
     await using partition = await t.cluster.injectAll(t.partitionFromPeers(minority))
     t.stage('observe')
     await t.expectServed(majority)
-    await partition.hold(t.detectionTime, t.signal)
+    await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
     await t.expectServed(majority)
 
     t.stage('heal')

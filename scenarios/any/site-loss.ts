@@ -20,7 +20,7 @@ export default scenario(
         await using loss = await t.cluster.injectAll(nodes.filter(node => node.site === site).map(powerOff))
         t.stage('observe')
         if (t.mustServe(survivors)) await t.expectServed(survivors)
-        await loss.hold(t.detectionTime, t.signal)
+        await loss.hold(t.detectionTime, t.signal, { until: 'failover' })
 
         t.stage('heal')
         await loss.heal()

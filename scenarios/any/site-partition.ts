@@ -22,7 +22,7 @@ export default scenario(
         await using partition = await t.cluster.injectAll(t.partitionFromPeers(inside))
         t.stage('observe')
         for (const side of [inside, outside]) if (t.mustServe(side)) await t.expectServed(side)
-        await partition.hold(t.detectionTime, t.signal)
+        await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
 
         t.stage('heal')
         await partition.heal()

@@ -15,7 +15,7 @@ export default scenario(
     await using fault = await t.cluster.inject(t.stopNode(primary))
     t.stage('observe')
     await t.expectServed(othersThan(primary, t.cluster))
-    await fault.hold(t.detectionTime, t.signal)
+    await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
 
     t.stage('heal')
     await fault.heal()

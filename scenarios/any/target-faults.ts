@@ -18,7 +18,7 @@ export default scenario(
       await using fault = await t.cluster.inject(targetFault(name, primary, t.cluster))
       t.stage('observe')
       // Some faults cause a failover and others must not, so any node may be the one that serves.
-      await fault.hold(t.detectionTime, t.signal)
+      await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
       await t.expectServed(t.cluster.nodes)
 
       t.stage('heal')

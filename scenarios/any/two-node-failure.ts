@@ -61,7 +61,7 @@ async function recover(
   t.stage('observe')
   if (t.mustServe(survivors)) await t.expectServed(survivors)
   // The checks judge what a minority does meanwhile.
-  await Promise.all([first, second].map(fault => fault.hold(t.detectionTime, t.signal)))
+  await Promise.all([first, second].map(fault => fault.hold(t.detectionTime, t.signal, { until: 'failover' })))
 
   t.stage('heal')
   await second.heal()

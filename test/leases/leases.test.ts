@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { bootLimitMs, faultLimitMs, usualLength } from '../../harness/leases/limits.ts'
+import { bootLimitMs, deadlineMs, faultLimitMs, usualLength } from '../../harness/leases/limits.ts'
+import { limitFor } from '../../harness/scenario.ts'
 
 const twin = { power: { driver: 'engine' } }
 
@@ -18,4 +19,13 @@ test('a changed setting may stay while a cluster is restarted peer by peer, a br
     '5min',
     '30min',
   ])
+})
+
+test('a fault and its scenario outlast an outage limit of 45 minutes, and a short limit changes neither', () => {
+  const minutes = outageMs => {
+    const target = { ...twin, twin: true, bounds: { outageMs } }
+    return [deadlineMs('5min', target), limitFor({ limit: '30min', bounds: {} }, target)].map(ms => ms / 60_000)
+  }
+  expect(minutes(45 * 60_000)).toEqual([93, 495])
+  expect(minutes(10_000)).toEqual([5, 30])
 })

@@ -4,6 +4,7 @@ import { sayMs } from '../../time/duration.ts'
 import { evidenceOf } from './evidence.ts'
 import { ended, faultsOf } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
+import { stableMs } from './health.ts'
 import { limitOf } from './say.ts'
 
 /** The id of the step that watches the cluster after its last recovery. */
@@ -21,7 +22,7 @@ export function watchedTooBriefly(view: ScenarioView): Finding[] {
   if (!length || !view.end || view.end.error !== undefined || !Number.isFinite(healed)) return []
   const id = finalWatchStep(view.end.scenario)
   const watch = evidenceOf(view).steps.find(({ step, phase }) => step === id && phase === 'end')
-  if (watch && watch.t - healed >= length.limit) return []
+  if (watch && watch.t - healed >= Math.min(length.limit, watch.repeated ? stableMs : Infinity)) return []
   const instead = watch
     ? `the watch ended ${sayMs(Math.max(0, watch.t - healed))} after the last heal`
     : 'it was not watched'

@@ -51,7 +51,7 @@ export function timeoutsFor(target: TargetLimits) {
     /** without a limit of their own, writes have the outage limit */
     writing: atLeast('30s', (target.bounds.writeStallMs ?? outageMs) + slackMs),
     whole: atLeast('30s', convergenceMs + slackMs),
-    /** most clusters detect a dead node by then; for slower ones the outage limit applies */
-    noticed: atLeast('30s', Math.max(target.bounds.outageMs ?? 0, noticeMs + slackMs)),
+    /** most clusters detect a dead node by then; a slower one says so in `limits.demotion` */
+    noticed: atLeast('30s', noticeMs + slackMs),
   }
 }

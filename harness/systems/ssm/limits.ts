@@ -207,8 +207,8 @@ export type Timeouts = ReturnType<typeof timeoutsFor>
 const slackMs = 10_000
 
 /** How long to watch for an unwanted failback, which takes as long as a failover. */
-export function recoveryWatch({ twin, bounds: { outageMs = 0 } }: TargetLimits): Limit {
+export function recoveryWatch({ twin }: TargetLimits): Limit {
   return twin
-    ? { limit: Math.max(unplannedOutage.limit, outageMs), source: 'the limit for an unplanned failover' }
-    : { limit: Math.max(40_000, outageMs), source: "twice a twin's failover limit, or `limits.outage`" }
+    ? { limit: unplannedOutage.limit, source: 'the limit for an unplanned failover' }
+    : { limit: 40_000, source: "twice a twin's failover limit" }
 }

@@ -2,7 +2,15 @@
 // cluster's come from the vendor's own HA tests (zstack-woodpecker, integrationtest/vm/mn_ha), because the manual
 // states none. Without a `real` limit, the time is only reported. A target file can override each limit by name.
 import { atLeast, milliseconds } from '../../time/duration.ts'
-import { limitsFor, noMoment, nobodyStates, type ScenarioLimit, type Limit, type TargetLimits } from '../../scenario.ts'
+import {
+  defaultTimeoutMs,
+  limitsFor,
+  noMoment,
+  nobodyStates,
+  type ScenarioLimit,
+  type Limit,
+  type TargetLimits,
+} from '../../scenario.ts'
 
 /** How long a copy of the management VM may keep running after its node has lost quorum. */
 export const giveUp: ScenarioLimit = {
@@ -155,7 +163,7 @@ export function timeoutsFor(target: TargetLimits) {
     moved: atLeast('60s', outageMs + slackMs),
     writing: atLeast('60s', writeStallMs + slackMs),
     /** How long to watch a VM that must not move: enough for a takeover to begin, but less than a fault's lifetime. */
-    takenOver: atLeast('20s', outageMs / 5),
+    takenOver: atLeast('20s', Math.min(outageMs, target.twin ? outage.limit : defaultTimeoutMs) / 5),
     /** How long to watch a business VM that must stay stopped. */
     untouched: target.twin ? ('10s' as const) : ('2min' as const),
     /** How long consoles and pages may take to show a change. */

@@ -155,3 +155,15 @@ test.each([
 ] as const)('a plan shows %s as %s', (duration, shown) => {
   expect(readable(duration)).toBe(shown)
 })
+
+test.each([
+  [{}, {}, 'about 6 min, of which 70 s'],
+  [{ outageMs: 2_700_000 }, {}, 'about 6 min, of which 70 s'],
+  [{}, { strict: true }, 'about 10 min, of which 5 min'],
+])('the plan ends with its total time: %o, %o', async (bounds, options, total) => {
+  const scenario = scenarios.find(({ id, system }) => id === 'any/ten-failovers' && system === pair.system)!
+  const target = { ...pair, twin: true, promises: ['no-automatic-failback'], bounds }
+  const lines: string[] = []
+  await printPlan(target, [scenario], line => lines.push(line), options)
+  expect(lines.at(-2)).toContain(`expected total time: ${total} are fixed waits.`)
+})

@@ -1,42 +1,79 @@
-// A fault that follows a recovery waits until the probes have recorded that recovery.
-import { beforeEach, expect, test, vi } from 'vitest'
+// The recovered cluster is watched in full once for each node and kind of return, and longer if evidence is missing.
+import { beforeEach, expect, test } from 'vitest'
 import { RecoveryWatch } from '../../../app/scenario/recovery-watch.ts'
-import { fault, heal, sample, step } from '../../checks/literal.ts'
-import { runFiles } from '../../run-files.ts'
-import { trioWith } from '../../systems/described/trio.ts'
-import { simulateTime, untilEnd } from '../../until-end.ts'
+import type { Effect } from '../../../harness/history/history.ts'
+import type { Scenario } from '../../../harness/scenario.ts'
+import { judgeScenario } from '../../../harness/systems/checks.ts'
+import { limited } from '../../../harness/time/deadline.ts'
+import { acks, step } from '../../checks/literal.ts'
+import { simulateTime } from '../../until-end.ts'
+import { scriptedRun, type Script } from './scripted-run.ts'
 
 beforeEach(simulateTime)
 
-const words = (seconds, whole) => ['n1', 'n2'].map(node => sample(seconds, 'word', { whole }, { node }))
-
-function watchAfter(...events) {
-  const { folder, history } = runFiles()
-  const append = more => more.flat().forEach(event => history.append(event))
-  const run = { name: 'pair', system: 'described', twin: true, nodes: [{ name: 'n1' }, { name: 'n2' }] }
-  const clock = { monotonicNs: '0', utc: history.clock.startUtc }
-  append([{ t: 0, type: 'run', run: 'it', target: run, bounds: { convergenceMs: 60_000 }, seed: 1, clock }])
-  const context = { historyPath: `${folder}/history.jsonl`, target: trioWith('endpoints: { web: "tcp://NODE:80" }') }
-  const watch = new RecoveryWatch({ id: 'any/it', promises: [] }, { history, context }, { signal: untilEnd() })
-  append([{ t: 1, type: 'scenario', scenario: 'any/it', phase: 'begin' }])
-  append([fault(1, 'off', 'power-off', 'n1'), heal(10, 'off', 'power-off', 'n1'), words(18, false), ...events])
-  return { watch, append, [Symbol.dispose]: () => watch[Symbol.dispose]() }
+/** The primary n1 is off from 5 s to 10 s, and healthy from 12 s on. */
+async function afterPowerLoss(script: Script, options?: Parameters<typeof scriptedRun>[1]) {
+  const run = scriptedRun({ 0: 'Pss', 6: '-ss', 8: '-Ps', 12: 'sPs', ...script }, options)
+  const scenario = { id: 'any/it', promises: ['no-automatic-failback'] } as Scenario
+  const watch = new RecoveryWatch(scenario, run.session, { limit: limited(600_000, run.signal), live: run.live })
+  await run.fault('n1', 'off', 5, 10)
+  const endOfWatch = (): Promise<number> => watch.atTheEnd(run.signal).then(run.seconds)
+  return { ...run, watch, endOfWatch }
 }
 
-test('the next fault waits for the probes if the scenario has seen a healthy cluster', async () => {
-  using it = watchAfter(step(19, 'the cluster is healthy', 'cluster-converges', 'pass', 'healthy'))
-  const released = vi.fn()
-  const waiting = it.watch.beforeFault().then(released)
-  await new Promise(resolve => setImmediate(resolve))
-  expect(released).not.toHaveBeenCalled()
-  it.append([words(20, true), words(22, true)])
-  const since = performance.now()
-  await waiting
-  // One poll. It would give up after 10 s.
-  expect(performance.now() - since).toBeLessThanOrEqual(500)
+test('a failback 28 s after the return is caught', async () => {
+  const { live, endOfWatch } = await afterPowerLoss({ 40: 'Pss' })
+  await endOfWatch()
+  expect(judgeScenario(live.read(), ['no-automatic-failback'])).toMatchObject([{ verdict: 'fail' }])
 })
 
-test('it does not wait if the scenario means it to come before the recovery', () => {
-  using it = watchAfter()
-  expect(it.watch.beforeFault()).toBeUndefined()
+test.for<[string, Script, number]>([
+  ['30 s after the recovery, whatever the outage limit', {}, 42],
+  ['when a last bad sample has been refuted', { 42: 'uPs', 43: 'sPs' }, 44],
+  ['when a silent node has answered', { 38: '-Ps', 50: 'sPs' }, 51],
+  ['at a cap if it never does', { 38: '-Ps' }, 92],
+  ['30 s after a node has had a false start', { 15: 'uPs', 22: 'sPs' }, 52],
+])('the watch ends %s', async ([, script, second]) => {
+  const { endOfWatch } = await afterPowerLoss(script, { bounds: { outageMs: 2_700_000 } })
+  expect(await endOfWatch()).toBe(second)
+})
+
+test.for<[string, string, Effect, Script, boolean, number]>([
+  ['the same return', 'n1', 'off', {}, false, 5],
+  ['the same return with --strict', 'n1', 'off', {}, true, 30],
+  ['another node', 'n3', 'off', {}, false, 30],
+  ['another kind of return', 'n1', 'cut-off', {}, false, 30],
+  ['a former primary that was watched only as a standby', 'n1', 'off', { 0: 'sPs', 45: 'Pss', 52: 'sPs' }, false, 30],
+  ['a node that had to restart last time', 'n1', 'off', { 15: 'uPs', 17: 'sPs' }, false, 30],
+])('the second watch, of %s', async ([, node, effect, script, strict, length]) => {
+  const { endOfWatch, fault } = await afterPowerLoss(script, { strict })
+  await endOfWatch()
+  await fault(node, effect, 50, 54.9)
+  expect(await endOfWatch()).toBe(55 + length)
+})
+
+test('the next fault waits for the probes if the scenario has seen a healthy cluster', async () => {
+  const { watch, session, seconds, at } = await afterPowerLoss({})
+  await at(11)
+  session.history.append(...step(11, 'the cluster is healthy', 'cluster-converges', 'pass', 'healthy'))
+  await watch.beforeFault()
+  expect(seconds()).toBeOneOf([13, 14])
+})
+
+test('it does not wait if the scenario means it to come before the recovery', async () => {
+  const { watch, seconds } = await afterPowerLoss({})
+  await watch.beforeFault()
+  expect(seconds()).toBe(10)
+})
+
+test('the first fault waits out a pause in the writes', async () => {
+  const { session, live, signal, at, seconds } = scriptedRun({ 0: 'Pss' })
+  const scenario = { id: 'any/it', promises: [] as string[] } as Scenario
+  const watch = new RecoveryWatch(scenario, session, { limit: limited(600_000, signal), live })
+  session.history.append(...acks(0.1, 1))
+  await at(4)
+  const released = watch.beforeFault().then(seconds)
+  await at(6.9)
+  session.history.append(...acks(6.8, 6.9))
+  expect(await released).toBe(7)
 })

@@ -1,8 +1,6 @@
 // The assertions of a scenario on an active-active cluster, where one node stands in for the primary.
-import { setTimeout as pause } from 'node:timers/promises'
 import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
-import { milliseconds } from '../../../time/duration.ts'
 import { Described, type Which } from '../expectations.ts'
 import { closedEverywhere } from '../health.ts'
 
@@ -33,9 +31,9 @@ export class ActiveActive extends Described {
     // The other nodes serve already. They may still lose their quorum when they notice the fault.
     if (this.#unnoticed && !by.includes(this.#unnoticed)) {
       this.#unnoticed = undefined
-      await this.story.step(
+      await this.story.pause(
         message('step.others-notice', 'give the other nodes {time} to notice', { time: this.detectionTime }),
-        () => pause(this.story.dryRun ? 0 : milliseconds(this.detectionTime), undefined, { signal: this.story.signal }),
+        this.detectionTime,
       )
     }
     if (this.cluster.target.onNodes.holds !== undefined)

@@ -1,0 +1,158 @@
+// Predicts, from dry runs, which holds and watches a run will have and how long it will take.
+import { isDeepStrictEqual } from 'node:util'
+import { stableMs } from '../../harness/checks/analysis/health.ts'
+import { isLoss } from '../../harness/checks/analysis/losses.ts'
+import { recordedName, type Fault } from '../../harness/fault.ts'
+import type { Effect } from '../../harness/history/history.ts'
+import type { Scenario } from '../../harness/scenario.ts'
+import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
+import { dataNodesOf, hasContainers, type Target } from '../../harness/target.ts'
+import { milliseconds } from '../../harness/time/duration.ts'
+import { checksOn } from './capabilities.ts'
+import { dryRun, refusedBy } from './dry-run.ts'
+import { recoveryWatchOf } from './recovery-watch.ts'
+import { afterFailoverMs, hasOneRole, WatchedReturns, type Return } from './waits.ts'
+
+export type PlannedEvent = DryRunEvent | { does: 'watch'; ms: number; repeated: boolean }
+
+export interface ScheduleOptions {
+  strict?: boolean | undefined
+}
+
+export interface ScheduledScenario {
+  /** why it is skipped */
+  refused?: string
+  events: PlannedEvent[]
+  /** the holds, watches and pauses that take their time however fast the cluster is */
+  fixedMs: number
+  /** those, and the usual times for everything else */
+  expectedMs: number
+}
+
+/** Typical of the example clusters: the baseline and audit, and one failover with its rejoin. A server boots slowly. */
+const usualMs = { scenario: 20_000, recovery: 25_000, boot: 180_000 }
+
+/**
+ * Add the scenarios in the order of the run. It assumes that the role goes to each node in turn, and that only a lost
+ * or stopped primary fails over, so that any other hold lasts its full length.
+ */
+export class Schedule {
+  readonly #target: Target
+  readonly #strict: boolean
+  readonly #watched = new WatchedReturns()
+  /** The first is the primary of every dry run. */
+  readonly #nodes: string[]
+  #failovers = 0
+
+  constructor(target: Target, { strict = false }: ScheduleOptions = {}) {
+    this.#target = target
+    this.#strict = strict
+    this.#nodes = dataNodesOf(target.nodes).map(({ name }) => name)
+  }
+
+  async add(scenario: Scenario): Promise<ScheduledScenario> {
+    const refused = await refusedBy(this.#target, scenario)
+    if (refused) return { refused, events: [], fixedMs: 0, expectedMs: 0 }
+    const own: DryRunEvent[] = []
+    await dryRun(this.#target, scenario, event => {
+      // Faults that were injected together are held together.
+      if (event.does !== 'hold' || !isDeepStrictEqual(event, own.at(-1))) own.push(event)
+    })
+    const rounds = roundsOf(own)
+    const events = rounds.flatMap((round, index) => [...round, ...this.#watchAfter(round, rounds[index + 1], scenario)])
+    const fixedMs = this.#fixedMs(events, scenario)
+    const expectedMs = rounds.reduce((sum, round) => sum + this.#recoveryMs(round), usualMs.scenario + fixedMs)
+    return { events, fixedMs, expectedMs }
+  }
+
+  #watchAfter(round: DryRunEvent[], next: DryRunEvent[] | undefined, scenario: Scenario): PlannedEvent[] {
+    const plan = recoveryWatchOf(this.#target, scenario)
+    const healed = round.flatMap(event => (event.does === 'heal' ? event.fault : []))
+    const returns = this.#returnsFrom(healed)
+    if (returns.some(({ wasDemoted }) => wasDemoted)) this.#failovers += 1
+    const sinceHeal = round.slice(round.findLastIndex(({ does }) => does === 'heal'))
+    const hasSettled = sinceHeal.some(event => event.does === 'stage' && event.stage === 'settle')
+    const isHurried = next?.[0]?.does === 'fault' && next[0].atOnce
+    if (!plan || !round.some(({ does }) => does === 'fault')) return []
+    if (next && (!plan.betweenFaults || !hasSettled || isHurried)) return []
+    const repeated = !this.#strict && this.#watched.cover(returns, plan.betweenFaults)
+    this.#watched.add(returns, plan.betweenFaults)
+    const leastMs = next ? 0 : stableMs
+    return [{ does: 'watch', repeated, ms: Math.min(milliseconds(plan.length), repeated ? leastMs : Infinity) }]
+  }
+
+  #returnsFrom(healed: Fault[]): Return[] {
+    const harms = healed.filter(fault => effectOf(fault) !== 'unharmed')
+    return [...new Map(harms.map(fault => [fault.node, fault])).values()].map(fault => {
+      // A switchover always leaves the node that is primary by then.
+      const index = recordedName(fault) === 'switchover' ? 0 : this.#nodes.indexOf(fault.node)
+      return {
+        node: (index < 0 ? undefined : this.#nodes[(index + this.#failovers) % this.#nodes.length]) ?? fault.node,
+        fault: recordedName(fault),
+        effect: effectOf(fault),
+        wasDemoted: index === 0 && takesAway(fault),
+      }
+    })
+  }
+
+  /** A hold counts from its fault and a watch from the heal, so both include the other waits since then. */
+  #fixedMs(events: PlannedEvent[], scenario: Scenario): number {
+    const inForce = new Set<Fault>()
+    let [total, since] = [0, 0]
+    for (const event of events) {
+      if (event.does === 'fault') inForce.add(event.fault)
+      if (event.does === 'heal') inForce.delete(event.fault)
+      if (event.does === 'fault' || event.does === 'heal') since = total
+      if ((event.does === 'expect' || event.does === 'step') && event.for) total += milliseconds(event.for)
+      if (event.does === 'watch') total = Math.max(total, since + event.ms)
+      if (event.does === 'hold') {
+        const endsEarly = event.until !== undefined && this.#showsFailover([...inForce], scenario)
+        total = Math.max(total, since + Math.min(milliseconds(event.length), endsEarly ? afterFailoverMs : Infinity))
+      }
+    }
+    return total
+  }
+
+  /** An isolated primary cannot be asked whether it has stepped down, but its fencing can be seen. */
+  #showsFailover(faults: Fault[], scenario: Scenario): boolean {
+    const lost = faults.filter(takesAway)
+    const primary = lost.find(({ node }) => node === this.#nodes[0])
+    if (!primary || !hasOneRole(this.#target) || lost.length > this.#target.nodes.length / 2) return false
+    return effectOf(primary) !== 'cut-off' || checksOn(this.#target, scenario).includes('fenced-before-takeover')
+  }
+
+  #recoveryMs(round: DryRunEvent[]): number {
+    const effects = round.flatMap(event => (event.does === 'fault' ? effectOf(event.fault) : []))
+    const boots = effects.includes('off') && !this.#target.twin && !hasContainers(this.#target)
+    return (effects.length > 0 ? usualMs.recovery : 0) + (boots ? usualMs.boot : 0)
+  }
+}
+
+/** How long each scenario should take, in ms. One whose dry run throws reports that when it runs. */
+export async function expectedTimes(target: Target, all: Scenario[], options: ScheduleOptions): Promise<number[]> {
+  const schedule = new Schedule(target, options)
+  const times: number[] = []
+  for (const one of all) times.push((await schedule.add(one).catch(() => undefined))?.expectedMs ?? usualMs.scenario)
+  return times
+}
+
+/** A new round begins with a fault that follows the heal of all earlier ones. */
+function roundsOf(events: DryRunEvent[]): DryRunEvent[][] {
+  const rounds: DryRunEvent[][] = [[]]
+  let inForce = 0
+  for (const event of events) {
+    if (event.does === 'fault' && inForce++ === 0) rounds.push([])
+    if (event.does === 'heal') inForce -= 1
+    rounds.at(-1)?.push(event)
+  }
+  return rounds
+}
+
+function effectOf({ kind, parameters }: Fault): Effect {
+  return faultKinds[kind]?.effect(parameters) ?? 'hurt'
+}
+
+function takesAway(fault: Fault): boolean {
+  return isLoss(effectOf(fault)) || effectOf(fault) === 'stopped'
+}

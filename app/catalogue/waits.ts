@@ -1,0 +1,66 @@
+// The rules by which a run shortens its holds and watches. The runner and the plan share them.
+import type { Effect } from '../../harness/history/history.ts'
+import type { Target } from '../../harness/target.ts'
+
+/** How long a fault lasts after its failover: twice the lag from which a list counts as stale. */
+export const afterFailoverMs = 10_000
+
+/** Without exactly one primary role, no single failover shows that the cluster has dealt with a fault. */
+export function hasOneRole(target: Target): boolean {
+  return !('activeActive' in target && target.activeActive) && !('services' in target && target.services)
+}
+
+/** A node that is back from a fault. */
+export interface Return {
+  node: string
+  fault: string
+  effect: Effect
+  /** It has lost the primary role, so it might take it back. */
+  wasDemoted: boolean
+}
+
+/** The returns that a run has watched in full. Each node is watched once for each kind of return. */
+export class WatchedReturns {
+  readonly #ranks = new Map<string, number>()
+
+  /** Whether a full watch would only repeat earlier ones. The first of a run never does. */
+  cover(returns: Return[], judgesFailback: boolean): boolean {
+    const isWatched = (one: Return): boolean => (this.#ranks.get(keyOf(one)) ?? -1) >= rankOf(one, judgesFailback)
+    return returns.length > 0 && returns.every(isWatched)
+  }
+
+  add(returns: Return[], judgesFailback: boolean): void {
+    for (const one of returns)
+      this.#ranks.set(keyOf(one), Math.max(this.#ranks.get(keyOf(one)) ?? 0, rankOf(one, judgesFailback)))
+  }
+}
+
+const kindByEffect: Partial<Record<Effect, string>> = {
+  off: 'boot',
+  restarted: 'boot',
+  'cut-off': 'reconnection',
+  'cut-apart': 'reconnection',
+  stopped: 'restart',
+  upgraded: 'upgrade',
+  frozen: 'resumption',
+}
+
+/** Their effects do not say whether the software starts anew. */
+const kindByFault: Record<string, string> = {
+  'kill-process': 'restart',
+  'kill-service': 'restart',
+  'stop-service': 'restart',
+  'pause-process': 'resumption',
+  switchover: 'resumption',
+}
+
+/** A node that was only impaired and kept its role was never away, so one watch serves for all of them. */
+function keyOf({ node, fault, effect, wasDemoted }: Return): string {
+  const kind = kindByFault[fault] ?? kindByEffect[effect] ?? (wasDemoted ? 'resumption' : undefined)
+  return kind === undefined ? 'impairment' : `${kind} of ${node}`
+}
+
+/** A watch that could not have shown a failback does not replace one that could. */
+function rankOf({ wasDemoted }: Return, judgesFailback: boolean): number {
+  return wasDemoted ? 1 + Number(judgesFailback) : 0
+}

@@ -1,0 +1,130 @@
+// Ends a hold with `until: 'failover'` when the history shows that the cluster has dealt with the fault.
+import type { ScenarioView } from '../../harness/check.ts'
+import { evidenceOf, lacks } from '../../harness/checks/analysis/evidence.ts'
+import { ended, unheard } from '../../harness/checks/analysis/faults.ts'
+import { operationsOf } from '../../harness/checks/analysis/ledger.ts'
+import { minoritiesOf } from '../../harness/checks/analysis/minorities.ts'
+import { healthOf, timelineOf, type Episode } from '../../harness/checks/analysis/phases.ts'
+import { confirmedBad } from '../../harness/checks/analysis/samples.ts'
+import { isServedNormally } from '../../harness/checks/analysis/served.ts'
+import type { Lease } from '../../harness/leases/lease.ts'
+import { awaitsStandbys } from '../../harness/systems/described/replication/standbys-follow-the-primary.ts'
+import { either } from '../../harness/time/deadline.ts'
+import { milliseconds } from '../../harness/time/duration.ts'
+import { overriding } from '../catalogue/overriding.ts'
+import { afterFailoverMs, hasOneRole } from '../catalogue/waits.ts'
+import type { LiveView } from './live-view.ts'
+import { primariesAt } from './roles.ts'
+import type { Session } from './session.ts'
+
+/** The longest wait for a slow cluster's reaction. It is well within the shortest deadline of a fault. */
+const longestMs = 180_000
+
+export class Holds {
+  readonly #live: LiveView
+  readonly #session: Pick<Session, 'context' | 'system'>
+  #serving: Promise<boolean> | undefined
+
+  constructor(live: LiveView, session: Pick<Session, 'context' | 'system'>) {
+    this.#live = live
+    this.#session = session
+  }
+
+  /** The same lease, whose `hold()` and `heal()` follow the history until the scenario is `over`. */
+  of(lease: Lease, over: AbortSignal): Lease {
+    return overriding(lease, {
+      heal: async () => {
+        const { outageMs: capMs = longestMs } = this.#session.context.target.bounds
+        // All parts of a partition share one wait, and nothing may prevent the heal.
+        await (this.#serving ??= this.#live
+          .until(view => !isPartlyServed(view), { capMs, signal: over })
+          .catch(() => false))
+        this.#serving = undefined
+        await lease.heal()
+      },
+      hold: async (length, signal, { until } = {}) => {
+        if (until === undefined) return lease.hold(length, signal)
+        const { outageMs = 0 } = this.#session.context.target.bounds
+        const capMs = Math.min(outageMs, longestMs)
+        await this.#hold(lease, milliseconds(length), view => this.#isDealtWith(view), signal)
+        if (capMs <= milliseconds(length) || !isUnnoticed(this.#live.read())) return
+        await this.#hold(lease, capMs, view => !isUnnoticed(view), signal)
+        if (!isUnnoticed(this.#live.read()))
+          await this.#live.until(view => this.#isDealtWith(view), { capMs: milliseconds(length), signal })
+      },
+    })
+  }
+
+  async #hold(lease: Lease, ms: number, shows: (view: ScenarioView) => boolean, signal: AbortSignal): Promise<void> {
+    const over = new AbortController()
+    using both = either(signal, over.signal)
+    await Promise.race([
+      lease.hold(`${ms}ms`, both.signal),
+      this.#live.until(shows, { capMs: ms, signal: both.signal }),
+    ]).finally(() => over.abort())
+  }
+
+  #isDealtWith(view: ScenarioView): boolean {
+    const { context, system } = this.#session
+    const { name, from = 0, episode } = timelineOf(view).phases.at(-1) ?? {}
+    if (name !== 'failed-over' || !episode || evidenceOf(view).last - from < afterFailoverMs) return false
+    const told = system.checks.find(check => check.name === 'lost-nodes-are-told' && isJudged(view, check.name))
+    return (
+      hasOneRole(context.target) &&
+      hasSteppedDown(view, episode) &&
+      // A stopped node is the negative control of the health check.
+      (episode.faults.every(({ effect }) => effect !== 'stopped') || hasComplained(view, episode)) &&
+      told?.unwatched?.(view) === undefined &&
+      !awaitsStandbys(view) &&
+      isServedNormally(view)
+    )
+  }
+}
+
+/** Whether the former primary is off, was fenced, or has said that it is not primary. Silence proves nothing. */
+function hasSteppedDown(view: ScenarioView, episode: Episode): boolean {
+  const former = primariesAt(view, episode.requested)
+  const remaining = primariesLeft(view, episode)
+  return former.length > 0 && remaining.length === 1 && !remaining.some(primary => former.includes(primary))
+}
+
+/** Whether the only primary is partitioned or without quorum, and the cluster has yet to react. */
+function isUnnoticed(view: ScenarioView): boolean {
+  const episode = timelineOf(view).episodes.at(-1)
+  if (!episode) return false
+  const [primary, ...others] = primariesLeft(view, episode)
+  if (others.length > 0) return false
+  const isPrimary = ({ node }: { node: string }): boolean => node === primary
+  const mustStepDown =
+    !lacks(view, 'majority') && minoritiesOf(view).some(({ to, nodes }) => to === Infinity && nodes.some(isPrimary))
+  return mustStepDown || (episode.faults.filter(unheard).some(isPrimary) && !hasComplained(view, episode))
+}
+
+/** Whether the scenario has seen a shared endpoint answer again, but its outage is not over: too much still fails. */
+function isPartlyServed(view: ScenarioView): boolean {
+  const { faults, steps } = evidenceOf(view)
+  const since = faults.at(-1)?.t ?? Infinity
+  const passed = steps.filter(({ t, outcome }) => outcome === 'pass' && t > since)
+  const wasServed = passed.some(({ check }) => check === 'outage-shorter-than-bound')
+  const { service } = healthOf(view)
+  const done = operationsOf(view).filter(({ invoked, completed }) => invoked > since && completed < Infinity)
+  const successes = [
+    done.map(({ error }) => error === undefined),
+    ...service.map(samples => samples.flatMap(({ t, state }) => (t > since ? state !== 'bad' : []))),
+  ]
+  const hasRelapsed = successes.some(all => all.lastIndexOf(false) > all.indexOf(true))
+  return wasServed && service.length > 0 && hasRelapsed && !isServedNormally(view)
+}
+
+function primariesLeft(view: ScenarioView, { faults, fencings }: Episode): string[] {
+  const down = [...faults.filter(fault => fault.effect === 'off' && ended(fault) === Infinity), ...fencings]
+  return primariesAt(view, Infinity).filter(primary => !down.some(({ node }) => node === primary))
+}
+
+function hasComplained(view: ScenarioView, { requested }: Episode): boolean {
+  return [...healthOf(view).nodes.values()].some(own => confirmedBad(own).some(({ to }) => to > requested))
+}
+
+function isJudged({ begin }: ScenarioView, check: string): boolean {
+  return begin?.promises?.includes(check) === true
+}

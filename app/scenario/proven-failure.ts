@@ -1,0 +1,60 @@
+// Ends a scenario at a failure that no later evidence can excuse. Healing, evidence and the read-back follow as usual.
+import { setTimeout as pause } from 'node:timers/promises'
+import type { ScenarioView } from '../../harness/check.ts'
+import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
+import { faultsOf } from '../../harness/checks/analysis/faults.ts'
+import { phaseAt } from '../../harness/checks/analysis/phases.ts'
+import { judgeScenario } from '../../harness/systems/checks.ts'
+import { longestMs } from '../../harness/time/duration.ts'
+import type { LiveView } from './live-view.ts'
+import { Foregone } from './stop-early.ts'
+
+/** They fail on what was seen, and never on what has not happened yet. */
+const invariants = [
+  'one-holder-at-a-time',
+  'one-active-at-a-time',
+  'no-automatic-failback',
+  'no-write-without-quorum',
+  'no-healthy-node-fenced',
+]
+/** Their verdict on a fault is final once the cluster has recovered from it. */
+const transitions = [
+  'minority-holds-nothing',
+  'one-side-serves',
+  'outage-shorter-than-bound',
+  'writes-stall-shorter-than-bound',
+]
+
+/** Late samples arrive meanwhile, and two primaries accept the writes that the read-back will miss. */
+const confirmedAfterMs = 5000
+
+export interface Decisive {
+  /** the checks that judge the scenario */
+  checks: readonly string[]
+  /** those that a planted defect is meant to fail: its run goes on until they have */
+  expected?: readonly string[] | undefined
+}
+
+/** Resolves once an invariant is broken, and still is a little later. */
+export async function brokenInvariant(live: LiveView, decisive: Decisive, signal: AbortSignal): Promise<Foregone> {
+  const failureIn = (view: ScenarioView): Foregone | undefined => failureAmong(invariants, view, decisive)
+  await live.until(view => failureIn(view) !== undefined, { capMs: longestMs, cpuShare: 0.02, signal })
+  await pause(confirmedAfterMs, undefined, { signal })
+  return failureIn(live.read()) ?? brokenInvariant(live, decisive, signal)
+}
+
+/** Why a cluster that has recovered needs no further fault, if it has failed already. */
+export function failureSoFar(view: ScenarioView, decisive: Decisive): Foregone | undefined {
+  if (phaseAt(view, Infinity).name !== 'recovered') return undefined
+  const asserted = evidenceOf(view).steps.flatMap(({ outcome, check = [] }) => (outcome === 'fail' ? check : []))
+  return failureAmong([...invariants, ...transitions, ...asserted], view, decisive)
+}
+
+function failureAmong(names: string[], view: ScenarioView, { checks, expected = [] }: Decisive): Foregone | undefined {
+  // A fault that is aborted while it is being injected would never be proven.
+  if (faultsOf(view).some(({ phases }) => phases.proven === undefined)) return undefined
+  const judged = checks.filter(check => names.includes(check))
+  const failed = judgeScenario(view, judged).flatMap(({ check, verdict }) => (verdict === 'fail' ? check : []))
+  const isAwaited = expected.some(check => checks.includes(check) && !failed.includes(check))
+  return failed[0] === undefined || isAwaited ? undefined : Foregone.by(failed[0])
+}
