@@ -86,6 +86,10 @@ export interface Outage {
   countedFrom?: string
   /** present if it began only after the fault had been healed: the longest outage before that, in ms */
   beforeHealMs?: number
+  /** it outlasted the fault, so `ms` is only a lower bound of the time that a failover would take */
+  endedByHeal?: true
+  /** no probe sent a request, so it is unknown whether reads worked */
+  connectionsOnly?: true
 }
 
 /** The time from the heal of a fault until the cluster was healthy. */

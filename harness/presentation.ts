@@ -134,6 +134,8 @@ export interface Tally {
   lost: string[] | null
   /** the nodes whose own copy lacks acknowledged records that clients can read; those do not count as lost */
   staleCopies?: string[]
+  /** the writes between a failover and the heal; present if some of them were not acknowledged */
+  afterFailover?: { failed: number; attempts: number }
   /** present if the target sets `limits.dataLoss` or records were lost, unless no fault on the primary explains that */
   dataLoss?: DataLoss
 }

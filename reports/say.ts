@@ -9,8 +9,17 @@ export function sayOutage(ms: number, errorMs: number): string {
   return `${precise(ms)} ± ${precise(errorMs)}`
 }
 
-/** The suffix for an outage that is not counted from the first failed request, or that began after the heal. */
-export function sayCounted({ countedFrom, beforeHealMs }: { countedFrom?: string; beforeHealMs?: number }): string {
+/** The suffix for an outage that is not counted from the first failed request, or began or ended after the heal. */
+export function sayCounted({
+  countedFrom,
+  beforeHealMs,
+  endedByHeal,
+}: {
+  countedFrom?: string
+  beforeHealMs?: number
+  endedByHeal?: true
+}): string {
+  if (endedByHeal) return '; it ended only with the heal'
   if (beforeHealMs !== undefined)
     return `; it began after the heal, and the fault itself caused ${beforeHealMs > 0 ? precise(beforeHealMs) : 'none'}`
   return countedFrom === undefined ? '' : `, counted from when ${countedFrom}`

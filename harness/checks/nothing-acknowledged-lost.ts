@@ -3,10 +3,13 @@ import type { Check, ScenarioView } from '../check.ts'
 import { evidenceOf } from './analysis/evidence.ts'
 import { sinceFault } from './analysis/faults.ts'
 import { finalReads, lateWrites } from './analysis/final-reads.ts'
-import { conclude, finding, type Finding } from './analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, ledgerOf, type LedgerEntry, type Operation } from './analysis/ledger.ts'
-import { atTime, isSetByTarget } from './analysis/say.ts'
+import { atTime, isSetByTarget, limitOf } from './analysis/say.ts'
 import { acceptedLoss, judgeLoss, type LossWindows } from './tolerances/accepted-loss.ts'
+import { windowsOf } from './analysis/phases.ts'
+import { sayMs } from '../time/duration.ts'
+import { lagMs } from '../workload/late-writes.ts'
 import type { Writes, Tally } from '../presentation.ts'
 import type { Tolerance } from '../tolerance.ts'
 
@@ -126,6 +129,7 @@ export function nothingAcknowledgedLost({
             ...twice.slice(0, spelled).map(last),
           ),
         )
+      if (broken.length === 0) broken.push(...laggingReplicas(view))
       if (acknowledged.length === 0) missing.push(finding(`no ${thing} was acknowledged, so none could be lost`))
       return conclude({
         broken,
@@ -148,6 +152,19 @@ export function nothingAcknowledgedLost({
     },
     measure: view => ({ made: tallyOf(view, { writes, readers, forClients, lossWindows }) }),
   }
+}
+
+/** A failover to a replica that lags by more than `limits.dataLoss` would lose more than the target accepts. */
+function laggingReplicas(view: ScenarioView): Finding[] {
+  const limit = limitOf(view, 'dataLossMs')
+  if (!limit || !isSetByTarget(view, 'dataLossMs')) return []
+  return evidenceOf(view).ops.flatMap(({ t, node, lagMs: ms = 0 }) => {
+    // A replica may have received a write that it does not show yet.
+    const byMs = ms - limit.limit - lagMs
+    if (byMs <= 0) return []
+    const observed = `${node} was at least ${sayMs(ms)} behind after the recovery`
+    return tooLate({ byMs, from: t - ms, to: t }, violation(`a replica lag within ${limit.said}`, observed, t))
+  })
 }
 
 /** A record that one reader has and another lacks is not lost by a failover: the copies have diverged. */
@@ -176,6 +193,9 @@ function tallyOf(
     .map(({ surface }) => surface)
   const everywhere = lostEverywhere(acknowledged, lists)
   const { figure } = judgeLoss(view, everywhere, lossWindows)
+  const failedOver = windowsOf(view, ['failed-over'])
+  const sent = attempts.filter(({ invoked }) => failedOver.some(({ from, to }) => from <= invoked && invoked < to))
+  const failed = sent.filter(({ outcome }) => outcome !== 'ok').length
   const isMeasured = lists.length > 0 && everywhere.length === lost.length
   return [
     {
@@ -184,6 +204,7 @@ function tallyOf(
       refused: attempts.filter(({ outcome }) => outcome === 'fail').length,
       unknown: attempts.filter(({ outcome }) => outcome === 'info').length,
       lost: lists.length === 0 ? null : lost,
+      ...(failed > 0 && { afterFailover: { failed, attempts: sent.length } }),
       ...(staleCopies.length > 0 && { staleCopies }),
       ...(figure && isMeasured && (lost.length > 0 || isSetByTarget(view, 'dataLossMs')) && { dataLoss: figure }),
     },

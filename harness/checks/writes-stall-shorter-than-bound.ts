@@ -9,7 +9,9 @@ import { writeLimitName } from './analysis/client-outages.ts'
 import { ended, faultsOf, named, sinceFault, type FaultTimeline } from './analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, paceOf, pauseMs } from './analysis/ledger.ts'
-import { noMajority, presenterPause } from './tolerances/outages.ts'
+import { windowsOf } from './analysis/phases.ts'
+import { spentOnFaultedNode } from './tolerances/faulted-node.ts'
+import { faultedNode, noMajority, presenterPause } from './tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from './analysis/say.ts'
 import { watchOf, type TimeWindow } from './analysis/watch.ts'
 import { stallsOf } from './analysis/write-stalls.ts'
@@ -38,7 +40,7 @@ export function writesStallShorterThanLimit({ statement, writes, endpoints, nobo
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
-    tolerances: [noMajority, presenterPause],
+    tolerances: [faultedNode, noMajority, presenterPause],
     applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const limit = writeLimitName(view)
@@ -51,21 +53,36 @@ export function writesStallShorterThanLimit({ statement, writes, endpoints, nobo
         fault.began < to && ended(fault) > from
       const faults = faultsOf(view)
       const lastHeal = Math.max(...faults.map(ended))
-      const tooLong = stalls.filter(({ ms }) => ms > appliedLimit.limit)
-      const partial = partialOutagesBeyond(view, endpoints ? [writeStream(view, endpoints, writes)] : [], appliedLimit)
-      // No write was due for the first part of a stall, so its lower end is shorter by the clients' own pace.
+      const stream = endpoints && writeStream(view, endpoints, writes)
+      const partial = partialOutagesBeyond(view, stream ? [stream] : [], appliedLimit)
       const paceMs = paceOf(attemptsOf(view, writes))
-      const missedBy = (ms: number): number => ms - paceMs - appliedLimit.limit
+      // The lower end of a stall leaves out the time in which no write was due, or none went to a node that serves.
+      const overLimit = stalls
+        .filter(({ ms }) => ms > appliedLimit.limit)
+        .map(stall => {
+          const spent = stream ? spentOnFaultedNode(view, stream, stall) : 0
+          const byMs = stall.ms - (1 + spent) * paceMs - appliedLimit.limit
+          return {
+            ...stall,
+            byMs,
+            isBadLuck:
+              spent > 0 &&
+              byMs <= 0 &&
+              windowsOf(view, ['faulted']).every(one => one.to <= stall.from || one.from >= stall.to),
+          }
+        })
+      const tooLong = overLimit.filter(({ isBadLuck }) => !isBadLuck)
       return conclude({
         tolerated: [
+          overLimit.length > tooLong.length && faultedNode,
           stalls.some(({ afterClosed }) => afterClosed) && noMajority,
           stalls.some(({ from, to, ms }) => ms < to - from) && presenterPause,
         ],
         broken: tooLong
-          .filter(stall => missedBy(stall.ms) > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))
-          .map(({ from, to, ms }) =>
+          .filter(stall => stall.byMs > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))
+          .map(({ from, to, ms, byMs }) =>
             tooLate(
-              { byMs: missedBy(ms), from, to },
+              { byMs, from, to },
               violation(
                 `an acknowledged ${thing} at least every ${appliedLimit.said}`,
                 `there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
@@ -78,7 +95,7 @@ export function writesStallShorterThanLimit({ statement, writes, endpoints, nobo
         missing: [
           ...partial.missing,
           ...tooLong
-            .filter(({ ms }) => missedBy(ms) <= 0)
+            .filter(({ byMs }) => byMs <= 0)
             .map(({ from, to }) =>
               finding(`the stall ${fromTo(from, to)} may have exceeded ${appliedLimit.said}`, from, to),
             ),

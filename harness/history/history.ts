@@ -276,6 +276,8 @@ export type OpEvent = {
   content?: string
   /** for a read, at `ok`: each record's name and text, in the order returned */
   contents?: [name: string, content: string][]
+  /** for a read of a replica, at `ok`: how long it was seen to lack records that clients could read */
+  lagMs?: number
 }
 /** The verdict of one check on one scenario. */
 export type VerdictEvent = WithMessages & {

@@ -1,19 +1,31 @@
 // Reads a replica's records once it has caught up, or once the wait has timed out.
 import type { Duration } from '../time/duration.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
-import type { StoredRecord } from './workload.ts'
+import type { OnLag, StoredRecord } from './workload.ts'
 
-/** The final records on `node`. It waits only for the names to match; a check compares the contents. */
+interface Wait {
+  node: string
+  wanted: StoredRecord[]
+  within: Duration
+  signal: AbortSignal
+  onLag?: OnLag
+}
+
+/** The final records on `node`. It waits only for the wanted names; a check compares the contents. */
 export async function caughtUp(
   read: (signal: AbortSignal) => Promise<StoredRecord[]>,
-  { node, wanted, within, signal }: { node: string; wanted: StoredRecord[]; within: Duration; signal: AbortSignal },
+  { node, wanted, within, signal, onLag }: Wait,
 ): Promise<StoredRecord[]> {
+  const began = performance.now()
   try {
     const copied = await eventually(
       `${node} has the records that clients see`,
       async until => {
+        const lagMs = Math.round(performance.now() - began)
         const value = await read(until)
-        return { value, satisfied: namesOf(value) === namesOf(wanted), observed: `${value.length} records` }
+        const satisfied = namesOf(value).isSupersetOf(namesOf(wanted))
+        if (!satisfied) onLag?.(lagMs)
+        return { value, satisfied, observed: `${value.length} records` }
       },
       { within, every: '1s', signal },
     )
@@ -24,6 +36,6 @@ export async function caughtUp(
   }
 }
 
-function namesOf(records: StoredRecord[]): string {
-  return [...new Set(records.map(({ name }) => name))].sort().join()
+function namesOf(records: StoredRecord[]): Set<string> {
+  return new Set(records.map(({ name }) => name))
 }

@@ -9,7 +9,7 @@ import type { HistoryWriter, OpEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
 import type { Target } from '../target.ts'
 import type { Writes } from '../presentation.ts'
-import { lackedBy, type RecordList } from './late-writes.ts'
+import { lackedBy, lagMs, type RecordList } from './late-writes.ts'
 import { Pacing } from './pacing.ts'
 import { testDataPrefix } from './prefix.ts'
 import type { RegisterStore } from './register-store.ts'
@@ -22,15 +22,18 @@ import { Waiters } from '../time/waiters.ts'
  */
 export type CreateAnswer = { phase: 'ok'; node?: string } | { phase: 'fail' | 'info'; error: string }
 
+/** Told for how long a replica has been seen to lack records that clients can read. */
+export type OnLag = (ms: number) => void
+
 /** One place from which records can be read back. */
 export interface RecordReader {
   /** the node or endpoint that it reads from */
   node: string
   /** this is the endpoint that clients use */
   forClients?: true
-  read: (prefix: string, signal: AbortSignal) => Promise<string[]>
+  read: (prefix: string, signal: AbortSignal, onLag?: OnLag) => Promise<string[]>
   /** The same with each record's content, in the product's order. It replaces `read` in the final read-back. */
-  readContent?: (prefix: string, signal: AbortSignal) => Promise<StoredRecord[]>
+  readContent?: (prefix: string, signal: AbortSignal, onLag?: OnLag) => Promise<StoredRecord[]>
 }
 
 export interface StoredRecord {
@@ -44,7 +47,7 @@ export function readerOf(node: string, readContent: NonNullable<RecordReader['re
   return {
     node,
     readContent,
-    read: async (prefix, signal) => (await readContent(prefix, signal)).map(({ name }) => name),
+    read: async (...asked) => (await readContent(...asked)).map(({ name }) => name),
   }
 }
 
@@ -215,14 +218,24 @@ export class Workload {
   }
 
   /**
-   * Reads the final records from every reader. A failed read is recorded as indeterminate. A reader is asked again if
-   * it lacks only writes that may have taken effect after it answered.
+   * Reads the final records from every reader. A failed read is recorded as indeterminate. If clients lack an
+   * acknowledged record, they may have asked a replica that lags, so everything is read once more a little later.
    */
   async readBack({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
+    const listed = await this.#readEverywhere(access, signal)
+    if (!listed || new Set(listed.names).isSupersetOf(new Set(this.#acknowledged))) return
+    const waitMs = listed.invoked + lagMs - now(this.#history.clock)
+    if (await new Pacing(this.#history.clock, waitMs).slot(signal)) await this.#readEverywhere(access, signal)
+  }
+
+  /** Returns the clients' list. A reader is asked again if it lacks only writes that may have taken effect since. */
+  async #readEverywhere(access: Access, signal: AbortSignal): Promise<RecordList | undefined> {
+    let ofClients: RecordList | undefined
     const unanswered = new Set(this.#failed.flatMap(({ name, refused }) => (refused ? [] : name)))
     let readers = this.#writer.readers(access)
     while (readers.length > 0) {
       const lists = await Promise.all(readers.map(reader => this.#readAll(reader, signal)))
+      ofClients = lists[readers.findIndex(({ forClients }) => forClients)] ?? ofClients
       const outdated = readers.flatMap(({ node }, index) => {
         const lacked = lists[index] && lackedBy(lists[index], this.#lists, unanswered)
         return lacked && lacked.late.size > 0 && lacked.absent.size === 0 ? node : []
@@ -230,6 +243,7 @@ export class Workload {
       // A reader may keep its first answer, so these have to be new ones.
       readers = this.#writer.readers(access).filter(({ node }) => outdated.includes(node))
     }
+    return ofClients
   }
 
   /** After `readBack`, on a healthy cluster: retries some failed writes, and reads them at the clients' endpoint. */
@@ -255,12 +269,14 @@ export class Workload {
   /** Undefined if the read failed. */
   async #readAll({ node, read, readContent }: RecordReader, signal: AbortSignal): Promise<RecordList | undefined> {
     const list = await this.#recordRead(this.#writer.writes.read, node, async () => {
-      const records = await readContent?.(this.#prefix, signal)
-      const names = records?.map(({ name }) => name) ?? (await read(this.#prefix, signal))
+      const lag: Pick<OpEvent, 'lagMs'> = {}
+      const onLag: OnLag = ms => void (lag.lagMs = ms)
+      const records = await readContent?.(this.#prefix, signal, onLag)
+      const names = records?.map(({ name }) => name) ?? (await read(this.#prefix, signal, onLag))
       const contents = records?.flatMap(({ name, content }): [string, string][] =>
         content === undefined ? [] : [[name, content]],
       )
-      return { value: names.toSorted(), ...(contents && { contents }) }
+      return { value: names.toSorted(), ...(contents && { contents }), ...lag }
     })
     if (list) this.#lists.push(list)
     return list
@@ -269,7 +285,7 @@ export class Workload {
   async #recordRead(
     f: string,
     node: string,
-    read: () => Promise<Pick<OpEvent, 'contents'> & { value: string[] }>,
+    read: () => Promise<Pick<OpEvent, 'contents' | 'lagMs'> & { value: string[] }>,
   ): Promise<RecordList | undefined> {
     const client = `${this.#writer.writes.clients}-1`
     const operation = { type: 'op' as const, id: (this.#operations += 1), client, f, node }

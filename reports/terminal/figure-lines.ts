@@ -1,4 +1,5 @@
 // The figures of the console's summary: one line for the outage, and one for the written data.
+import { sayShare } from '../../harness/checks/analysis/shares.ts'
 import type { Tally } from '../../harness/presentation.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { oneLine } from '../redact.ts'
@@ -22,17 +23,20 @@ function sayLongestOutage({ outages, sightings }: RunVerdict): string {
   const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
   const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
   const after = `after ${fault} on ${node}${others}${sayCounted(outage)}`
-  return `${which}: ${sayOutage(ms, errorMs)} ${after}${limit}${breakdown && `; ${breakdown}`}`
+  const length = outage.endedByHeal ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)
+  return `${which}: ${length} ${after}${limit}${breakdown && `; ${breakdown}`}`
 }
 
 /** "None lost" would contradict a check of data loss that did not pass for another reason. */
 function sayTally(tally: Tally, isDoubted: boolean): string {
-  const { thing, acknowledged, refused, unknown, lost, staleCopies, dataLoss } = tally
+  const { thing, acknowledged, refused, unknown, lost, staleCopies, dataLoss, afterFailover } = tally
   const fate = isDoubted && lost?.length === 0 ? '' : `, ${sayLost(tally)}`
   const stale = staleCopies ? `, but some are MISSING on ${staleCopies.join(', ')}` : ''
   const window =
     dataLoss && `; data loss: ${lost?.length ? precise(dataLoss.ms) : 'none'} (limit ${sayMs(dataLoss.limitMs)})`
-  return `${thing}s: ${acknowledged} acknowledged${fate}${stale}; ${refused} refused, ${unknown} unknown${window ?? ''}`
+  const share = afterFailover ? `; ${sayShare(afterFailover)} failed between failover and heal` : ''
+  const failed = `${refused} refused, ${unknown} unknown${share}`
+  return `${thing}s: ${acknowledged} acknowledged${fate}${stale}; ${failed}${window ?? ''}`
 }
 
 function sayLost({ lost, dataLoss }: Tally): string {

@@ -52,6 +52,7 @@ export function together(all: Tally[]): Tally[] {
     const read = tallies.map(({ lost }) => lost)
     const lost = read.flatMap(names => names ?? [])
     const staleCopies = [...new Set(tallies.flatMap(one => one.staleCopies ?? []))]
+    const [afterFailover] = tallies.flatMap(one => one.afterFailover ?? []).sort((a, b) => b.failed - a.failed)
     return {
       thing,
       acknowledged: sum(one => one.acknowledged),
@@ -59,6 +60,7 @@ export function together(all: Tally[]): Tally[] {
       unknown: sum(one => one.unknown),
       lost: lost.length === 0 && read.includes(null) ? null : lost,
       ...(staleCopies.length > 0 && { staleCopies }),
+      ...(afterFailover && { afterFailover }),
       ...longestLoss(tallies),
     }
   })
@@ -90,7 +92,7 @@ export function limitOf(
  * `reads 3.80 s, writes 16.00 s`: the longest observation of each kind. Empty if they agree within their error bars, as
  * the outage itself then says it all.
  */
-export function sayBreakdown(observations: Pick<Outage, 'affects' | 'ms' | 'errorMs'>[]): string {
+export function sayBreakdown(observations: Pick<Outage, 'affects' | 'ms' | 'errorMs' | 'connectionsOnly'>[]): string {
   const longest = (['reads', 'writes', 'kept connections'] as const).flatMap(kind =>
     observations
       .filter(({ affects }) => affects === kind)
@@ -99,6 +101,11 @@ export function sayBreakdown(observations: Pick<Outage, 'affects' | 'ms' | 'erro
   )
   const differ = longest.some(a => longest.some(b => a.ms - a.errorMs > b.ms + b.errorMs))
   return differ
-    ? longest.map(({ affects, ms }) => `${affects} ${ms === 0 ? 'not interrupted' : precise(ms)}`).join(', ')
+    ? longest
+        .map(
+          ({ affects, ms, connectionsOnly }) =>
+            `${connectionsOnly ? 'TCP connections' : affects} ${ms === 0 ? 'not interrupted' : precise(ms)}`,
+        )
+        .join(', ')
     : ''
 }

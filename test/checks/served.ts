@@ -29,8 +29,10 @@ export interface Served {
   eachNode?: true
   faults?: (Span & { effect: Effect; node: string; peers?: string[] })[]
   requests?: Trouble[]
-  /** writes time out, or are refused */
-  writes?: (Span & { refused?: true; every?: number })[]
+  /** writes time out, are refused, or only take `slowMs` */
+  writes?: (Span & { refused?: true; every?: number; slowMs?: number })[]
+  /** default: 200 */
+  writeEveryMs?: number
   host?: Span & { lateMs?: number; waitMs?: number }
   /** of the target file */
   limits?: Record<string, number>
@@ -91,7 +93,7 @@ export function viewOf(served: Served): ScenarioView {
       ]
     }),
     ...owners.flatMap(node => requestsTo(node, served.requests ?? [], until + 10)),
-    ...writesOf(served.writes ?? [], until),
+    ...writesOf(served.writes ?? [], until, served.writeEveryMs),
     ...each(1000, until + 10).map((t): HistoryEvent => {
       const { lateMs = 2, waitMs = 1 } = served.host && within(served.host, t) ? served.host : {}
       return { t, type: 'sample', probe: 'host', from: 'harness', value: { lateMs, waitMs } }
@@ -126,18 +128,19 @@ function requestsTo(node: string | undefined, troubles: Trouble[], until: number
   )
 }
 
-function writesOf(troubles: NonNullable<Served['writes']>, until: number): HistoryEvent[] {
-  return each(200, until).flatMap((t, id): HistoryEvent[] => {
+function writesOf(troubles: NonNullable<Served['writes']>, until: number, everyMs = 200): HistoryEvent[] {
+  return each(everyMs, until).flatMap((t, id): HistoryEvent[] => {
     const trouble = troubles.find(one => within(one, t) && id % (one.every ?? 1) === 0)
     const op = { type: 'op' as const, id, client: 'records', f: records.create, value: `hw-${id}` }
-    const end = !trouble
-      ? { phase: 'ok' as const }
-      : trouble.refused
-        ? { phase: 'fail' as const, error: 'READONLY' }
-        : { phase: 'info' as const, error: 'timeout' }
+    const end =
+      !trouble || trouble.slowMs
+        ? { phase: 'ok' as const }
+        : trouble.refused
+          ? { phase: 'fail' as const, error: 'READONLY' }
+          : { phase: 'info' as const, error: 'timeout' }
     return [
       { ...op, t, phase: 'invoke' },
-      { ...op, t: t + 10, ...end },
+      { ...op, t: t + (trouble?.slowMs ?? 10), ...end },
     ]
   })
 }

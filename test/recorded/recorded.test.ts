@@ -11,10 +11,15 @@ import { parseHistory } from '../../harness/history/history.ts'
 
 const runs = globSync('*.jsonl.gz', { cwd: import.meta.dirname }).map(name => basename(name, '.jsonl.gz'))
 
+/** The first release could not judge writes between thinned connection attempts. */
+const corrected: Record<string, string> = { 'red-failback no-write-refused-in-service': 'pass' }
+
 test.each(runs)('%s', run => {
   const history = parseHistory(gunzipSync(readFileSync(join(import.meta.dirname, `${run}.jsonl.gz`))).toString())
   const verdicts = JSON.parse(readFileSync(join(import.meta.dirname, `${run}.verdicts.json`), 'utf8'))
   const judged = scenariosOf(history).flatMap(view => judgeScenario(view))
   const outcomes = (all: typeof judged) => all.map(({ scenario, check, verdict }) => ({ scenario, check, verdict }))
-  expect(outcomes(judged)).toEqual(outcomes(verdicts))
+  expect(outcomes(judged)).toEqual(
+    outcomes(verdicts).map(one => ({ ...one, verdict: corrected[`${run} ${one.check}`] ?? one.verdict })),
+  )
 })

@@ -10,6 +10,7 @@ import { HistoryWriter, readHistory, type OpEvent } from '../../harness/history/
 import { Journal } from '../../harness/leases/journal.ts'
 import { note, NoteTaker } from '../../harness/steps/notes.ts'
 import type { Target } from '../../harness/target.ts'
+import { caughtUp } from '../../harness/workload/caught-up.ts'
 import { readerOf, Workload, type CreateAnswer, type Writer } from '../../harness/workload/workload.ts'
 import { simulateTime, until } from '../until-end.ts'
 
@@ -256,7 +257,7 @@ describe('the workload', () => {
   test.each<[string, CreateAnswer, boolean, number[]]>([
     ['asks again for a write that took effect late', { phase: 'info', error: 'timeout' }, true, [0, 1]],
     ['asks only once more if the copies have diverged', { phase: 'info', error: 'timeout' }, false, [0, 0]],
-    ['does not ask again for an acknowledged write', { phase: 'ok' }, true, [0]],
+    ['does not ask a replica again for an acknowledged write', { phase: 'ok' }, true, [0]],
   ])('the read-back %s', async (_, answer, arrives, lengths) => {
     const written = Promise.withResolvers<string>()
     let asked = 0
@@ -276,6 +277,40 @@ describe('the workload', () => {
     await workload.readBack({ access: {} as Access, signal })
     const lists = operations().filter(({ node, phase }) => node === 'vip' && phase === 'ok')
     expect(lists.map(({ value }) => (value as string[]).length)).toEqual(lengths)
+  })
+
+  test.each([
+    ['once if clients have every record', 0, [true]],
+    ['again if clients read from a replica that lags', 4000, [false, true]],
+    ['only twice if a record is lost', Infinity, [false, false]],
+  ])('reads back %s', async (_, lagMs, complete) => {
+    simulateTime()
+    const shownAt = new Map<string, number>()
+    const shown = async () => [...shownAt].flatMap(([name, t]) => (t <= performance.now() ? name : []))
+    const workload = workloadWith({
+      create: async name => {
+        shownAt.set(name, performance.now() + lagMs)
+        return { phase: 'ok' }
+      },
+      readers: () => [{ node: 'vip', forClients: true, read: shown }],
+    })
+    await workload.start(signal)
+    await workload.acknowledgedOnce(signal)
+    await workload.stop(signal)
+    await workload.readBack({ access: {} as Access, signal })
+    const lists = operations().filter(({ f, phase }) => f === 'read' && phase === 'ok')
+    expect(lists.map(({ value }) => (value as string[]).length === shownAt.size)).toEqual(complete)
+  })
+
+  test('records how long a replica lagged', async () => {
+    simulateTime()
+    const [wanted, arrives] = [[{ name: 'a' }], performance.now() + 20_500]
+    const read = async () => (performance.now() < arrives ? [] : wanted)
+    const replica = readerOf('n2', (_, until, onLag) =>
+      caughtUp(read, { node: 'n2', wanted, within: '60s', signal: until, onLag }),
+    )
+    await workloadWith({ readers: () => [replica] }).readBack({ access: {} as Access, signal })
+    expect(operations().at(-1)).toMatchObject({ value: ['a'], lagMs: 20_000 })
   })
 
   test('what has to be removed is in the journal before the first account is asked for', async () => {

@@ -13,8 +13,10 @@ export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, w
   const ofNodes = endpoints.surfacesOf(view).filter(({ door: endpoint }) => endpoint.node !== undefined)
   const stalled = writes ? writeOutages(view, endpoints, writes) : []
   const partial = partialObservers(view, probeStreams(view, endpoints))
+  const onlyConnects = endpoints.surfacesOf(view).every(({ kind }) => kind === 'tcp' || kind === 'ping')
   const services = endpoints.servicesOf(view).map(service => ({
     ...service,
+    ...(onlyConnects && { connectionsOnly: true as const }),
     interruptions: [service, ...partial.filter(({ name }) => name === service.name)].flatMap(one => one.interruptions),
   }))
   const served = observedOutagesOf(view, services)

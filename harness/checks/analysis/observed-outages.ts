@@ -1,13 +1,14 @@
 // Assigns the interruptions that observers saw to the faults that caused them.
 import type { Outage, ScenarioView } from '../../check.ts'
 import { evidenceOf } from './evidence.ts'
-import { ended } from './faults.ts'
+import { settlesMs } from '../tolerances/outages.ts'
+import { ended, healBegan } from './faults.ts'
 import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
 import { countWhile } from './sorted.ts'
 import type { TimeWindow } from './watch.ts'
 
 /** A probe or workload, with the periods in which its attempts failed. */
-export interface Observer extends Pick<Outage, 'affects'> {
+export interface Observer extends Pick<Outage, 'affects' | 'connectionsOnly'> {
   name: string
   readings: { t: number }[]
   interruptions: ObservedInterruption[]
@@ -37,6 +38,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
         ...(others.length > 0 ? { alsoFaults: others.map(({ id }) => id) } : {}),
         seenBy: observer.name,
         ...(observer.affects && { affects: observer.affects }),
+        ...(observer.connectionsOnly && { connectionsOnly: observer.connectionsOnly }),
       }
       const interruptions = byFault.get(faults)?.toSorted(provingMost) ?? []
       const [worst] = interruptions
@@ -44,6 +46,8 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
       const { ms, errorMs, from, to, countedFrom } = worst
       // An outage that is counted from the return of a majority began with the fault.
       const beforeHeal = interruptions.find(one => one.from <= ended(main) || one.countedFrom !== undefined)
+      // A kill is healed at once, and its outage ends when the cluster has restarted the service.
+      const wasHeld = Math.max(from, main.phases.proven ?? Infinity) + settlesMs < healBegan(main)
       return {
         ...head,
         ms: round(ms),
@@ -51,6 +55,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
         from,
         to,
         ...(countedFrom ? { countedFrom } : {}),
+        ...(wasHeld && !countedFrom && to >= healBegan(main) && { endedByHeal: true as const }),
         ...(beforeHeal !== worst && { beforeHealMs: round(beforeHeal?.ms ?? 0) }),
       }
     }),

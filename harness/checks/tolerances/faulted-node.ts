@@ -3,6 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import type { Interruption } from '../analysis/availability.ts'
 import { nodesOf } from '../analysis/evidence.ts'
 import { windowsOf } from '../analysis/phases.ts'
+import { fewestFailures } from '../analysis/shares.ts'
 import { isTotal, type FailureRun, type Stream } from '../analysis/streams.ts'
 import type { TimeWindow } from '../analysis/watch.ts'
 import { settlesMs } from './outages.ts'
@@ -26,6 +27,13 @@ export function whileOthersServe(view: ScenarioView, stream: Stream, limitMs: nu
   return stream.failures
     .filter(run => isOnFaultedNode(view, stream, run) && !outages.some(one => one.from < run.to && one.to > run.from))
     .flatMap(({ interruption }) => interruption ?? [])
+}
+
+/** The attempts in a window that a client spent on a faulted node, if it was seen to keep trying that node. */
+export function spentOnFaultedNode(view: ScenarioView, stream: Stream, { from, to }: TimeWindow): number {
+  const runs = stream.failures.filter(run => isOnFaultedNode(view, stream, run))
+  if (runs.length < fewestFailures) return 0
+  return runs.flatMap(({ attempts }) => attempts).filter(({ t }) => t >= from && t < to).length
 }
 
 /** The nodes that were between a fault and their recovery for this whole time. */

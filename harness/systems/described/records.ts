@@ -175,11 +175,11 @@ export function withNodeReaders(
   if (access === undefined || command === undefined)
     return [contents ? { ...clients, readContent: ofClients } : clients]
   const nodes = dataNodesOf(access.target.nodes).map(({ name: node }) => {
-    const reader = readerOf(node, async (prefix, signal) => {
+    const reader = readerOf(node, async (prefix, signal, onLag) => {
       const wanted = await ofClients(prefix, signal)
       const onNode = (until: AbortSignal): Promise<StoredRecord[]> =>
         recordsOn(node, key, command, { access, prefix, signal: until })
-      return caughtUp(onNode, { node, wanted, within: `${readMs}ms`, signal })
+      return caughtUp(onNode, { node, wanted, within: `${readMs}ms`, signal, onLag })
     })
     return key === 'read' ? { node, read: reader.read } : reader
   })
