@@ -22,6 +22,11 @@ const standbyLost: Served = { scenario: 'any/loss-of-another-node', eachNode: tr
 test.each<[string, Served, failing: string[]]>([
   ['a balancer drops a dead backend in time', { limits, requests: [third(10, 25)], writes: [third(10, 25)] }, []],
   ['it does so too late', { limits, requests: [third(10, 40)], writes: [third(10, 40)] }, [outage, stall]],
+  [
+    'a slow client meets it only twice',
+    { limits, writeEveryMs: 1000, writes: [{ from: 10, to: 22, every: 7, refused: true }] },
+    [],
+  ],
   ['it never does', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
   [
     'a lost packet does not extend the outage',
@@ -43,11 +48,7 @@ test.each<[string, Served, failing: string[]]>([
     [],
   ],
   ['a client fails as often as before', { limits, writes: [failover, flaky] }, []],
-  [
-    'it fails more often after recovery',
-    { writes: [failover, flaky, { ...flaky, from: 62, every: 2 }] },
-    [writes, recovery],
-  ],
+  ['it fails more often after recovery', { writes: [failover, flaky, { ...flaky, from: 62, every: 2 }] }, [writes]],
   ['writes stay slow after recovery', { writes: [{ from: 60, to: 100, slowMs: 2000 }] }, [writes]],
   ['writes were always slow', { writes: [{ from: 0, to: 100, slowMs: 2000 }] }, []],
   [
@@ -109,11 +110,12 @@ test.each([
 
 test('a running scenario waits for a baseline, and for normal service', () => {
   const at = (seconds: number[], served: Served) => {
-    const { events } = viewOf(served)
-    return seconds.map(now => scenariosOf(events.filter(({ t }) => t <= now * 1000))[0]!)
+    const view = viewOf(served)
+    return seconds.map(now => ({ ...view, events: view.events.filter(({ t }) => t <= now * 1000) }))
   }
   expect(at([0.5, 4, 8], { writes: [{ from: 5, to: 9 }] }).map(hasBaseline)).toEqual([false, true, false])
   const partly = { writes: [failover, third(15, 30)] }
   expect(at([14, 25, 32, 36], partly).map(isServedNormally)).toEqual([false, false, false, true])
+  expect(at([25, 42], { requests: [third(10, 30)] }).map(isServedNormally)).toEqual([false, true])
   expect(at([14, 25], { ...partly, eachNode: true }).map(isServedNormally)).toEqual([false, true])
 })

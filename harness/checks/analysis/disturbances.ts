@@ -7,7 +7,7 @@ import { againstBaseline, fewestFailures, sayShare, type Share } from './shares.
 import { tooLate, violation, type Finding } from './findings.ts'
 import { fromTo, type AppliedLimit } from './say.ts'
 import { during } from './sorted.ts'
-import { hasFailed, isTotal, type Attempt, type FailureRun, type Stream } from './streams.ts'
+import { hasFailed, isGap, isRefused, isTotal, type Attempt, type FailureRun, type Stream } from './streams.ts'
 import type { TimeWindow } from './watch.ts'
 
 export interface Disturbance extends TimeWindow {
@@ -83,9 +83,10 @@ export function sayDisturbance({ stream, from, to }: Disturbance): string {
   return `${stream.name} failed in ${sayShare(share)} attempts ${fromTo(from, to)}`
 }
 
-/** An attempt may have been in flight when the fault began. */
-function faultBefore(view: ScenarioView, { from, attempts: [first] }: FailureRun): number {
-  return faultsOf(view).findLast(({ began }) => began <= (first?.end ?? from))?.began ?? -Infinity
+/** The first attempt may have been in flight when the fault began, or have failed by chance just before it. */
+function faultBefore(view: ScenarioView, { from, attempts: [first, second] }: FailureRun): number {
+  const failedBy = Math.max(first?.end ?? from, second?.t ?? from)
+  return faultsOf(view).findLast(({ began }) => began <= failedBy)?.began ?? -Infinity
 }
 
 function split(runs: FailureRun[], beginsAnew: (chain: FailureRun[], run: FailureRun) => boolean): FailureRun[][] {
@@ -106,8 +107,13 @@ function isRelapse(chain: FailureRun[], run: FailureRun): boolean {
 /** Failures away from the longest run are too many to be lost packets, and more than before the first fault. */
 function isPartial(stream: Stream, chain: FailureRun[]): boolean {
   const main = longestOf(chain)
-  if (chain.length <= fewestFailures || chain.every(run => isNear(run, main))) return false
+  const far = chain.filter(run => !isNear(run, main))
+  // A slow client meets a dead backend only a few times before the balancer drops it.
+  const isSparse = !stream.surface && !chain.some(isTotal) && far.some(run => isRefused(run) || isGap(run))
+  if (far.length === 0 || (chain.length <= fewestFailures && !isSparse)) return false
   const rest = during(spanOf(chain), stream.attempts).filter(({ t }) => t < main.from || t >= main.to)
+  // Failures that are usual come close together now and then.
+  if (stream.baseline.some(hasFailed) && chain.length < normalAfter / 2) return false
   return againstBaseline(shareOf(rest), shareOf(stream.baseline)) === 'worse'
 }
 

@@ -9,7 +9,8 @@ import { gapLimitOf } from './no-outage.ts'
 import { noticeMs } from './health.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
-import type { Stream } from './streams.ts'
+import type { Sample } from './samples.ts'
+import { isTotal, type Stream } from './streams.ts'
 
 /** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
 export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
@@ -19,7 +20,8 @@ export function outagesOfTransitions(view: ScenarioView, disturbances: Disturban
     disturbances.filter(one => mayBeOutage(view, one)),
     ({ from, faultAt }) => Math.max(faultAt, ...heals.filter(t => t <= from)),
   )
-  return [...byTransition.values()].flatMap(own => own.sort((a, b) => b.to - b.from - (a.to - a.from)).slice(0, 1))
+  const longestMs = ({ runs }: Disturbance): number => Math.max(...runs.map(({ from, to }) => to - from))
+  return [...byTransition.values()].flatMap(own => own.sort((a, b) => longestMs(b) - longestMs(a)).slice(0, 1))
 }
 
 /** When the faults that were requested by `t` had all been healed, and the cluster could serve again. */
@@ -52,16 +54,13 @@ function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
 }
 
 /** A standby may restart to follow the new primary, but the new primary has no reason to stop serving. */
-function isAfterTakeover(
-  view: ScenarioView,
-  { stream, from, faultAt, provenMs }: Disturbance,
-  healed: number,
-): boolean {
-  const roles = healthOf(view).primaries.get(stream.node ?? '') ?? []
-  const roleAt = (t: number): string | undefined => roles.findLast(({ end }) => end <= t)?.state
-  const phase = phaseAt(view, from)
-  const isSettled = phase.name === 'failed-over' && from > phase.from + settlesMs && from < healed - settlesMs
-  return provenMs > packetMs && isSettled && roleAt(faultAt) === 'bad' && roleAt(from - settlesMs) === 'good'
+function isAfterTakeover(view: ScenarioView, { stream, faultAt, runs }: Disturbance, healed: number): boolean {
+  const asked = [...healthOf(view).primaries].filter(([node]) => stream.kind === 'records' || node === stream.node)
+  const roleAt = (roles: Sample[], t: number): string | undefined => roles.findLast(({ end }) => end <= t)?.state
+  return runs
+    .filter(run => isTotal(run) && run.provenMs > noOutage.limit && run.from < healed - settlesMs)
+    .filter(({ from }) => phaseAt(view, from).name === 'failed-over')
+    .some(({ from }) => asked.some(([, roles]) => roleAt(roles, faultAt) === 'bad' && roleAt(roles, from) === 'good'))
 }
 
 /** A partial failure that lasts until the heal, or to the end, is a failover that never finished. */

@@ -56,6 +56,8 @@ export interface Health {
   sources: Sample[][]
   /** the sources that stand for all clients */
   service: Sample[][]
+  /** the same, with every single failed request */
+  requests?: HealthSample[][]
   /** good where the node was primary; empty if the cluster has no such role */
   primaries: Map<string, Sample[]>
 }
@@ -87,11 +89,13 @@ export function healthBy<T>(facts: HealthFacts<T>, view: ScenarioView): Health {
     })
     if (roles.some(({ state }) => state !== 'missing')) primaries.set(node, roles)
   }
+  const shared = others.filter(({ endpoint }) => endpoint === 'shared')
   return {
     nodes,
     primaries,
     sources: [...nodes.values(), together(readings, facts), ...others.flatMap(sourcesIn)],
-    service: others.filter(({ endpoint }) => endpoint === 'shared').flatMap(sourcesIn),
+    service: shared.flatMap(sourcesIn),
+    requests: shared.flatMap(({ objections }) => [...Map.groupBy(objections, ({ source }) => source).values()]),
   }
 }
 

@@ -13,7 +13,7 @@ import { phaseAt, timelineOf, windowsOf } from './phases.ts'
 import { fromTo } from './say.ts'
 import { againstBaseline, exceeds, sayShare, type Share } from './shares.ts'
 import { during } from './sorted.ts'
-import { isTotal, medianMs, type FailureRun, type Stream } from './streams.ts'
+import { isGap, isRefused, isTotal, medianMs, type FailureRun, type Stream } from './streams.ts'
 import { outagesOfTransitions } from './expected-outages.ts'
 import { without, type TimeWindow } from './watch.ts'
 
@@ -113,7 +113,7 @@ function compared(
 /** Clients spread their attempts unevenly, so the faulted nodes may always account for half of them. */
 function beyondFaultedNodes(view: ScenarioView, stream: Stream): Finding[] {
   return windowsOf(view, ['failed-over', 'rejoining']).flatMap(({ from, to }) => {
-    const runs = stream.failures.filter(run => run.from >= from && run.from <= to && !isTotal(run))
+    const runs = stream.failures.filter(run => run.from >= from && run.from <= to && isOnFaultedNode(view, stream, run))
     const share = { failed: countOf(runs), attempts: during({ from, to }, stream.attempts).length }
     const faulted = faultedNodesIn(view, { from, to: from }).length / nodesOf(view).length
     return exceeds(share, Math.max(0.5, faulted)) ? failure(view, stream, runs, share) : []
@@ -134,9 +134,5 @@ function failure(view: ScenarioView, stream: Stream, runs: FailureRun[], share: 
   const byMs = Math.max(1, runs.reduce((sum, run) => sum + run.to - run.from, 0) - packetMs)
   return tooLate({ byMs, from: runs[0]?.from ?? from, to: runs.at(-1)?.attempts.at(-1)?.end ?? to }, found)
 }
-
-const isRefused = ({ refusals }: FailureRun): boolean => refusals.length > 0
-
-const isGap = ({ provenMs }: FailureRun): boolean => provenMs > packetMs
 
 const countOf = (runs: FailureRun[]): number => runs.reduce((sum, { attempts }) => sum + attempts.length, 0)

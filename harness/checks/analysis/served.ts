@@ -52,5 +52,5 @@ function writesOf(view: ScenarioView): Attempt[][] {
 }
 
 function requestsOf(view: ScenarioView): Attempt[][] {
-  return healthOf(view).service.map(samples => samples.map(({ t, end, why }) => ({ t, end, error: why })))
+  return (healthOf(view).requests ?? []).map(samples => samples.map(({ t, end, why }) => ({ t, end, error: why })))
 }

@@ -18,7 +18,8 @@ export function againstBaseline(share: Share, { failed, attempts }: Share): 'nor
   if (share.failed === 0) return 'normal'
   if (failed === 0) return 'worse'
   if (!exceeds(share, failed / attempts)) return failed < fewestFailures ? 'unclear' : 'normal'
-  return share.failed / share.attempts > (failed + 3 * Math.sqrt(failed)) / attempts ? 'worse' : 'unclear'
+  // The highest rate that the baseline's count is still compatible with.
+  return share.failed / share.attempts > (Math.sqrt(failed) + 1.5) ** 2 / attempts ? 'worse' : 'unclear'
 }
 
 /** `25 of 90 (28 %)` */

@@ -46,10 +46,14 @@ export interface Stream {
   failures: FailureRun[]
 }
 
-/** Too many failures in a row to be a client's bad luck in picking a node. */
-export function isTotal({ attempts, provenMs }: FailureRun): boolean {
-  return attempts.length >= 10 && provenMs > packetMs
-}
+/** With one dead node of three, this many failures in a row happen by chance once in 60,000 tries. */
+export const totalAfter = 10
+
+export const isTotal = (run: FailureRun): boolean => run.attempts.length >= totalAfter && isGap(run)
+
+export const isGap = ({ provenMs }: FailureRun): boolean => provenMs > packetMs
+
+export const isRefused = ({ refusals }: FailureRun): boolean => refusals.length > 0
 
 export const hasFailed = ({ error }: Attempt): boolean => error !== undefined
 

@@ -4,7 +4,7 @@ import type { Interruption } from '../analysis/availability.ts'
 import { nodesOf } from '../analysis/evidence.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { fewestFailures } from '../analysis/shares.ts'
-import { isTotal, type FailureRun, type Stream } from '../analysis/streams.ts'
+import { isGap, isTotal, totalAfter, type FailureRun, type Stream } from '../analysis/streams.ts'
 import type { TimeWindow } from '../analysis/watch.ts'
 import { settlesMs } from './outages.ts'
 
@@ -14,7 +14,9 @@ export function isOnFaultedNode(view: ScenarioView, stream: Stream, run: Failure
   const failed = { from: run.attempts[0]?.end ?? run.from, to: run.attempts.at(-1)?.t ?? run.to }
   // Health is sampled from the probes, and the workload's clients reconnect a little later than those.
   const nodes = faultedNodesIn(view, stream.surface ? failed : { ...failed, to: failed.to - settlesMs })
-  if (stream.picksNodes) return nodes.length > 0 && !isTotal(run)
+  // The more often a client picks that node, the longer its worst streak is.
+  const isBadLuck = !isGap(run) || run.attempts.length < totalAfter + Math.log2(Math.max(1, stream.failures.length - 2))
+  if (stream.picksNodes) return nodes.length > 0 && isBadLuck
   return stream.endpoints.nodesNeedEachOther && nodes.some(node => node === stream.node)
 }
 
@@ -31,7 +33,7 @@ export function whileOthersServe(view: ScenarioView, stream: Stream, limitMs: nu
 
 /** The attempts in a window that a client spent on a faulted node, if it was seen to keep trying that node. */
 export function spentOnFaultedNode(view: ScenarioView, stream: Stream, { from, to }: TimeWindow): number {
-  const runs = stream.failures.filter(run => isOnFaultedNode(view, stream, run))
+  const runs = stream.failures.filter(run => !isTotal(run) && isOnFaultedNode(view, stream, run))
   if (runs.length < fewestFailures) return 0
   return runs.flatMap(({ attempts }) => attempts).filter(({ t }) => t >= from && t < to).length
 }
