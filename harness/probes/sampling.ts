@@ -19,7 +19,7 @@ export function sampleEvery(
   periodMs: number,
   who: { probe: string; node?: string; from?: string },
   sample: (signal: AbortSignal) => Promise<unknown>,
-  { clock, emit, signal }: Sampling,
+  { clock, emit, signal, restAfterMs }: Sampling & { restAfterMs?: (tookMs: number) => number },
   whileFailingMs = periodMs,
 ): void {
   let busy = false
@@ -33,6 +33,7 @@ export function sampleEvery(
         busy = false
         // Aim half a tick early, so that timer jitter cannot skip a tick.
         due = 'error' in seen ? t : t + periodMs - whileFailingMs / 2
+        if (restAfterMs) due = Math.max(due, t + restAfterMs(now(clock) - t))
         // Discard a sample that Haywire itself aborted.
         if (!signal.aborted) emit({ t, ...who, tookMs: rounded(now(clock) - t), slipMs: rounded(slipMs), ...seen })
       }

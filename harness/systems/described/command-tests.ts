@@ -48,7 +48,8 @@ export function afterSetup(test: Test): Test {
     try {
       return await test(access, signal)
     } catch (error) {
-      if (access.target.onThisHost.once === undefined) throw error
+      const { onThisHost, workload } = access.target
+      if ((onThisHost.once ?? workload?.module) === undefined) throw error
       return `unknown until a run has executed \`setup\`, which changes the cluster; ${messageOf(error)}`
     }
   }

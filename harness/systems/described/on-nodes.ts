@@ -18,6 +18,7 @@ export interface NodeWord {
   services?: Record<string, boolean | null>
   /** `holds` says whether the node accepts writes */
   activeActive?: true
+  failures?: ExplainedWord['failures']
 }
 
 type StatusCommand = keyof typeof statusCommandKeys

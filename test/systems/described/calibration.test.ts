@@ -11,8 +11,13 @@ import { temporaryFolder } from '../../reports/literal.ts'
 import { untilEnd } from '../../until-end.ts'
 import { pair } from './pair.ts'
 
-function calibrated(holds: string): ReturnType<typeof calibrate> {
-  const target = { ...pair, nodes: pair.nodes.slice(0, 1), onNodes: { holds } }
+function calibrated(holds: string, { start = ':', write = ':' } = {}): ReturnType<typeof calibrate> {
+  const target = {
+    ...pair,
+    nodes: pair.nodes.slice(0, 1),
+    onNodes: { holds, start },
+    onThisHost: { write, folder: '.' },
+  }
   return calibrate(new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>, untilEnd())
 }
 
@@ -30,6 +35,13 @@ test.each(['no-such-cli', 'no-such-cli | grep -q leader', '! no-such-cli | cat',
     ])
   },
 )
+
+test('commands that change the cluster are only looked up', async () => {
+  expect((await calibrated(':', { start: 'no-ctl start', write: 'echo "a | b" |\n no-cli' })).problems).toEqual([
+    '`onNodes.start` needs a program that n1 cannot run: no-ctl: not found',
+    '`clientCommands.write` needs a program that this host cannot run: no-cli: not found',
+  ])
+})
 
 test('a command that flickers is reported with its output', async () => {
   expect((await calibrated(failingIf('run % 3 == 0'))).problems).toEqual([

@@ -4,10 +4,11 @@ import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
 import type { Complaint } from '../../../checks/analysis/samples.ts'
 import { holdsService, type NodeWord } from '../on-nodes.ts'
+import { expectedGapMs } from '../sampler/pace.ts'
 import { endpoints } from './endpoints.ts'
 import { wordProbe, wordsOf } from './readings.ts'
 
-/** The longest gap between samples, in ms. Nodes are asked every 2 s and may answer slowly. */
+/** The longest gap between samples, in ms. A calibration may allow more for the nodes. */
 const gapMs = { word: 20_000, door: 5000 }
 
 export const health: ConvergenceFacts<NodeWord> = {
@@ -21,6 +22,7 @@ export const health: ConvergenceFacts<NodeWord> = {
     const words = wordsOf(view)
     return {
       nodes: new Map(words.map(({ node, readings }) => [node, readings])),
+      gapMs: expectedGapMs(view, wordProbe),
       odd: words.flatMap(({ odd }) => odd),
       others: endpoints.doorsIn(view).map(endpoint => {
         const surfaces = endpoints.surfacesOf(view).filter(surface => surface.door === endpoint)
@@ -43,7 +45,7 @@ type Words = readonly (readonly [node: string, word: NodeWord | undefined])[]
 /** Why the cluster is unhealthy according to the nodes' latest answers; undefined if it is healthy. */
 export function lacking(words: Words): string | undefined {
   for (const [node, word] of words) {
-    const why = word ? complaintOf(node, word) : null
+    const why = word ? complaintOf(node, { ...word, failures: {} }) : null
     if (why !== undefined) return why ?? `${node} gave no answer`
   }
   return wrongPrimaries(words)
@@ -66,7 +68,8 @@ function notOnePrimary(words: Words, service: string | undefined): string | unde
 }
 
 function complaintOf(node: string, word: NodeWord): Complaint {
-  if (word.whole === false) return `${node} fails its health check (\`healthCheck\`)`
+  const printed = word.failures?.whole === undefined ? '' : ` ${word.failures.whole}`
+  if (word.whole === false) return `${node} fails its health check (\`healthCheck\`${printed})`
   if (word.activeActive && word.holds === false) return `${node} accepts no writes (\`isPrimary\`)`
   return [word.whole, ...rolesIn(word)].includes(null) ? null : undefined
 }

@@ -13,18 +13,15 @@ import type { Minority } from '../../../checks/analysis/minorities.ts'
 import { spansOf } from '../../../checks/analysis/roles.ts'
 import { endpoints } from './endpoints.ts'
 import type { NodeWord } from '../on-nodes.ts'
+import { expectedGapMs } from '../sampler/pace.ts'
 
-/** The probe that runs `isPrimary` and `healthCheck` on each node from this host. */
+/** The probe with the answers of `isPrimary` and `healthCheck` on each node that this host can reach. */
 export const wordProbe = 'word'
 
-/**
- * The longest gap between samples of `isPrimary`, in ms. The flight recorder gives up after 3 s and retries a second
- * later; three timeouts in a row are a gap. From this host, nodes are asked every few seconds.
- */
 export const primaries = memoized((view: ScenarioView) =>
   primariesByBoth(view, {
-    recorded: { probe: 'flight', gapMs: 10_000, says: ({ holds }) => holds },
-    asked: { probe: wordProbe, gapMs: 20_000, says: ({ holds = null }) => holds },
+    recorded: { probe: 'flight', gapMs: expectedGapMs(view, 'flight'), says: ({ holds }) => holds },
+    asked: { probe: wordProbe, gapMs: expectedGapMs(view, wordProbe), says: ({ holds = null }) => holds },
   }),
 )
 
@@ -73,12 +70,13 @@ function serverOf(answer: { ok: boolean } | undefined): string | undefined {
 
 function readWord(value: unknown): NodeWord | undefined {
   if (!isRecord(value)) return undefined
-  const { holds, whole: healthy, services } = value
+  const { holds, whole: healthy, services, failures } = value
   return isAnswer(holds) && isAnswer(healthy) && (services === undefined || isByService(services))
     ? {
         ...(isSaid(holds) && { holds }),
         ...(isSaid(healthy) && { whole: healthy }),
         ...(services && { services }),
+        ...(isRecord(failures) && typeof failures.whole === 'string' && { failures: { whole: failures.whole } }),
         ...(value.activeActive === true && { activeActive: true }),
       }
     : undefined

@@ -12,10 +12,11 @@ import { samplingTolerances } from '../../../checks/analysis/watch.ts'
 import { kernelCrashKind } from '../../../faults/kernel-crash.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
+import { periodMs } from '../sampler/pace.ts'
 import { unknownBoots } from './boots.ts'
 
-/** The flight recorder rests for at most a second between two samples, and the command takes time too. */
-const nextSampleMs = 2000
+/** The next sample may be this much later than usual, because the command takes time too. */
+const lateSampleMs = 1000
 /** The flight recorder syncs its file once a second, and a machine that loses power loses the rest. */
 const unsyncedMs = 1000
 
@@ -93,7 +94,7 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
   if (fencing && fencing.by <= tookAt) return passed(sayFencing(fencing), fencing.by)
   const beforeFencing = samples.filter(({ t }) => t >= last.t && t < (fencing?.by ?? Infinity))
   const standby = beforeFencing.find(
-    ({ t, value }) => value === false && t <= Math.max(tookAt, last.end + nextSampleMs),
+    ({ t, value }) => value === false && t <= Math.max(tookAt, last.end + periodMs(view, 'flight') + lateSampleMs),
   )
   if (standby && !demanding) return passed(`${node} had stepped down ${atTime(standby.t)}`, standby.t)
 

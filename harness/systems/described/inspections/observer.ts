@@ -8,6 +8,7 @@ import { milliseconds } from '../../../time/duration.ts'
 import type { Observer, ObserverParts, ScenarioTeardown } from '../../observer.ts'
 import { closedEverywhere } from '../health.ts'
 import { timeoutsFor } from '../limits.ts'
+import type { Status } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
 import { checkByMoment, statusLag } from './checks.ts'
 import { confirmed } from './confirmed.ts'
@@ -29,9 +30,9 @@ export class Inspector implements Observer {
   /** the last assertion on a page */
   #lastOnPage: Promise<unknown> = Promise.resolve()
 
-  constructor(parts: ObserverParts<DescribedTarget>) {
+  constructor(parts: ObserverParts<DescribedTarget>, status?: Status) {
     this.#parts = parts
-    this.#sources = new Sources(parts.access, parts.browser)
+    this.#sources = new Sources(parts.access, parts.browser, status)
     const shared = { ...parts, sources: this.#sources, expect: this.#expect.bind(this) }
     this.#items = Object.entries(parts.access.target.inSync ?? {}).map(
       ([name, item]) => new ItemWatch(name, item, shared),

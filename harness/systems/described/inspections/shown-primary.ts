@@ -23,6 +23,7 @@ import { limited } from '../../../time/deadline.ts'
 import type { SlowProbe } from '../../system.ts'
 import { byMajority } from '../checks/endpoints.ts'
 import { answerers, wordsOf } from '../checks/readings.ts'
+import { restAfterMs } from '../sampler/pace.ts'
 import type { DescribedTarget } from '../target.ts'
 import { firstServiceView } from '../topology/each-service.ts'
 import type { NamedCheck } from './keys.ts'
@@ -78,7 +79,8 @@ export function shownPrimaryProbes(target: DescribedTarget): SlowProbe<Described
             if (target.nodes.some(node => node.name === named)) return { check: name, primary: named ?? null }
             return { check: name, primary: named === undefined ? null : sources.redacted(named) }
           }
-          sampleEvery(check.page === undefined ? periodMs.other : periodMs.page, who, sample, sampling)
+          const paced = check.command === undefined ? sampling : { ...sampling, restAfterMs }
+          sampleEvery(check.page === undefined ? periodMs.other : periodMs.page, who, sample, paced)
         },
       }
     }),

@@ -4,7 +4,8 @@ import type { KeptBrowser } from '../../../access/browser.ts'
 import { secretsOf } from '../../../access/secrets.ts'
 import { NoteTaker } from '../../../steps/notes.ts'
 import { dataNodesOf, type TargetNode } from '../../../target.ts'
-import { askNodes } from '../on-nodes.ts'
+import { primariesAmong } from '../sampler/primaries.ts'
+import { askedStatus, type Status } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import { mostCharacters, tooMuch, type Output } from './output.ts'
@@ -21,9 +22,11 @@ export class Sources {
   readonly #access: Access<DescribedTarget>
   readonly #browser: KeptBrowser
   readonly #sessions: Map<string, PageSession>
+  readonly #status: Status
   readonly #secrets: string[]
 
-  constructor(access: Access<DescribedTarget>, browser: KeptBrowser) {
+  constructor(access: Access<DescribedTarget>, browser: KeptBrowser, status = askedStatus(access)) {
+    this.#status = status
     this.target = access.target
     this.#access = access
     this.#browser = browser
@@ -43,9 +46,11 @@ export class Sources {
    * asked only if the earlier ones have no primary.
    */
   async primaryAmong(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
+    if (this.target.onNodes.holds === undefined) return undefined
     for (const group of groups) {
-      const words = await unnoted(() => askNodes(this.#access, signal, dataNodesOf(group)), signal)
-      const [primary, other] = group.filter(({ name }) => words.some(([node, { holds }]) => node === name && holds))
+      const asking = { status: this.#status, enough: 1, signal }
+      const { primaries } = await unnoted(() => primariesAmong(dataNodesOf(group), asking), signal)
+      const [primary, other] = group.filter(({ name }) => primaries.includes(name))
       if (primary) return other && !this.target.activeActive ? undefined : primary
     }
     return undefined

@@ -17,6 +17,7 @@ import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
 import { judgeTransition, type JudgedTransition, type TransitionRule } from '../../../checks/analysis/transitions.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { wordsOf } from '../checks/readings.ts'
+import { expectedGapMs } from '../sampler/pace.ts'
 import {
   directionCheck,
   sayDirection,
@@ -45,7 +46,7 @@ export const standbysFollowThePrimary: Check = {
     const limit = limitOf(view, 'convergenceMs')
     if (!limit) return unknown(missingLimit('convergenceMs'))
     const { baseline, cluster } = phasesOf(view)
-    const rule = { expected, limit, probe: upstreamProbe, gapMs: 20_000 }
+    const rule = { expected, limit, probe: upstreamProbe, gapMs: expectedGapMs(view, upstreamProbe) }
     const heals = cluster.episodes.map(episode => afterHeal(view, episode)).filter(({ from, to }) => from < to)
     const last = heals.find(({ to }) => to === evidenceOf(view).last)
     const judged = [

@@ -6,13 +6,14 @@ import type { Calibrated } from '../../system.ts'
 import { features } from '../features.ts'
 import type { DescribedTarget } from '../target.ts'
 import { statusCommandsOn, type NodeCommand } from './commands.ts'
+import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, cpuShare, paceFor, type Calibration, type Cost } from './pace.ts'
 
 export async function calibrate(access: Access<DescribedTarget>, signal: AbortSignal): Promise<Calibrated> {
   const measured = await measureAll(access, signal)
   return {
-    problems: problemsIn(measured),
+    problems: [...problemsIn(measured), ...(await notInstalled(access, signal))],
     samples: measured.map(one => ({ probe: calibrationProbe, node: one.node, value: calibrationOf(one, measured) })),
   }
 }
@@ -20,15 +21,15 @@ export async function calibrate(access: Access<DescribedTarget>, signal: AbortSi
 /** Shows each command's cost on the node where it is highest. */
 export function calibrationTrials(target: DescribedTarget): CommandInspection<DescribedTarget>[] {
   const see = async (access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> => {
-    const measured = await measureAll(access, signal)
-    const problems = problemsIn(measured)
+    const { problems, samples } = await calibrate(access, signal)
+    const measured = samples.map(({ value }) => value as Calibration)
     if (problems.length > 0) throw new Error(problems.join('\n'))
     return [...Map.groupBy(measured, ({ key }) => key).values()]
       .map(all => all.reduce((most, one) => (one.cpuMs > most.cpuMs ? one : most)))
-      .map(one => sayCost(calibrationOf(one, measured)))
+      .map(sayCost)
       .join('\n')
   }
-  return commandsOf(target).length > 0 ? [{ key: 'onNodes.*', see }] : []
+  return commandsOf(target).length > 0 ? [{ key: 'commands.calibration', see }] : []
 }
 
 function commandsOf(target: DescribedTarget): NodeCommand[] {

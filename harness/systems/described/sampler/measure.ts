@@ -1,8 +1,8 @@
 // Runs one of the user's commands repeatedly on the healthy cluster, to learn its cost and whether it can be trusted.
-import { quote, type Access } from '../../../access.ts'
-import { userShellOn } from '../../../own-commands.ts'
+import type { Access } from '../../../access.ts'
 import { describeEnd, oneLine, runOnNode, saidBy, type Ran } from '../on-nodes.ts'
 import type { NodeCommand } from './commands.ts'
+import { absentOnNode, sayAbsent } from './installed.ts'
 import { mostTimeoutMs, type Cost } from './pace.ts'
 
 export interface Measurement extends NodeCommand, Cost {
@@ -20,7 +20,8 @@ const flickerChanges = 3
 
 export async function measureCommand(access: Access, asked: NodeCommand, signal: AbortSignal): Promise<Measurement> {
   const runs = await runSeries(access, asked, signal)
-  const absent = runs.map(absenceIn).find(Boolean) ?? (await silentAbsence(access, asked, signal))
+  // `2>/dev/null` also hides the shell's complaint.
+  const absent = runs.map(absenceIn).find(Boolean) ?? (await absentOnNode(access, asked.node, asked.command, signal))
   const isOpen = (changes: number): boolean => absent === undefined && changes > 0 && changes < flickerChanges
   for (let done = 1; done < mostSeries && isOpen(changesIn(runs, asked)); done += 1)
     runs.push(...(await runSeries(access, asked, signal)))
@@ -35,7 +36,7 @@ async function runSeries(access: Access, { node, command }: NodeCommand, signal:
   while (runs.length < (performance.now() < until ? series.mostRuns : series.leastRuns)) {
     const run = await runOnNode(access, node, command, { signal, timeoutMs: mostTimeoutMs })
     runs.push(run)
-    if (saidBy(run.code) === null) break
+    if (saidBy(run.code) === null || absenceIn(run) !== undefined) break
   }
   return runs
 }
@@ -53,24 +54,9 @@ function absenceIn(run: Ran): string | undefined {
   return run.code === 126 || run.code === 127 ? describeEnd(run) : undefined
 }
 
-/** `2>/dev/null` also hides the shell's complaint. Only in a plain pipeline is it certain which words are programs. */
-async function silentAbsence(
-  access: Access,
-  { node, command }: NodeCommand,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  const bare = command.trim().replaceAll(/\\.|'[^']*'|"(?:\\.|[^"\\])*"|>&\d/gs, '""')
-  if (!command.includes('2>') || /[;&\n()`#]|\|\|/.test(bare)) return undefined
-  const programs = bare.split('|').flatMap(part => /^[\s!]*([\w./-]+)(?:\s|$)/.exec(part)?.[1] ?? [])
-  const script = `for program in ${programs.join(' ')}; do command -v $program >/dev/null || echo $program; done`
-  const { stdout } = await userShellOn(access, node).run(`sh -c ${quote(script)}`, { signal })
-  const absent = programs.find(program => stdout.split('\n').includes(program))
-  return absent === undefined ? undefined : `${absent}: not found`
-}
-
 function problemIn(runs: Ran[], asked: NodeCommand, absent: string | undefined): string | undefined {
   const { key, node } = asked
-  if (absent !== undefined) return `\`${key}\` needs a program that ${node} cannot run: ${absent}`
+  if (absent !== undefined) return sayAbsent(key, node, absent)
   if (changesIn(runs, asked) < flickerChanges) return undefined
   const kinds = [...Map.groupBy(answered(runs), run => answerOf(run, asked)).values()]
   const said = kinds.flatMap(([first, ...same]) => (first ? `${same.length + 1} ${describeEnd(first)}` : []))

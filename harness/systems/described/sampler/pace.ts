@@ -50,7 +50,7 @@ export function paceFor(probe: StatusProbe, { cpuMs, tookMs }: Cost): NonNullabl
 
 /** The rest after a command that runs without the sampler. Its CPU time is unknown, so all of its time counts. */
 export function restAfterMs(tookMs: number): number {
-  return Math.min(tookMs / paces.flight.share, paces.word.longestRestMs)
+  return Math.min(tookMs / paces.word.share, paces.word.longestRestMs)
 }
 
 /** The usual time from one sample to the next, on the slowest node. */
