@@ -72,6 +72,12 @@ export const testStages: TestStage[] = [
     image: undefined,
   },
   {
+    name: 'all generated mutations',
+    tier: 'nightly',
+    lane: 'cpu',
+    work: command('env HAYWIRE_MUTATION_RUNS=Infinity node test/mutations/judge.ts'),
+  },
+  {
     name: 'package',
     tier: 'nightly',
     lane: 'alone',
