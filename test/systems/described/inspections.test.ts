@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Access } from '../../../harness/access.ts'
+import { AccessError, type Access } from '../../../harness/access.ts'
 import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
 import { NoteTaker } from '../../../harness/steps/notes.ts'
 import { lookAtItem } from '../../../harness/systems/described/inspections/in-sync.ts'
@@ -33,7 +33,7 @@ async function tried(key: 'checks' | 'inSync', entry: object): Promise<string> {
   const access = accessWith(key, entry)
   const said = await trials(access.target)[0]
     ?.see(access, untilEnd())
-    .catch((error: Error) => `FAILS ${error.message}`)
+    .catch((error: Error) => `${error instanceof AccessError ? 'NO ACCESS' : 'FAILS'} ${error.message}`)
   return String(said).replaceAll(/digest \w+/g, 'digest D')
 }
 

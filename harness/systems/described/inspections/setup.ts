@@ -7,7 +7,7 @@ import type { DescribedTarget } from '../target.ts'
 import { lookAtItem } from './in-sync.ts'
 import type { NamedCheck, Source, SyncedItem } from './keys.ts'
 import { lookAtCheck } from './named-check.ts'
-import { readLimitS } from './output.ts'
+import { NoEvidence, readLimitS } from './output.ts'
 import { isOnEachNode, momentsOf } from './placeholders.ts'
 import { placesOf, Sources } from './sources.ts'
 import { requireValidSyntax } from './change.ts'
@@ -70,6 +70,9 @@ function withSources({ page }: Source, see: (sources: Sources, signal: AbortSign
       // Its start does not count toward the time that a page has.
       if (page !== undefined) await own.browser.launched()
       return await see(new Sources(access, own.browser), signal)
+    } catch (error) {
+      // An AccessError would get advice about the connection.
+      throw error instanceof NoEvidence ? new Error(error.message) : error
     } finally {
       own.trials -= 1
       if (own.trials === 0) {
