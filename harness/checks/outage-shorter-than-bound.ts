@@ -140,7 +140,8 @@ export function outageShorterThanLimit({
               `no fault was injected, and no outage of ${listed(called, 'or')} reached ${appliedLimit.said}`,
             )
           return finding(
-            `the longest outage was ${worst.endedByHeal ? 'at least ' : ''}${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} ` +
+            `the longest outage was ${worst.endedByHeal ? 'at least ' : ''}` +
+              `${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} ` +
               `after ${worst.beforeHealMs === undefined ? '' : 'the heal of '}${named(worst)}, ` +
               `seen by ${sayObserver(worst.seenBy)}; ${sayAgainstLimit(view, limit, worst.ms)}`,
             worst.from,

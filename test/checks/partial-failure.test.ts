@@ -68,6 +68,14 @@ test.each<[string, Served, failing: string[]]>([
   )
 })
 
+test('writes that a busy client could not send in time say nothing about the cluster', () => {
+  const view = viewOf({ writes: [failover, { from: 30, to: 33 }] })
+  const events = view.events.map(one =>
+    one.type === 'op' && one.error && one.t > 30_000 ? { ...one, phase: 'fail' as const } : one,
+  )
+  expect([view, { ...view, events }].map(one => judgeScenario(one, [writes])[0]?.verdict)).toEqual(['fail', 'pass'])
+})
+
 test('only a client that picks nodes itself may lose a write with a standby', () => {
   const inFlight = { ...standbyLost, writes: [{ from: 10, to: 11, refused: true as const }] }
   expect(verdictOn('no-write-fails', inFlight)).toMatchObject({ verdict: 'pass', tolerances: ['faulted-node'] })

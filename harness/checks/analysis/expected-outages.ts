@@ -66,7 +66,10 @@ function isAfterTakeover(view: ScenarioView, { stream, faultAt, runs }: Disturba
 /** A partial failure that lasts until the heal, or to the end, is a failover that never finished. */
 function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolean {
   const hadTime = (runs[0]?.to ?? to) + settlesMs < healed
-  return isNormalIn(stream, { from: to, to: hadTime ? healed : Infinity })
+  // A hold waits for the writes and the shared endpoints, so other streams may get too few attempts before the heal.
+  const isAwaited = stream.kind !== 'registers' && stream.node === undefined
+  if (hadTime && to + settlesMs >= healed) return false
+  return isNormalIn(stream, { from: to, to: hadTime && isAwaited ? healed : Infinity })
 }
 
 /** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */

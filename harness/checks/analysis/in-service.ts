@@ -58,7 +58,9 @@ function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings
   const unended = outages.find(
     ({ runs }) => runs.at(-1)?.attempts.at(-1)?.t === stream.attempts.at(-1)?.t && runs.some(isGap),
   )
-  const isUnseen = unended ?? (degraded + recovered === 0 && stream.surface && stream.kind !== 'ping')
+  // The checks of the outage and the write stall report pings and records that never come back.
+  const isUnseen =
+    stream.kind !== 'ping' && stream.kind !== 'records' && (unended ?? (stream.surface && degraded + recovered === 0))
   return [
     beforeFaults(view, stream, early),
     ...[...byPhase].flatMap(([isOver, runs]) => compared(view, stream, runs, isOver ? recovered : degraded, early)),

@@ -16,6 +16,8 @@ export interface Attempt {
   end: number
   /** absent if it succeeded */
   error?: string
+  /** its client timed out before it could send it; the probes judge connections */
+  unsent?: boolean
 }
 
 /** Consecutive failed attempts, from the start of the first to the next success. */
@@ -118,7 +120,7 @@ function requestOf({ t, end, value, error }: Surface['readings'][number]): Attem
 }
 
 function attemptOf(t: number, end: number, outcome: string, error = 'no reason given'): Attempt {
-  return outcome === 'ok' ? { t, end } : { t, end, error }
+  return outcome === 'ok' ? { t, end } : { t, end, error, unsent: outcome === 'fail' && error.endsWith('timeout') }
 }
 
 function baselineOf(view: ScenarioView, attempts: Attempt[]): Attempt[] {
@@ -137,7 +139,7 @@ function clientStream(view: ScenarioView, head: Omit<Stream, 'picksNodes' | 'bas
     const { t, end, error } = attempt
     if (run) run.to = t
     if (error === undefined || closed.some(({ from, to }) => end >= from && t <= to)) run = undefined
-    else {
+    else if (!attempt.unsent) {
       if (!run) failures.push((run = { from: t, to: t, attempts: [], refusals: [], provenMs: 0 }))
       run.attempts.push(attempt)
       run.provenMs = t - run.from

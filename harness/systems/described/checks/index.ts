@@ -150,7 +150,7 @@ export const describedChecks: Check[] = [
   noReadRefusedInService({ door: endpoint, doors: endpoints }),
   noWriteFails(records, endpoints),
   noWriteRefusedInService({
-    statement: 'No write is rejected while the cluster is acknowledging others.',
+    statement: 'Outside an outage, writes fail no more often than before, except on a faulted node, and stay fast.',
     allWrites: [records],
     doors: endpoints,
   }),
