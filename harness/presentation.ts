@@ -135,7 +135,7 @@ export interface Tally {
   /** the nodes whose own copy lacks acknowledged records that clients can read; those do not count as lost */
   staleCopies?: string[]
   /** the writes between a failover and the heal; present if some of them were not acknowledged */
-  afterFailover?: { failed: number; attempts: number }
+  afterFailover?: Share
   /** present if the target sets `limits.dataLoss` or records were lost, unless no fault on the primary explains that */
   dataLoss?: DataLoss
 }
@@ -146,4 +146,15 @@ export interface DataLoss {
   limitMs: number
   /** every loss is within the limit */
   accepted: boolean
+}
+
+/** How many of some operations failed. */
+export interface Share {
+  failed: number
+  attempts: number
+}
+
+/** `25 of 90 (28 %)` */
+export function sayShare({ failed, attempts }: Share): string {
+  return `${failed} of ${attempts}${failed > 0 ? ` (${Math.max(1, Math.round((100 * failed) / attempts))} %)` : ''}`
 }

@@ -1,6 +1,5 @@
 // The figures of the console's summary: one line for the outage, and one for the written data.
-import { sayShare } from '../../harness/checks/analysis/shares.ts'
-import type { Tally } from '../../harness/presentation.ts'
+import { sayShare, type Tally } from '../../harness/presentation.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { oneLine } from '../redact.ts'
 import { count, precise, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'

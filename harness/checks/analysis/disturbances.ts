@@ -1,9 +1,10 @@
 // Groups a stream's failures into disturbances, each of which lasts until the share of failures is normal again.
 import type { ScenarioView } from '../../check.ts'
+import { sayShare, type Share } from '../../presentation.ts'
 import { isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { settlesMs } from '../tolerances/outages.ts'
 import { ended, faultsOf } from './faults.ts'
-import { againstBaseline, fewestFailures, sayShare, type Share } from './shares.ts'
+import { againstBaseline, fewestFailures } from './shares.ts'
 import { tooLate, violation, type Finding } from './findings.ts'
 import { fromTo, type AppliedLimit } from './say.ts'
 import { during } from './sorted.ts'

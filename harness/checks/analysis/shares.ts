@@ -1,9 +1,5 @@
 // Compares shares of failed operations, allowing for chance.
-
-export interface Share {
-  failed: number
-  attempts: number
-}
+import type { Share } from '../../presentation.ts'
 
 /** Fewer failures than this give no rate. */
 export const fewestFailures = 3
@@ -20,9 +16,4 @@ export function againstBaseline(share: Share, { failed, attempts }: Share): 'nor
   if (!exceeds(share, failed / attempts)) return failed < fewestFailures ? 'unclear' : 'normal'
   // The highest rate that the baseline's count is still compatible with.
   return share.failed / share.attempts > (Math.sqrt(failed) + 1.5) ** 2 / attempts ? 'worse' : 'unclear'
-}
-
-/** `25 of 90 (28 %)` */
-export function sayShare({ failed, attempts }: Share): string {
-  return `${failed} of ${attempts}${failed > 0 ? ` (${Math.max(1, Math.round((100 * failed) / attempts))} %)` : ''}`
 }
