@@ -155,7 +155,9 @@ export function limitFor(
   // Two nodes may be switched on one after the other, and a fault in a kernel may end in a reboot.
   const boots = !target.twin && (needs.includes('power') || needs.includes('own-kernel')) ? 2 * bootLimitMs(target) : 0
   const growth = usually === 0 ? 1 : sum((name, usual) => Math.max(usual, there[name] ?? 0)) / usually
-  const roundMs = statedWaitsMs(target) + (target.bounds.convergenceMs ?? 0)
+  // Limits that nobody states are only timeouts, and give no proportion.
+  const isUnstated = waitedFor.some(([, { source }]) => source === nobodyStates)
+  const roundMs = isUnstated ? statedWaitsMs(target) + (target.bounds.convergenceMs ?? 0) : 0
   return boots + Math.max(milliseconds(limit) * growth, mostRounds * roundMs)
 }
 

@@ -47,6 +47,8 @@ export class Holds {
         const { outageMs = 0 } = this.#session.context.target.bounds
         const capMs = Math.min(outageMs, longestMs)
         await this.#hold(lease, milliseconds(length), view => this.#isDealtWith(view), signal)
+        // A heal would end the outage within its limit, although the cluster might never have.
+        if (outageMs > milliseconds(length)) await this.#hold(lease, outageMs, view => !isStuck(view), signal)
         if (capMs <= milliseconds(length) || !isUnnoticed(this.#live.read())) return
         await this.#hold(lease, capMs, view => !isUnnoticed(view), signal)
         if (!isUnnoticed(this.#live.read()))
@@ -100,20 +102,26 @@ function isUnnoticed(view: ScenarioView): boolean {
   return mustStepDown || (episode.faults.filter(unheard).some(isPrimary) && !hasComplained(view, episode))
 }
 
+/** Whether clients are not served although every node still runs and can be reached. */
+function isStuck(view: ScenarioView): boolean {
+  const { faults = [] } = timelineOf(view).episodes.at(-1) ?? {}
+  return faults.every(({ effect }) => effect === 'hurt') && !isServedNormally(view)
+}
+
 /** Whether the scenario has seen a shared endpoint answer again, but its outage is not over: too much still fails. */
 function isPartlyServed(view: ScenarioView): boolean {
   const { faults, steps } = evidenceOf(view)
   const since = faults.at(-1)?.t ?? Infinity
   const passed = steps.filter(({ t, outcome }) => outcome === 'pass' && t > since)
   const wasServed = passed.some(({ check }) => check === 'outage-shorter-than-bound')
-  const { service } = healthOf(view)
+  const { requests = [] } = healthOf(view)
   const done = operationsOf(view).filter(({ invoked, completed }) => invoked > since && completed < Infinity)
   const successes = [
     done.map(({ error }) => error === undefined),
-    ...service.map(samples => samples.flatMap(({ t, state }) => (t > since ? state !== 'bad' : []))),
+    ...requests.map(samples => samples.flatMap(({ t, why }) => (t > since ? why === undefined : []))),
   ]
   const hasRelapsed = successes.some(all => all.lastIndexOf(false) > all.indexOf(true))
-  return wasServed && service.length > 0 && hasRelapsed && !isServedNormally(view)
+  return wasServed && requests.length > 0 && hasRelapsed && !isServedNormally(view)
 }
 
 function primariesLeft(view: ScenarioView, { faults, fencings }: Episode): string[] {

@@ -53,7 +53,9 @@ export function statedWaitsMs({ bounds }: Pick<Target, 'bounds'>): number {
 
 /** The usual deadline, unless the target's limits need a longer one. A fault may have to outlast two failovers. */
 export function deadlineMs(usual: Duration, target: Pick<Target, 'power' | 'bounds'>): number {
-  return Math.max(milliseconds(usual), 2 * statedWaitsMs(target) + faultLimitMs(target))
+  const { recoveryWatchMs: _afterTheHeal, dataLossMs: _notAWait, ...limits } = target.bounds
+  const others = Object.entries(limits).flatMap(([name, limit]) => (name.endsWith('Ms') ? limit : []))
+  return Math.max(milliseconds(usual), Math.max(2 * statedWaitsMs(target), ...others) + faultLimitMs(target))
 }
 
 /** The deadline of a partition, whatever each of its parts does to its node. */

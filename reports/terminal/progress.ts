@@ -18,7 +18,7 @@ export class Progress {
     this.#since = t
   }
 
-  /** `scenario 3 of 25, about 40 min left`; undefined if none is running. Those that have ended correct the estimate. */
+  /** `scenario 3 of 25, about 40 min left`; undefined if none is running. Ended ones correct the estimate. */
   say(t: number): string | undefined {
     const toRun = (all: readonly number[]): number[] => all.filter(ms => ms > 0)
     const done = toRun(this.#expectedMs.slice(0, this.#ended))

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { bootLimitMs, deadlineMs, faultLimitMs, usualLength } from '../../harness/leases/limits.ts'
 import { limitFor } from '../../harness/scenario.ts'
+import { limits } from '../../harness/systems/described/limits.ts'
 
 const twin = { power: { driver: 'engine' } }
 
@@ -24,8 +25,9 @@ test('a changed setting may stay while a cluster is restarted peer by peer, a br
 test('a fault and its scenario outlast an outage limit of 45 minutes, and a short limit changes neither', () => {
   const minutes = outageMs => {
     const target = { ...twin, twin: true, bounds: { outageMs } }
-    return [deadlineMs('5min', target), limitFor({ limit: '30min', bounds: {} }, target)].map(ms => ms / 60_000)
+    return [deadlineMs('5min', target), limitFor({ limit: '30min', bounds: limits }, target)].map(ms => ms / 60_000)
   }
   expect(minutes(45 * 60_000)).toEqual([93, 495])
+  expect(deadlineMs('5min', { ...twin, bounds: { convergenceMs: 45 * 60_000 } })).toBe(48 * 60_000)
   expect(minutes(10_000)).toEqual([5, 30])
 })

@@ -4,6 +4,7 @@ import { Holds } from '../../../app/scenario/holds.ts'
 import type { Effect } from '../../../harness/history/history.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
 import { milliseconds } from '../../../harness/time/duration.ts'
+import { acks } from '../../checks/literal.ts'
 import { simulateTime } from '../../until-end.ts'
 import { scriptedRun, type Script } from './scripted-run.ts'
 
@@ -12,6 +13,10 @@ beforeEach(simulateTime)
 /** When a hold of 30 s ends, if the fault hits the primary at 5 s and the outage limit is 45 min. */
 async function endOfHold(effect: Effect, script: Script, options?: { until: 'failover' }): Promise<number> {
   const run = scriptedRun({ 0: 'Pss', ...script }, { bounds: { outageMs: 2_700_000 } })
+  return endIn(run, effect, options)
+}
+
+async function endIn(run: ReturnType<typeof scriptedRun>, effect: Effect, options?: { until: 'failover' }) {
   await run.fault('n1', effect, 5)
   const lease = { hold: length => run.at(5 + milliseconds(length) / 1000) } as Lease
   await new Holds(run.live, run.session).of(lease, run.signal).hold('30s', run.signal, options)
@@ -30,6 +35,12 @@ test.for<[string, Effect, Script, number]>([
   ['at a cap if it never does', 'cut-apart', {}, 185],
 ])('a hold ends %s', async ([, effect, script, second]) => {
   expect(await endOfHold(effect, script, { until: 'failover' })).toBeOneOf([second, second + 1])
+})
+
+test('a hang that stops the writes lasts until the outage limit, so that the heal cannot make it pass', async () => {
+  const run = scriptedRun({ 0: 'Pss' }, { bounds: { outageMs: 50_000 } })
+  run.session.history.append(...acks(0.1, 4))
+  expect(await endIn(run, 'hurt', { until: 'failover' })).toBe(55)
 })
 
 test('a plain hold keeps its length', async () => {

@@ -3,9 +3,11 @@ import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
 import { fencingsOf } from '../../../checks/analysis/fencings.ts'
+import { stableMs } from '../../../checks/analysis/health.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { isDown, isLoss } from '../../../checks/analysis/losses.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
+import { phaseAt } from '../../../checks/analysis/phases.ts'
 import type { Effect } from '../../../history/history.ts'
 import { byMajority } from '../checks/endpoints.ts'
 import { records } from '../writes.ts'
@@ -50,6 +52,8 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
   const changed = faults.at(-1)?.t ?? t
   const passed = steps.filter(step => step.t > changed && step.outcome === 'pass')
   const writes = attemptsOf(view, records)
+  const phase = phaseAt(view, t)
+  const hasFailedOver = phase.name === 'failed-over' && t - phase.from >= stableMs
   return {
     intact: inMajority.filter(node => effectsOn(node).length === 0),
     impaired: inMajority.filter(node => effectsOn(node).length > 0),
@@ -58,6 +62,7 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
     hasQuorum: !minorities.some(({ isAlone }) => isAlone),
     wasServed: passed.some(({ check }) => check === 'outage-shorter-than-bound'),
     writesStall: writes.length > 0 && !writes.some(({ invoked, outcome }) => invoked > changed && outcome === 'ok'),
-    isNoticed: t - changed >= noticeMs - recordingMs || passed.some(({ check }) => check !== undefined),
+    isNoticed:
+      hasFailedOver || t - changed >= noticeMs - recordingMs || passed.some(({ check }) => check !== undefined),
   }
 }
