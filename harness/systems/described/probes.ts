@@ -1,6 +1,7 @@
 // The probes of `isPrimary`, `healthCheck` and `replicatesFrom`, which share one sampler on each node.
 import { takeIn, type KnownFacts } from '../../history/facts.ts'
 import { HistoryTail } from '../../history/tail.ts'
+import { flightRecordOf } from '../../probes/flight-record.ts'
 import { everyPeriod } from '../../probes/schedule.ts'
 import type { SlowProbe } from '../system.ts'
 import type { NodeWord } from './on-nodes.ts'
@@ -32,7 +33,9 @@ export function slowProbes(target: DescribedTarget): Probe[] {
 }
 
 function watchNodes({ access, context, looking: sampling }: Parameters<Probe['start']>[0]): void {
-  const watches = access.target.nodes.map(({ name }) => new NodeWatch(access, name, context.run, sampling))
+  const watches = access.target.nodes.map(
+    ({ name }) => new NodeWatch(access, name, flightRecordOf(context.run), sampling),
+  )
   const history = new HistoryTail(context.historyPath)
   const roles: KnownFacts = new Map()
   sampling.signal.addEventListener('abort', () => history.close())

@@ -23,10 +23,10 @@ function accessWith(commands: Commands, program: string, root = localShell): Acc
   return new MemoryCluster({ root, target: { ...pair, onNodes } }) as Access as Access<DescribedTarget>
 }
 
-function watched(access: Access<DescribedTarget>, signal = untilEnd()): (probe: string) => Sample[] {
+function watched(access: Access<DescribedTarget>, signal = untilEnd(), record = ''): (probe: string) => Sample[] {
   const samples: Sample[] = []
   const sampling = { clock: startClock(), emit: (sample: Sample) => void samples.push(sample), signal }
-  const watch = new NodeWatch(access, 'n2', 'test', sampling)
+  const watch = new NodeWatch(access, 'n2', record, sampling)
   everyPeriod(20, () => watch.tick([], false), sampling)
   return probe => samples.filter(sample => sample.probe === probe && sample.error !== 'timeout')
 }
@@ -60,8 +60,9 @@ test('a health check that hangs does not delay the role, and both end with the r
   await until(() => (linesIn(pids)[0] ?? '').split(' ').every(pid => !existsSync(`/proc/${pid}/cwd`)))
 })
 
-test('the roles from a partition arrive after it, each of them once', async () => {
-  const runs = join(temporaryFolder(), 'runs')
+test.each(['a partition', 'a power loss'])('the roles from before the end of %s arrive, each once', async fault => {
+  const [runs = '', record = ''] = ['runs', 'record'].map(name => join(temporaryFolder(), name))
+  if (fault === 'a power loss') writeFileSync(record, '')
   let link = new AbortController()
   const root: Shell = {
     ...localShell,
@@ -71,15 +72,18 @@ test('the roles from a partition arrive after it, each of them once', async () =
       return { ...stream, ended: stream.ended.then(() => ({ code: null, error: new AccessError('unreachable', '') })) }
     },
   }
-  const of = watched(accessWith({ holds: `echo run >>${runs}; wc -l <${runs}; exit 1` }, python, root))
+  const holds = `echo $PPID >>${runs}; exit $(($(wc -l <${runs}) % 2))`
+  const of = watched(accessWith({ holds }, python, root), untilEnd(), record)
   await until(() => of('flight').length > 0)
   link.abort()
-  const count = linesIn(runs).length + 2
-  await until(() => linesIn(runs).length >= count && of('word').some(({ error }) => error === 'unreachable'))
+  const count = linesIn(runs).length + 3
+  await until(() => linesIn(runs).length > count && of('word').some(({ error }) => error === 'unreachable'))
+  if (fault === 'a power loss') process.kill(Number(linesIn(runs)[0]), 'SIGKILL')
+  const returned = of('flight').length
   link = new AbortController()
-  await until(() => of('flight').length > count)
-  expect(of('flight')).toMatchObject(
-    of('flight').map((_, run) => ({ value: { failures: { holds: `exited 1: ${run + 1}` } } })),
+  await until(() => of('flight').length > returned)
+  expect(of('flight').slice(0, count)).toMatchObject(
+    Array.from({ length: count }, (_, run) => ({ value: { holds: run % 2 === 1 } })),
   )
 })
 
@@ -89,7 +93,7 @@ test.each([
   ['kills its shell', 'kill -9 $$', 125],
 ])('a command that %s gives no answer, and runs again', async (_, trouble, code) => {
   const [flag, signal] = [join(temporaryFolder(), 'flag'), untilEnd()]
-  const session = new SamplerSession(accessWith({ holds: `if rm ${flag}; then ${trouble}; fi` }, python), 'n1', 'test')
+  const session = new SamplerSession(accessWith({ holds: `if rm ${flag}; then ${trouble}; fi` }, python), 'n1', '')
   const codes: unknown[] = []
   const replied = (samples: NodeSample[]): void => {
     for (const { probe, results } of samples) if (probe === 'flight') codes.push(results[0]?.code)

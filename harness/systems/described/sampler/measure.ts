@@ -12,7 +12,7 @@ export interface Measurement extends NodeCommand, Cost {
 }
 
 /** One series has the most runs that fit into its time. */
-const series = { leastRuns: 3, mostRuns: 20, withinMs: 1500 }
+const series = { leastRuns: 3, mostRuns: 20, withinMs: { sampled: 1500, other: 400 } }
 /** An answer that has changed is watched for this many series in all. */
 const mostSeries = 4
 /** An election changes an answer once, and a lone bad sample twice. */
@@ -30,9 +30,13 @@ export async function measureCommand(access: Access, asked: NodeCommand, signal:
   return { ...asked, runs: runs.length, cpuMs: mean('cpuMs'), tookMs: mean('tookMs'), ...(problem && { problem }) }
 }
 
-async function runSeries(access: Access, { node, command }: NodeCommand, signal: AbortSignal): Promise<(Ran & Cost)[]> {
+async function runSeries(
+  access: Access,
+  { node, command, probe }: NodeCommand,
+  signal: AbortSignal,
+): Promise<(Ran & Cost)[]> {
   const runs: (Ran & Cost)[] = []
-  const until = performance.now() + series.withinMs
+  const until = performance.now() + series.withinMs[probe ? 'sampled' : 'other']
   while (runs.length < (performance.now() < until ? series.mostRuns : series.leastRuns)) {
     const run = await runOnNode(access, node, command, { signal, timeoutMs: mostTimeoutMs })
     runs.push(run)

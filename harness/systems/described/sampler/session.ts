@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Access, StreamHandle } from '../../../access.ts'
 import { introduced, nodeEnvOf, nodeOf, shellOn } from '../../../own-commands.ts'
 import { best, offsetFrom, sharedClock, type ClockOffset } from '../../../probes/clock-offset.ts'
-import { flightRecordOf, longestLifeS } from '../../../probes/flight-record.ts'
+import { longestLifeS } from '../../../probes/flight-record.ts'
 import { NodeClock } from '../../../probes/node-clock.ts'
 import { runFromStdin, withOptions } from '../../../probes/on-node.ts'
 import { withEnvAsInput } from '../../../user-environment.ts'
@@ -42,7 +42,7 @@ const clockAnswers = 40
 export class SamplerSession {
   readonly #access: Access<DescribedTarget>
   readonly #node: string
-  readonly #run: string
+  readonly #record: string
   readonly #socket = `haywire-${randomUUID()}`
   /** a node gets a new sampler after each boot */
   readonly #samplers = new Map<string, { clock: NodeClock; estimates: ClockOffset[]; count: number }>()
@@ -50,10 +50,11 @@ export class SamplerSession {
   #sampler: string | undefined
   #asked: bigint | undefined
 
-  constructor(access: Access<DescribedTarget>, node: string, run: string) {
+  /** `record` is the path of the flight record on the node, which need not exist. */
+  constructor(access: Access<DescribedTarget>, node: string, record: string) {
     this.#access = access
     this.#node = node
-    this.#run = run
+    this.#record = record
   }
 
   /** Lasts as long as the connection, and rejects if that fails. Resolves with whether the node can run a sampler. */
@@ -110,7 +111,7 @@ export class SamplerSession {
       share: cpuShare,
       timeoutMs: leastTimeoutMs,
       socket: this.#socket,
-      record: flightRecordOf(this.#run),
+      record: this.#record,
       lingerS,
       lifeS: longestLifeS(target),
     }

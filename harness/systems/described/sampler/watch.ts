@@ -35,11 +35,11 @@ export class NodeWatch {
   #unreachableAt = -Infinity
   #failure: string | undefined
 
-  constructor(access: Access<DescribedTarget>, node: string, run: string, sampling: Sampling) {
+  constructor(access: Access<DescribedTarget>, node: string, record: string, sampling: Sampling) {
     this.#access = access
     this.#node = node
     this.#sampling = sampling
-    this.#session = new SamplerSession(access, node, run)
+    this.#session = new SamplerSession(access, node, record)
     const hasUpstream = statusCommandsOn(access.target, node).some(({ probe }) => probe === 'upstream')
     this.#live = hasUpstream ? ['word', 'upstream'] : ['word']
     this.#silentAt = now(sampling.clock) + leastTimeoutMs
