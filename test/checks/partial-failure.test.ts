@@ -27,7 +27,17 @@ test.each<[string, Served, failing: string[]]>([
     { limits, writeEveryMs: 1000, writes: [{ from: 10, to: 22, every: 7, refused: true }] },
     [],
   ],
-  ['it never does', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
+  [
+    'a packet is lost after a shorter refusal',
+    {
+      requests: [
+        { from: 11, to: 11.1, error: 'reset' },
+        { from: 40, to: 40.9 },
+      ],
+    },
+    [],
+  ],
+  ['a balancer never drops it', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
   [
     'a lost packet does not extend the outage',
     {

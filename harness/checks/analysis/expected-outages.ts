@@ -10,7 +10,7 @@ import { noticeMs } from './health.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
-import { isTotal, type Stream } from './streams.ts'
+import { isGap, isRefused, isTotal, type Stream } from './streams.ts'
 
 /** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
 export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
@@ -20,7 +20,9 @@ export function outagesOfTransitions(view: ScenarioView, disturbances: Disturban
     disturbances.filter(one => mayBeOutage(view, one)),
     ({ from, faultAt }) => Math.max(faultAt, ...heals.filter(t => t <= from)),
   )
-  const longestMs = ({ runs }: Disturbance): number => Math.max(...runs.map(({ from, to }) => to - from))
+  // A lost packet needs no transition to explain it, so it comes last.
+  const longestMs = ({ runs, isPartial }: Disturbance): number =>
+    isPartial || runs.some(isRefused) || runs.some(isGap) ? Math.max(...runs.map(({ from, to }) => to - from)) : 0
   return [...byTransition.values()].flatMap(own => own.sort((a, b) => longestMs(b) - longestMs(a)).slice(0, 1))
 }
 
