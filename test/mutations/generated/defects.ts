@@ -176,8 +176,10 @@ function listsStale({ history }: Place): History {
   return replacing(history, lists, list => withValue(list, { missing }))
 }
 
+/** A cluster that regains quorum may still carry out a pending fencing in its first seconds. */
 function reboots({ history, node = '', stretch, share }: Place): History {
-  const { from, to } = placed(stretch, 2000, share)
+  const pendingMs = stretch.phase === 'recovered' ? 4000 : 0
+  const { from, to } = placed({ ...stretch, from: stretch.from + pendingMs }, 2000, share)
   return [
     ...history,
     { t: to - 100, type: 'power', node, action: 'reboot', after: from, detail: `${node} rebooted` },
