@@ -6,7 +6,7 @@ import { packetMs, settlesMs } from '../tolerances/outages.ts'
 import { isNormalIn, type Disturbance } from './disturbances.ts'
 import { ended, faultsOf } from './faults.ts'
 import { gapLimitOf } from './no-outage.ts'
-import { noticeMs } from './health.ts'
+import { noticeMs, stableMs } from './health.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
@@ -44,7 +44,7 @@ function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
   const isSilence = !isPartial && runs.every(({ refusals }) => refusals.length === 0)
   const healed = healedAt(view, stream, faultAt)
   if (faultAt === -Infinity || (!isSilence && mustNotNotice(view, stream))) return false
-  if (isPartial && !endsByItself(disturbance, healed)) return false
+  if (isPartial && (!endsByItself(disturbance, healed) || outlastsRecovery(view, disturbance))) return false
   if (isAfterTakeover(view, disturbance, healed)) return false
   if (from <= healed + settlesMs) return true
   if (!stream.surface && phaseAt(view, from).name !== 'recovered') return true
@@ -63,6 +63,14 @@ function isAfterTakeover(view: ScenarioView, { stream, faultAt, runs }: Disturba
     .filter(run => isTotal(run) && run.provenMs > noOutage.limit && run.from < healed - settlesMs)
     .filter(({ from }) => phaseAt(view, from).name === 'failed-over')
     .some(({ from }) => asked.some(([, roles]) => roleAt(roles, faultAt) === 'bad' && roleAt(roles, from) === 'good'))
+}
+
+/** Once the recovery is stable, nothing may fail more than before, whatever the outage limit. */
+function outlastsRecovery(view: ScenarioView, { runs }: Disturbance): boolean {
+  return runs.some(({ from }) => {
+    const phase = phaseAt(view, from)
+    return phase.name === 'recovered' && from > phase.from + stableMs
+  })
 }
 
 /** A partial failure that lasts until the heal, or to the end, is a failover that never finished. */

@@ -36,9 +36,13 @@ export function judgeTransition(
   const { expected, since, limit } = rule
   const { from, to } = window
   const reached = recoveryIn(health, window)
-  const bad = health.sources.flatMap(source => confirmedBad(takenIn(window, source))).sort((a, b) => a.from - b.from)
-  const relapses = bad.filter(run => run.from >= (reached ?? Infinity))
-  const [lastBad] = bad.flatMap(run => (relapses.includes(run) ? [] : run.samples.slice(-1))).sort((a, b) => b.t - a.t)
+  const badIn = (part: TimeWindow): SampleRun[] =>
+    health.sources.flatMap(source => confirmedBad(takenIn(part, source))).sort((a, b) => a.from - b.from)
+  // A bad sample is expected before the state is reached, so it confirms no later one.
+  const relapses = reached === undefined ? [] : badIn({ from: reached, to })
+  const [lastBad] = badIn(window)
+    .flatMap(run => (run.from < (reached ?? Infinity) ? run.samples.slice(-1) : []))
+    .sort((a, b) => b.t - a.t)
   const after = (t: number): string => `${sayMs(t - from)} after ${since} ${atTime(from)}`
 
   const broken = reached === undefined ? [] : sayRelapse(view, expected, reached, relapses)
