@@ -111,7 +111,7 @@ function hostOf(name: string, own: Record<string, unknown>): InventoryHost {
   }
 }
 
-/** Fills in each `{{ NAME }}` that is a plain variable of the host. The depth ends variables that refer to each other. */
+/** Fills in each `{{ NAME }}` that is a plain variable of the host. The depth ends circular references. */
 function resolved(value: unknown, variables: Record<string, unknown>, depth = 3): unknown {
   if (typeof value !== 'string' || depth === 0) return value
   return value.replaceAll(/\{\{\s*(\w+)\s*\}\}/g, (template, name: string) => {

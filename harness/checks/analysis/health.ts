@@ -10,7 +10,7 @@ export interface HealthFacts<T> {
   /** the probe that reports each node's status; `limitMs` is the longest allowed gap between its samples */
   probe: string
   limitMs: number
-  /** What one node's value shows to be wrong. The value is undefined if the node refused the probe or was unreachable. */
+  /** What one node's value shows to be wrong. A node that refused the probe or was unreachable has no value. */
   wrongOn?(node: string, value: T | undefined, nodes: number): Complaint
   /** What the values of all nodes together show to be wrong. */
   wrong?(latest: [node: string, value: T | undefined][]): Complaint
@@ -139,7 +139,7 @@ export function recoveryIn(health: Health, window: Transition): number | undefin
   return starts[(stable < 0 ? starts.length : stable) > mostFalseStarts ? 0 : stable]?.from
 }
 
-/** When a returning node that had looked well first restarted, and first took the primary role; Infinity if none did. */
+/** When a returning node that had looked well first restarted, and first became primary; Infinity if none did. */
 function stepsOfRejoining(
   { nodes, primaries }: Health,
   window: Transition,
