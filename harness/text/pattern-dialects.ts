@@ -16,30 +16,43 @@ const posixClasses: Record<string, string> = {
   xdigit: '0-9A-Fa-f',
 }
 
-const perlEscapes: Record<string, string> = { '\\A': '^', '\\Z': '$', '\\z': '$', '\\h': '[ \\t]' }
+const perlEscapes: Record<string, string> = { '\\A': '^', '\\Z': '$', '\\z': '$', '\\h': '[ \\t]', '\\K': '' }
 
-/** The same regular expression in JavaScript's syntax. One that is already in it is returned unchanged. */
-export function inJavaScriptSyntax(pattern: string): string {
-  const tokens = tokensOf(pattern)
-  const isGrep = isForGrep(tokens)
-  return tokens
-    .map(token => {
-      if (token.startsWith('['))
-        return token.replaceAll(/(?!^)\[:([a-z]+):\]/g, (all, name: string) => posixClasses[name] ?? all)
-      if (isGrep && /^\\[<>]/.test(token)) return '\\b'
-      return isGrep && /^\\[|(){}+?]/.test(token) ? token.slice(1) : (perlEscapes[token] ?? token)
-    })
+/** Spells out classes such as `[[:digit:]]`, which have no useful meaning in JavaScript. */
+export function withPosixClasses(pattern: string): string {
+  return tokensOf(pattern)
+    .map(token => token.replaceAll(/(?!^)\[:([a-z]+):\]/g, (all, name: string) => posixClasses[name] ?? all))
     .join('')
 }
 
-/** What to write instead, if it has syntax of another dialect that cannot be translated. */
-export function dialectMistakeIn(pattern: string): string | undefined {
+/**
+ * The pattern itself, and what it means to grep or Perl if that differs. Use it only where a match is a failure:
+ * elsewhere, reading `streaming\|sync` as "or" could pass a broken cluster.
+ */
+export function meaningsOf(pattern: string): string[] {
   const tokens = tokensOf(pattern)
-  const foreign = tokens.find(token => /^\\[KQRpP]|^\[:[a-z]+:\]$/.test(token))
-  if (foreign) return foreign.startsWith('[') ? `has ${foreign}: write [${foreign}]` : `must not use Perl's ${foreign}`
-  return tokens.includes('|') && /\w{2}\\\|\w{2}/.test(pattern)
-    ? 'has both | and \\| between words: write | for "or", and [|] for the character'
-    : undefined
+  const isGrep = isForGrep(tokens)
+  const translated = tokens.map((token, at) => {
+    if (/^\[:[a-z]+:\]$/.test(token)) return withPosixClasses(`[${token}]`)
+    if (tokens.includes('|') && /^\w{2}\\\|\w{2}$/.test(tokens.slice(at - 2, at + 3).join(''))) return '|'
+    if (isGrep && /^\\[<>]/.test(token)) return '\\b'
+    return isGrep && /^\\[|(){}+?]/.test(token) ? token.slice(1) : (perlEscapes[token] ?? token)
+  })
+  return [...new Set([pattern, translated.join('')])].filter(isPattern)
+}
+
+/** Whether it has no alternatives and needs syntax of Perl that cannot be translated, so that it would never match. */
+export function needsPerl(pattern: string): boolean {
+  const tokens = tokensOf(pattern)
+  return !tokens.includes('|') && tokens.some(token => /^\\[QRpP]/.test(token))
+}
+
+export function isPattern(text: string): boolean {
+  try {
+    return new RegExp(text) instanceof RegExp
+  } catch {
+    return false
+  }
 }
 
 /** Each escape, bracket expression and other character. */

@@ -1,7 +1,8 @@
 // A pattern matches the text that a person sees, in the dialect that the person wrote.
 import { expect, test } from 'vitest'
-import { pattern } from '../../harness/systems/described/field-schemas.ts'
+import { failurePattern, pattern } from '../../harness/systems/described/field-schemas.ts'
 import { displayed } from '../../harness/text/displayed-text.ts'
+import { meaningsOf } from '../../harness/text/pattern-dialects.ts'
 
 test.each([
   ['\x1b[31mFATAL\x1b[0m: disk', 'FATAL: disk'],
@@ -15,19 +16,31 @@ test.each([
   ['PANIC\\|out of memory', 'PANIC|out of memory'],
   ['^\\(ERROR\\|FATAL\\): .\\+', '^(ERROR|FATAL): .+'],
   ['\\<FATAL\\>', '\\bFATAL\\b'],
-  ['signal[[:space:]]+[^[:alpha:]_]', 'signal[\\s]+[^A-Za-z_]'],
   ['\\AFATAL\\z', '^FATAL$'],
-])('%s means %s', (written, meant) => {
-  expect([pattern.parse(written), pattern.parse(meant)]).toEqual([meant, meant])
+  ['a|bb\\|cc', 'a|bb|cc'],
+  ['signal \\K[:digit:]+', 'signal [0-9]+'],
+])('%s also means %s, but only where a match is a failure', (written, meant) => {
+  expect(meaningsOf(failurePattern.parse(written))).toEqual([written, meant])
+  expect(pattern.parse(written)).toBe(written)
 })
 
-test.each(['\\|FATAL\\|', 'Leader \\| running', '(\\S+)\\|primary', '^uptime\\|.*', 'up[|]down', 'C:\\\\App'])(
-  '%s keeps its meaning',
-  written => {
-    expect(pattern.parse(written)).toBe(written)
-  },
-)
+test('POSIX classes work in every pattern', () => {
+  expect(pattern.parse('signal[[:space:]]+[^[:alpha:]_]')).toBe('signal[\\s]+[^A-Za-z_]')
+})
 
-test.each(['Leader: \\K\\S+', '[:digit:]+', '(?i)fatal', 'FATAL|PANIC\\|corrupt'])('%s is refused', written => {
-  expect(pattern.safeParse(written).success).toBe(false)
+test.each([
+  '\\|FATAL\\|',
+  'Leader \\| running',
+  '(\\S+)\\|primary',
+  '^uptime\\|.*',
+  'up[|]down',
+  'C:\\\\App',
+  'db\\|failed \\(code',
+  'FATAL|\\p{Lu}',
+])('%s has one meaning', written => {
+  expect(meaningsOf(failurePattern.parse(written))).toEqual([written])
+})
+
+test.each(['\\QFATAL\\E', '\\p{Lu}+', '(?i)fatal'])('%s is refused where a match is a failure', written => {
+  expect(failurePattern.safeParse(written).success).toBe(false)
 })

@@ -1,18 +1,13 @@
 // The kinds of text that several parts of a generic cluster's target file share.
 import { z } from 'zod'
-import { dialectMistakeIn, inJavaScriptSyntax } from '../../text/pattern-dialects.ts'
+import { isPattern, needsPerl, withPosixClasses } from '../../text/pattern-dialects.ts'
 
 export const command = z.string().min(1, 'must be a command')
 
-export const pattern = z
-  .string()
-  .min(1)
-  .overwrite(inJavaScriptSyntax)
-  .refine(isPattern, 'must be a regular expression')
-  .superRefine((text, context) => {
-    const message = dialectMistakeIn(text)
-    if (message !== undefined) context.addIssue({ code: 'custom', message })
-  })
+export const pattern = z.string().min(1).overwrite(withPosixClasses).refine(isPattern, 'must be a regular expression')
+
+/** A pattern for what fails a check. One that never matches would switch the check off. */
+export const failurePattern = pattern.refine(text => !needsPerl(text), "must not use Perl's \\Q, \\R, \\p or \\P")
 
 /** A pattern for what a check ignores. One that matches everything would switch the check off. */
 export const selectivePattern = z
@@ -26,12 +21,4 @@ export const selectivePattern = z
 /** Names in one string, as `target new` gets them. */
 export function listed(names: string): string[] {
   return names.split(/[\s,]+/).filter(name => name !== '')
-}
-
-function isPattern(text: string): boolean {
-  try {
-    return new RegExp(text) instanceof RegExp
-  } catch {
-    return false
-  }
 }

@@ -1,5 +1,6 @@
 // The logs of a generic cluster. Only lines that match `failOn` fail a run, since any fault makes peers log errors.
 import type { ProductLog } from '../../logs.ts'
+import { meaningsOf } from '../../text/pattern-dialects.ts'
 import type { DescribedTarget } from './target.ts'
 
 export function productLog({ onNodes: { logs } }: DescribedTarget): ProductLog {
@@ -15,9 +16,11 @@ export function productLog({ onNodes: { logs } }: DescribedTarget): ProductLog {
       text,
     }),
     lists: {
-      badNews: logs
-        ? [{ pattern: logs.badNews, why: 'it matches `onNodes.logs.failOn`', source: 'the target file' }]
-        : [],
+      badNews: (logs ? meaningsOf(logs.badNews) : []).map(pattern => ({
+        pattern,
+        why: 'it matches `onNodes.logs.failOn`',
+        source: 'the target file',
+      })),
       expected: [{ pattern: '', why: 'only lines that match `onNodes.logs.failOn` fail a run' }],
     },
   }

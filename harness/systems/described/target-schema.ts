@@ -6,7 +6,7 @@ import { containerKeys, requireComposeForServices } from './container-schema.ts'
 import { jumpHostOf } from './endpoint-route.ts'
 import { endpointsSchema, maybeSecret } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
-import { command, listed, pattern } from './field-schemas.ts'
+import { command, failurePattern, listed, pattern } from './field-schemas.ts'
 import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
 import { secretVariable } from '../../text/secrets-in-text.ts'
@@ -46,7 +46,7 @@ const env = z.record(z.string(), maybeSecret).superRefine((variables, context) =
 const logs = z.strictObject({
   units: z.array(z.string().min(1)).default([]),
   files: z.array(absolutePath).default([]),
-  badNews: pattern,
+  badNews: failurePattern,
 })
 
 export const describedTargetSchema = schemaWith(
