@@ -104,12 +104,14 @@ export const defects: Defect[] = [
     },
   },
   {
-    name: "the primary's recorder falls silent",
+    name: "the primary's recorder and status probe fall silent",
     fits: hasOnePrimary,
     mutate: (recording, share) => {
       const { from } = placed(recording.watched, 25_000, share)
       const { node } = lastPrimary(recording)
-      return recording.history.filter(event => !(isSample(event, /^flight$/) && event.node === node && event.t > from))
+      return recording.history.filter(
+        event => !(isSample(event, /^(flight|word)$/) && event.node === node && event.t > from),
+      )
     },
   },
   {
