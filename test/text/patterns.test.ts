@@ -7,6 +7,7 @@ import { meaningsOf } from '../../harness/text/pattern-dialects.ts'
 test.each([
   ['\x1b[31mFATAL\x1b[0m: disk', 'FATAL: disk'],
   ['a\r\nb\r\r\n', 'a\nb\n'],
+  ['n1 FAILED\rok', 'ok FAILED'],
   ['waiting\r\x1b[Kdone\nnext', 'done\nnext'],
 ])('%j is displayed as %j', (output, text) => {
   expect(displayed(output)).toBe(text)

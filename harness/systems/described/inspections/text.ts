@@ -14,7 +14,10 @@ export function hasWords(text: string, words: string): boolean {
 
 /** Like `hasWords`, but `healthy` is not in `not healthy`. */
 export function affirms(text: string, words: string): boolean {
-  const denied = new RegExp(String.raw`(?:\bnot|n't|\bno longer)(?: yet)? (?=${RegExp.escape(inOneLine(words))})`, 'gi')
+  const denied = new RegExp(
+    String.raw`(?:\bnot|n't|\bno longer)[ \t]+(?:yet[ \t]+)?(?=${RegExp.escape(inOneLine(words))})`,
+    'gi',
+  )
   return hasWords(displayed(text).replaceAll(denied, '_'), words)
 }
 
