@@ -129,7 +129,7 @@ export function nothingAcknowledgedLost({
             ...twice.slice(0, spelled).map(last),
           ),
         )
-      if (broken.length === 0) broken.push(...laggingReplicas(view))
+      if (broken.length === 0) broken.push(...(lossWindows ? laggingReplicas(view) : []))
       if (acknowledged.length === 0) missing.push(finding(`no ${thing} was acknowledged, so none could be lost`))
       return conclude({
         broken,

@@ -50,6 +50,7 @@ const topics: [id: RegExp, topic: string][] = [
   [/^(gui-as-documented|standby-serves-no-gui)$/, 'web UI'],
   [/^(console-as-documented|commands-return-when-done)$/, 'console commands'],
   [/^every-fault-proven-and-healed$/, 'fault injection'],
+  [/^commands-can-fail$/, 'negative controls'],
   [/^load-high-enough$/, 'test load'],
 ]
 

@@ -183,6 +183,7 @@ test('each outage is measured after its fault, with its error bar', () => {
         },
         {
           "affects": "writes",
+          "endedByHeal": true,
           "errorMs": 41.5,
           "fault": "power-off",
           "from": 20069.17093843175,

@@ -2,12 +2,18 @@
 import { checks } from './literal.ts'
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../harness/check.ts'
-import { stories, tell } from './story.ts'
+import { plannedHandover, stories, tell } from './story.ts'
 
 /** Whether the host could measure is asked for every check that a late host can fail. */
 const ofTheHost = 'hostLateMs'
 
-const views = stories.flatMap(story => scenariosOf(tell(story)))
+/** Some limits are read only if requests fail after the recovery. */
+const refusing = event =>
+  event.probe === 'vip-tcp' && event.t > 34_000 && event.t < 35_000
+    ? { ...event, value: undefined, error: 'refused' }
+    : event
+
+const views = [...stories.map(story => tell(story)), tell(plannedHandover).map(refusing)].flatMap(scenariosOf)
 
 test.each(Object.values(checks))('$name: $bounds', check => {
   const used = new Set<string>()
@@ -18,7 +24,7 @@ test.each(Object.values(checks))('$name: $bounds', check => {
         return Reflect.get(all, name)
       },
     })
-    check.judge({ ...view, bounds: limits })
+    check.judge({ ...view, bounds: limits, begin: { ...view.begin, promises: Object.keys(checks) } })
   }
   expect([...used].filter(name => name !== ofTheHost || check.bounds.includes(name)).sort()).toEqual(
     check.bounds.toSorted(),

@@ -10,7 +10,7 @@ import { noticeMs, stableMs } from './health.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
-import { isGap, isRefused, isTotal, type Stream } from './streams.ts'
+import { isGap, isRefused, isTotal, type FailureRun, type Stream } from './streams.ts'
 
 /** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
 export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
@@ -59,8 +59,11 @@ function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
 function isAfterTakeover(view: ScenarioView, { stream, faultAt, runs }: Disturbance, healed: number): boolean {
   const asked = [...healthOf(view).primaries].filter(([node]) => stream.kind === 'records' || node === stream.node)
   const roleAt = (roles: Sample[], t: number): string | undefined => roles.findLast(({ end }) => end <= t)?.state
+  const refusesAnew = (run: FailureRun): boolean =>
+    run === runs[0] && isRefused(run) && !stream.picksNodes && run.from > phaseAt(view, run.from).from + settlesMs
   return runs
-    .filter(run => isTotal(run) && run.provenMs > noOutage.limit && run.from < healed - settlesMs)
+    .filter(run => (isTotal(run) && run.provenMs > noOutage.limit) || (stream.kind === 'records' && refusesAnew(run)))
+    .filter(({ from }) => from < healed - settlesMs)
     .filter(({ from }) => phaseAt(view, from).name === 'failed-over')
     .some(({ from }) => asked.some(([, roles]) => roleAt(roles, faultAt) === 'bad' && roleAt(roles, from) === 'good'))
 }

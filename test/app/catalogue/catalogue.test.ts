@@ -73,14 +73,14 @@ test.each(all.map(scenario => [scenario.id, scenario] as const))(
   },
 )
 
-test('every check is used by a scenario', () => {
+test('every check is used by a scenario, except the one that adds itself when a command cannot fail', () => {
   expect(
     Object.keys(systems).flatMap(system =>
       checksOf(system).filter(
         name => !all.some(scenario => scenario.system === system && scenario.promises.includes(name)),
       ),
     ),
-  ).toEqual([])
+  ).toEqual(['commands-can-fail'])
 })
 
 test.each(

@@ -87,7 +87,7 @@ test.each([
 test('each service gets an earlier endpoint or a new one', async () => {
   expect(await answered(['services', 'app db', 'has-app', '', 'has-db', 'tcp://127.0.0.1:5432'], {})).toMatchObject({
     content: { services: { app: { endpoints: ['web'] }, db: { isPrimary: 'has-db', endpoints: ['db'] } } },
-    said: ['endpoints.db', 'services.app', 'services.db'],
+    said: ['endpoints.db', 'commands.calibration', 'services.app', 'services.db'],
   })
 })
 

@@ -94,7 +94,7 @@ test.each([
     { command: 'echo not healthy', expect: 'healthy' },
     'FAILS n1 and n2 did not show "healthy", but "not healthy"\n| not healthy',
   ],
-  [{ command: 'printf "waiting\\rready"', expect: 'ready', absent: 'waiting' }, 'as expected on n1 and n2\n| ready'],
+  [{ command: 'printf "waiting\\rready  "', expect: 'ready', absent: 'waiting' }, 'as expected on n1 and n2\n| ready'],
   [{ command: 'echo Error: no socket >&2', absent: 'OFFLINE' }, printedError('checks', 'Error: no socket')],
   [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'as expected on n1 and n2\n| error: 0'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
