@@ -13,7 +13,12 @@ const refusing = event =>
     ? { ...event, value: undefined, error: 'refused' }
     : event
 
-const views = [...stories.map(story => tell(story)), tell(plannedHandover).map(refusing)].flatMap(scenariosOf)
+const [refused] = scenariosOf(tell(plannedHandover).map(refusing))
+const views = [
+  ...stories.flatMap(story => scenariosOf(tell(story))),
+  refused,
+  { ...refused, begin: { ...refused.begin, promises: ['reads-see-no-gap'] } },
+]
 
 test.each(Object.values(checks))('$name: $bounds', check => {
   const used = new Set<string>()
@@ -24,7 +29,7 @@ test.each(Object.values(checks))('$name: $bounds', check => {
         return Reflect.get(all, name)
       },
     })
-    check.judge({ ...view, bounds: limits, begin: { ...view.begin, promises: Object.keys(checks) } })
+    check.judge({ ...view, bounds: limits })
   }
   expect([...used].filter(name => name !== ofTheHost || check.bounds.includes(name)).sort()).toEqual(
     check.bounds.toSorted(),
