@@ -68,8 +68,8 @@ export function unheard({ effect }: FaultTimeline): boolean {
 }
 
 export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): string {
-  // Ids cannot change, and this one means nothing to a reader.
-  return `${fault === 'unheard-node' ? 'the partition' : fault} on ${node}`
+  // Ids cannot change, and this one means nothing to a reader. Its node is a peer of the partitioned one.
+  return fault === 'unheard-node' ? 'the partition' : `${fault} on ${node}`
 }
 
 /** When a fault was healed; Infinity if it was not. */

@@ -53,7 +53,7 @@ function healthCaveats(view: ScenarioView): string[] {
     return wasStopped ? ['`healthCheck` passes on a stopped node, so it does not test the node that it runs on'] : []
   const wasAsked = wordsOf(view).some(({ readings }) => readings.some(({ value }) => value?.whole))
   return wasAsked && !wasStopped && lossesOf(view).length > 0
-    ? ['`healthCheck` never failed although a node was lost (a graceful stop tests that it can)']
+    ? ['`healthCheck` never failed although a node was lost (a stop with `onNodes.stop` tests that it can)']
     : []
 }
 
