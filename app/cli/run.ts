@@ -1,5 +1,6 @@
 // `haywire run`: runs scenarios against a cluster, and writes a verdict and a folder of evidence.
 import { Command, Option } from 'commander'
+import { systemOf } from '../../harness/systems/index.ts'
 import { openScreen } from '../../reports/terminal/screen.ts'
 import { requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
@@ -100,6 +101,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   const unchosen = names.length === 0 ? await leftOut([...all, ...withheld], target.system, options) : []
   const others = [...unchosen, ...withheld]
   printLeftOut(others)
+  if (!startable.includes(options.target)) printWarnings(target, scenarios)
   if (!options.plan) requireYes(target, options)
   // This calls the user's code for a dry run, so it comes after the confirmation.
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
@@ -141,6 +143,11 @@ export function printLeftOut(others: { id: string; why: string }[]): void {
     process.stderr.write(
       `left out: ${left.length > 5 ? `${left.length} scenarios` : left.map(({ id }) => id).join(', ')}, ${why}\n`,
     )
+}
+
+function printWarnings({ described: target }: OpenTarget, scenarios: CatalogueEntry[]): void {
+  const needs = scenarios.flatMap(scenario => scenario.needs)
+  for (const warning of systemOf(target).warnings?.(target, needs) ?? []) process.stderr.write(`warning: ${warning}\n`)
 }
 
 export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & ScenarioSelection

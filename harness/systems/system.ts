@@ -139,6 +139,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   described(target: T): string
   /** for `--plan`: what its observers change on the cluster, and how that is undone */
   plannedChanges?(target: T): string[]
+  /** printed before scenarios with these needs run: what the target file omits, and a right verdict may depend on */
+  warnings?(target: T, needs: Scenario['needs']): string[]
   /** absent if its logs are not read */
   log?(target: T): ProductLog
   /** the labels that its readings look for */

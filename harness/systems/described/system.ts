@@ -16,6 +16,7 @@ import { productLog } from './logs.ts'
 import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
 import { presentation } from './presentation.ts'
 import { slowProbes } from './probes.ts'
+import { leaderOverlapWarnings } from './quorum/leader-overlap.ts'
 import { readings } from './readings.ts'
 import { writerOf } from './registers/writer.ts'
 import { healthWithReplication } from './replication/expectation.ts'
@@ -47,6 +48,7 @@ export const described = systemWith<Described, DescribedTarget>({
   described: ({ nodes, doors: endpoints }) =>
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
   plannedChanges,
+  warnings: (target, needs) => (needs.includes('packet-filter') ? leaderOverlapWarnings(target) : []),
   mayFence: true,
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
   calibrate,

@@ -8,6 +8,7 @@ import type { Feature } from '../feature.ts'
 import { command } from '../field-schemas.ts'
 import { addGuarantees } from '../guarantees-topic.ts'
 import type { DescribedTarget } from '../target.ts'
+import { leaderOverlapTrials } from './leader-overlap.ts'
 import { noWriteWithoutQuorum } from './no-write-without-quorum.ts'
 import { partitionAtPeersKind } from './partition-at-peers.ts'
 import { isEmptyNode, wipeNodeKind } from './wipe-node.ts'
@@ -66,7 +67,10 @@ export const quorum: Feature = {
     { name: 'all-members', about: 'lost quorum returns only with all members, as in Galera', ask: waitForAllMembers },
     { name: 'empty-disk', about: 'a standby that rejoins without its data', ask: askWipe },
   ],
-  trials: ({ onNodes }) => (onNodes.isEmpty === undefined ? [] : [{ key: 'onNodes.isEmpty', see: everyNodeHasData }]),
+  trials: target => [
+    ...(target.onNodes.isEmpty === undefined ? [] : [{ key: 'onNodes.isEmpty', see: everyNodeHasData } as const]),
+    ...leaderOverlapTrials(target),
+  ],
 
   noted: ({ quorumReturnsWith }) => ({ ...(quorumReturnsWith && { quorumReturnsWith }) }),
 
