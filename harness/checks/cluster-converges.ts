@@ -5,13 +5,15 @@ import type { Tolerance } from '../tolerance.ts'
 import { evidenceOf, memoized, targetNodes } from './analysis/evidence.ts'
 import { ended, isUnsettled } from './analysis/faults.ts'
 import { conclude, finding, type Finding } from './analysis/findings.ts'
-import { healthBy, stableMs, type HealthFacts, type Witness } from './analysis/health.ts'
+import { briefFailuresOf, healthBy, stableMs, type HealthFacts, type Witness } from './analysis/health.ts'
 import { afterHeal, timelineOf } from './analysis/phases.ts'
 import { watchedTooBriefly } from './analysis/recovery.ts'
+import type { Sample } from './analysis/samples.ts'
 import { limitOf, margin, missingLimit } from './analysis/say.ts'
 import { during } from './analysis/sorted.ts'
 import { judgeTransition } from './analysis/transitions.ts'
 import { watchOf, type TimeWindow } from './analysis/watch.ts'
+import { briefEndpointFailure, restartToRejoin } from './tolerances/rejoining.ts'
 
 export type { HealthSample, Witness } from './analysis/health.ts'
 
@@ -56,7 +58,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
     title: 'Cluster recovers',
     statement: facts.statement,
     bounds: ['convergenceMs', 'recoveryWatchMs'],
-    tolerances: [earlyFault],
+    tolerances: [earlyFault, restartToRejoin, briefEndpointFailure],
     applies,
     measure: view => (applies(view) ? { convergences: convergencesIn(view) } : {}),
     judge(view) {
@@ -67,9 +69,15 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
       const due = recoveries.filter(({ isDue }) => isDue)
       const slowest = Math.max(0, ...due.flatMap(({ tookMs }) => tookMs ?? []))
       const heals = due.length === 1 ? 'the heal' : `each of ${due.length} heals`
+      const recovered = recoveries.map(({ window: { from, to }, tookMs = Infinity }) => ({ from: from + tookMs, to }))
+      const isRecovered = ({ t, end }: Sample): boolean => recovered.some(({ from, to }) => t >= from && end <= to)
       return conclude({
         broken: recoveries.flatMap(({ broken }) => broken),
-        tolerated: [recoveries.some(({ isDue, missing }) => !isDue && missing.length > 0) && earlyFault],
+        tolerated: [
+          recoveries.some(({ isDue, missing }) => !isDue && missing.length > 0) && earlyFault,
+          recoveries.some(({ hasRestarted }) => hasRestarted) && restartToRejoin,
+          others.flatMap(briefFailuresOf).some(isRecovered) && briefEndpointFailure,
+        ],
         missing: [
           ...odd,
           ...watchedTooBriefly(view),

@@ -3,35 +3,11 @@ import { describe, expect, test } from 'vitest'
 import type { ScenarioView } from '../../harness/check.ts'
 import { timelineOf } from '../../harness/checks/analysis/phases.ts'
 import { viewsAgree } from '../../harness/checks/views-agree.ts'
-import type { HistoryEvent, RunEvent } from '../../harness/history/history.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { rebooted } from '../systems/described/fenced.ts'
-import { hit, nodes, viewWith } from '../systems/described/replicated.ts'
-import { sample, sampleSeries } from './literal.ts'
+import { hit } from '../systems/described/replicated.ts'
 import { within, type Period } from './primaries.ts'
-
-/** What a node says instead of its usual answer; text is the probe's error. */
-type Change = [node: string, says: object | string, ...Period[]]
-const sick = { whole: false }
-const rejoins: Change = ['a', sick, [20, 24]]
-
-function story(changes: Change[], more: HistoryEvent[] = [], target: Partial<RunEvent['target']> = {}): ScenarioView {
-  const all: Change[] = [['a', 'unreachable', [10, 20]], ...changes]
-  const words = nodes.flatMap(node =>
-    sampleSeries(0, 100, 1000, t => {
-      const says = all.find(([who, , ...periods]) => who === node && within(t, ...periods))?.[1]
-      if (typeof says === 'string') return sample(t, 'word', undefined, { node, error: says })
-      return sample(
-        t,
-        'word',
-        { holds: t < 10 ? node === 'a' : t >= 13 && node === 'b', whole: true, ...says },
-        { node },
-      )
-    }),
-  )
-  const view = viewWith({ viewsAgreeMs: 60_000 }, hit(10, 20, 'a', 'isolate'), words, more)
-  return { ...view, run: { ...view.run!, target: { ...view.run!.target, ...target } } }
-}
+import { rejoins, sick, story, type Change } from './rejoining.ts'
 
 const phases = (view: ScenarioView, node?: string): string =>
   timelineOf(view, node)

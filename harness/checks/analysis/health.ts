@@ -181,18 +181,28 @@ function together<T>(readings: Map<string, ProbeReading<T>[]>, facts: HealthFact
 }
 
 /** An endpoint is down if it fails for this long. The checks of clients judge single failed requests. */
-const downMs = 1000
+export const downMs = 1000
 
-function sourcesIn({ objections, endpoint }: Witness): Sample[][] {
-  return [...Map.groupBy(objections, ({ source }) => source).values()].map(own => {
-    const samples: Sample[] = own
-      .map(one => ({ ...sampleOf(one, one.why), timedOut: one.timedOut }))
-      .sort((a, b) => a.t - b.t)
-    const brief = new Set(
-      runsOf(samples, 'bad').flatMap(run => (endpoint && run.to - run.from < downMs ? run.samples : [])),
-    )
+/** An endpoint's failed requests that are too brief to count as bad health. */
+export function briefFailuresOf(witness: Witness): Sample[] {
+  return witness.endpoint ? samplesIn(witness).flatMap(briefIn) : []
+}
+
+function sourcesIn(witness: Witness): Sample[][] {
+  return samplesIn(witness).map(samples => {
+    const brief = new Set(witness.endpoint ? briefIn(samples) : [])
     return samples.filter(sample => !brief.has(sample))
   })
+}
+
+function samplesIn({ objections }: Witness): Sample[][] {
+  return [...Map.groupBy(objections, ({ source }) => source).values()].map(own =>
+    own.map(one => ({ ...sampleOf(one, one.why), timedOut: one.timedOut })).sort((a, b) => a.t - b.t),
+  )
+}
+
+function briefIn(samples: Sample[]): Sample[] {
+  return runsOf(samples, 'bad').flatMap(run => (run.to - run.from < downMs ? run.samples : []))
 }
 
 const isGood = ({ state }: Sample): boolean => state === 'good'

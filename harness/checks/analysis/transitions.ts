@@ -25,6 +25,8 @@ export interface JudgedTransition {
   missing: Finding[]
   /** until the state was seen; absent if it never was */
   tookMs?: number
+  /** the state would have been reached earlier, but a returning node restarted */
+  hasRestarted?: boolean
 }
 
 export function judgeTransition(
@@ -67,7 +69,8 @@ export function judgeTransition(
   const watchMs = to === evidenceOf(view).last ? limitOf(view, 'recoveryWatchMs')?.limit : undefined
   if (watchMs && lastBad && watchOf(view).to - lastBad.t < Math.min(stableMs, watchMs))
     missing.push(finding(`${firstSeen}, too late in the watch to tell whether it lasts`, reached))
-  return { broken, missing, tookMs: reached - from }
+  const hasRestarted = recoveryIn(health, { ...window, booted: window.returning }) !== reached
+  return { broken, missing, tookMs: reached - from, hasRestarted }
 }
 
 function sayRelapse(view: ScenarioView, expected: string, reached: number, relapses: SampleRun[]): Finding[] {

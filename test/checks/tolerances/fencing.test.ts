@@ -55,7 +55,7 @@ test('without a health check, a node may be fenced up to 30 s after its own faul
   const fenced = (node: string, after: number): string[] =>
     outcome(noHealthyNodeFenced.judge(cluster({}, isolated, rebooted(node, after, after + 0.1), boots)))
   expect(fenced('n1', 39)).toEqual(['pass'])
-  expect(fenced('n1', 69.8)).toEqual(['pass'])
+  expect(fenced('n1', 69.8)).toEqual(['pass', 'fencing-after-heal'])
   expect(fenced('n1', 70.2)).toEqual(['fail'])
   expect(fenced('n3', 41)).toEqual(['fail'])
 })

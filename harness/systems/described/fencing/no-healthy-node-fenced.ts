@@ -1,10 +1,11 @@
 // A node is powered off or rebooted only if a fault gave the cluster a reason.
 import type { ScenarioView } from '../../../check.ts'
-import { named, sinceFault } from '../../../checks/analysis/faults.ts'
+import { ended, named, sinceFault } from '../../../checks/analysis/faults.ts'
 import { faultsBefore, fencingsOf, sayFencing, type Fencing } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import { timelineOf } from '../../../checks/analysis/phases.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
+import { lateFencing } from '../../../checks/tolerances/rejoining.ts'
 import { unknownBoots } from './boots.ts'
 
 const sawFencing = (view: ScenarioView): boolean => fencingsOf(view).length > 0
@@ -14,6 +15,7 @@ export const noHealthyNodeFenced: ReactiveCheck = {
   title: 'No healthy node goes down',
   statement: 'A node is powered off or rebooted only if a fault hit it or left it without a majority.',
   bounds: [],
+  tolerances: [lateFencing],
   needs: ['fencing'],
   optIn: 'fencing',
   applies: sawFencing,
@@ -32,6 +34,7 @@ export const noHealthyNodeFenced: ReactiveCheck = {
             fencing.by,
           ),
         ),
+      tolerated: [explained.some(({ after, cause }) => after > ended(cause)) && lateFencing],
       missing: unknownBoots(view),
       seen: () =>
         finding(

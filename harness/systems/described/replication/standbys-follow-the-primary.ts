@@ -16,6 +16,7 @@ import { confirmedBad, roundsOf, sampleOf, takenIn } from '../../../checks/analy
 import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
 import { judgeTransition, type JudgedTransition, type TransitionRule } from '../../../checks/analysis/transitions.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
+import { restartToRejoin } from '../../../checks/tolerances/rejoining.ts'
 import { wordsOf } from '../checks/readings.ts'
 import { expectedGapMs } from '../sampler/pace.ts'
 import {
@@ -39,6 +40,7 @@ export const standbysFollowThePrimary: Check = {
     'Before the first fault and after each failover or recovery, every standby replicates from the current primary, ' +
     'and the primary from nobody.',
   bounds: ['convergenceMs'],
+  tolerances: [restartToRejoin],
   needs: ['upstream'],
   optIn: 'upstream',
   applies: () => false,
@@ -71,6 +73,7 @@ export const standbysFollowThePrimary: Check = {
     )
     return conclude({
       broken: judged.flatMap(({ broken }) => broken),
+      tolerated: [judged.some(({ hasRestarted }) => hasRestarted) && restartToRejoin],
       missing: [
         ...upstreamsOf(view).odd,
         ...judged.flatMap(({ missing, isDue }) => (isDue ? missing : [])),
@@ -176,10 +179,8 @@ function judgeTerms(
     ...rule,
     since: 'the change of primary',
   })
-  return {
-    ...next,
-    broken: [...judgeTransition(view, health, { ...window, to: handover.end }, rule).broken, ...next.broken],
-  }
+  const { broken, hasRestarted } = judgeTransition(view, health, { ...window, to: handover.end }, rule)
+  return { ...next, broken: [...broken, ...next.broken], hasRestarted: hasRestarted || next.hasRestarted }
 }
 
 function unseen(when: string, why = "it needs one primary, and every node's answer"): JudgedTransition {
