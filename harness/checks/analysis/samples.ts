@@ -62,14 +62,18 @@ const repeated = { times: 3, withinMs: 60_000 }
 /** The runs of bad samples that count: the next answer was bad too, or lone ones keep coming. */
 export function confirmedBad(samples: readonly Sample[]): SampleRun[] {
   const runs = runsOf(samples, 'bad')
-  const lone = runs.filter(run => run.samples.length === 1)
-  const recurring = new Set(
-    lone.flatMap(({ from }, index) => {
-      const next = lone.slice(index, index + repeated.times).filter(({ to }) => to - from <= repeated.withinMs)
+  const recurring = recurringAmong(runs.filter(run => run.samples.length === 1))
+  return runs.filter(run => run.samples.length > 1 || recurring.has(run))
+}
+
+/** The brief failures that come too often to be chance. */
+export function recurringAmong<T extends TimeWindow>(brief: readonly T[]): Set<T> {
+  return new Set(
+    brief.flatMap(({ from }, index) => {
+      const next = brief.slice(index, index + repeated.times).filter(({ to }) => to - from <= repeated.withinMs)
       return next.length === repeated.times ? next : []
     }),
   )
-  return runs.filter(run => run.samples.length > 1 || recurring.has(run))
 }
 
 /** The first run of good samples that lasts `forMs`, or that no bad sample follows. */

@@ -51,3 +51,11 @@ test.each([
   expect(at(40.5)).toEqual(['pass'])
   expect(at(50)).toEqual(['fail'])
 })
+
+test('after the recovery, an endpoint may not lose an attempt three times in a minute', () => {
+  const failsAt = (...times: number[]): string[] =>
+    applied(judge(endpointsStayRegistered, 'registration', { at: 'expc01' }, seconds => times.includes(seconds) && {}))
+  expect(failsAt(57, 90, 117.5)).toEqual(['pass', 'one-failed-sip-attempt'])
+  expect(failsAt(36, 37, 38)).toEqual(['pass', 'one-failed-sip-attempt'])
+  expect(failsAt(57, 90, 116)[0]).toBe('fail')
+})

@@ -9,7 +9,9 @@ import {
   type ProbeReading,
 } from '../../../checks/analysis/evidence.ts'
 import { sinceFault } from '../../../checks/analysis/faults.ts'
-import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts'
+import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
+import { phaseAt } from '../../../checks/analysis/phases.ts'
+import { recurringAmong } from '../../../checks/analysis/samples.ts'
 import { atTime, limitOf, fromTo, margin, missingLimit } from '../../../checks/analysis/say.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
@@ -20,7 +22,9 @@ const oneLostMs = 7500
 
 const oneFailedAttempt: Tolerance = {
   name: 'one-failed-sip-attempt',
-  allows: `a SIP endpoint that is not served for at most ${sayMs(oneLostMs)}, with no fault to explain it`,
+  allows:
+    `a SIP endpoint that is not served for at most ${sayMs(oneLostMs)}, with no fault to explain it; ` +
+    'after the recovery, at most twice in a minute',
   reason: 'Networks lose packets, and one unanswered attempt plus the pause before the next takes that long.',
 }
 
@@ -89,9 +93,10 @@ function served({
       const isExplained = ({ from, to }: Gap): boolean => done.some(t => t <= to && from - t <= appliedLimit.limit)
       const overMs = (gap: Gap): number =>
         gap.to - gap.from - (isExplained(gap) ? appliedLimit.limit : Math.min(appliedLimit.limit, oneLostMs))
+      const isTolerated = (gap: Gap): boolean => !isExplained(gap) && overMs(gap) <= 0
       const losses = forgotten(view)
       return conclude({
-        tolerated: [gaps.some(gap => !isExplained(gap) && overMs(gap) <= 0) && oneFailedAttempt],
+        tolerated: [gaps.some(isTolerated) && oneFailedAttempt],
         broken: [
           ...losses
             .filter(({ by, since, t }) => isUntouched(view, by, since, t))
@@ -110,6 +115,7 @@ function served({
               const unserved = finding(`expected every SIP endpoint to be served within ${limit}; ${said(gap)}`, from)
               return closed ? tooLate({ byMs: overMs(gap), from, to }, unserved) : unserved
             }),
+          ...seen.flatMap(activity => keepsFailing(view, gapsOf(activity).filter(isTolerated))),
         ],
         missing: seen
           .filter(({ readings }) => readings.length === 0)
@@ -124,6 +130,21 @@ function served({
       })
     },
   }
+}
+
+/** A recovered cluster that fails one activity again and again is not just losing packets. */
+function keepsFailing(view: ScenarioView, brief: Gap[]): Finding[] {
+  const gaps = [...recurringAmong(brief.filter(({ from }) => phaseAt(view, from).name === 'recovered'))]
+  if (!gaps[0]) return []
+  const { what, from } = gaps[0]
+  const to = Math.max(...gaps.map(gap => gap.to))
+  const found = finding(
+    `expected every SIP endpoint to be served after the recovery; ${what.caller} failed to ${what.action} ` +
+      `${gaps.length} times ${fromTo(from, to)} (${sinceFault(view, from)})`,
+    from,
+    to,
+  )
+  return [tooLate({ byMs: Math.min(...gaps.map(gap => gap.to - gap.from)), from, to }, found)]
 }
 
 /**
