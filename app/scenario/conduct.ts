@@ -133,7 +133,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   await noteProductVersions(session, signal)
   const { promises: checks, bounds: limits } = announce(scenario, session, performance.now() - asked)
   history.append(...(session.calibrated?.samples ?? []).map(sample => ({ type: 'sample' as const, ...sample })))
-  const decisive = { checks, expected: context.expectedFailures }
+  const decisive = { checks, expected: context.expectedFailures, destroys: scenario.destroys }
   using baseline = new Baseline(session)
 
   const troubles: string[] = []
@@ -157,7 +157,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     power,
     promises: checks,
     snapshots: stateSnapshotsFor(scenario, session),
-    historyStart: before,
+    live,
     limit,
     found: known ? undefined : session.readInPeace,
   })

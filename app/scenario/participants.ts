@@ -1,6 +1,6 @@
 // Everything that runs alongside a scenario: probes, clients, recorders and before/after comparisons. They start in the
 // order of the list and stop in reverse.
-import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
+import { scenariosOf } from '../../harness/check.ts'
 import { listsAreCurrent } from '../../harness/checks/lists-are-current.ts'
 import { serviceClockIsRight } from '../../harness/checks/service-clock-is-right.ts'
 import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
@@ -29,6 +29,7 @@ import { compareConfiguration, dropConfiguration, noteConfiguration } from './co
 import { noteUnreadable, type Degraded, type StateSnapshots } from './state-snapshots.ts'
 import { noKeptConnectionHangs } from './kept-connections.ts'
 import type { Leftovers } from './leftovers.ts'
+import type { LiveView } from './live-view.ts'
 import type { Losses } from './losses.ts'
 import type { ReadingFound } from './readings.ts'
 import type { Session } from './session.ts'
@@ -62,8 +63,7 @@ interface Around {
   /** the checks that judge the scenario on this target */
   promises: string[]
   snapshots: StateSnapshots
-  /** where the scenario begins in the history file */
-  historyStart: number
+  live: LiveView
   /** the scenario's time limit */
   limit: Deadline
   /** readings just taken of the healthy cluster, if any */
@@ -205,17 +205,8 @@ function probes({ session: { system, context, history }, facts }: Around): Parti
   }
 }
 
-function survivors({
-  session,
-  clients,
-  losses,
-  snapshots,
-  historyStart,
-  limit,
-  promises: checks,
-}: Around): Participant {
+function survivors({ session, clients, losses, snapshots, live, limit, promises: checks }: Around): Participant {
   const { system, context } = session
-  const views = (): ScenarioView[] => scenariosOf(readHistory(context.historyPath, { after: historyStart })).slice(-1)
   const readWithout = new Set<string>()
   return {
     begins: '',
@@ -227,12 +218,12 @@ function survivors({
         await snapshots.during(degraded, signal)
       }
       losses.beforeHeal = async lost => {
-        if (checks.includes(survivorsAnswer.name)) for (const view of views()) await read(afterLoss(view, system, lost))
+        if (checks.includes(survivorsAnswer.name)) await read(afterLoss(live.read(), system, lost))
         if (checks.includes(listsAreCurrent.name)) await readRecords(clients.load, session, signal)
       }
       if (!checks.includes(showsTheSameAsBefore.name) || context.without.includes(survivorsAnswer.name)) return
       losses.beforeAnyHeal.push(async () => {
-        const [degraded] = views().map(view => afterFailover(view, system))
+        const degraded = afterFailover(live.read(), system)
         if (degraded && !readWithout.has(String(degraded.faulted))) await read(degraded)
       })
     },

@@ -4,6 +4,7 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { faultsOf } from '../../harness/checks/analysis/faults.ts'
 import { phaseAt } from '../../harness/checks/analysis/phases.ts'
+import type { Scenario } from '../../harness/scenario.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { longestMs } from '../../harness/time/duration.ts'
 import type { LiveView } from './live-view.ts'
@@ -33,6 +34,8 @@ export interface Decisive {
   checks: readonly string[]
   /** those that a planted defect is meant to fail: its run goes on until they have */
   expected?: readonly string[] | undefined
+  /** A scenario that dismantles the cluster is never ended halfway, because no heal would rebuild it. */
+  destroys?: Scenario['destroys']
 }
 
 /** Resolves once an invariant is broken, and still is a little later. */
@@ -50,7 +53,9 @@ export function failureSoFar(view: ScenarioView, decisive: Decisive): Foregone |
   return failureAmong([...invariants, ...transitions, ...asserted], view, decisive)
 }
 
-function failureAmong(names: string[], view: ScenarioView, { checks, expected = [] }: Decisive): Foregone | undefined {
+function failureAmong(names: string[], view: ScenarioView, decisive: Decisive): Foregone | undefined {
+  const { checks, expected = [], destroys } = decisive
+  if (destroys) return undefined
   // A fault that is aborted while it is being injected would never be proven.
   if (faultsOf(view).some(({ phases }) => phases.proven === undefined)) return undefined
   const judged = checks.filter(check => names.includes(check))

@@ -21,6 +21,13 @@ test.for<[string, Script, string[], Foregone | undefined]>([
   expect(await Promise.race([brokenInvariant(live, { checks, expected }, signal), at(20)])).toEqual(failure)
 })
 
+test('a scenario that has dismantled the cluster goes on to rebuild it', async () => {
+  const { live, signal, fault, at } = scriptedRun({ 0: 'Pss', 8: 'PPs' })
+  await fault('n1', 'cut-apart', 5)
+  const broken = brokenInvariant(live, { checks, destroys: 'for a while' }, signal)
+  expect(await Promise.race([broken, at(20)])).toBeUndefined()
+})
+
 test('a failed assertion prevents the next fault, but not the first', async () => {
   const { live, session, fault, at } = scriptedRun({ 0: 'Pss' })
   await at(2)
