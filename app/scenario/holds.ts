@@ -34,27 +34,33 @@ export class Holds {
   of(lease: Lease, over: AbortSignal): Lease {
     return overriding(lease, {
       heal: async () => {
-        const { outageMs: capMs = longestMs } = this.#session.context.target.bounds
-        // All parts of a partition share one wait, and nothing may prevent the heal.
-        await (this.#serving ??= this.#live
-          .until(view => !isPartlyServed(view), { capMs, signal: over })
-          .catch(() => false))
-        this.#serving = undefined
+        await this.#untilFullyServed(over)
         await lease.heal()
       },
-      hold: async (length, signal, { until } = {}) => {
-        if (until === undefined) return lease.hold(length, signal)
-        const { outageMs = 0 } = this.#session.context.target.bounds
-        const capMs = Math.min(outageMs, longestMs)
-        await this.#hold(lease, milliseconds(length), view => this.#isDealtWith(view), signal)
-        // A heal would end the outage within its limit, although the cluster might never have.
-        if (outageMs > milliseconds(length)) await this.#hold(lease, outageMs, view => !isStuck(view), signal)
-        if (capMs <= milliseconds(length) || !isUnnoticed(this.#live.read())) return
-        await this.#hold(lease, capMs, view => !isUnnoticed(view), signal)
-        if (!isUnnoticed(this.#live.read()))
-          await this.#live.until(view => this.#isDealtWith(view), { capMs: milliseconds(length), signal })
-      },
+      hold: (length, signal, { until } = {}) =>
+        until ? this.#untilFailover(lease, milliseconds(length), signal) : lease.hold(length, signal),
     })
+  }
+
+  /** All parts of a partition share one wait. It never rejects, because nothing may prevent the heal. */
+  async #untilFullyServed(signal: AbortSignal): Promise<void> {
+    const { outageMs: capMs = longestMs } = this.#session.context.target.bounds
+    this.#serving ??= this.#live.until(view => !isPartlyServed(view), { capMs, signal }).catch(() => false)
+    await this.#serving
+    this.#serving = undefined
+  }
+
+  async #untilFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
+    const { outageMs = 0 } = this.#session.context.target.bounds
+    const isDealtWith = (view: ScenarioView): boolean => this.#isDealtWith(view)
+    await this.#hold(lease, lengthMs, isDealtWith, signal)
+    // A heal would end the outage within its limit, although the cluster might never have.
+    if (outageMs > lengthMs) await this.#hold(lease, outageMs, view => !isStuck(view), signal)
+    // A cluster that notices the fault late gets the whole length again for its failover.
+    const noticeMs = Math.min(outageMs, longestMs)
+    if (noticeMs <= lengthMs || !isUnnoticed(this.#live.read())) return
+    await this.#hold(lease, noticeMs, view => !isUnnoticed(view), signal)
+    if (!isUnnoticed(this.#live.read())) await this.#live.until(isDealtWith, { capMs: lengthMs, signal })
   }
 
   async #hold(lease: Lease, ms: number, shows: (view: ScenarioView) => boolean, signal: AbortSignal): Promise<void> {

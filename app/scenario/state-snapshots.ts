@@ -1,5 +1,4 @@
 // Reads a system's table in each phase of a scenario and writes it to the history. A bad entry is read again.
-import { createHmac, randomBytes } from 'node:crypto'
 import { differencesIn, idOf, type StateSnapshot } from '../../harness/checks/analysis/snapshots.ts'
 import { sameWithin, showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
 import { survivorProbe } from '../../harness/checks/survivors-answer.ts'
@@ -15,6 +14,7 @@ import type { Duration } from '../../harness/time/duration.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
 import { readAll, type ReadingFound } from './readings.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
+import { sealed } from './sealed.ts'
 import type { Session } from './session.ts'
 
 type Entry = Pick<Reading, 'name' | 'called' | 'node' | 'sameDuringLoss' | 'listsTestData'>
@@ -241,29 +241,6 @@ function isCompared({ name, factless }: Reading, { context, readInPeace = [] }: 
   const watched = context.target.unwatched?.[name] === undefined
   return watched || readInPeace.some(({ reading, facts }) => reading === name && facts)
 }
-
-/** Replaces secrets by digests, which can be compared but not read. */
-function sealed(facts: Record<string, string>): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(facts).map(([name, value]) => [
-      name,
-      secret.test(name) && value !== ''
-        ? seal(value)
-        : value.replaceAll(secretField, (_, field: string, said: string) => `${field}: ${seal(said)}`),
-    ]),
-  )
-}
-
-const key = randomBytes(32)
-
-function seal(value: string): string {
-  return `secret ${createHmac('sha256', key).update(value).digest('hex').slice(0, 8)}`
-}
-
-const words = 'passw|passphrase|secret|private key|token|credential|community'
-const secret = new RegExp(words, 'i')
-/** In an entry of a list: `Name: B, Authentication Password: …, Port: 5061` */
-const secretField = new RegExp(String.raw`([^,:\n]*(?:${words})[^,:\n]*): (.+?)(?=, [^,:\n]+: |$)`, 'gim')
 
 /** What may differ: the system's volatile facts, the scenario's own changes, and this run's test data. */
 export function mayDifferIn(
