@@ -51,11 +51,12 @@ export class Holds {
   }
 
   async #untilFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { outageMs = 0 } = this.#session.context.target.bounds
+    const { outageMs = 0, writeStallMs = 0 } = this.#session.context.target.bounds
     const isDealtWith = (view: ScenarioView): boolean => this.#isDealtWith(view)
     await this.#hold(lease, lengthMs, isDealtWith, signal)
-    // A heal would end the outage within its limit, although the cluster might never have.
-    if (outageMs > lengthMs) await this.#hold(lease, outageMs, view => !isStuck(view), signal)
+    // A heal would end the outage or the write stall within its limit, although the cluster might never have.
+    const limitMs = Math.max(outageMs, writeStallMs)
+    if (limitMs > lengthMs) await this.#hold(lease, limitMs, view => !isStuck(view), signal)
     // A cluster that notices the fault late gets the whole length again for its failover.
     const noticeMs = Math.min(outageMs, longestMs)
     if (noticeMs <= lengthMs || !isUnnoticed(this.#live.read())) return

@@ -1,7 +1,7 @@
 // A hold ends when the history shows a complete failover, and otherwise lasts its full length.
 import { beforeEach, expect, test } from 'vitest'
 import { Holds } from '../../../app/scenario/holds.ts'
-import type { Effect } from '../../../harness/history/history.ts'
+import type { Effect, LimitValues } from '../../../harness/history/history.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
 import { milliseconds } from '../../../harness/time/duration.ts'
 import { acks } from '../../checks/literal.ts'
@@ -37,11 +37,14 @@ test.for<[string, Effect, Script, number]>([
   expect(await endOfHold(effect, script, { until: 'failover' })).toBeOneOf([second, second + 1])
 })
 
-test('a hang that stops the writes lasts until the outage limit, so that the heal cannot make it pass', async () => {
-  const run = scriptedRun({ 0: 'Pss' }, { bounds: { outageMs: 50_000 } })
-  run.session.history.append(...acks(0.1, 4))
-  expect(await endIn(run, 'hurt', { until: 'failover' })).toBe(55)
-})
+test.for<LimitValues>([{ outageMs: 50_000 }, { outageMs: 40_000, writeStallMs: 50_000 }, { writeStallMs: 50_000 }])(
+  'a hang that stops the writes outlasts %o, so that the heal cannot make it pass',
+  async bounds => {
+    const run = scriptedRun({ 0: 'Pss' }, { bounds })
+    run.session.history.append(...acks(0.1, 4))
+    expect(await endIn(run, 'hurt', { until: 'failover' })).toBe(55)
+  },
+)
 
 test('a plain hold keeps its length', async () => {
   expect(await endOfHold('off', { 6: '-ss', 8: '-Ps' })).toBe(35)
