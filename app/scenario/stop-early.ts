@@ -15,7 +15,7 @@ export class Foregone extends Error {
   override name = 'Foregone'
 
   static by(check: string): Foregone {
-    return new Foregone(`${check} has failed, so the scenario stops early`)
+    return new Foregone(`${check} had already failed`)
   }
 }
 

@@ -1,20 +1,19 @@
 // What a run prints when it ends: the verdict with its scope, the reasons, the figures, and where the report is.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { cutAtWord } from '../../harness/text/gist.ts'
-import { sayMs } from '../../harness/time/duration.ts'
 import type { Glossary } from '../glossary.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending, ScenarioEnd } from '../run-file.ts'
-import { count, inShort, sayFirst } from '../say.ts'
+import { count, inShort } from '../say.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
-import { notCheckedTitle, sayScope, type Scope } from '../verdict/scope.ts'
+import { sayScope } from '../verdict/scope.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
 import { figureLines } from './figure-lines.ts'
-import { logQuotesOf } from './log-quotes.ts'
+import { LogQuotes } from './log-quotes.ts'
 import { atMost, findingIn, reasonLines } from './reason-lines.ts'
+import { noteLines } from './scope-lines.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -40,7 +39,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   ]
   const links = [...reportLines(runDir, run), ...(passed || run.again === undefined ? [] : [`rerun   ${run.again}`])]
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
-  const why = whyLines(run, { room, quotes: glossary ? quoteLines(runDir, run, glossary) : [] })
+  const why = whyLines(run, room, glossary && new LogQuotes(runDir, run, glossary))
   const notes = passed ? noteLines(run.scope, room) : []
   return [...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n')
 }
@@ -90,69 +89,28 @@ function plantedLine({ planted = [] }: JudgedRun): string[] {
 }
 
 /** The reasons of the run as a whole, then those of each scenario that did not pass. */
-function whyLines({ verdict, reasons, scenarios }: RunVerdict, options: { room: number; quotes: string[] }): string[] {
-  const fitted = (ending: Ending, all: Reason[]): string[] =>
-    ending === 'fail' ? atMost(options.room, reasonLines(all, options)) : reasonLines(all, options)
-  const ofRun = fitted(
-    verdict,
-    reasons.filter(({ scenario }) => scenario === undefined),
-  )
-  if (scenarios.length === 1) return ofRun
+function whyLines({ verdict, reasons, scenarios }: RunVerdict, room: number, logs: LogQuotes | undefined): string[] {
+  const linesOf = (ending: Ending, all: Reason[], scenario?: string): string[] => {
+    const finding = findingIn(all)
+    const quotes = logs && finding && scenario !== undefined ? logs.about(scenario, finding.check) : []
+    const lines = reasonLines(all, { room, quotes })
+    return ending === 'fail' ? atMost(room, lines) : lines
+  }
+  const ofRun = reasons.filter(({ scenario }) => scenario === undefined)
+  if (scenarios.length === 1) return linesOf(verdict, ofRun, scenarios[0]?.id)
   return [
-    ...ofRun,
+    ...linesOf(verdict, ofRun),
     ...scenarios
       .filter(scenario => scenario.verdict !== 'pass')
       .flatMap(scenario => [
         `${words[scenario.verdict]}  ${titleOf(scenario)}`,
-        ...fitted(scenario.verdict, reasonsOf(scenario)).map(indented),
+        ...linesOf(scenario.verdict, reasonsOf(scenario), scenario.id).map(indented),
       ]),
   ]
 }
 
-function quoteLines(runDir: string, { reasons, scenarios, takes }: JudgedRun, glossary: Glossary): string[] {
-  const [only, ...more] = scenarios
-  const finding = findingIn(reasons)
-  if (!finding || !only || more.length > 0) return []
-  return logQuotesOf(join(runDir, takes?.[only.id] ?? '.'), finding.check, glossary).map(
-    ({ t, node, text }) => `${node} logged at ${sayMs(t)}: ${cutAtWord(text, 200)}`,
-  )
-}
-
-/** How a pass is weaker than it looks. The remedy that ends a note in parentheses is left to the report. */
-function noteLines({ caveats }: Scope, room: number): string[] {
-  const shown = caveats.slice(0, Math.max(1, room)).map(caveat => oneLine(caveat.replace(/ \([^()]*`[^()]*\)$/, '')))
-  const more = rest(caveats.length - shown.length, 'note')
-  return shown.map((note, index) => [`note: ${note}`, ...(index === shown.length - 1 ? more : [])].join('; '))
-}
-
 function indented(line: string): string {
   return `  ${line}`
-}
-
-function rest(number: number, thing: string): string[] {
-  return number > 0 ? [`and ${count(number, `more ${thing}`)}, in the report`] : []
-}
-
-const shownGroups = 6
-
-/** What the verdict does not cover. No limit is suggested: only the user knows which outage is acceptable. */
-export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope): string[] {
-  const groups = [...Map.groupBy(notChecked, ({ why }) => why)]
-  return [
-    ...groups
-      .slice(0, shownGroups)
-      .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${why})`),
-    ...rest(groups.length - shownGroups, 'reason').map(more => `not checked: ${more}`),
-    ...(noLimit.length > 0
-      ? [
-          'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
-        ]
-      : []),
-    ...caveats.map(caveat => `note: ${caveat}`),
-    ...(tolerances.length > 0
-      ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')} (see \`haywire list\`)`]
-      : []),
-  ].map(oneLine)
 }
 
 /** More reports than this are found through the links of the first. */

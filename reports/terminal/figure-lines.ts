@@ -16,14 +16,20 @@ export function figureLines(run: RunVerdict): string[] {
 function sayLongestOutage({ outages, sightings }: RunVerdict): string {
   const [outage] = outages.toSorted((a, b) => b.ms - a.ms)
   if (!outage) return ''
-  const { id, fault, node, alsoFaults = [], ms, errorMs, boundMs } = outage
+  const { id, ms, errorMs, boundMs } = outage
   const which = outages.length > 1 ? `longest of ${outages.length} outages` : 'outage'
-  const others = alsoFaults.length > 0 ? ` and ${count(alsoFaults.length, 'simultaneous fault')}` : ''
   const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
   const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
-  const after = `after ${fault} on ${node}${others}${sayCounted(outage)}`
+  const after = `after ${sayFaults(outage)}${sayCounted(outage)}`
   const length = outage.endedByHeal ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)
   return `${which}: ${length} ${after}${limit}${breakdown && `; ${breakdown}`}`
+}
+
+/** A partition is injected as one `isolate` on each node, but to the reader it is one fault. */
+function sayFaults({ fault, node, alsoFaults = [] }: RunVerdict['outages'][number]): string {
+  if (alsoFaults.length === 0) return `${fault} on ${node}`
+  if (fault === 'isolate') return `a partition involving ${node}`
+  return `${fault} on ${node} and ${count(alsoFaults.length, 'simultaneous fault')}`
 }
 
 /** "None lost" would contradict a check of data loss that did not pass for another reason. */

@@ -27,7 +27,8 @@ export class Progress {
     const pace = (this.#since - this.#began + current) / (sum(done) + current)
     const leftMs = Math.max(0, current * pace - (t - this.#since)) + sum(later) * pace
     const left = leftMs > 0 ? `about ${sayMinutes(leftMs)} left` : 'taking longer than expected'
-    return `scenario ${done.length + 1} of ${done.length + 1 + later.length}, ${left}`
+    const total = done.length + 1 + later.length
+    return total > 1 ? `scenario ${done.length + 1} of ${total}, ${left}` : left
   }
 }
 

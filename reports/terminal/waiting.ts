@@ -6,7 +6,8 @@ export const remindEveryMs = 20_000
 
 /** `waiting for the twin to start (40 s)` */
 export function sayWaiting(what: string, sinceMs: number): string {
-  return `waiting for ${what} (${roughly(Math.round(sinceMs / 1000) * 1000)})`
+  const seconds = Math.round(sinceMs / 1000)
+  return `waiting for ${what}${seconds > 0 ? ` (${roughly(seconds * 1000)})` : ''}`
 }
 
 /** Resolves as `work` does. */

@@ -17,7 +17,7 @@ test('one of its checks has failed: the scenario needs no more', async () => {
   const run = runFiles()
   const decided = watch(run, ['console-as-documented'])
   says(run, 'console-as-documented', 'fail')
-  await expect(decided).rejects.toThrow(new Foregone('console-as-documented has failed, so the scenario stops early'))
+  await expect(decided).rejects.toThrow(new Foregone('console-as-documented had already failed'))
 })
 
 test.for([

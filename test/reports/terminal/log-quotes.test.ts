@@ -1,7 +1,12 @@
 // A failure quotes what each node logged about it, and nothing that the node logs all the time.
 import { expect, test } from 'vitest'
+import { glossary } from '../../../app/run/glossary.ts'
 import { levelOf } from '../../../reports/html/logs/meaning.ts'
+import { endText } from '../../../reports/terminal/end-text.ts'
 import { linesAround } from '../../../reports/terminal/log-quotes.ts'
+import { openRun } from '../../../reports/verdict/open-run.ts'
+import { unpackRecording } from '../../../scripts/pictures/recording.ts'
+import { runFiles } from '../../run-files.ts'
 
 test('each node is quoted once, by its nearest unusual line', () => {
   const lines = [
@@ -14,4 +19,11 @@ test('each node is quoted once, by its nearest unusual line', () => {
     [35, 'b', 'ERROR: later'],
   ].map(([seconds, node, text]) => ({ t: seconds * 1000, node, text, pattern: text, level: levelOf('info', text) }))
   expect(linesAround([30_000], 5000, lines)).toEqual([lines[5], lines[2]])
+})
+
+test('a real data loss is quoted from the logs, also among several scenarios', () => {
+  const runDir = unpackRecording('data-loss', runFiles().folder)
+  const { run } = openRun(runDir, glossary())
+  const several = { ...run, reasons: [], scenarios: [{ id: 'any/other', verdict: 'pass' as const }, ...run.scenarios] }
+  for (const one of [run, several]) expect(endText(runDir, one, glossary())).toMatch(/redis-\d logged at .* resync/)
 })

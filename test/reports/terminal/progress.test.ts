@@ -14,8 +14,8 @@ test('skipped scenarios do not count, and a slow one raises the estimate', () =>
 
 test('the last scenario may be overdue, and nothing is left after it', () => {
   const progress = new Progress([minute], 0)
-  expect(progress.say(25_000)).toBe('scenario 1 of 1, about 40 s left')
-  expect(progress.say(2 * minute)).toBe('scenario 1 of 1, taking longer than expected')
+  expect(progress.say(25_000)).toBe('about 40 s left')
+  expect(progress.say(2 * minute)).toBe('taking longer than expected')
   progress.scenarioEnded(2 * minute)
   expect(progress.say(2 * minute)).toBeUndefined()
 })

@@ -1,0 +1,37 @@
+// Says what a verdict does not cover: in full, or as the notes that fit into the summary of a pass.
+import { oneLine } from '../redact.ts'
+import { count, sayFirst } from '../say.ts'
+import { notCheckedTitle, type Scope } from '../verdict/scope.ts'
+
+const shownGroups = 6
+
+/** What the verdict does not cover. No limit is suggested: only the user knows which outage is acceptable. */
+export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope): string[] {
+  const groups = [...Map.groupBy(notChecked, ({ why }) => why)]
+  return [
+    ...groups
+      .slice(0, shownGroups)
+      .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${why})`),
+    ...rest(groups.length - shownGroups, 'reason').map(more => `not checked: ${more}`),
+    ...(noLimit.length > 0
+      ? [
+          'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',
+        ]
+      : []),
+    ...caveats.map(caveat => `note: ${caveat}`),
+    ...(tolerances.length > 0
+      ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')} (see \`haywire list\`)`]
+      : []),
+  ].map(oneLine)
+}
+
+/** How a pass is weaker than it looks. The remedy that ends a note in parentheses is left to the report. */
+export function noteLines({ caveats }: Scope, room: number): string[] {
+  const shown = caveats.slice(0, Math.max(1, room)).map(caveat => oneLine(caveat.replace(/ \([^()]*`[^()]*\)$/, '')))
+  const more = rest(caveats.length - shown.length, 'note')
+  return shown.map((note, index) => [`note: ${note}`, ...(index === shown.length - 1 ? more : [])].join('; '))
+}
+
+function rest(number: number, thing: string): string[] {
+  return number > 0 ? [`and ${count(number, `more ${thing}`)}, in the report`] : []
+}
