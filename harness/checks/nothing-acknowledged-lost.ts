@@ -5,7 +5,7 @@ import { sinceFault } from './analysis/faults.ts'
 import { finalReads, lateWrites } from './analysis/final-reads.ts'
 import { conclude, finding, tooLate, violation, type Finding } from './analysis/findings.ts'
 import { attemptsOf, ledgerOf, type LedgerEntry, type Operation } from './analysis/ledger.ts'
-import { atTime, isSetByTarget, limitOf } from './analysis/say.ts'
+import { atTime, fromTo, isSetByTarget, limitOf } from './analysis/say.ts'
 import { acceptedLoss, judgeLoss, type LossWindows } from './tolerances/accepted-loss.ts'
 import { windowsOf } from './analysis/phases.ts'
 import { sayMs } from '../time/duration.ts'
@@ -74,6 +74,7 @@ export function nothingAcknowledgedLost({
       const wrong = (
         which: (there: Map<string, number>, surface: string) => LedgerEntry[],
         say: (made: LedgerEntry[]) => string,
+        sayShort?: (made: LedgerEntry[]) => string,
       ): Finding[] => {
         const groups = new Map<string, { made: LedgerEntry[]; by: string[]; at: number[] }>()
         for (const { surface, by, t, there } of found) {
@@ -84,9 +85,10 @@ export function nothingAcknowledgedLost({
           group.at.push(t)
           groups.set(names(made), group)
         }
-        return [...groups.values()].map(({ made, by, at }) =>
-          finding(`${say(made)}; read back through ${by.join(', ')}`, ...at.filter(Number.isFinite)),
-        )
+        return [...groups.values()].map(({ made, by, at }) => ({
+          ...finding(`${say(made)}; read back through ${by.join(', ')}`, ...at.filter(Number.isFinite)),
+          ...(sayShort && made.length > 1 && { short: `${sayShort(made)}; read back through ${by.join(', ')}` }),
+        }))
       }
       const lossOf = (one: LedgerEntry): string =>
         `${one.name} (acknowledged ${atTime(last(one))}${servers(one)}, ${sinceFault(view, last(one))})`
@@ -101,6 +103,7 @@ export function nothingAcknowledgedLost({
           lost =>
             `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ` +
             `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}${windows}`,
+          lost => `${lost.length} of ${acknowledged.length} ${thing}s lost, ${sayWhen(view, lost.map(last))}${windows}`,
         ),
         ...wrong(
           there => acknowledged.filter(({ name }) => !there.has(name) && served?.has(name)),
@@ -209,6 +212,11 @@ function tallyOf(
       ...(figure && isMeasured && (lost.length > 0 || isSetByTarget(view, 'dataLossMs')) && { dataLoss: figure }),
     },
   ]
+}
+
+function sayWhen(view: ScenarioView, acknowledged: number[]): string {
+  const [first = 0, ...later] = acknowledged.toSorted((a, b) => a - b)
+  return `acknowledged ${fromTo(first, later.at(-1) ?? first)} (the first ${sinceFault(view, first)})`
 }
 
 function servers({ acknowledged }: LedgerEntry): string {
