@@ -37,11 +37,24 @@ test.each([
   'up[|]down',
   'C:\\\\App',
   'db\\|failed \\(code',
-  'FATAL|\\p{Lu}',
+  'C:\\Program',
 ])('%s has one meaning', written => {
   expect(meaningsOf(failurePattern.parse(written))).toEqual([written])
 })
 
-test.each(['\\QFATAL\\E', '\\p{Lu}+', '(?i)fatal'])('%s is refused where a match is a failure', written => {
+test.each([
+  ['\\Qabort(\\E\\d', 'abort(6)', 'abort6'],
+  ['\\Qa|b|c\\E', 'a|b|c', 'b'],
+  ['PANIC|\\Q[x].', '[x].', 'x!'],
+  ['FATAL\\R', 'a FATAL', 'FATALITY'],
+  ['^\\p{Lu}{5}\\:', 'ÉCHEC:', 'échec:'],
+  ['^[\\p{Cyrillic}\\d]+$', 'сбой7', 'pill'],
+  ['^\\PL\\p{^L}\\p{IsDigit}', '--1', 'a-1'],
+])("Perl's %s matches %j, but not %j", (written, ...lines) => {
+  const meanings = meaningsOf(failurePattern.parse(written))
+  expect(lines.map(line => meanings.some(one => new RegExp(one).test(line)))).toEqual([true, false])
+})
+
+test.each(['\\p{Nothing}+', '(?i)fatal'])('%s is refused where a match is a failure', written => {
   expect(failurePattern.safeParse(written).success).toBe(false)
 })
