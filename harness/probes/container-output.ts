@@ -21,11 +21,13 @@ export async function withOutput(
   since: { wallNs: string } | undefined,
   agesMs: number[] = [],
 ): Promise<string> {
-  const [first = '', ...rest] = printed.trim().split('\n')
+  const [first = '', ...rest] = withNodePaths(printed).trim().split('\n')
   if (!since) {
     const mark = JSON.parse(first) as { usualPerSecond: Record<string, number> }
     const recent = await container.output(Date.now() - usualS * 1000)
-    return JSON.stringify({ ...mark, usualPerSecond: { ...mark.usualPerSecond, [log]: recent.length / usualS } })
+    const ofFiles = Object.entries(mark.usualPerSecond).map(([path, rate]) => [path.replace(containerRoot, ''), rate])
+    const usualPerSecond: unknown = Object.fromEntries([...ofFiles, [log, recent.length / usualS]])
+    return JSON.stringify({ ...mark, usualPerSecond })
   }
   const header = JSON.parse(first) as { logs: object[] }
   const read = await container.output(Number(since.wallNs) / 1e6).catch((error: unknown) => messageOf(error))
@@ -43,4 +45,9 @@ export async function withOutput(
   }))
   const logs = [...header.logs, span]
   return [JSON.stringify({ ...header, logs }), ...rest, ...lines.map(line => JSON.stringify(line))].join('\n')
+}
+
+/** Names each log as the target file does. The text of a line cannot match, because its quotes are escaped. */
+function withNodePaths(printed: string): string {
+  return printed.replaceAll(`"log": "${containerRoot}/`, '"log": "/')
 }

@@ -19,6 +19,7 @@ import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
 import { containerRoot, withOutput } from './container-output.ts'
 import { shortly } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
+import { withOwnConnectionsFolded } from './own-connections.ts'
 import { rounded } from './samples.ts'
 
 /** Reading takes 0.1 s, but many seconds on a busy emulated machine. This timeout is for a node that hangs. */
@@ -114,7 +115,7 @@ export class ProductLogs {
   }
 
   /**
-   * Records one sample per node, or an error if its logs could not be read. Passes all lines to `keep` as evidence. Of
+   * Records one sample per node, or an error if its logs could not be read. Passes the lines to `keep` as evidence. Of
    * a log that is too long, it keeps the lines around the `moments`, which are times on the run's clock.
    */
   async collect(
@@ -136,9 +137,13 @@ export class ProductLogs {
       })
       if (!value) return { observed: `${node}: ${'error' in seen ? seen.error : 'nothing'}`, evidence: [] }
       const spans = value.logs.map(sayOf)
+      const shown = withOwnConnectionsFolded(lines, {
+        peers: this.#target.nodes.flatMap(({ name, addresses }) => (name === node ? [] : Object.values(addresses))),
+        mustStay: line => isErrorLine(line, this.#product.lists),
+      })
       return {
         observed: `${node}: ${spans.join(', ')}`,
-        evidence: [keep(`product's logs of ${node}`, `${spans.join('\n')}\n\n${lines.map(lineOf).join('')}`)],
+        evidence: [keep(`product's logs of ${node}`, `${spans.join('\n')}\n\n${shown.map(lineOf).join('')}`)],
       }
     })
     return {

@@ -184,3 +184,16 @@ test("the lines around a fault in the middle of a container's flood are kept", a
   const kept = [0, 5000, 9000, 11_000, 15_000, 19_999].filter(index => printed.includes(`"text":"${index}"`))
   expect(kept).toEqual([0, 9000, 11_000, 19_999])
 })
+
+test('a log file has the name that it has in the container, and its lines are unchanged', async () => {
+  const [container, log] = [{ output: async () => [] }, '"log": "/proc/1/root/db.log"']
+  const printed = await withOutput(`{"logs": [{${log}}]}\n{${log}, "text": ${JSON.stringify(log)}}`, container, {
+    wallNs: '1',
+  })
+  expect(printed.split('\n').map(line => JSON.parse(line) as unknown)).toMatchObject([
+    { logs: [{ log: '/db.log' }, {}] },
+    { log: '/db.log', text: log },
+  ])
+  const mark = await withOutput('{"usualPerSecond": {"/proc/1/root/db.log": 3}}', container, undefined)
+  expect(JSON.parse(mark)).toMatchObject({ usualPerSecond: { '/db.log': 3 } })
+})
