@@ -265,7 +265,7 @@ class Sampler(object):
                 session.sendall(b''.join(sent) + line_of({'clock': str(time.monotonic_ns())}))
         except EnvironmentError:
             pass
-        # A partition closes no connection this quickly, so Haywire has probably been killed.
+        # A partition closes no connection this quickly, so Haywire may have been killed.
         if session is self.session and now() < self.heard + SILENCE_S:
             self.ends = now() + self.options['lingerS']
 

@@ -34,8 +34,8 @@ export interface NodeSample {
 type SampleLine = Pick<NodeSample, 'probe' | 'tookMs' | 'results'> & { sampler: string; count: number; began: string }
 type Line = SampleLine | { ready: string } | { clock: string }
 
-/** How long a sampler waits for a new session after its session was closed. */
-const lingerS = 10
+/** How long a sampler waits after its session was closed. A reset by a jump host or VPN looks like a killed Haywire. */
+const lingerS = 120
 /** Clocks drift, so only this many of the latest round trips count. */
 const clockAnswers = 40
 
