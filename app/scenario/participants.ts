@@ -102,9 +102,9 @@ export function participantsIn(around: Around): Participant[] {
 }
 
 function observers({ session, facts, story, losses, promises: checks }: Around): Participant[] {
-  const { system, access, browser, history, journal, ownership, context } = session
+  const { system, access, browser, history, journal, ownership, context, calibrated } = session
   const changes = new Leases({ access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) })
-  return system.observers({ changes, access, browser, history, facts, story, checks }).map(observer => {
+  return system.observers({ changes, access, browser, history, facts, story, checks, calibrated }).map(observer => {
     const failures: unknown[] = []
     return {
       begins: observer.name,

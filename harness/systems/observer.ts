@@ -7,6 +7,7 @@ import type { HistoryWriter } from '../history/history.ts'
 import type { Story } from '../steps/story.ts'
 import type { Target } from '../target.ts'
 import type { Leases } from '../leases/lease.ts'
+import type { Calibrated } from './system.ts'
 
 /** If an observer rejects, the scenario goes on but is inconclusive. */
 export interface Observer {
@@ -29,6 +30,8 @@ export interface ObserverParts<T extends Target = Target> {
   history: HistoryWriter
   /** the latest samples of the probes */
   facts: Facts
+  /** what was measured before the run's first fault */
+  calibrated?: Calibrated | undefined
   story: Story
   /** journals and makes changes to data, which the observer must undo when it stops */
   changes: Pick<Leases, 'inject'>

@@ -14,6 +14,7 @@ import { everyPeriod } from '../../probes/schedule.ts'
 import { addressOf } from '../../target.ts'
 import type { SlowProbe } from '../system.ts'
 import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
+import type { RepeatedCommand } from './sampler/commands.ts'
 import type { DescribedTarget } from './target.ts'
 import { displayed } from '../../text/displayed-text.ts'
 
@@ -40,6 +41,17 @@ export function commandsOf({ doors: endpoints, nodes }: Pick<DescribedTarget, 'd
   })
 }
 
+export function measuredEndpoints(target: DescribedTarget): RepeatedCommand[] {
+  return commandsOf(target).map(({ name, command, expect = '', env }) => ({
+    key: `endpoints.${name}`,
+    node: undefined,
+    command,
+    env,
+    answerIn: ({ code, stdout }) => String(code === 0 && shows(stdout, expect)),
+    limitMs: answerMs,
+  }))
+}
+
 /** They are slow probes because a process would inherit the raised priority of the others. */
 export function commandProbes(target: DescribedTarget): SlowProbe<DescribedTarget>[] {
   return commandsOf(target).map(endpoint => ({
@@ -59,9 +71,11 @@ export function commandSampler(
     const ended = await runHere(command, { env, folder, limitMs: answerMs, ...(signal ? { signal } : {}) })
     if (signal?.aborted) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
-    return [ended.stdout, displayed(ended.stdout)].some(text => text.includes(expect))
-      ? replied
-      : wrongReply('without the expected text')
+    return shows(ended.stdout, expect) ? replied : wrongReply('without the expected text')
   }
   return samplerFor(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)
+}
+
+function shows(printed: string, expected: string): boolean {
+  return [printed, displayed(printed)].some(text => text.includes(expected))
 }

@@ -3,9 +3,10 @@ import { quote, type Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { shellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
+import { sayMs } from '../../time/duration.ts'
 import type { CommandInspection } from '../setup.ts'
 import { heldLogins } from './login.ts'
-import { CommandWriter, recordsOn } from './records.ts'
+import { CommandWriter, readMs, recordsOn } from './records.ts'
 import type { DescribedTarget } from './target.ts'
 
 type Test = CommandInspection<DescribedTarget>['see']
@@ -17,10 +18,10 @@ export const prefix = 'haywire-check-'
 export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandInspection<DescribedTarget>[] {
   const tests: [key: `${string}.${string}`, configured: string | undefined, see: Test][] = [
     ['onNodes.logs.files', onNodes.logs?.files[0], findLogFiles],
-    ['onThisHost.read', onThisHost.read, afterSetup(listRecords)],
-    ['onThisHost.readContent', onThisHost.readContent, afterSetup(readContent)],
-    ['onNodes.read', onNodes.read, afterSetup(readOnNodes('read'))],
-    ['onNodes.readContent', onNodes.readContent, afterSetup(readOnNodes('readContent'))],
+    ['onThisHost.read', onThisHost.read, afterSetup(timed(listRecords))],
+    ['onThisHost.readContent', onThisHost.readContent, afterSetup(timed(readContent))],
+    ['onNodes.read', onNodes.read, afterSetup(timed(readOnNodes('read')))],
+    ['onNodes.readContent', onNodes.readContent, afterSetup(timed(readOnNodes('readContent')))],
     ['onThisHost.logIn', onThisHost.logIn, afterSetup(logInAndOut)],
   ]
   return tests.flatMap(([key, configured, see]) => (configured === undefined ? [] : [{ key, see }]))
@@ -52,6 +53,13 @@ export function afterSetup(test: Test): Test {
       if ((onThisHost.once ?? workload?.module) === undefined) throw error
       return `unknown until a run has executed \`setup\`, which changes the cluster; ${messageOf(error)}`
     }
+  }
+}
+
+function timed(test: Test): Test {
+  return async (access, signal) => {
+    const started = performance.now()
+    return `${await test(access, signal)}; takes ${sayMs(performance.now() - started)}, timeout ${sayMs(readMs)}`
   }
 }
 

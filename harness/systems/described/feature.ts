@@ -5,12 +5,13 @@ import type { FaultKind } from '../../fault.ts'
 import type { RunEvent, SampleEvent } from '../../history/history.ts'
 import type { Lane } from '../../presentation.ts'
 import type { ScenarioLimit } from '../../scenario.ts'
+import type { TargetNode } from '../../target.ts'
 import type { Capability } from '../capability.ts'
 import type { Observer, ObserverParts } from '../observer.ts'
 import type { CommandInspection, SetupTopic } from '../setup.ts'
 import type { Rules } from '../standard-checks.ts'
 import type { SlowProbe } from '../system.ts'
-import type { NodeCommand } from './sampler/commands.ts'
+import type { RepeatedCommand } from './sampler/commands.ts'
 import type { DescribedTarget } from './target.ts'
 
 export interface Feature {
@@ -28,7 +29,7 @@ export interface Feature {
   /** what `target check` tries */
   trials?(target: DescribedTarget): CommandInspection<DescribedTarget>[]
   /** its commands that are measured before the first fault */
-  commands?(target: DescribedTarget): NodeCommand[]
+  commands?(target: DescribedTarget, primary: TargetNode | undefined): RepeatedCommand[]
   /** what the history records about the target, for checks and reports */
   noted?(target: DescribedTarget): Partial<RunEvent['target']>
   probes?(target: DescribedTarget): SlowProbe<DescribedTarget>[]

@@ -1,7 +1,7 @@
 // Runs the user's status commands on nodes. A command that times out or cannot run counts as unknown, not as "no".
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
-import { quote, type Access } from '../../access.ts'
+import { quote, type Access, type Shell } from '../../access.ts'
 import { nodeOf, userShellOn } from '../../own-commands.ts'
 import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
 import { statusCommandKeys, type DescribedTarget } from './target.ts'
@@ -118,12 +118,26 @@ export async function explainedWord(
   return wordFrom(access.target, name, results)
 }
 
-/** Rejects only if the node gives no answer. `name` is the title of the evidence. */
-export async function runOnNode(
-  access: Access,
-  node: string,
+interface RunOptions {
+  signal: AbortSignal
+  timeoutMs: number
+  /** the title of the evidence */
+  name?: string
+  /** how much of the end of its output is kept */
+  keptBytes?: number
+}
+
+/** Rejects only if the node gives no answer. */
+export function runOnNode(access: Access, node: string, command: string, options: RunOptions): Promise<Ran & Cost> {
+  return runIn(userShellOn(access, node), node, command, options)
+}
+
+/** The same in any shell, which `place` names. */
+export async function runIn(
+  shell: Pick<Shell, 'run'>,
+  place: string,
   command: string,
-  { signal, timeoutMs, name = 'status' }: { signal: AbortSignal; timeoutMs: number; name?: string },
+  { signal, timeoutMs, name = 'status', keptBytes = 2000 }: RunOptions,
 ): Promise<Ran & Cost> {
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
@@ -138,16 +152,16 @@ export async function runOnNode(
     `${mark}:.*?s\\r?\\n(\\d+)m([\\d.,]+)s (\\d+)m([\\d.,]+)s\\r?\\n.*?${mark} (\\d+)\\r?\\n`,
     's',
   )
-  const unmarked = (text: string): string => text.replace(new RegExp(`\\r?\\n${mark} \\r?\\n`), '')
+  const unmarked = (text: string): string => text.replace(new RegExp(`\\r?\\n${mark}(?: \\r?\\n|$)`), '')
   const text = (output: string): string =>
     `exit code ${ending.exec(output)?.[5]}\n${unmarked(output.replace(ending, ''))}`
-  const { stdout, stderr, tookMs } = await userShellOn(access, node).run(script, {
+  const { stdout, stderr, tookMs } = await shell.run(script, {
     signal,
     evidence: { name, text },
     timeoutMs: timeoutMs + 2000,
   })
   const ended = ending.exec(stdout)
-  if (!ended) throw new Error(`${node} gave no answer`)
+  if (!ended) throw new Error(`${place} gave no answer`)
   const at = (group: number): number => Number(ended[group]?.replace(',', '.'))
   const cpuMs = 1000 * (60 * (at(1) + at(3)) + at(2) + at(4))
   return { code: at(5), stdout: unmarked(stdout.slice(0, ended.index)), stderr: unmarked(stderr), cpuMs, tookMs }
@@ -220,7 +234,6 @@ export function saidBy(code: number): boolean | null {
 
 const mostFailures = 3
 const shownCharacters = 160
-const keptBytes = 2000
 
 function nameOf(key: StatusCommand, service: string | undefined): string {
   return `${statusCommandKeys[key]}${service === undefined ? '' : ` (${service})`}`

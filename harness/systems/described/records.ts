@@ -13,6 +13,7 @@ import {
 import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { clientVariables, userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target.ts'
+import { BaselineTimeout } from './baseline-timeout.ts'
 import { removesOne, type DescribedTarget } from './target.ts'
 import { records } from './writes.ts'
 import { displayed } from '../../text/displayed-text.ts'
@@ -20,7 +21,7 @@ import { displayed } from '../../text/displayed-text.ts'
 /** The sources of record lists, by their names in a history. */
 export const readBackBy = 'clients'
 
-/** Timeout for a write, in ms. After it, the outcome of the write is unknown. */
+/** The usual timeout for a write, in ms. After it, the outcome of the write is unknown. */
 export const writeMs = 10_000
 export const readMs = 60_000
 const againMs = 1000
@@ -35,6 +36,7 @@ export class CommandWriter implements Writer {
   readonly #commands: DescribedTarget['onThisHost']
   readonly #onNodes: DescribedTarget['onNodes']
   readonly #addresses: Record<string, string>
+  readonly #writeTimeout = new BaselineTimeout(writeMs)
 
   constructor({
     onThisHost,
@@ -55,7 +57,9 @@ export class CommandWriter implements Writer {
 
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
     const { write = '', refused } = this.#commands
-    const ended = await this.#run(write, { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }, { limitMs: writeMs })
+    const ended = await this.#writeTimeout.run(limitMs =>
+      this.#run(write, { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }, { limitMs }),
+    )
     return writeAnswerOf(ended, refused)
   }
 

@@ -25,7 +25,7 @@ async function results(commands: Commands, onNodes: DescribedTarget['onNodes'] =
 
 test.each<[Commands, string[]]>([
   [{}, []],
-  [{ read: 'true', readContent: 'true' }, ['it exits 0', 'it exits 0']],
+  [{ read: 'true', readContent: 'true' }, Array(2).fill(expect.stringMatching(/^it exits 0; takes .*s, timeout /))],
   [{ read: 'echo no table >&2; false' }, ['fails: `read` failed: exit code 1: no table']],
   [{ readContent: 'false' }, ['fails: `readContent` failed: exit code 1']],
   [
@@ -53,7 +53,9 @@ test('a login that does not work is still logged out, and its token is not shown
 })
 
 test('`onNodes.readContent` must work on every node', async () => {
-  expect(await results({}, { readContent: 'true' })).toEqual(['it exits 0 on every node'])
+  expect(await results({}, { readContent: 'true' })).toEqual([
+    expect.stringMatching(/^it exits 0 on every node; takes /),
+  ])
   expect(await results({}, { readContent: '[ $HAYWIRE_NODE = n1 ]' })).toEqual([
     'fails: `onNodes.readContent` failed on n2: exit code 1',
   ])

@@ -19,3 +19,9 @@ export function confirmed<T>(look: Look<T>): Look<T> {
     return { ...result, observed: `${result.observed}, right after a good reading` }
   }
 }
+
+/** A bad reading that began this late is the last, so that a long timeout does not allow the status a longer lag. */
+export function finalAfter<T>(ms: number, look: Look<T>): Look<T> {
+  const due = performance.now() + ms
+  return async signal => (performance.now() > due ? { ...(await look(signal)), final: true } : look(signal))
+}

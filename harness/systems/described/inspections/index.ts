@@ -3,13 +3,13 @@ import { losesQuorum } from '../../../disruption.ts'
 import type { Capability } from '../../capability.ts'
 import { always, ruleFor } from '../../standard-checks.ts'
 import type { Feature } from '../feature.ts'
-import type { NodeCommand } from '../sampler/commands.ts'
 import { sharedStatus } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
 import { checkByMoment, nodesStayInSync, statusLag } from './checks.ts'
-import type { Moment, NamedCheck } from './keys.ts'
+import type { Moment } from './keys.ts'
+import { measuredCommands } from './measured.ts'
 import { Inspector } from './observer.ts'
-import { momentsOf, usesPrimary } from './placeholders.ts'
+import { momentsOf } from './placeholders.ts'
 import { checksSchema, inSyncSchema, targetMistakes } from './schema.ts'
 import { trials } from './setup.ts'
 import {
@@ -19,7 +19,6 @@ import {
   shownPrimaryProbes,
   statusNamesThePrimary,
 } from './shown-primary.ts'
-import { placesOf } from './sources.ts'
 import { topics } from './topics.ts'
 import { inSyncChangeKind } from './change.ts'
 
@@ -45,10 +44,7 @@ export const inspections: Feature = {
   },
   topics,
   trials,
-  commands: ({ inSync = {}, checks = {}, nodes }) => [
-    ...commandsIn('inSync', inSync, nodes),
-    ...commandsIn('checks', checks, nodes),
-  ],
+  commands: measuredCommands,
   probes: shownPrimaryProbes,
   presenters: { [shownPrimaryProbe]: presentShownPrimary },
   observers: parts =>
@@ -66,22 +62,6 @@ export const inspections: Feature = {
     [checkByMoment['no-quorum'].name]: facts => facts.failure === 'partition' || losesQuorum(facts),
   },
   limits: { viewsAgreeMs: statusLag },
-}
-
-/** A command that is meant only for one role, or only for a fault, may not be harmless on every healthy node. */
-function commandsIn(
-  section: string,
-  sources: Record<string, NamedCheck>,
-  nodes: DescribedTarget['nodes'],
-): NodeCommand[] {
-  return Object.entries(sources).flatMap(([name, source]) => {
-    const { command, on } = source
-    const isForRole = on === 'primary' || on === 'standbys' || usesPrimary(source)
-    if (command === undefined || isForRole || !momentsOf(source).includes('before')) return []
-    return placesOf(source, nodes).flatMap(({ node }) =>
-      node ? { key: `${section}.${name}`, node: node.name, command } : [],
-    )
-  })
 }
 
 function checkedAt(...moments: Moment[]): Capability<DescribedTarget> {

@@ -15,7 +15,12 @@ export interface WatchParts {
   sources: Sources
   changes: Pick<Leases, 'inject'>
   /** Resolves with undefined unless the assertion passes. */
-  expect<T>(title: string, source: Source, places: number, expectation: Expectation<T>): Promise<T | undefined>
+  expect<T>(
+    title: string,
+    source: Source & { key: string },
+    places: number,
+    expectation: Expectation<T>,
+  ): Promise<T | undefined>
 }
 
 /** A change lasts until its scenario ends, however long that takes. */
@@ -111,7 +116,7 @@ export class ItemWatch {
   #expect(title: string, nodes: TargetNode[], comparison: Comparison): Promise<string[] | undefined> {
     const { sources, expect } = this.#parts
     const places = placesOf(this.#item, nodes)
-    return expect(title, this.#item, places.length, {
+    return expect(title, { ...this.#item, key: `inSync.${this.name}` }, places.length, {
       check: nodesStayInSync.name,
       expected: expectationOf(comparison),
       look: signal => lookAtItem(this.name, this.#item, { places, sources, ...comparison }, signal),

@@ -6,12 +6,14 @@ import type { TargetNode } from '../../../target.ts'
 import { now } from '../../../time/clock.ts'
 import { milliseconds } from '../../../time/duration.ts'
 import type { Observer, ObserverParts, ScenarioTeardown } from '../../observer.ts'
+import type { Calibrated } from '../../system.ts'
 import { closedEverywhere } from '../health.ts'
 import { timeoutsFor } from '../limits.ts'
+import { timeoutFor, type Calibration } from '../sampler/pace.ts'
 import type { Status } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
 import { checkByMoment, statusLag } from './checks.ts'
-import { confirmed } from './confirmed.ts'
+import { confirmed, finalAfter } from './confirmed.ts'
 import { ItemWatch } from './item-watch.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
 import { expectationOf, lookAtCheck, placesFor, type Reach } from './named-check.ts'
@@ -32,7 +34,7 @@ export class Inspector implements Observer {
 
   constructor(parts: ObserverParts<DescribedTarget>, status?: Status) {
     this.#parts = parts
-    this.#sources = new Sources(parts.access, parts.browser, status)
+    this.#sources = new Sources(parts.access, parts.browser, status, key => limitSOf(key, parts.calibrated))
     const shared = { ...parts, sources: this.#sources, expect: this.#expect.bind(this) }
     this.#items = Object.entries(parts.access.target.inSync ?? {}).map(
       ([name, item]) => new ItemWatch(name, item, shared),
@@ -136,7 +138,7 @@ export class Inspector implements Observer {
     const places = await placesFor(check, reach, sources, this.#parts.story.signal).catch(() => undefined)
     if (places?.length === 0) return
     this.#asserted.add(`${moment} ${name}`)
-    await this.#expect(checkTitleAt(moment, name), check, places?.length ?? 1, {
+    await this.#expect(checkTitleAt(moment, name), { ...check, key: `checks.${name}` }, places?.length ?? 1, {
       check: checkByMoment[moment].name,
       expected: expectationOf(check),
       look: signal => lookAtCheck(name, check, { reach, sources }, signal),
@@ -144,15 +146,21 @@ export class Inspector implements Observer {
   }
 
   /** The history has the outcome. A failure does not end the scenario, whose other checks still count. */
-  #expect<T>(title: string, { page }: Source, places: number, expectation: Expectation<T>): Promise<T | undefined> {
+  #expect<T>(
+    title: string,
+    { page, key }: Source & { key: string },
+    places: number,
+    expectation: Expectation<T>,
+  ): Promise<T | undefined> {
     const { viewsAgreeMs = statusLag.limit } = this.#sources.target.bounds
     const { story, history } = this.#parts
     const due = now(history.clock) + viewsAgreeMs
     const assert = (): Promise<T | undefined> => {
       // The time that a page waits for its turn counts toward its lag.
       const lagS = Math.round(Math.max(0, due - now(history.clock)) / 100) / 10
-      const within = `${lagS + readLimitS * (page === undefined ? 1 : places)}s` as const
-      const look = page === undefined ? confirmed(expectation.look) : expectation.look
+      const within = `${lagS + this.#sources.limitS(key) * (page === undefined ? 1 : places)}s` as const
+      const look =
+        page === undefined ? finalAfter((lagS + readLimitS) * 1000, confirmed(expectation.look)) : expectation.look
       return story.expect(title, { ...expectation, look, within, every: '1s' }).catch(() => undefined)
     }
     if (page === undefined) return assert()
@@ -199,6 +207,12 @@ export class Inspector implements Observer {
           })
     }
   }
+}
+
+/** It fits two readings, since one that began just before the lag ended may still be stale. */
+function limitSOf(key: string, calibrated: Calibrated | undefined): number {
+  const measured = (calibrated?.samples ?? []).map(({ value }) => value as Calibration).filter(one => one.key === key)
+  return timeoutFor(Math.max(0, ...measured.map(({ tookMs }) => tookMs)), readLimitS * 1000) / 1000
 }
 
 function whyUnasserted(): Record<Moment, string> {

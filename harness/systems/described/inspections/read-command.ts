@@ -8,11 +8,16 @@ import type { Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
 
+interface ReadLimits {
+  signal: AbortSignal
+  limitS: number
+}
+
 export async function readOnNode(
   { command = '', exitCode }: Source,
   place: Place,
   access: Access,
-  signal: AbortSignal,
+  { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
@@ -20,14 +25,14 @@ export async function readOnNode(
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
   const { stdout, stderr } = await userShellOn(access, place.node?.name ?? '').run(
     `export ${variables.join(' ')}
-limit=$(command -v timeout >/dev/null && echo timeout ${readLimitS})
+limit=$(command -v timeout >/dev/null && echo timeout ${limitS})
 { { $limit sh -c ${quote(command)} </dev/null 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
   head -c ${mostCharacters + mark.length + 5}`,
-    { signal, timeoutMs: (readLimitS + 2) * 1000 },
+    { signal, timeoutMs: (limitS + 2) * 1000 },
   )
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
   if (code === undefined) return { text: '', failure: tooMuch }
-  return { text, errors: stderr, ...failureOf(Number(code), exitCode) }
+  return { text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) }
 }
 
 /**
@@ -50,12 +55,12 @@ export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,
   { onThisHost: { folder } }: DescribedTarget,
-  signal: AbortSignal,
+  { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
     env: variablesAt(place),
     folder,
-    limitMs: readLimitS * 1000,
+    limitMs: limitS * 1000,
     characters: mostCharacters,
     signal,
   })
@@ -67,13 +72,17 @@ export async function readOnThisHost(
       failure: `was killed (${cutShort ?? 'by a signal'})`,
       timedOut: cutShort === 'timeout',
     }
-  return { text: stdout, errors, ...failureOf(code, exitCode) }
+  return { text: stdout, errors, ...failureOf(code, exitCode, limitS) }
 }
 
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
 const timedOut = 124
 
-function failureOf(code: number, expected: Source['exitCode'] = 0): Pick<Output, 'failure' | 'timedOut'> {
-  if (code === timedOut) return { failure: `timed out after ${readLimitS} s`, timedOut: true }
+export function failureOf(
+  code: number,
+  expected: Source['exitCode'] = 0,
+  limitS = readLimitS,
+): Pick<Output, 'failure' | 'timedOut'> {
+  if (code === timedOut) return { failure: `timed out after ${limitS} s`, timedOut: true }
   return code === expected || (expected === 'any' && code < timedOut) ? {} : { failure: `exited ${code}` }
 }

@@ -3,6 +3,7 @@ import { KeptBrowser } from '../../../access/browser.ts'
 import { NoteTaker } from '../../../steps/notes.ts'
 import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
 import type { CommandInspection } from '../../setup.ts'
+import { mostTimeoutMs } from '../sampler/pace.ts'
 import type { DescribedTarget } from '../target.ts'
 import { lookAtItem } from './in-sync.ts'
 import type { NamedCheck, Source, SyncedItem } from './keys.ts'
@@ -69,7 +70,7 @@ function withSources({ page }: Source, see: (sources: Sources, signal: AbortSign
     try {
       // Its start does not count toward the time that a page has.
       if (page !== undefined) await own.browser.launched()
-      return await see(new Sources(access, own.browser), signal)
+      return await see(new Sources(access, own.browser, undefined, () => mostTimeoutMs / 1000), signal)
     } catch (error) {
       // An AccessError would get advice about the connection.
       throw error instanceof NoEvidence ? new Error(error.message) : error

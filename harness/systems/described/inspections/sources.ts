@@ -8,7 +8,7 @@ import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
 import type { NamedCheck, Source } from './keys.ts'
-import { mostCharacters, tooMuch, type Output } from './output.ts'
+import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { isOnEachNode, urlAt, type Place } from './placeholders.ts'
 import { readOnNode, readOnThisHost } from './read-command.ts'
 import { PageSession } from './read-page.ts'
@@ -24,8 +24,16 @@ export class Sources {
   readonly #sessions: Map<string, PageSession>
   readonly #status: Status
   readonly #secrets: string[]
+  /** the timeout of the command at this place in the target file */
+  readonly limitS: (key: string) => number
 
-  constructor(access: Access<DescribedTarget>, browser: KeptBrowser, status = askedStatus(access)) {
+  constructor(
+    access: Access<DescribedTarget>,
+    browser: KeptBrowser,
+    status = askedStatus(access),
+    limitS: Sources['limitS'] = () => readLimitS,
+  ) {
+    this.limitS = limitS
     this.#status = status
     this.target = access.target
     this.#access = access
@@ -66,8 +74,9 @@ export class Sources {
   }
 
   #read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
-    if (source.command !== undefined) return readOnNode(source, place, this.#access, signal)
-    if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, signal)
+    const limits = { signal, limitS: this.limitS(key) }
+    if (source.command !== undefined) return readOnNode(source, place, this.#access, limits)
+    if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, limits)
     if (source.url !== undefined) return readUrl(source, place, this.target.nodes)
     const url = urlAt(source.page ?? '', place)
     const id = `${key} ${url}`

@@ -1,6 +1,7 @@
 // Writes and reads registers with the user's commands.
 import { runHere, sayEnded, type CommandExit } from '../../../host/commands.ts'
 import { answerWith, type Place, type RegisterStore } from '../../../workload/register-store.ts'
+import { BaselineTimeout } from '../baseline-timeout.ts'
 import { namesItsNode } from '../endpoint.ts'
 import { writeAnswerOf, writeMs } from '../records.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -10,15 +11,17 @@ import { endpointPlaces, nodePlaces } from './places.ts'
 export function commandRegisters(target: DescribedTarget): RegisterStore | undefined {
   const { set, get, refused, folder } = target.onThisHost
   if (set === undefined || get === undefined) return undefined
-  const run = (command: string, place: Place, env: NodeJS.ProcessEnv): Promise<CommandExit> =>
-    runHere(command, { env: { ...env, ...variablesOf(place) }, folder, limitMs: writeMs })
+  const commands = { set, get }
+  const timeouts = { set: new BaselineTimeout(writeMs), get: new BaselineTimeout(writeMs) }
+  const run = (key: 'set' | 'get', place: Place, env: NodeJS.ProcessEnv): Promise<CommandExit> =>
+    timeouts[key].run(limitMs => runHere(commands[key], { env: { ...env, ...variablesOf(place) }, folder, limitMs }))
   return {
     setAt: placesOf(set, target),
     getAt: placesOf(get, target),
     set: async (name, value, place) =>
-      writeAnswerOf(await run(set, place, { HAYWIRE_NAME: name, HAYWIRE_VALUE: value }), refused),
+      writeAnswerOf(await run('set', place, { HAYWIRE_NAME: name, HAYWIRE_VALUE: value }), refused),
     async get(name, place) {
-      const ended = await run(get, place, { HAYWIRE_NAME: name })
+      const ended = await run('get', place, { HAYWIRE_NAME: name })
       return ended.code === 0 ? answerWith(ended.stdout) : { phase: 'fail', error: sayEnded(ended) }
     },
   }

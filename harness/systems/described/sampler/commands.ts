@@ -1,20 +1,28 @@
 // Lists the user's commands that run again and again on a node.
 import { nodeOf } from '../../../own-commands.ts'
-import { questionsFor } from '../on-nodes.ts'
+import { questionsFor, type Ran } from '../on-nodes.ts'
 import { statusCommandKeys, type DescribedTarget } from '../target.ts'
 import type { StatusProbe } from './pace.ts'
 
 /** A command that changes nothing, and whose answer stays the same on a healthy cluster. */
-export interface NodeCommand {
+export interface RepeatedCommand {
   /** its place in the target file */
   key: string
-  node: string
+  /** undefined for the test host */
+  node: string | undefined
   command: string
-  /** its output is part of its answer; otherwise only whether it exits 0 */
-  answer?: 'output'
+  env?: Record<string, string>
+  /** the part of a run that verdicts rest on; by default, whether it exits 0 */
+  answerIn?: (ran: Ran) => string
+  /** what a message may show of its output */
+  shown?: (printed: string) => string
+  /** set if its timeout is fixed, because a later answer counts as an outage */
+  limitMs?: number
   /** set if the sampler runs it */
   probe?: StatusProbe
 }
+
+type NodeCommand = RepeatedCommand & { node: string }
 
 export function statusCommandsOn(target: DescribedTarget, node: string): NodeCommand[] {
   const isWitness = nodeOf(target, node)?.role === 'witness'
@@ -26,7 +34,8 @@ export function statusCommandsOn(target: DescribedTarget, node: string): NodeCom
     command,
     probe: key === 'holds' ? 'flight' : 'word',
   }))
+  const answerIn = ({ code, stdout }: Ran): string => `${code === 0} ${stdout}`
   return upstream === undefined
     ? asked
-    : [...asked, { key: 'onNodes.replicatesFrom', node, command: upstream, answer: 'output', probe: 'upstream' }]
+    : [...asked, { key: 'onNodes.replicatesFrom', node, command: upstream, answerIn, probe: 'upstream' }]
 }

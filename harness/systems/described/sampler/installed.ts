@@ -1,5 +1,5 @@
 // Finds a program that a command needs and that is not installed, without running the command.
-import { quote, type Access } from '../../../access.ts'
+import { quote, type Access, type Shell } from '../../../access.ts'
 import { runHere } from '../../../host/commands.ts'
 import { userShellOn } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target.ts'
@@ -15,7 +15,7 @@ export async function notInstalled(access: Access<DescribedTarget>, signal: Abor
   }
   for (const key of ['stop', 'start', 'read', 'readContent'] as const)
     for (const { name } of dataNodesOf(nodes))
-      found(`onNodes.${key}`, name, await absentOnNode(access, name, onNodes[key] ?? '', signal))
+      found(`onNodes.${key}`, name, await absentIn(userShellOn(access, name), onNodes[key] ?? '', signal))
   const here = { env: {}, folder: onThisHost.folder, limitMs: mostTimeoutMs, signal }
   for (const key of workload ? (['write', 'read', 'readContent', 'remove', 'set', 'get'] as const) : []) {
     // `setup` may build a client.
@@ -25,13 +25,8 @@ export async function notInstalled(access: Access<DescribedTarget>, signal: Abor
   return [...problems.values()]
 }
 
-export function absentOnNode(
-  access: Access,
-  node: string,
-  command: string,
-  signal: AbortSignal,
-): Promise<string | undefined> {
-  return absentAmong(programsIn(command), script => userShellOn(access, node).run(`sh -c ${quote(script)}`, { signal }))
+export function absentIn(shell: Pick<Shell, 'run'>, command: string, signal: AbortSignal): Promise<string | undefined> {
+  return absentAmong(programsIn(command), script => shell.run(`sh -c ${quote(script)}`, { signal }))
 }
 
 export function sayAbsent(key: string, place: string, absent: string): string {

@@ -1,46 +1,90 @@
 // Runs one of the user's commands repeatedly on the healthy cluster, to learn its cost and whether it can be trusted.
-import type { Access } from '../../../access.ts'
-import { describeEnd, oneLine, runOnNode, saidBy, type Ran } from '../on-nodes.ts'
-import type { NodeCommand } from './commands.ts'
-import { absentOnNode, sayAbsent } from './installed.ts'
+import { quote, type Access, type Shell } from '../../../access.ts'
+import { runHere } from '../../../host/commands.ts'
+import { userShellOn } from '../../../own-commands.ts'
+import { withoutSecrets } from '../../../text/secrets-in-text.ts'
+import { sayMs } from '../../../time/duration.ts'
+import { mostCharacters } from '../inspections/output.ts'
+import { describeEnd, oneLine, runIn, saidBy, type Ran } from '../on-nodes.ts'
+import type { DescribedTarget } from '../target.ts'
+import type { RepeatedCommand } from './commands.ts'
+import { absentIn, sayAbsent } from './installed.ts'
 import { mostTimeoutMs, type Cost } from './pace.ts'
 
-export interface Measurement extends NodeCommand, Cost {
+export interface Measurement extends RepeatedCommand, Cost {
   runs: number
+  /** every run exited 0 */
+  succeeds: boolean
   /** why no verdict may rest on this command */
   problem?: string
 }
 
+const thisHost = 'this host'
+
 /** One series has the most runs that fit into its time. */
 const series = { leastRuns: 3, mostRuns: 20, withinMs: { sampled: 1500, other: 400 } }
+/** A slower command is run only once, unless the sampler runs it, so that it does not delay the first fault. */
+const slowMs = 2000
 /** An answer that has changed is watched for this many series in all. */
 const mostSeries = 4
 /** An election changes an answer once, and a lone bad sample twice. */
 const flickerChanges = 3
 
-export async function measureCommand(access: Access, asked: NodeCommand, signal: AbortSignal): Promise<Measurement> {
-  const runs = await runSeries(access, asked, signal)
+export async function measureCommand(
+  access: Access<DescribedTarget>,
+  asked: RepeatedCommand,
+  signal: AbortSignal,
+): Promise<Measurement> {
+  const shell = shellFor(access, asked)
+  const runs = await runSeries(shell, asked, signal)
   // `2>/dev/null` also hides the shell's complaint.
-  const absent = runs.map(absenceIn).find(Boolean) ?? (await absentOnNode(access, asked.node, asked.command, signal))
+  const absent = runs.map(absenceIn).find(Boolean) ?? (await absentIn(shell, asked.command, signal))
   const isOpen = (changes: number): boolean => absent === undefined && changes > 0 && changes < flickerChanges
   for (let done = 1; done < mostSeries && isOpen(changesIn(runs, asked)); done += 1)
-    runs.push(...(await runSeries(access, asked, signal)))
+    runs.push(...(await runSeries(shell, asked, signal)))
   const mean = (key: keyof Cost): number => Math.round(runs.reduce((sum, run) => sum + run[key], 0) / runs.length)
   const problem = problemIn(runs, asked, absent)
-  return { ...asked, runs: runs.length, cpuMs: mean('cpuMs'), tookMs: mean('tookMs'), ...(problem && { problem }) }
+  return {
+    ...asked,
+    runs: runs.length,
+    succeeds: runs.every(({ code }) => code === 0),
+    cpuMs: mean('cpuMs'),
+    tookMs: mean('tookMs'),
+    ...(problem && { problem }),
+  }
+}
+
+function shellFor(access: Access<DescribedTarget>, { node, env = {} }: RepeatedCommand): Pick<Shell, 'run'> {
+  const exports = Object.entries(env).map(([name, value]) => `export ${name}=${quote(value)}\n`)
+  if (node !== undefined)
+    return { run: (script, options) => userShellOn(access, node).run(exports.join('') + script, options) }
+  const here = { env, folder: access.target.onThisHost.folder, characters: mostCharacters }
+  return {
+    async run(script, { signal, timeoutMs: limitMs = mostTimeoutMs } = {}) {
+      const started = performance.now()
+      const { code, stdout, printed } = await runHere(script, { ...here, limitMs, ...(signal && { signal }) })
+      return { code, stdout, stderr: printed.slice(stdout.trim().length), tookMs: performance.now() - started }
+    },
+  }
 }
 
 async function runSeries(
-  access: Access,
-  { node, command, probe }: NodeCommand,
+  shell: Pick<Shell, 'run'>,
+  { node = thisHost, command, probe, limitMs }: RepeatedCommand,
   signal: AbortSignal,
 ): Promise<(Ran & Cost)[]> {
   const runs: (Ran & Cost)[] = []
   const until = performance.now() + series.withinMs[probe ? 'sampled' : 'other']
+  const options = {
+    signal,
+    timeoutMs: limitMs ? 3 * limitMs : mostTimeoutMs,
+    ...(!probe && { keptBytes: mostCharacters }),
+  }
   while (runs.length < (performance.now() < until ? series.mostRuns : series.leastRuns)) {
-    const run = await runOnNode(access, node, command, { signal, timeoutMs: mostTimeoutMs })
+    const run = await runIn(shell, node, command, options)
     runs.push(run)
     if (saidBy(run.code) === null || absenceIn(run) !== undefined) break
+    if (!probe && run.tookMs > slowMs && !isLate(run, limitMs)) break
   }
   return runs
 }
@@ -58,19 +102,38 @@ function absenceIn(run: Ran): string | undefined {
   return run.code === 126 || run.code === 127 ? describeEnd(run) : undefined
 }
 
-function problemIn(runs: Ran[], asked: NodeCommand, absent: string | undefined): string | undefined {
-  const { key, node } = asked
+function isLate({ code, tookMs }: Ran & Cost, limitMs = Infinity): boolean {
+  return code === 0 && tookMs > limitMs
+}
+
+function problemIn(runs: (Ran & Cost)[], asked: RepeatedCommand, absent: string | undefined): string | undefined {
+  const { key, node = thisHost, limitMs } = asked
   if (absent !== undefined) return sayAbsent(key, node, absent)
+  if (limitMs && runs.every(run => isLate(run, limitMs)))
+    return (
+      `\`${key}\` takes ${sayMs(Math.min(...runs.map(({ tookMs }) => tookMs)))} or more without any fault, ` +
+      `but an answer after ${sayMs(limitMs)} counts as an outage. Use a quicker command`
+    )
   if (changesIn(runs, asked) < flickerChanges) return undefined
   const kinds = [...Map.groupBy(answered(runs), run => answerOf(run, asked)).values()]
-  const said = kinds.flatMap(([first, ...same]) => (first ? `${same.length + 1} ${describeEnd(first)}` : []))
+  const shown = (text: string): string => withoutSecrets(asked.shown?.(text) ?? text)
+  // The lines that every run printed would hide the difference.
+  const printed = answered(runs).map(({ stdout }) => new Set(shown(stdout).split('\n')))
+  const unlikeOthers = (text: string): string =>
+    text
+      .split('\n')
+      .filter(line => printed.some(lines => !lines.has(line)))
+      .join('\n') || text
+  const say = ({ code, stdout, stderr }: Ran): string =>
+    describeEnd({ code, stdout: unlikeOthers(shown(stdout)), stderr: shown(stderr) })
+  const said = kinds.flatMap(([first, ...same]) => (first ? `${same.length + 1} ${say(first)}` : []))
   return (
     `\`${key}\` flickers on ${node} without any fault. Of ${runs.length} runs, ${said.slice(0, 3).join('; ')}. ` +
     'If the cluster is stable, change the command so that its answer is too'
   )
 }
 
-function changesIn(runs: Ran[], asked: NodeCommand): number {
+function changesIn(runs: Ran[], asked: RepeatedCommand): number {
   const answers = answered(runs).map(run => answerOf(run, asked))
   return answers.slice(1).filter((answer, index) => answer !== answers[index]).length
 }
@@ -79,6 +142,6 @@ function answered(runs: Ran[]): Ran[] {
   return runs.filter(({ code }) => saidBy(code) !== null)
 }
 
-function answerOf({ code, stdout }: Ran, { answer }: NodeCommand): string {
-  return `${code === 0} ${answer === 'output' ? stdout : ''}`
+function answerOf(ran: Ran, { answerIn }: RepeatedCommand): string {
+  return answerIn?.(ran) ?? String(ran.code === 0)
 }

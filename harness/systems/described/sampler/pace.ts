@@ -48,19 +48,31 @@ export function paceFor(probe: StatusProbe, { cpuMs, tookMs }: Cost): NonNullabl
   }
 }
 
+/** The timeout of a command that the sampler does not run. It leaves a slow one room to become slower. */
+export function timeoutFor(tookMs: number, usualMs: number): number {
+  return Math.max(usualMs, Math.ceil((3 * tookMs) / 1000) * 1000)
+}
+
 /** The rest after a command that runs without the sampler. Its CPU time is unknown, so all of its time counts. */
 export function restAfterMs(tookMs: number): number {
   return Math.min(tookMs / paces.word.share, paces.word.longestRestMs)
 }
 
+/** One list for each node. */
+export function calibrationsIn(view: ScenarioView): Calibration[][] {
+  const { readings } = readingsOf(view, { probe: calibrationProbe }, value =>
+    isRecord(value) ? (value as unknown as Calibration) : undefined,
+  )
+  return [...Map.groupBy(readings, ({ node }) => node).values()].map(all => all.flatMap(({ value }) => value ?? []))
+}
+
 /** The usual time from one sample to the next, on the slowest node. */
 export function periodMs(view: ScenarioView, probe: StatusProbe): number {
-  const { readings } = readingsOf(view, { probe: calibrationProbe }, value => {
-    const sampled = isRecord(value) && isRecord(value.sampled) ? value.sampled : {}
-    // The other probes start with a sample of the role, so they are never more frequent.
-    return [probe, 'flight'].includes(String(sampled.probe)) ? Number(sampled.everyMs) || 0 : 0
-  })
-  return Math.max(0, ...readings.map(({ value = 0 }) => value)) || uncalibrated[probe].periodMs
+  // The other probes start with a sample of the role, so they are never more frequent.
+  const periods = calibrationsIn(view)
+    .flat()
+    .map(({ sampled }) => (sampled && [probe, 'flight'].includes(sampled.probe) && sampled.everyMs) || 0)
+  return Math.max(0, ...periods) || uncalibrated[probe].periodMs
 }
 
 /** A longer time without a sample is missing evidence: more than one sample was lost. */

@@ -1,0 +1,24 @@
+// Says what a costly command takes from the nodes and from the verdict, in `target check` and in a run's scope.
+import { sayMs } from '../../../time/duration.ts'
+import { cpuShare, type Calibration } from './pace.ts'
+
+/** With a longer period, a role command misses more than a reader would assume. */
+const usualPeriodMs = 1000
+
+/** Each list has the commands of one node. */
+export function costCaveats(byNode: Calibration[][]): string[] {
+  const everyMs = Math.max(
+    0,
+    ...byNode.flat().map(({ sampled }) => (sampled?.probe === 'flight' ? sampled.everyMs : 0)),
+  )
+  const share = Math.max(
+    0,
+    ...byNode.map(all => all.reduce((sum, { cpuMs, sampled }) => sum + (sampled ? cpuMs / sampled.everyMs : 0), 0)),
+  )
+  const rare = `\`isPrimary\` is so costly that it runs only every ${sayMs(Math.round(everyMs / 100) * 100)}`
+  const heavy = `the status commands take ${Math.ceil(100 * share)} % of a core on a node`
+  return [
+    ...(everyMs > usualPeriodMs ? [`${rare}, so a short split brain can be missed`] : []),
+    ...(share > cpuShare ? [`${heavy}, which is over their budget of ${Math.round(100 * cpuShare)} %`] : []),
+  ]
+}
