@@ -7,7 +7,7 @@ nodes:
 endpoints: { amqp: 'tcp://NODE:5672' }
 onNodes:
   # At least two nodes must report this node as the queue's leader, because a partitioned node still reports itself.
-  isPrimary: test $(curl -sZ -m 2 -w '\n' "http://guest:guest@rabbit-[1-3]:15672/api/queues/%2f?columns=leader,node" | grep -cE "\"(leader|node)\":\"rabbit@$HAYWIRE_NODE\"") -ge 2
+  isPrimary: test $(curl -sZ -m 2 "http://guest:guest@rabbit-[1-3]:15672/api/queues/%2f?columns=leader,node" | tr ']' '\n' | grep -cE "\"(leader|node)\":\"rabbit@$HAYWIRE_NODE\"") -ge 2
   healthCheck: test $(curl -s http://guest:guest@127.0.0.1:15672/api/nodes | grep -oE '"running":true|"partitions":\[\]' | wc -l) = 6
   stop: systemctl stop rabbitmq-server
   start: systemctl start rabbitmq-server

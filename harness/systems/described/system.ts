@@ -2,6 +2,7 @@
 import { join } from 'node:path'
 import { rehearsedLoad, systemWith } from '../system.ts'
 import { capabilities } from './capabilities.ts'
+import { doubtingFlickers } from './checks/flickers.ts'
 import { describedChecks } from './checks/index.ts'
 import { commandProbes } from './command-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
@@ -31,7 +32,7 @@ import { plannedChanges } from './inspections/change.ts'
 
 export const described = systemWith<Described, DescribedTarget>({
   name: 'described',
-  checks: [...describedChecks.map(doubtingWrites), commandsCanFail],
+  checks: [...describedChecks.map(doubtingWrites).map(doubtingFlickers), commandsCanFail],
   ...presentation,
   targetSchema: describedTargetSchema,
   setup,
