@@ -24,8 +24,15 @@ export const listsAreCurrent: Check = {
   bounds: [],
   tolerances: [replicaLag],
   applies: view => evidenceOf(view).samples.has(unlistedProbe),
+  unwatched(view) {
+    const asked = listsIn(view).readings.map(list => lostNodeAskedBy(view, list))
+    return asked.length > 0 && !asked.includes(undefined)
+      ? `\`read\` connects only to ${asked[0]}, which was lost (let it try each of \`$HAYWIRE_ADDRESSES\`)`
+      : undefined
+  },
   judge(view) {
-    const { readings, odd } = readingsOf(view, { probe: unlistedProbe }, readUnlisted)
+    const { readings: all, odd } = listsIn(view)
+    const readings = all.filter(list => lostNodeAskedBy(view, list) === undefined)
     const failed = readings.filter(({ value }) => value === undefined)
     // The client may have asked the isolated node, which is right to refuse. That list is missing evidence.
     const refused = failed.filter(({ t }) => isPartitioned(view, t))
@@ -53,12 +60,32 @@ export const listsAreCurrent: Check = {
   },
 }
 
+const listsIn = memoized(view => readingsOf(view, { probe: unlistedProbe }, readUnlisted))
+
+const connectionError = /no route to host|unreachable|conn(?:ection )?refused|timed? ?out|t connect|to connect/i
+
+/**
+ * A client that picks nodes itself may fail on a lost one, which says nothing about the others. Behind a VIP or a
+ * balancer, it is the cluster that sent the client there.
+ */
+function lostNodeAskedBy(view: ScenarioView, { t, error = '' }: ProbeReading<unknown[]>): string | undefined {
+  const { nodes = [], doors: endpoints = [] } = view.run?.target ?? {}
+  if (!connectionError.test(error) || endpoints.some(({ node }) => node === undefined)) return undefined
+  const hosts = new Set(error.match(/(?<=\[)[\da-f:]+(?=\])|\w(?:[\w.-]*\w)?/gi))
+  const named = nodes.filter(({ name, addresses }) => [name, ...Object.values(addresses)].some(one => hosts.has(one)))
+  return lossesAt(view, t).find(({ node }) => named.length === 1 && node === named[0]?.name)?.node
+}
+
+function lossesAt(view: ScenarioView, t: number): ReturnType<typeof lossesOf> {
+  return lossesOf(view).filter(loss => loss.began <= t && t <= ended(loss))
+}
+
 function readUnlisted(value: unknown): unknown[] | undefined {
   return isRecord(value) && Array.isArray(value.missing) ? value.missing : undefined
 }
 
 function isPartitioned(view: ScenarioView, t: number): boolean {
-  return lossesOf(view).some(loss => !isDown(loss.effect) && loss.began <= t && t <= ended(loss))
+  return lossesAt(view, t).some(({ effect }) => !isDown(effect))
 }
 
 /**

@@ -76,6 +76,23 @@ describe('lists-are-current', () => {
   ])('%s', (_, kind, events, expected) =>
     expect(judged(listsAreCurrent, during(kind, written, events))).toEqual(expected),
   )
+
+  test.each([
+    ['dial tcp 10.0.0.1:8200: connect: no route to host', primary, 'not checked'],
+    [`Could not connect to ${primary}.`, primary, 'not checked'],
+    ['dial tcp 10.0.0.1:8200: connect: no route to host', undefined, 'fail'],
+    ['dial tcp 10.0.0.12:8200: connect: connection refused', primary, 'fail'],
+    ['10.0.0.12: forwarding to 10.0.0.1 timed out', primary, 'fail'],
+    [`no lists while ${primary} is away`, primary, 'fail'],
+  ])('"%s" with an endpoint on %s: %s', (error, node, expected) => {
+    const view = during('power-off', written, { ...refused, error })
+    const nodes = [
+      { name: primary, addresses: { public: '10.0.0.1' } },
+      { name: secondary, addresses: { public: '10.0.0.12' } },
+    ]
+    const run = { ...view.run, target: { ...view.run.target, nodes, doors: [{ name: 'api', node }] } }
+    expect(judgeBy([listsAreCurrent], { ...view, run })[0]?.verdict ?? 'not checked').toBe(expected)
+  })
 })
 
 describe('service-clock-is-right', () => {

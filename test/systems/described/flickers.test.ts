@@ -14,9 +14,10 @@ function recoveryWith(wrong, times, delays) {
   const odd = times.flatMap(from =>
     delays.map((delay, index) => answer('n2', from + delay, index < delays.length - 1 && wrong)),
   )
-  const [{ verdict, why }] = judgeScenario(viewOf([off('n1', 10, 20), ...usual, ...odd], { size: 2, bounds: { convergenceMs: 30_000 } }), [
-    'cluster-converges',
-  ])
+  const [{ verdict, why }] = judgeScenario(
+    viewOf([off('n1', 10, 20), ...usual, ...odd], { size: 2, bounds: { convergenceMs: 30_000 } }),
+    ['cluster-converges'],
+  )
   return `${verdict}: ${why}`
 }
 
