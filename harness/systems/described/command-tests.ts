@@ -64,13 +64,17 @@ function timed(test: Test): Test {
 }
 
 async function listRecords({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  await new CommandWriter(target).names(prefix, signal)
+  await new CommandWriter(target).names(prefix, signal).catch(adviseOnEmptyList)
   return 'it exits 0'
 }
 
 async function readContent({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  await new CommandWriter(target).printedContents(prefix, signal)
+  await new CommandWriter(target).printedContents(prefix, signal).catch(adviseOnEmptyList)
   return 'it exits 0'
+}
+
+function adviseOnEmptyList(error: unknown): never {
+  throw new Error(`${messageOf(error)}\nIt must exit 0 even if there are no records, which \`grep\` does not.`)
 }
 
 function readOnNodes(key: 'read' | 'readContent'): Test {

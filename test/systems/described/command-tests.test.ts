@@ -23,14 +23,16 @@ async function results(commands: Commands, onNodes: DescribedTarget['onNodes'] =
   )
 }
 
+const advice = '\nIt must exit 0 even if there are no records, which `grep` does not.'
+
 test.each<[Commands, string[]]>([
   [{}, []],
   [{ read: 'true', readContent: 'true' }, Array(2).fill(expect.stringMatching(/^it exits 0; takes .*s, timeout /))],
-  [{ read: 'echo no table >&2; false' }, ['fails: `read` failed: exit code 1: no table']],
-  [{ readContent: 'false' }, ['fails: `readContent` failed: exit code 1']],
+  [{ read: 'echo no table >&2; false' }, ['fails: `read` failed: exit code 1: no table' + advice]],
+  [{ readContent: 'false' }, ['fails: `readContent` failed: exit code 1' + advice]],
   [
     { read: 'false', once: 'false' },
-    ['unknown until a run has executed `setup`, which changes the cluster; `read` failed: exit code 1'],
+    ['unknown until a run has executed `setup`, which changes the cluster; `read` failed: exit code 1' + advice],
   ],
   [{ logIn: 'false', useLogin: 'true' }, ['fails: `logIn` failed: exit code 1']],
   [{ logIn: 'echo t', useLogin: '[ $HAYWIRE_LOGIN = t ]' }, ['`useLogin` accepts a new login']],
