@@ -128,8 +128,17 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
     }
   const { healed, left } = await new AfterBoot(healing).onAll(lost, signal)
   // Undoing a change needs a cluster that works.
-  const changes = await healOpenLeases(healing, { only: ({ fault }) => fault.isChange === true, signal })
+  const changes = await healChanges(healing, signal)
   return { healed: [...report.healed, ...healed, ...changes.healed], left: [...report.left, ...left, ...changes.left] }
+}
+
+/** One change may show in what proves another one gone, so those that are left get a turn after the others. */
+async function healChanges(healing: Healing, signal: AbortSignal | undefined): Promise<HealReport> {
+  const changes = { only: ({ fault }: { fault: Fault }) => fault.isChange === true, signal }
+  const first = await healOpenLeases(healing, changes)
+  if (first.healed.length === 0 || first.left.length === 0) return first
+  const { healed, left } = await healOpenLeases(healing, changes)
+  return { healed: [...first.healed, ...healed], left }
 }
 
 /** Runs the follow-up actions without leases, as the run is no longer being judged. */

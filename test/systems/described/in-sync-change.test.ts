@@ -20,13 +20,24 @@ import { trioWith } from './trio.ts'
 import { startClock } from '../../../harness/time/clock.ts'
 
 /** Each node's licence is a file. It is changed on n2 while n1 is away. */
-async function changed({ make = 'echo 51 > $HAYWIRE_NODE', undo = 'echo 50 > $HAYWIRE_NODE' } = {}) {
+async function changed({
+  make = 'echo 51 > $HAYWIRE_NODE',
+  undo = 'echo 50 > $HAYWIRE_NODE',
+  confidential = false,
+} = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-sync-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const set = (file: string, text: string): void => writeFileSync(join(folder, file), text)
   const get = (file: string): string => readFileSync(join(folder, file), 'utf8').trim()
   for (const [file, text] of Object.entries({ n1: '50', n2: '50', primary: 'n2', history: '' })) set(file, text)
+  const item = {
+    command: `cat ${folder}/$HAYWIRE_NODE`,
+    change: { do: `cd ${folder}; ${make}`, undo: `cd ${folder}; ${undo}` },
+    confidential,
+  }
   const target = trioWith(
+    `inSync: { licence: ${JSON.stringify(item)} }`,
+    'limits: { statusLag: 1ms }',
     'endpoints: { web: "http://127.0.0.1/" }',
     `onNodes: { isPrimary: grep -q $HAYWIRE_NODE ${folder}/primary }`,
   )
@@ -34,10 +45,6 @@ async function changed({ make = 'echo 51 > $HAYWIRE_NODE', undo = 'echo 50 > $HA
   const history = new HistoryWriter(join(folder, 'history'), startClock())
   const parts = { access, history, journal: new Journal(join(folder, 'journal')), kinds: faultKinds }
   const problems: string[] = []
-  const item = {
-    command: `cat ${folder}/$HAYWIRE_NODE`,
-    change: { do: `cd ${folder}; ${make}`, undo: `cd ${folder}; ${undo}` },
-  }
   const watch = new ItemWatch('licence', item, {
     access,
     sources: new Sources(access, new KeptBrowser()),
@@ -49,7 +56,7 @@ async function changed({ make = 'echo 51 > $HAYWIRE_NODE', undo = 'echo 50 > $HA
     },
   })
   const [away, intact] = [target.nodes.slice(1, 2), target.nodes.slice(2)]
-  await watch.start('before')
+  await watch.start('before', untilEnd())
   await watch.change({ away, intact }, untilEnd()).then(
     node => watch.follow(intact, node ?? ''),
     (error: Error) => problems.push(error.message),
@@ -58,6 +65,7 @@ async function changed({ make = 'echo 51 > $HAYWIRE_NODE', undo = 'echo 50 > $HA
     await watch.compare('after', target.nodes)
     await watch.undo()
     await watch.expectOriginal()
+    await watch.heal()
     return { problems, licences: [get('n1'), get('n2')], open: leftOpen(parts.journal.read()) }
   }
   return { set, get, parts, finish }
@@ -100,9 +108,41 @@ test.each([
   expect(await (await changed(commands)).finish()).toEqual({ ...restored, problems: [expect.stringMatching(problem)] })
 })
 
-test('the journal is enough to undo a change on the new primary', async () => {
-  const { set, get, parts } = await changed({ undo: 'echo $HAYWIRE_NODE > undone' })
+test('a scenario runs an undo that works only once', async () => {
+  const { get, finish } = await changed({ undo: 'echo 50 > n2; echo $HAYWIRE_NODE >> undone' })
+  await finish()
+  expect(get('undone')).toBe('n2')
+})
+
+test.each([
+  ['works', 'n1 n2', 'n1'],
+  ['is dead', '$HAYWIRE_NODE', 'n1\nn2'],
+])('the journal is enough to undo a change on a new primary if sync %s', async (_, files, nodes) => {
+  const { set, get, parts } = await changed({ undo: `echo 50 | tee ${files}; echo $HAYWIRE_NODE >> undone` })
   set('primary', 'n1')
-  const { left } = await healOpenLeases({ ...parts, by: 'heal' })
-  expect([left, get('undone'), get('history'), leftOpen(parts.journal.read())]).toEqual([[], 'n1', '', []])
+  await healOpenLeases({ ...parts, by: 'heal' })
+  expect([get('n2'), get('undone'), get('history'), leftOpen(parts.journal.read())]).toEqual(['50', nodes, '', []])
+})
+
+test.each([
+  [{ undo: ':' }, 'n2 does not show the original lines'],
+  [{ undo: ':', confidential: true }, 'n2 does not show the original lines'],
+  [{ undo: 'echo 50 > n2; echo 51 > n1; [ ! -e fixed ] || echo 50 > n1' }, 'n1 does not show the original lines'],
+  [{ undo: '[ -e fixed ] || rm -f n2' }, 'n2 could not be read'],
+])('after %j, the change is left until the item is restored', async (options, why) => {
+  const { set, parts } = await changed(options)
+  expect(await healOpenLeases({ ...parts, by: 'heal' })).toEqual({ healed: [], left: [expect.stringContaining(why)] })
+  for (const file of ['n2', 'fixed']) set(file, '50')
+  expect(await healOpenLeases({ ...parts, by: 'heal' })).toEqual({
+    healed: ['the change to `inSync.licence`: every copy shows the original lines'],
+    left: [],
+  })
+})
+
+test('a journal without the original is undone, and the result says that nothing was read', async () => {
+  const { set, get, parts } = await changed()
+  set('earlier', `${get('journal').replaceAll(/"original":\{.*?\},/g, '')}\n`)
+  const journal = new Journal(join(parts.journal.path, '../earlier'))
+  const { healed } = await healOpenLeases({ ...parts, journal, by: 'heal' })
+  expect([healed, get('n2')]).toEqual([[expect.stringContaining('the item was not read')], '50'])
 })

@@ -1,11 +1,13 @@
 // Follows one `inSync` item through a scenario: what its nodes must show before, with and after its change.
 import type { Access } from '../../../access.ts'
+import type { Fault } from '../../../fault.ts'
 import type { Lease, Leases } from '../../../leases/lease.ts'
 import { message } from '../../../message.ts'
 import type { Expectation } from '../../../steps/story.ts'
 import type { TargetNode } from '../../../target.ts'
-import { changeOf, runChange } from './change.ts'
+import { changeOf, undoInScenario, type Change } from './change.ts'
 import { nodesStayInSync } from './checks.ts'
+import { fingerprintOf, type Fingerprint } from './fingerprint.ts'
 import { lookAtItem, type Comparison } from './in-sync.ts'
 import type { Source, SyncedItem } from './keys.ts'
 import { placesOf, type Sources } from './sources.ts'
@@ -32,6 +34,8 @@ export class ItemWatch {
   readonly #parts: WatchParts
   /** its lines, if the nodes agreed before the first fault */
   #original: string[] | undefined
+  /** of those lines, if it has a change */
+  #fingerprint: Fingerprint | undefined
   /** the lines that the nodes must show now, if they are known */
   #current: Comparison = {}
   #change: Promise<Lease> | undefined
@@ -51,9 +55,11 @@ export class ItemWatch {
     ]
   }
 
-  async start(title: string): Promise<void> {
+  async start(title: string, signal: AbortSignal): Promise<void> {
     this.#original = await this.#expect(title, this.#parts.sources.target.nodes, {})
     this.#current = { before: this.#original }
+    const reader = { name: this.name, item: this.#item, sources: this.#parts.sources }
+    if (this.#original && this.#item.change) this.#fingerprint = await fingerprintOf(reader, signal)
   }
 
   async compare(title: string, nodes: TargetNode[]): Promise<void> {
@@ -70,10 +76,11 @@ export class ItemWatch {
     const { sources, changes } = this.#parts
     const { change } = this.#item
     const [first] = placesOf(this.#item, intact)
-    if (!change || !this.#original || !first || placesOf(this.#item, away).length === 0) return undefined
+    const original = this.#fingerprint
+    if (!change || !original || !first || placesOf(this.#item, away).length === 0) return undefined
     const node = sources.target.onNodes.holds === undefined ? first.node : await sources.primaryAmong([intact], signal)
     if (!node || this.#change || signal.aborted) return undefined
-    this.#change = changes.inject(changeOf(this.name, change, node.name), { for: changeDeadline })
+    this.#change = changes.inject(changeOf(this.name, { ...change, original }, node.name), { for: changeDeadline })
     await this.#change
     return node.name
   }
@@ -88,24 +95,23 @@ export class ItemWatch {
   }
 
   async undo(): Promise<void> {
+    const lease = await this.#lease()
+    if (lease) await undoInScenario(lease.fault as Fault<Change>, this.#parts.access, this.#parts.sources)
+  }
+
+  /** The change stays in the journal until this has read the original lines on every node. */
+  async heal(): Promise<void> {
     await (await this.#lease())?.heal()
   }
 
   /** Call it after all changes are undone. */
   async expectOriginal(): Promise<void> {
     const { name } = this
-    const { access, sources } = this.#parts
+    const { sources } = this.#parts
     const { before: lines = [], changedOn } = this.#current
     if (changedOn === undefined) return
     const title = message('step.change-undone', '{name} is as before once the changes are undone', { name })
-    if (
-      await this.#expect(title, sources.target.nodes, { before: this.#original, formerly: { lines, command: 'undo' } })
-    )
-      return
-    // If sync is dead, an undo on a new primary does not reach the node that was changed.
-    const [lease, { change }] = [await this.#lease(), this.#item]
-    const context = { access, signal: new AbortController().signal }
-    if (lease && change) await runChange('undo', { ...change, item: name }, lease.fault.node, context)
+    await this.#expect(title, sources.target.nodes, { before: this.#original, formerly: { lines, command: 'undo' } })
   }
 
   /** Waits for `do`, so that it cannot overtake the undo. If it failed, it has been undone and reported. */

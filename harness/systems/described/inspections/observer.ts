@@ -94,14 +94,14 @@ export class Inspector implements Observer {
   /** The checks after recovery run once the changes are undone, since they may expect the original state. */
   async #finish(hasRecovered: boolean): Promise<void> {
     const failures: unknown[] = []
-    for (const item of this.#items.toReversed()) await item.undo().catch((error: unknown) => failures.push(error))
-    if (failures.length > 0) throw failures[0]
+    const items = this.#items.toReversed()
+    for (const item of items) await item.undo().catch((error: unknown) => failures.push(error))
+    if (hasRecovered && failures.length === 0) await Promise.all(items.map(item => item.expectOriginal()))
+    for (const item of items) await item.heal().catch((error: unknown) => failures.push(error))
+    if (failures.length > 0) throw failures.at(-1)
     if (!hasRecovered) return
     const reach = { intact: this.#sources.target.nodes, impaired: [] }
-    await Promise.all([
-      ...this.#items.map(item => item.expectOriginal()),
-      ...this.#checksAt('after').map(entry => this.#expectCheck(entry, 'after', reach)),
-    ])
+    await Promise.all(this.#checksAt('after').map(entry => this.#expectCheck(entry, 'after', reach)))
     this.#recordUnasserted()
     this.#recordCaveats()
   }
@@ -127,7 +127,7 @@ export class Inspector implements Observer {
     await Promise.all(
       this.#items.map(item => {
         const title = titleAt(moment, message('step.in-sync', '{name} is in sync', { name: item.name }))
-        return moment === 'before' ? item.start(title) : item.compare(title, nodes)
+        return moment === 'before' ? item.start(title, this.#parts.story.signal) : item.compare(title, nodes)
       }),
     )
   }

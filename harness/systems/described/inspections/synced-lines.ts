@@ -23,7 +23,7 @@ const digestsOfNothing = ['md5', 'sha1', 'sha256', 'sha512'].map(kind => createH
 export function linesOf(
   { expect = [], only = '', ignore = [], confidential = false }: SyncedItem,
   { text, errors = '', styled = '', failure }: Output,
-  { place, redacted }: { place: Place; redacted(text: string): string },
+  { place, redacted, unmasked }: { place: Place; redacted(text: string): string; unmasked?: true },
 ): { lines: string[] } | { problem: string } {
   const said = confidential || errors.trim() === '' ? '' : `: ${quoted(withoutSecrets(redacted(errors)))}`
   if (failure !== undefined) return { problem: `${confidential ? failure.replace(/ \(.*/, '') : failure}${said}` }
@@ -40,7 +40,7 @@ export function linesOf(
     const visible = displayed(line)
     if (visible.trim() === '' || !kept.test(visible) || ignored.some(pattern => pattern.test(visible))) return []
     const shown = isSecret ? '…' : withoutSecrets(redacted(visible))
-    return shown === line ? line : `${shown} (digest ${digestOf(line)})`
+    return unmasked || shown === line ? line : `${shown} (digest ${digestOf(line)})`
   })
   if (lines.length > mostLines) return { problem: `gave more than ${mostLines} lines: ${hashIt}` }
   return lines.length > 0 ? { lines } : { problem: `gave no line to compare${said}` }

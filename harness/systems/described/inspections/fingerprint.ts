@@ -1,0 +1,58 @@
+// Lets another process tell whether an `inSync` item is as it was, without keeping its lines in the journal.
+import { randomUUID, scrypt } from 'node:crypto'
+import { promisify } from 'node:util'
+import { messageOf } from '../../../text/error-text.ts'
+import type { SyncedItem } from './keys.ts'
+import type { Place } from './placeholders.ts'
+import { withPipefail } from './read-command.ts'
+import { placeName, placesOf, readEach, type Sources } from './sources.ts'
+import { linesOf } from './synced-lines.ts'
+
+export interface Fingerprint {
+  salt: string
+  hash: string
+}
+
+export interface ItemReader {
+  name: string
+  item: SyncedItem
+  sources: Sources
+}
+
+/** Call it while the nodes agree. Rejects if none of them can be read. */
+export async function fingerprintOf(reader: ItemReader, signal: AbortSignal): Promise<Fingerprint> {
+  const salt = randomUUID()
+  for (const place of placesOf(reader.item, reader.sources.target.nodes)) {
+    const hash = await hashAt(place, salt, reader, signal).catch(() => undefined)
+    if (hash !== undefined) return { salt, hash }
+  }
+  throw new Error(`\`inSync.${reader.name}\` could not be read again, so its \`change\` is not made`)
+}
+
+/** The places that show something else, or cannot be read. */
+export async function mismatchesOf(
+  { salt, hash }: Fingerprint,
+  reader: ItemReader,
+  signal: AbortSignal,
+): Promise<{ where: string; why: string }[]> {
+  const { item, sources } = reader
+  const found = await readEach(item, placesOf(item, sources.target.nodes), async place => {
+    const why = await hashAt(place, salt, reader, signal).then(
+      now => (now === hash ? undefined : 'does not show the original lines'),
+      (error: unknown) => `could not be read (${sources.redacted(messageOf(error))})`,
+    )
+    return why === undefined ? [] : [{ where: placeName(item, place), why }]
+  })
+  signal.throwIfAborted()
+  return found.flat()
+}
+
+/** The lines may contain a password, so they are hashed like one. */
+async function hashAt(place: Place, salt: string, reader: ItemReader, signal: AbortSignal): Promise<string> {
+  const { name, item, sources } = reader
+  const output = await sources.read(`inSync.${name}`, withPipefail(item), place, signal)
+  const read = linesOf(item, output, { place, redacted: text => sources.redacted(text), unmasked: true })
+  if ('problem' in read) throw new Error(read.problem)
+  const hash = await promisify<string, string, number, Buffer>(scrypt)(read.lines.join('\n'), salt, 8)
+  return hash.toString('hex')
+}
