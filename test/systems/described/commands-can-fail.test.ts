@@ -40,6 +40,32 @@ test.each([
   expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats }])
 })
 
+test.each([
+  ['is always true', () => true, [expect.stringMatching(/^`healthCheck` was not shown able to fail: it never did/)]],
+  ['fails while the node boots', (seconds: number) => seconds !== 42, []],
+])('after a power loss, a health check that %s keeps the pass', (_, whole, caveats) => {
+  const events = [off('n1', 10, 40), statuses((node, seconds) => ({ whole: node !== 'n1' || whole(seconds) }))]
+  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats }])
+})
+
+test.each([
+  [50, 'it passed while the endpoint db of n1 was down'],
+  [40, 'it never did'],
+])('the note on a node that listens again at %d s says that %s', (listens, words) => {
+  const connections = sampleSeries(0, 60, 1000, seconds => ({
+    type: 'sample',
+    t: seconds * 1000,
+    probe: 'db-tcp',
+    node: 'n1',
+    from: 'harness',
+    tookMs: 1,
+    ...(seconds < 10 || seconds >= listens ? { value: { connected: true } } : { error: 'refused' }),
+  }))
+  const events = [off('n1', 10, 40), statuses(() => ({ whole: true })), connections]
+  const view = viewOf(events, { doors: [{ name: 'db', node: 'n1' }] })
+  expect(commandsCanFail.measure?.(view)).toEqual({ caveats: [expect.stringContaining(words)] })
+})
+
 const writes = [1, 14, 16].flatMap(sent => write(sent, sent + 1, 'ok'))
 const listing = (...value: string[]): HistoryEvent[] => [
   { t: 70_000, type: 'op', id: 1, client: 'reader', node: 'clients', f: records.read, phase: 'ok', value },

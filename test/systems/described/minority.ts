@@ -24,6 +24,7 @@ interface Options {
   size?: number
   bounds?: LimitValues
   lacks?: string[]
+  doors?: { name: string; node: string }[]
   quorumReturnsWith?: 'all-members'
 }
 

@@ -12,6 +12,7 @@ import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { costCaveats } from '../sampler/caveats.ts'
 import { calibrationsIn } from '../sampler/pace.ts'
 import { records } from '../writes.ts'
+import { endpoints } from './endpoints.ts'
 import { wordsOf } from './readings.ts'
 
 /** It never fails, because the problem is the command's. It is listed only if it has found one. */
@@ -54,9 +55,28 @@ function healthCaveats(view: ScenarioView): string[] {
   if (hasHealthFailed(view))
     return wasStopped ? ['`healthCheck` passes on a stopped node, so it does not test the node that it runs on'] : []
   const wasAsked = wordsOf(view).some(({ readings }) => readings.some(({ value }) => value?.whole))
-  return wasAsked && !wasStopped && lossesOf(view).length > 0
-    ? ['`healthCheck` never failed although a node was lost (a stop with `onNodes.stop` tests that it can)']
-    : []
+  if (!wasAsked || wasStopped || lossesOf(view).length === 0) return []
+  const down = endpointDownWhileHealthy(view)
+  const seen = down === undefined ? 'it never did, although a node was lost' : `it passed while ${down} was down`
+  return [`\`healthCheck\` was not shown able to fail: ${seen} (a stop with \`onNodes.stop\` tests that it can)`]
+}
+
+/**
+ * An endpoint of a returning node that was not up yet when the node passed its health check. That is no proof:
+ * `pidof` also passes before the service listens.
+ */
+function endpointDownWhileHealthy(view: ScenarioView): string | undefined {
+  return downsOf(view).flatMap(down => {
+    const since = { from: healBegan(down), to: Infinity }
+    const words = wordsOf(view).find(({ node }) => node === down.node)?.readings ?? []
+    const passed = takenIn(since, words).find(({ value }) => value?.whole)
+    return endpoints.surfacesOf(view).flatMap(({ door, readings }) => {
+      if (!passed || door.node !== down.node) return []
+      const answers = takenIn(since, readings)
+      const lastFailed = answers[answers.findIndex(({ value }) => value?.ok) - 1]
+      return lastFailed && lastFailed.t > passed.end ? door.called : []
+    })
+  })[0]
 }
 
 function hasHealthFailed(view: ScenarioView): boolean {
