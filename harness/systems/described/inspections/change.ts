@@ -10,11 +10,11 @@ import { dataNodesOf } from '../../../target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
 import { askNodes } from '../on-nodes.ts'
+import { mostTimeoutMs } from '../sampler/pace.ts'
 import type { DescribedTarget } from '../target.ts'
 import { statusLag } from './checks.ts'
 import { mismatchesOf, type Fingerprint, type ItemReader } from './fingerprint.ts'
 import type { ItemChange } from './keys.ts'
-import { readLimitS } from './output.ts'
 import { placesOf, Sources } from './sources.ts'
 
 export interface Change extends ItemChange {
@@ -54,7 +54,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
     if (!item || !original) return { proven: true, evidence: '`undo` exited 0; the item was not read, so check it' }
     const browser = new KeptBrowser()
     await using _browser = { [Symbol.asyncDispose]: () => browser.close() }
-    const sources = undoneInScenario.get(change) ?? new Sources(access, browser)
+    const sources = undoneInScenario.get(change) ?? new Sources(access, browser, undefined, () => mostTimeoutMs / 1000)
     undoneInScenario.delete(change)
     const reader = { name, item, sources }
     const proof = await proveOriginal(original, reader, context.signal)
@@ -126,7 +126,7 @@ function proveOriginal(original: Fingerprint, reader: ItemReader, signal: AbortS
   const { bounds, nodes } = reader.sources.target
   const lagMs = Math.min(bounds.viewsAgreeMs ?? Infinity, statusLag.limit)
   const due = performance.now() + lagMs
-  const within = `${lagMs + nodes.length * readLimitS * 1000}ms` as const
+  const within = `${lagMs + nodes.length * mostTimeoutMs}ms` as const
   return proofOf(eventually(`\`inSync.${reader.name}\` is as before`, look, { within, every: '1s', signal }))
 }
 
