@@ -59,6 +59,8 @@ export interface Writer {
   /** how many records to write at the same time, if not the usual number */
   readonly clients?: number | undefined
   logIn(signal: AbortSignal): Promise<void>
+  /** For a user's client: writes on the healthy cluster, and returns the records if none of them can be read. */
+  unlistedTrialWrites?(prefix: string, signal: AbortSignal): Promise<string[]>
   /** how many more records the product accepted at login; absent if unlimited */
   readonly room?: number
   /** the field that holds a record's text, known after the login; absent if records have only names */
@@ -111,6 +113,7 @@ export class Workload {
   #running: Promise<void>[] = []
   #operations = 0
   #created = 0
+  #storesNothing = false
   readonly #ended = new Waiters<Attempt>()
   readonly #acknowledged: string[] = []
   readonly #failed: FailedWrite[] = []
@@ -148,8 +151,8 @@ export class Workload {
   }
 
   /**
-   * Logs in and starts the clients. Rejects if the login fails. The clients run until `stop()` even if `signal` aborts,
-   * so that the heal is observed too.
+   * Logs in and starts the clients. Rejects if the login fails or nothing is stored. The clients run until `stop()`
+   * even if `signal` aborts, so that the heal is observed too.
    */
   async start(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted()
@@ -158,6 +161,14 @@ export class Workload {
     // Journal the prefix, so that the guardian can delete the records if this process dies.
     if (this.#remove)
       this.#journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix: this.#prefix }, { durable: true })
+    const unlisted = (await this.#writer.unlistedTrialWrites?.(this.#prefix, signal)) ?? []
+    this.#storesNothing = unlisted.length > 0
+    if (this.#storesNothing)
+      throw new Error(
+        `\`write\` succeeded ${unlisted.length} times before the first fault, but \`read\` listed none of the ` +
+          `records, such as ${unlisted[0]}. Check that \`write\` fails unless the cluster stores the record, and ` +
+          'that `read` lists its name',
+      )
     this.#running = Array.from({ length: this.#clients }, (_, index) =>
       this.#create(`${this.#writer.writes.clients}-${index + 1}`, index),
     )
@@ -222,6 +233,7 @@ export class Workload {
    * acknowledged record, they may have asked a replica that lags, so everything is read once more a little later.
    */
   async readBack({ access, signal }: { access: Access; signal: AbortSignal }): Promise<void> {
+    if (this.#storesNothing) return
     const listed = await this.#readEverywhere(access, signal)
     if (!listed || new Set(listed.names).isSupersetOf(new Set(this.#acknowledged))) return
     const waitMs = listed.invoked + lagMs - now(this.#history.clock)

@@ -3,6 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { quote, type Access } from '../../access.ts'
 import { caughtUp } from '../../workload/caught-up.ts'
 import type { ContentField } from '../../workload/content.ts'
+import { unlistedTrialWrites } from '../../workload/trial-writes.ts'
 import {
   readerOf,
   type CreateAnswer,
@@ -37,6 +38,8 @@ export class CommandWriter implements Writer {
   readonly #onNodes: DescribedTarget['onNodes']
   readonly #addresses: Record<string, string>
   readonly #writeTimeout = new BaselineTimeout(writeMs)
+  /** by prefix: records that `read` does not list. They exist if `read` is the faulty command. */
+  readonly #unlisted = new Map<string, string[]>()
 
   constructor({
     onThisHost,
@@ -53,6 +56,12 @@ export class CommandWriter implements Writer {
   async logIn(signal: AbortSignal): Promise<void> {
     const { once } = this.#commands
     if (once !== undefined) required('setup', await this.#run(once, {}, { limitMs: readMs, signal }))
+  }
+
+  async unlistedTrialWrites(prefix: string, signal: AbortSignal): Promise<string[]> {
+    const names = this.#commands.read === undefined ? [] : await unlistedTrialWrites(this, prefix, signal)
+    if (names.length > 0) this.#unlisted.set(prefix, names)
+    return names
   }
 
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
@@ -90,7 +99,7 @@ export class CommandWriter implements Writer {
       return { removed: 0, left: 0 }
     }
     // Some lists contain a name twice.
-    const there = [...new Set(await this.#list(prefix, signal))]
+    const there = this.#unlisted.get(prefix) ?? [...new Set(await this.#list(prefix, signal))]
     const oneByOne = removesOne(remove)
     let trouble: CommandExit | undefined
     for (const name of oneByOne ? there : [prefix]) {

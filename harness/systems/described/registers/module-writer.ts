@@ -2,6 +2,7 @@
 import type { Access } from '../../../access.ts'
 import type { ContentField } from '../../../workload/content.ts'
 import { answerWith, type RegisterStore } from '../../../workload/register-store.ts'
+import { unlistedTrialWrites } from '../../../workload/trial-writes.ts'
 import type { CreateAnswer, RecordReader, StoredRecord, Writer } from '../../../workload/workload.ts'
 import { askAgain, readBackBy, readMs, usualLongestContent, withNodeReaders, writeMs } from '../records.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -31,6 +32,14 @@ export class ModuleWriter implements Writer {
   async logIn(signal: AbortSignal): Promise<void> {
     this.#outline = await this.#thread.outline()
     await this.#required({ f: 'setup' }, signal)
+  }
+
+  unlistedTrialWrites(prefix: string, signal: AbortSignal): Promise<string[]> {
+    return unlistedTrialWrites(this, prefix, signal)
+  }
+
+  async names(prefix: string, signal: AbortSignal): Promise<string[]> {
+    return (await this.#list(prefix, signal)).map(({ name }) => name)
   }
 
   create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
