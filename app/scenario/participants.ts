@@ -11,7 +11,7 @@ import { momentsIn } from '../../harness/history/moments.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
 import type { PowerWatch } from '../../harness/leases/power-watch.ts'
-import { message } from '../../harness/message.ts'
+import { message, nested } from '../../harness/message.ts'
 import { FlightRecorders, type NodeRecord } from '../../harness/probes/flight-record.ts'
 import { ProductLogs } from '../../harness/probes/logs.ts'
 import { recordNodeState } from '../../harness/probes/node-state.ts'
@@ -34,7 +34,7 @@ import type { Losses } from './losses.ts'
 import type { ReadingFound } from './readings.ts'
 import type { Session } from './session.ts'
 import { probesPast } from './steady.ts'
-import { afterFailover, afterLoss, readRecords } from './survivors.ts'
+import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 
@@ -205,9 +205,19 @@ function probes({ session: { system, context, history }, facts }: Around): Parti
   }
 }
 
-function survivors({ session, clients, losses, snapshots, live, limit, promises: checks }: Around): Participant {
+function survivors({
+  scenario,
+  session,
+  clients,
+  losses,
+  snapshots,
+  live,
+  limit,
+  promises: checks,
+}: Around): Participant {
   const { system, context } = session
   const readWithout = new Set<string>()
+  const readsTable = checks.includes(showsTheSameAsBefore.name) && !context.without.includes(survivorsAnswer.name)
   return {
     begins: '',
     ends: '',
@@ -221,10 +231,24 @@ function survivors({ session, clients, losses, snapshots, live, limit, promises:
         if (checks.includes(survivorsAnswer.name)) await read(afterLoss(live.read(), system, lost))
         if (checks.includes(listsAreCurrent.name)) await readRecords(clients.load, session, signal)
       }
-      if (!checks.includes(showsTheSameAsBefore.name) || context.without.includes(survivorsAnswer.name)) return
+      if (!readsTable) return
       losses.beforeAnyHeal.push(async () => {
         const degraded = afterFailover(live.read(), system)
         if (degraded && !readWithout.has(String(degraded.faulted))) await read(degraded)
+      })
+    },
+    async stop({ finished }) {
+      const unwatched = readsTable && finished ? unreadFaults(live.read()) : undefined
+      if (unwatched === undefined) return
+      session.history.append({
+        type: 'step',
+        step: `${scenario.id}#unread-faults`,
+        phase: 'end',
+        stage: 'judge',
+        title: message('step.not-checked', '{step} (not checked)', { step: nested('Surviving nodes respond') }),
+        check: survivorsAnswer.name,
+        unwatched,
+        notApplicable: true,
       })
     },
   }

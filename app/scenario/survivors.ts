@@ -1,11 +1,12 @@
 // Decides when the surviving nodes are read during a fault, and what is expected of them.
 import type { ScenarioView } from '../../harness/check.ts'
-import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
-import { ended, faultsOf, isUnsettled, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
+import { evidenceOf, readingsOf } from '../../harness/checks/analysis/evidence.ts'
+import { ended, faultsOf, isUnsettled, named, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
 import { isDown, isLoss } from '../../harness/checks/analysis/losses.ts'
 import { phaseAt } from '../../harness/checks/analysis/phases.ts'
 import { limitOf } from '../../harness/checks/analysis/say.ts'
 import { unlistedProbe } from '../../harness/checks/lists-are-current.ts'
+import { survivorProbe } from '../../harness/checks/survivors-answer.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { rounded } from '../../harness/probes/samples.ts'
 import type { Load, System } from '../../harness/systems/system.ts'
@@ -40,6 +41,19 @@ export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>
     answersOnly: faults.some(({ effect }) => !isLoss(effect) && effect !== 'stopped'),
     notice: faults.every(({ began }) => last - began > (notice?.ms ?? 0)) ? notice : undefined,
   }
+}
+
+/** Names the faults during which the table was never read, if there are any. Overlapping faults count together. */
+export function unreadFaults(view: ScenarioView): string | undefined {
+  const harms = faultsOf(view).filter(({ effect }) => effect !== 'unharmed')
+  const faultsAt = (t: number): string =>
+    [...new Set(harms.filter(fault => fault.began <= t && t < ended(fault)).map(named))].sort().join(' and ')
+  const read = readingsOf(view, { probe: survivorProbe }, value => value).readings.map(({ t }) => faultsAt(t))
+  // A fault that another one joins is only a step towards their overlap.
+  const latest = harms.flatMap(fault => harms.findLast(({ began }) => began < ended(fault)) ?? [])
+  const unread = [...new Set(latest.map(({ began }) => faultsAt(began))).difference(new Set(['', ...read]))]
+  if (unread.length === 0) return undefined
+  return `not read during ${unread[0]}${unread.length > 1 ? `, nor during ${unread.length - 1} more` : ''}`
 }
 
 /** Lists the records as a client does, and notes which acknowledged ones are absent. Never rejects. */

@@ -66,9 +66,14 @@ export class PageReader {
 
   /** Clicks the button, link or menu entry with this text. If there are several, `beside` selects the line. */
   async press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
+    await this.pressFound(String(words), seen => seen.button(words, where), signal)
+  }
+
+  /** Like `press`, for an element that its text does not identify. */
+  async pressFound(called: string, find: (seen: Seen) => Phrase | undefined, signal: AbortSignal): Promise<void> {
     await this.#act(
-      `${String(words)} to press`,
-      seen => seen.button(words, where),
+      `${called} to press`,
+      find,
       async (button, options) => {
         const answered = this.#answersTo()
         await button.click(options)

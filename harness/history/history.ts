@@ -160,6 +160,8 @@ export type StepEvent = WithMessages & {
   seenLast?: string
   /** why the step was not checked: a reading that it needs failed even on the healthy cluster */
   unwatched?: string
+  /** with `unwatched`: no target could have it checked in this scenario, so `--strict` accepts it */
+  notApplicable?: true
   /** its title says what a pass does not show */
   isCaveat?: boolean
   /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */

@@ -35,7 +35,7 @@ export interface RunScope extends Scope {
 export type NotChecked = {
   scenario?: string
   why: string
-  /** the target file says so, and `--strict` accepts it */
+  /** the target file or the scenario rules it out, and `--strict` accepts it */
   notApplicable?: true
 } & ({ check: string; title?: string } | { assertion: string })
 
@@ -207,7 +207,7 @@ function notCheckedIn(
       const why = judged.has(name) ? undefined : view.unwatched.get(name)
       return why === undefined ? [] : [{ check: name, why }]
     }),
-    ...steps.map(({ check = '', unwatched }) => ({ check, why: unwatched })),
+    ...steps.map(step => ({ check: step.check ?? '', ...reasonOf(step) })),
     ...without.map(check => ({ check, why: 'left out with --without' })),
   ].filter(({ check }) => !judged.has(check))
   return [
@@ -217,8 +217,15 @@ function notCheckedIn(
     ),
     ...steps
       .filter(({ check = '' }) => judged.has(check))
-      .map(step => ({ assertion: assertionTitle(step), why: step.unwatched })),
+      .map(step => ({ assertion: assertionTitle(step), ...reasonOf(step) })),
   ]
+}
+
+function reasonOf({ unwatched, notApplicable }: StepEvent & { unwatched: string }): {
+  why: string
+  notApplicable?: true
+} {
+  return { why: unwatched, ...(notApplicable && { notApplicable }) }
 }
 
 /** The title of a step that was not checked, without the suffix that says so. */

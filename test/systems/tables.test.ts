@@ -41,7 +41,6 @@ const readers: Readers[] = [
     through: { asUser: 'SsmAccounts' },
     leftOut: {
       'it shows no state': ['enter', 'enterCutOff', 'completions', 'login'],
-      'it needs an API client, which a scenario has to create': ['licences', 'alerts'],
     },
   },
   {

@@ -30,7 +30,10 @@ export async function choose(page: Page, reader: PageReader, names: RegExp[], si
     if (!(await opens(reader, next, seen, signal))) await page.mouse.click(x + width / 2, y + height / 2)
   }
   const last = names.at(-1)
-  if (last) await reader.press(last, signal)
+  // In Status > Calls > Calls, the name alone also matches the menu.
+  if (last && last.source === names.at(-2)?.source)
+    await reader.pressFound(String(last), seen => entryIn(seen, last, closed), signal)
+  else if (last) await reader.press(last, signal)
   // An open menu hides what is below it.
   await page.mouse.move(away.x, away.y)
 }

@@ -55,6 +55,13 @@ const listLimitMs = 60_000
 
 const clusteringPage = ['System', 'Clustering']
 
+/** The pages that list the calls and registrations of the whole cluster. */
+export const activityPages = {
+  callStatus: ['Status', 'Calls', 'Calls'],
+  registrationsByDevice: ['Status', 'Registrations', 'By device'],
+}
+export type ActivityPage = keyof typeof activityPages
+
 interface Opened {
   context: BrowserContext
   page: Page
@@ -248,6 +255,11 @@ export class PeerPages {
   /** The ids of the alarms of all peers that this peer can reach. */
   async alarms(signal: AbortSignal): Promise<string[]> {
     return this.#visit(['Status', 'Alarms'], seen => readAlarms(seen, this.#words), signal)
+  }
+
+  /** The peers that the first page of this list names. */
+  busyPeers(page: ActivityPage, signal: AbortSignal): Promise<string[]> {
+    return this.#visit(activityPages[page], seen => readBusyPeers(seen, page, this.#words), signal)
   }
 
   /** The names on the registration deny list, from all of its pages. */
@@ -499,15 +511,21 @@ export function readClustering(seen: Seen, words: ExpresswayWording = wordingFor
 
 /** A page without a table has no alarms. Throws if the table has no ID column. */
 export function readAlarms(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
-  const isThere = seen.phrases.some(({ role, text }) => role !== 'link' && titled(anyOf(words.alarms), text))
+  const isThere = hasTitle(seen, words.alarms)
   const rows = seen.rows({ severity: anyOf(words.severity), id: anyOf(words.alarmId) })
   if (isThere && !rows && seen.shows(anyOf(words.severity))) throw new Error('the alarms on the page have no ID')
   return isThere ? [...new Set((rows ?? []).flatMap(({ id }) => /\d{5}/.exec(id)?.[0] ?? []))].sort() : undefined
 }
 
+/** A page without a Peer column names no peers. */
+export function readBusyPeers(seen: Seen, page: ActivityPage, words: ExpresswayWording): string[] | undefined {
+  const rows = seen.rows({ protocol: anyOf(words.protocolColumn), peer: anyOf(words.peerColumn) }) ?? []
+  return hasTitle(seen, words[page]) ? [...new Set(rows.map(({ peer }) => peer))] : undefined
+}
+
 /** A page without a table has no entries. */
 export function readDenied(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
-  const isThere = seen.phrases.some(({ role, text }) => role !== 'link' && titled(anyOf(words.denyList), text))
+  const isThere = hasTitle(seen, words.denyList)
   const heads = { type: anyOf(words.patternType), string: anyOf(words.patternString) }
   // Other content follows an empty table and could be read as rows.
   const rows = seen.rows(heads)?.filter(({ type }) => anyOf(words.patternTypes).test(type))
@@ -516,12 +534,13 @@ export function readDenied(seen: Seen, words: ExpresswayWording = wordingFor({})
 
 /** A page without a table has no CAs. */
 export function readTrusted(seen: Seen, words: ExpresswayWording = wordingFor({})): string[] | undefined {
-  const isThere = seen.phrases.some(({ role, text }) => role !== 'link' && titled(anyOf(words.trustedCa), text))
+  const isThere = hasTitle(seen, words.trustedCa)
   const rows = seen.rows({ subject: anyOf(words.subject), issuer: anyOf(words.issuer) }) ?? []
   return isThere ? rows.map(({ subject }) => subject) : undefined
 }
 
 /** Whether a title ends with these words: `Registration Deny List`, `You are here: Status > Alarms`. */
-function titled({ source }: RegExp, text: string): boolean {
-  return new RegExp(`(?:^|\\s)(?:${source})\\s*$`, 'i').test(text)
+function hasTitle({ phrases }: Seen, labels: readonly string[]): boolean {
+  const title = new RegExp(`(?:^|\\s)(?:${anyOf(labels).source})\\s*$`, 'i')
+  return phrases.some(({ role, text }) => role !== 'link' && title.test(text))
 }

@@ -9,7 +9,7 @@ import { documentedFields } from './clustering-fields.ts'
 import { ExpresswayConsole } from './console.ts'
 import { singlePeerEndpoint } from './sip-endpoints.ts'
 import { expectOwnCertificate } from './faults/certified.ts'
-import { PeerPages } from './pages.ts'
+import { activityPages, PeerPages, type ActivityPage } from './pages.ts'
 import { inTouchBy, nodeAt, peersIn } from './peers.ts'
 import { deniedLocation, deniedOn, isDeniedIn, peerAddresses, primaryNumber } from './settings.ts'
 import type { ExpresswayTarget } from './target.ts'
@@ -171,6 +171,8 @@ const kinds = {
     source: words.alarms.source,
     read: async ({ pages, signal }) => alarmsResult(await pages.alarms(signal)),
   },
+  'calls-by-page': listedOn('callStatus'),
+  'registrations-by-page': listedOn('registrationsByDevice'),
   'trusted-cas': {
     called: 'the page Maintenance > Security > Trusted CA certificate',
     source: words.trustedCa.source,
@@ -361,9 +363,22 @@ function activeIn(resource: 'call' | 'registration'): Kind {
     source: `public scripts read \`/api/management/status/${resource}/${resource}\``,
     async read({ node, target, signal }) {
       const peers = await busyPeersByRest(`${resource}/${resource}`, node, target, signal)
-      return { told: `on ${peers.length} peers`, working: peers.flatMap(peer => nodeAt(peer, target) ?? []) }
+      return busyResult(peers, target)
     },
   }
+}
+
+function listedOn(page: ActivityPage): Kind {
+  return {
+    called: `the page ${activityPages[page].join(' > ')}`,
+    source: words[page].source,
+    read: async ({ pages, target, signal }) => busyResult(await pages.busyPeers(page, signal), target),
+  }
+}
+
+function busyResult(peers: string[], target: ExpresswayTarget): ReadingResult {
+  const working = peers.flatMap(peer => nodeAt(peer, target) ?? [])
+  return { told: `on ${working.length} peers`, working }
 }
 
 /** Another view of the deny list must have each entry that the console lists both before and after it. */

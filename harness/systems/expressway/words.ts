@@ -4,6 +4,7 @@ import type { ExpresswayTarget } from './target.ts'
 
 const interfaces = 'Administrator Guide X15.0, Expressway Interfaces'
 const alarms = 'Administrator Guide X14.0, Status > Alarms'
+const status = 'Administrator Guide X15.0, Status and System Information'
 const clusters = 'Cisco document 217230, What is Expressway Cluster and how it works'
 const maintenance = 'Administrator Guide X14.0, Maintenance'
 const backup = 'Administrator Guide X14.0, Maintenance > Backup and restore'
@@ -32,6 +33,13 @@ export const words = {
   alarms: { is: 'Alarms', source: alarms },
   severity: { is: 'Severity', source: alarms },
   alarmId: { is: ['ID', 'Alarm ID'], source: alarms },
+  calls: { is: 'Calls', source: status },
+  callStatus: { is: 'Call status', source: status },
+  registrations: { is: 'Registrations', source: status },
+  byDevice: { is: 'By device', source: status },
+  registrationsByDevice: { is: 'Registrations by device', source: status },
+  protocolColumn: { is: 'Protocol', source: status },
+  peerColumn: { is: 'Peer', source: status },
 
   system: { is: 'System', source: clusters },
   clustering: { is: 'Clustering', source: clusters },

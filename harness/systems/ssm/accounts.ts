@@ -44,9 +44,9 @@ export class SsmAccounts implements Writer {
   /** The HTTP method that has worked for deleting. */
   #deletion: 'DELETE' | 'POST' | undefined
 
-  constructor(target: SsmTarget) {
+  constructor(target: SsmTarget, rest: SsmRest = new SsmRest(target)) {
     this.#target = target
-    this.#rest = new SsmRest(target)
+    this.#rest = rest
     this.#path = accountsPath(target)
   }
 

@@ -9,13 +9,15 @@ import { SsmConsole } from './console.ts'
 import { endpointsOf } from './endpoints.ts'
 import { eventLogs, readEvents } from './pages/event-log.ts'
 import { SsmGui, type Way } from './gui.ts'
-import { describeInventory, nothingToCompare, usesLicences } from './licensing/inventory.ts'
+import { describeInventory, nothingToCompare, usesLicences, type Contents } from './licensing/inventory.ts'
+import { licenceRows, usageResult } from './licensing/usage.ts'
 import { accountList, accountsIn, contentsOf } from './pages/inventory.ts'
 import { firstPage } from './pages/paged.ts'
 import { readSecurityPage, security } from './pages/security.ts'
 import { readSchedules, readSynchronizations, synchronization } from './pages/synchronization.ts'
 import { readSystemHealth } from './pages/system-health.ts'
 import type { HaPage } from './pages/high-availability.ts'
+import { SsmRest, type RestLicence } from './rest.ts'
 import type { SsmTarget } from './target.ts'
 import { tiles } from './pages/workspace.ts'
 import { usual, words, type SsmWord } from './words.ts'
@@ -33,6 +35,8 @@ interface Kind extends Omit<Reading, 'name' | 'node' | 'read'> {
   where?(target: SsmTarget): boolean
   read(gui: SsmGui, reader: Reader<SsmTarget>): Promise<ReadingResult>
 }
+
+const centreon = 'the public program centreon/centreon-plugins, src/apps/cisco/ssms/restapi'
 
 const atVip: Record<string, Kind> = {
   'ha-page': {
@@ -168,29 +172,58 @@ const atVip: Record<string, Kind> = {
         signal,
       ),
   },
+  // This precedes `inventory-page`, so that their shared page is loaded between the two requests.
+  'licence-counts': {
+    called: 'the licence counts in Smart Licensing and in the REST API',
+    secondLogin: true,
+    source: centreon,
+    where: usesApi,
+    async read(gui, reader) {
+      const before = await restLicences(gui, reader)
+      const { licences } = await inventoryIn(gui, reader)
+      return usageResult(before, licences, await restLicences(gui, reader))
+    },
+  },
   'inventory-page': {
-    called: 'the product instances and purchased licences in Smart Licensing',
+    called: 'the product instances and licences in Smart Licensing',
     secondLogin: true,
     source: words.smartLicensing.source,
     sameDuringLoss: true,
-    // All pages of all accounts could take minutes. Usage is left out: products report it at any time.
-    async read(gui, { target, signal }) {
-      const account = target.licensing?.account ?? target.api?.account ?? 'Default'
-      const names = (await accountList(gui, signal)).map(({ name }) => name)
-      if (!names.includes(account)) throw new Error(`there is no account ${account}; name one in \`licensing.account\``)
-      const { instances, licences } = await contentsOf(gui, account, names, signal, firstPage)
+    async read(gui, reader) {
+      const { instances, licences } = await inventoryIn(gui, reader)
       return rowsResult([
         ...instances.map(({ name, productType }) => `${name} ${productType}`).sort(),
-        ...licences.flatMap(({ license, purchased }) => (purchased > 0 ? `${license} ${purchased}` : [])),
+        ...licenceRows(licences),
       ])
+    },
+  },
+  'licences-by-rest': {
+    called: 'the licences in the REST API',
+    source: centreon,
+    sameDuringLoss: true,
+    where: usesApi,
+    async read(gui, reader) {
+      const licences = await restLicences(gui, reader)
+      return rowsResult(licenceRows(licences.map(row => ({ ...row, purchased: row.quantity }))).sort())
+    },
+  },
+  'alerts-by-rest': {
+    called: 'the alerts in the REST API',
+    source: centreon,
+    where: usesApi,
+    // No facts: alerts come and go with usage and with the date.
+    async read(gui, reader) {
+      const alerts = await restIn(gui, reader).alerts('user', accountOf(reader.target), reader.signal)
+      return { told: `${alerts.length} alerts` }
     },
   },
   'virtual-accounts': {
     called: 'the virtual accounts in the REST API',
     source: 'the public program anechai/ciscoSL_On-Prem_account',
-    where: ({ workload }) => workload !== undefined,
-    async read(_gui, { target, signal }) {
-      const names = await new SsmAccounts(target).listed('', signal)
+    where: usesApi,
+    async read(gui, reader) {
+      const { target, signal } = reader
+      const names = await new SsmAccounts(target, restIn(gui, reader)).listed('', signal)
       return rowsResult(names.filter(name => !name.startsWith(`${target.workload?.prefix}-`)))
     },
   },
@@ -261,7 +294,7 @@ export const mayDiffer: MayDiffer[] = [
 
 /** What a scenario may change if it works with licensing. It asserts these pages itself. */
 export const changedByLicensing: MayDiffer = {
-  fact: '^(security|inventory)-page: ',
+  fact: '^(security-page|inventory-page|licences-by-rest): ',
   why: 'the scenario sets the Host Common Name, synchronizes accounts or registers products',
 }
 
@@ -280,13 +313,41 @@ function guiIn({ browser, target }: Reader<SsmTarget>, { secondLogin }: Pick<Kin
   return gui
 }
 
-const haPages = new WeakMap<object, Promise<HaPage>>()
+type Shared<T> = (gui: SsmGui, reader: Reader<SsmTarget>) => T
 
-/** Four entries show parts of this window, which is loaded once for all of them. */
-function haPageIn(gui: SsmGui, { round = {}, signal }: Reader<SsmTarget>): Promise<HaPage> {
-  const page = haPages.get(round) ?? gui.haPage(signal)
-  haPages.set(round, page)
-  return page
+/** Entries that are read together share one page load or login. */
+function oncePerRound<T>(make: Shared<T>): Shared<T> {
+  const made = new WeakMap<object, T>()
+  return (gui, reader) => {
+    const { round = {} } = reader
+    const value = made.get(round) ?? make(gui, reader)
+    made.set(round, value)
+    return value
+  }
+}
+
+const haPageIn: Shared<Promise<HaPage>> = oncePerRound((gui, { signal }) => gui.haPage(signal))
+const restIn: Shared<SsmRest> = oncePerRound((_gui, { target }) => new SsmRest(target))
+
+/** The first page of one account: all pages of all accounts could take minutes. */
+const inventoryIn: Shared<Promise<Contents>> = oncePerRound(async (gui, { target, signal }) => {
+  const account = accountOf(target)
+  const names = (await accountList(gui, signal)).map(({ name }) => name)
+  if (!names.includes(account)) throw new Error(`there is no account ${account}; name one in \`licensing.account\``)
+  return contentsOf(gui, account, names, signal, firstPage)
+})
+
+function restLicences(gui: SsmGui, reader: Reader<SsmTarget>): Promise<RestLicence[]> {
+  return restIn(gui, reader).licences('user', accountOf(reader.target), reader.signal)
+}
+
+function accountOf({ licensing, api }: SsmTarget): string {
+  return licensing?.account ?? api?.account ?? 'Default'
+}
+
+/** Without a workload the user may have no API access, and refused logins could lock the account. */
+function usesApi({ workload }: SsmTarget): boolean {
+  return workload !== undefined
 }
 
 /** Waits only for the label, so that a release with another layout costs no timeout. */

@@ -44,18 +44,16 @@ export class SsmRest {
     this.#userToken = new UserToken(signal => this.#tokenOfUser(signal))
   }
 
-  async licences(client: ApiClient, account: string, signal: AbortSignal): Promise<RestLicence[]> {
-    return (await this.#asClient<{ licenses: RestLicence[] }>(client, account, 'licenses', { limit: -1 }, signal))
-      .licenses
+  licences(client: ApiClient | 'user', account: string, signal: AbortSignal): Promise<RestLicence[]> {
+    return this.#list(client, account, 'licenses', { limit: -1 }, signal)
   }
 
-  async alerts(
-    client: ApiClient,
+  alerts(
+    client: ApiClient | 'user',
     account: string,
     signal: AbortSignal,
   ): Promise<{ severity: string; message: string }[]> {
-    type Alerts = { alerts: { severity: string; message: string }[] }
-    return (await this.#asClient<Alerts>(client, account, 'alerts', {}, signal)).alerts
+    return this.#list(client, account, 'alerts', {}, signal)
   }
 
   /**
@@ -94,17 +92,27 @@ export class SsmRest {
     }
   }
 
-  async #asClient<T>(
-    { id, secret }: ApiClient,
+  async #list<T>(
+    client: ApiClient | 'user',
     account: string,
     what: string,
     json: object,
     signal: AbortSignal,
-  ): Promise<T> {
+  ): Promise<T[]> {
+    const path = `/api/v1/accounts/${encodeURIComponent(account)}/${what}`
+    const wanted = { method: 'POST', path, json } as const
+    const outcome =
+      client === 'user' ? this.asUser(wanted, longTimeouts, signal) : this.#asClient(client, wanted, signal)
+    const body = bodyOf(path, await outcome)
+    const rows = (JSON.parse(body) as Record<string, T[]>)[what]
+    if (!Array.isArray(rows)) throw new Error(`${path}: expected a list of ${what}; got ${body.slice(0, 200)}`)
+    return rows
+  }
+
+  async #asClient({ id, secret }: ApiClient, wanted: WebRequest, signal: AbortSignal): Promise<WebExchange> {
     const form = { grant_type: 'client_credentials', client_id: id, client_secret: secret }
     const { bearer } = await this.#token(form, signal)
-    const path = `/api/v1/accounts/${encodeURIComponent(account)}/${what}`
-    return JSON.parse(bodyOf(path, await this.#ask({ method: 'POST', path, bearer, json }, longTimeouts, signal)))
+    return this.#ask({ ...wanted, bearer }, longTimeouts, signal)
   }
 
   /** Finds this release's path prefix before the first request. */

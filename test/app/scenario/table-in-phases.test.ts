@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import type { ReadingFound } from '../../../app/scenario/readings.ts'
 import { StateSnapshots, type Degraded } from '../../../app/scenario/state-snapshots.ts'
-import { afterFailover } from '../../../app/scenario/survivors.ts'
+import { afterFailover, unreadFaults } from '../../../app/scenario/survivors.ts'
 import { showsTheSameAsBefore } from '../../../harness/checks/shows-the-same-as-before.ts'
 import { survivorsAnswer } from '../../../harness/checks/survivors-answer.ts'
 import { readHistory, type HistoryEvent } from '../../../harness/history/history.ts'
@@ -92,4 +92,20 @@ test.each([
 ])('any scenario reads the table %s', (_, events, expected) => {
   const view = viewOf({}, events)
   expect(afterFailover({ ...view, run: undefined }, { checks: [] })).toEqual(expected)
+})
+
+const readAt = (t: number): HistoryEvent => ({ t, type: 'sample', probe: 'survivor', value: {} })
+const second = fault(40, 'g', 'power-off').map(event => ({ ...event, node: 'b' }))
+
+test.each([
+  ['a fault without a reading', [], `not read during power-off on ${primary}`],
+  ['no fault with a reading', [readAt(30_000)], undefined],
+  [
+    'an overlap after the reading',
+    [readAt(30_000), ...second],
+    `not read during power-off on b and power-off on ${primary}`,
+  ],
+  ['no overlap with a reading', [...second, readAt(60_000)], undefined],
+])('the result names %s', (_, events, expected) => {
+  expect(unreadFaults(viewOf({}, fault(10, 'f', 'power-off'), events))).toBe(expected)
 })

@@ -13,8 +13,9 @@ beforeAll(async () => {
 afterAll(() => browser.close())
 
 const entry = (name, more = '') => `<li><a href="#${name}">${name}</a>${more && `<ul>${more}</ul>`}`
+const calls = '<li><a href="#list">Calls</a>'
 const menus = `<ul id=menu>
-  ${entry('Status', entry('Overview') + entry('System', entry('Information')))}
+  ${entry('Status', entry('Overview') + entry('System', entry('Information')) + entry('Calls', calls))}
   ${entry('System', entry('Clustering') + entry('Time'))}</ul>
   <p>You are here: System > Time</p>`
 const style = `#menu, #menu ul { list-style: none; margin: 0; padding: 0 } #menu > li { float: left } li { position: relative }
@@ -46,4 +47,5 @@ test.skipIf(noBrowser).each([
   expect(await go('System', 'Clustering')).toBe('#Clustering')
   expect(await go('Status', 'Overview')).toBe('#Overview')
   expect(await go('Status', 'System', 'Information')).toBe('#Information')
+  expect(await go('Status', 'Calls', 'Calls')).toBe('#list')
 })

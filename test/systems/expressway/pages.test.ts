@@ -5,11 +5,13 @@ import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { readPage } from '../../../harness/access/seen.ts'
 import {
   readAlarms,
+  readBusyPeers,
   readClustering,
   readDenied,
   readTrusted,
   saidOn,
 } from '../../../harness/systems/expressway/pages.ts'
+import { wordingFor } from '../../../harness/systems/expressway/words.ts'
 import { noBrowser } from '../../no-browser.ts'
 
 const browser = new KeptBrowser()
@@ -83,6 +85,18 @@ test.skipIf(noBrowser)('Status > Alarms: each id once, none if there is no table
   expect(() => readAlarms(nameless)).toThrow('the alarms on the page have no ID')
   expect(readAlarms(await seen('<h1>Alarms</h1><p>There are no alarms raised on this system.'))).toEqual([])
   expect(readAlarms(await seen('<h1>Overview</h1><a href=#>Alarms</a>'))).toBeUndefined()
+})
+
+test.skipIf(noBrowser).each([
+  ['callStatus', 'Call status'],
+  ['registrationsByDevice', 'Registrations by device'],
+] as const)('%s: the peers that are credited with work, and nothing from an error page', async (list, title) => {
+  const peersOn = async (html: string) => readBusyPeers(await seen(html), list, wordingFor({}))
+  const rows = ['expc01', 'expc03', 'expc01'].map(peer => `<tr><td>SIP<td>10.0.0.9<td>${peer}`).join('')
+  const table = `<table><tr><th>Protocol<th>Address<th>Peer${rows}</table>`
+  expect(await peersOn(`<h1>${title}</h1>${table}`)).toEqual(['expc01', 'expc03'])
+  expect(await peersOn(`<h1>${title}</h1>`)).toEqual([])
+  expect(await peersOn(`<h1>Internal Server Error</h1><a href=#>${title}</a>`)).toBeUndefined()
 })
 
 test.skipIf(noBrowser)('Configuration > Registration > Deny List: the names', async () => {

@@ -2,6 +2,7 @@
 // product said so.
 import { beforeEach, describe, expect, test, vi } from 'vitest'
 import { SsmAccounts } from '../../../harness/systems/ssm/accounts.ts'
+import { readings } from '../../../harness/systems/ssm/readings.ts'
 import type { SsmTarget } from '../../../harness/systems/ssm/target.ts'
 import { LogInRefused, UserToken } from '../../../harness/systems/ssm/user-token.ts'
 import type { CreateAnswer } from '../../../harness/workload/workload.ts'
@@ -346,3 +347,20 @@ describe.each(nothingThere)(
     })
   },
 )
+
+test.each([
+  ['an answer without the list', 200, /expected a list of/],
+  ['a refused password', 401, /http 401/],
+])("the table's licence and alert lists fail on %s, after one login", async (_, code, expected) => {
+  let logins = 0
+  await using server = await serve((request, response) => {
+    if (request.url?.endsWith('/token')) logins += 1
+    response.writeHead(code).end('{"access_token":"t"}')
+  })
+  const reader = { target: targetAt(server.port), browser: {}, round: {}, signal: untilEnd() }
+  for (const name of ['licence-counts', 'licences-by-rest', 'alerts-by-rest']) {
+    const entry = readings(reader.target).find(reading => reading.name === name)
+    await expect(entry?.read(reader as never)).rejects.toThrow(expected)
+  }
+  expect(logins).toBe(1)
+})
