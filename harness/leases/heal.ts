@@ -9,7 +9,7 @@ import type { FaultPhase, HistoryWriter } from '../history/history.ts'
 import { AfterBoot, afterBootOf, sayAfterBootByHand } from './after-boot.ts'
 import { awaitBoot, fencedNodesOf, powerOn, sayNotBack } from './fenced-nodes.ts'
 import { putInForce } from './in-force.ts'
-import { noted, openLeases, type Healer, type Journal, type JournalProcess } from './journal.ts'
+import { noted, openLeases, type Healer, type Journal, type JournalLease, type JournalProcess } from './journal.ts'
 import { bootLimitMs, faultLimitMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { either, limited } from '../time/deadline.ts'
@@ -135,10 +135,28 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
 /** One change may show in what proves another one gone, so those that are left get a turn after the others. */
 async function healChanges(healing: Healing, signal: AbortSignal | undefined): Promise<HealReport> {
   const changes = { only: ({ fault }: { fault: Fault }) => fault.isChange === true, signal }
+  const reported = unprovenChangesIn(healing.journal)
   const first = await healOpenLeases(healing, changes)
-  if (first.healed.length === 0 || first.left.length === 0) return first
-  const { healed, left } = await healOpenLeases(healing, changes)
-  return { healed: [...first.healed, ...healed], left }
+  const isDone = first.healed.length === 0 || first.left.length === 0
+  const { healed, left } = isDone ? { ...first, healed: [] } : await healOpenLeases(healing, changes)
+  return { healed: [...first.healed, ...healed], left: [...left, ...stopTracking(reported, healing)] }
+}
+
+/** The changes whose undo `haywire heal` has run, without proof that they are gone. */
+function unprovenChangesIn(journal: Journal): JournalLease[] {
+  return journal
+    .read()
+    .leases.filter(({ fault, phase, healer }) => fault.isChange && phase === 'healed' && healer === 'heal')
+}
+
+/** Nobody can restore a revision number, and an open lease would keep every later run from starting. */
+function stopTracking(reported: JournalLease[], { journal, by }: Healing): string[] {
+  const unproven = unprovenChangesIn(journal).filter(({ id }) => reported.some(lease => lease.id === id))
+  for (const { id } of unproven)
+    journal.append({ type: 'lease', id, phase: 'cancelled', by, detail: 'left to the user' })
+  return unproven.map(
+    ({ fault }) => `Haywire has stopped tracking ${fault.title}. Check it, then run \`haywire heal\` again`,
+  )
 }
 
 /** Runs the follow-up actions without leases, as the run is no longer being judged. */

@@ -6,7 +6,7 @@ import type { ProcessIdentity } from '../host/process-identity.ts'
 
 /**
  * The phases of a lease. In `requested` and `cancelled`, nothing was changed. From `injecting` until `proven-healed`,
- * the fault needs healing.
+ * the fault needs healing. A change that is left to the user also ends as `cancelled`.
  */
 export type LeasePhase =
   | 'requested'

@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import type { Access } from '../../../harness/access.ts'
 import { KeptBrowser } from '../../../harness/access/browser.ts'
 import { HistoryWriter } from '../../../harness/history/history.ts'
-import { healOpenLeases } from '../../../harness/leases/heal.ts'
+import { healOpenLeases, healRun } from '../../../harness/leases/heal.ts'
 import { Journal, leftOpen } from '../../../harness/leases/journal.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
 import { ItemWatch } from '../../../harness/systems/described/inspections/item-watch.ts'
@@ -137,6 +137,14 @@ test.each([
     healed: ['the change to `inSync.licence`: every copy shows the original lines'],
     left: [],
   })
+})
+
+test('lines that nobody can restore are reported by two heals, and then block no run', async () => {
+  const { parts } = await changed({ undo: ':' })
+  const leftBy = async by => (await healRun({ ...parts, by })).left.join('\n')
+  for (const by of ['guardian', 'heal']) expect(await leftBy(by)).toMatch(/original lines(?!.*stopped tracking)/s)
+  expect(await leftBy('heal')).toMatch(/original lines.*stopped tracking/s)
+  expect(await leftBy('heal')).toBe('')
 })
 
 test('a journal without the original is undone, and the result says that nothing was read', async () => {
