@@ -216,7 +216,7 @@ function tallyOf(
 
 function sayWhen(view: ScenarioView, acknowledged: number[]): string {
   const [first = 0, ...later] = acknowledged.toSorted((a, b) => a - b)
-  return `acknowledged ${fromTo(first, later.at(-1) ?? first)} (the first ${sinceFault(view, first)})`
+  return `acknowledged ${fromTo(first, later.at(-1) ?? first)} (starting ${sinceFault(view, first)})`
 }
 
 function servers({ acknowledged }: LedgerEntry): string {

@@ -17,7 +17,7 @@ function sayLongestOutage({ outages, sightings }: RunVerdict): string {
   const [outage] = outages.toSorted((a, b) => b.ms - a.ms)
   if (!outage) return ''
   const { id, ms, errorMs, boundMs } = outage
-  const which = outages.length > 1 ? `longest of ${outages.length} outages` : 'outage'
+  const which = outages.length > 1 && ms > 0 ? `longest of ${outages.length} outages` : 'outage'
   const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
   const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
   const after = `after ${sayFaults(outage)}${sayCounted(outage)}`
