@@ -11,7 +11,7 @@ export default standbyScenario(
   {
     title: 'Servers partitioned from each other: no split brain, no failover, only a pause in writes',
     long: true,
-    checks: ['views-agree', 'no-write-refused-in-service'],
+    checks: ['views-agree', 'no-write-refused-in-service', 'survivors-answer'],
     limit: '5min',
     needs: ['packet-filter'],
     uses: ['workload', 'recorder'],

@@ -37,3 +37,12 @@ test('--strict accepts it, but not another check that was left out', () => {
   expect(JSON.stringify(scopeSection(scope))).toContain('not applicable: no logins')
   expect([scope, scopeWith('login-survives', 'linearizable')].map(leavesOut)).toEqual([false, true])
 })
+
+test.each(['survivors-answer', 'views-agree'])('--strict accepts an unread fault, with %s judged', passed => {
+  const unwatched = 'not read during power-off on a'
+  const step = { t: 1, type: 'step', step: 'a', phase: 'end', title: 'a step', check: 'survivors-answer', unwatched }
+  const events = [...begin, { ...step, notApplicable: true }, ended, verdict(passed, 'pass', '')]
+  const { scope } = judged(events, run('pass'))
+  expect(JSON.stringify(scopeSection(scope))).toContain(unwatched)
+  expect(leavesOut(scope)).toBe(false)
+})
