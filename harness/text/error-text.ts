@@ -3,6 +3,8 @@ import { AccessError } from '../access.ts'
 
 /** The error's message only. */
 export function textOf(error: unknown): string {
+  // Node.js says only "The operation was aborted", and keeps the signal's reason as the cause.
+  if (error instanceof Error && error.name === 'AbortError' && error.cause !== undefined) return textOf(error.cause)
   return error instanceof Error ? error.message : String(error)
 }
 
