@@ -57,8 +57,9 @@ export async function becomesSteady(
   if (context.defects.length > 0) return undefined
   const leftovers = await earlierLeftovers(session, signal)
   if (leftovers !== undefined) return { ...notBegun(scenario, 'unfit', leftovers), clusterInDoubt: true }
-  // This comes first, because a broken command would make the cluster look unhealthy.
-  const untrusted = await resultIfUntrusted(scenario, session, signal)
+  // This comes first, because a broken command would make the cluster look unhealthy. If a node cannot be reached
+  // yet, the commands are measured once the cluster is healthy.
+  const untrusted = await resultIfUntrusted(scenario, session, signal).catch(() => undefined)
   if (untrusted) return untrusted
   const before = endOfHistory(context.historyPath)
   const from = now(history.clock)
@@ -112,13 +113,13 @@ export async function readInPeace(
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)
 }
 
-/** Measures the user's commands once per run. If a node cannot be reached, the next call tries again. */
+/** Measures the user's commands once per run. Rejects if a node cannot be reached. */
 async function resultIfUntrusted(
   scenario: Scenario,
   session: Session,
   signal: AbortSignal,
 ): Promise<ScenarioResult | undefined> {
-  session.calibrated ??= await session.system.calibrate?.(session.access, signal).catch(() => undefined)
+  session.calibrated ??= await session.system.calibrate?.(session.access, signal)
   const why = session.calibrated?.problems.join('\n')
   return why ? { ...notBegun(scenario, 'unfit', why), clusterInDoubt: true } : undefined
 }
