@@ -265,7 +265,11 @@ export class Workload {
       this.#lists.map(({ names }) => names),
     )
     const client = `${this.#writer.writes.clients}-1`
-    await Promise.all(chosen.map(({ name, content }) => this.#recordWrite(repeats.write, client, name, content)))
+    // One at a time, because a store with a single writer refuses the second of two simultaneous writes.
+    for (const { name, content } of chosen) {
+      signal.throwIfAborted()
+      await this.#recordWrite(repeats.write, client, name, content)
+    }
     const reader = this.#clientsReader(access)
     if (!reader || chosen.length === 0) return
     await this.#recordRead(repeats.read, reader.node, async () => {

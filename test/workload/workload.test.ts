@@ -125,6 +125,12 @@ describe('the workload', () => {
     expect(first?.[1]).toBe('Haywire 1 0管理节点 1x,y. 2"quoted" 3Größe..')
     expect(answered('read')?.contents).toEqual([second, fourth])
     expect(sent('repeat')).toEqual([first, third])
+    expect(operations().flatMap(({ f, phase }) => (f === 'repeat' ? phase : []))).toEqual([
+      'invoke',
+      'ok',
+      'invoke',
+      'ok',
+    ])
     expect(answered('read-repeated')?.value).toEqual([first?.[0], third?.[0]])
   })
 
