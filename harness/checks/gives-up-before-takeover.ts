@@ -136,8 +136,8 @@ function late(
   if (last.t > began + skewMs) {
     return [
       violation(
-        `${from.node} to step down before ${to.node} took over`,
-        `by the flight records it was still primary ${sayMs(last.t - began)} later, ` +
+        `${to.node} to take over only after ${from.node} had stepped down`,
+        `by the flight records ${from.node} was still primary ${sayMs(last.t - began)} later, ` +
           `${atTime(last.t)} (${sinceFault(view, last.t)})`,
         began,
         last.t,

@@ -110,6 +110,8 @@ export function nothingAcknowledgedLost({
           lacking =>
             `expected every acknowledged ${thing} in every copy; clients can read ${lacking.length} ` +
             `that are missing here: ${names(lacking)}`,
+          lacking =>
+            `a node's copy lacks ${lacking.length} ${thing}s that clients can read, ${sayWhen(view, lacking.map(last))}`,
         ),
         ...wrong(
           there => (mayListTwice ? [] : tried.filter(({ name }) => (there.get(name) ?? 0) > 1)),

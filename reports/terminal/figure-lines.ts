@@ -18,7 +18,8 @@ function sayLongestOutage({ outages, sightings }: RunVerdict): string {
   if (!outage) return ''
   const { id, ms, errorMs, boundMs } = outage
   const which = outages.length > 1 && ms > 0 ? `longest of ${outages.length} outages` : 'outage'
-  const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)})`
+  const whose = outage.limitName === 'writeStallMs' ? ' for writes' : ''
+  const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)}${whose})`
   const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
   const after = `after ${sayFaults(outage)}${sayCounted(outage)}`
   const length = outage.endedByHeal ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)

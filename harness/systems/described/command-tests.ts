@@ -18,8 +18,8 @@ export const prefix = 'haywire-check-'
 export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandInspection<DescribedTarget>[] {
   const tests: [key: `${string}.${string}`, configured: string | undefined, see: Test][] = [
     ['onNodes.logs.files', onNodes.logs?.files[0], findLogFiles],
-    ['onThisHost.read', onThisHost.read, afterSetup(timed(listRecords))],
-    ['onThisHost.readContent', onThisHost.readContent, afterSetup(timed(readContent))],
+    ['onThisHost.read', onThisHost.read, listing(listRecords)],
+    ['onThisHost.readContent', onThisHost.readContent, listing(readContent)],
     ['onNodes.read', onNodes.read, afterSetup(timed(readOnNodes('read')))],
     ['onNodes.readContent', onNodes.readContent, afterSetup(timed(readOnNodes('readContent')))],
     ['onThisHost.logIn', onThisHost.logIn, afterSetup(logInAndOut)],
@@ -64,17 +64,20 @@ function timed(test: Test): Test {
 }
 
 async function listRecords({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  await new CommandWriter(target).names(prefix, signal).catch(adviseOnEmptyList)
+  await new CommandWriter(target).names(prefix, signal)
   return 'it exits 0'
 }
 
 async function readContent({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
-  await new CommandWriter(target).printedContents(prefix, signal).catch(adviseOnEmptyList)
+  await new CommandWriter(target).printedContents(prefix, signal)
   return 'it exits 0'
 }
 
-function adviseOnEmptyList(error: unknown): never {
-  throw new Error(`${messageOf(error)}\nIt must exit 0 even if there are no records, which \`grep\` does not.`)
+function listing(test: Test): Test {
+  return (access, signal) =>
+    afterSetup(timed(test))(access, signal).catch((cause: unknown) => {
+      throw new Error(`${messageOf(cause)}\nIt must exit 0 even if there are no records.`, { cause })
+    })
 }
 
 function readOnNodes(key: 'read' | 'readContent'): Test {

@@ -3,7 +3,7 @@ import type { Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { signalTargets } from '../../faults/processes.ts'
 import { shellOn } from '../../own-commands.ts'
-import { dataNodesOf } from '../../target.ts'
+import { dataNodesOf, hasContainers } from '../../target.ts'
 import { serviceCalled } from './services.ts'
 import type { DescribedTarget } from './target.ts'
 
@@ -41,5 +41,6 @@ async function describeOn(
   const what = unit ? `unit ${unit.id}` : `PID ${found.processes.map(({ pid }) => pid).join(', ')}`
   const isMain = found.processes.some(({ pid }) => pid === 1)
   const restarted = isMain || unit?.enabled === true || access.target.onNodes.start !== undefined
-  return restarted ? what : `${what} (not restarted after a kill without \`onNodes.start\`)`
+  const unless = hasContainers(access.target) ? ', unless its container exits' : ''
+  return restarted ? what : `${what} (not restarted after a kill without \`onNodes.start\`${unless})`
 }

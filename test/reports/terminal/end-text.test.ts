@@ -224,10 +224,10 @@ test('simultaneous faults share one line, with reads, writes and kept connection
   const limits = { outageMs: 10_000, writeStallMs: 20_000 }
   const events = [runEvent, { ...scenarioBegin, bounds: limits }, ended, verdict('views-agree', 'pass', '')]
   expect(printed(events, { verdict: 'pass' }, measuring(16_000)).slice(1)).toEqual([
-    'outage: 16.00 s ± 50 ms after a partition involving a (limit 20 s); ' +
+    'outage: 16.00 s ± 50 ms after a partition involving a (limit 20 s for writes); ' +
       'reads 3.80 s, writes 16.00 s, kept connections 16.00 s',
   ])
-  expect(printed(events, { verdict: 'pass' }, measuring(3850))[1]).toMatch(/\(limit 20 s\)$/)
+  expect(printed(events, { verdict: 'pass' }, measuring(3850))[1]).toMatch(/\(limit 20 s for writes\)$/)
 })
 
 test('of several scenarios, each that did not pass has its reasons', () => {

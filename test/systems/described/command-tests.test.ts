@@ -23,7 +23,7 @@ async function results(commands: Commands, onNodes: DescribedTarget['onNodes'] =
   )
 }
 
-const advice = '\nIt must exit 0 even if there are no records, which `grep` does not.'
+const advice = '\nIt must exit 0 even if there are no records.'
 
 test.each<[Commands, string[]]>([
   [{}, []],
@@ -32,7 +32,7 @@ test.each<[Commands, string[]]>([
   [{ readContent: 'false' }, ['fails: `readContent` failed: exit code 1' + advice]],
   [
     { read: 'false', once: 'false' },
-    ['unknown until a run has executed `setup`, which changes the cluster; `read` failed: exit code 1' + advice],
+    ['unknown until a run has executed `setup`, which changes the cluster; `read` failed: exit code 1'],
   ],
   [{ logIn: 'false', useLogin: 'true' }, ['fails: `logIn` failed: exit code 1']],
   [{ logIn: 'echo t', useLogin: '[ $HAYWIRE_LOGIN = t ]' }, ['`useLogin` accepts a new login']],
