@@ -40,10 +40,15 @@ export interface Decisive {
 
 /** Resolves once an invariant is broken, and still is a little later. */
 export async function brokenInvariant(live: LiveView, decisive: Decisive, signal: AbortSignal): Promise<Foregone> {
-  const failureIn = (view: ScenarioView): Foregone | undefined => failureAmong(invariants, view, decisive)
+  const failureIn = (view: ScenarioView): Foregone | undefined => failureAmong(invariantsIn(view), view, decisive)
   await live.until(view => failureIn(view) !== undefined, { capMs: longestMs, cpuShare: 0.02, signal })
   await pause(confirmedAfterMs, undefined, { signal })
   return failureIn(live.read()) ?? brokenInvariant(live, decisive, signal)
+}
+
+/** `leaderOverlap` excuses a deposed leader once it has stepped down, so an overlap is judged after the recovery. */
+function invariantsIn({ bounds: limits }: ScenarioView): string[] {
+  return limits.stepDownMs ? invariants.filter(check => check !== 'one-holder-at-a-time') : invariants
 }
 
 /** Why a cluster that has recovered needs no further fault, if it has failed already. */

@@ -21,6 +21,14 @@ test.for<[string, Script, string[], Foregone | undefined]>([
   expect(await Promise.race([brokenInvariant(live, { checks, expected }, signal), at(20)])).toEqual(failure)
 })
 
+test('an overlap that `leaderOverlap` may yet excuse does not end it', async () => {
+  const { live, signal, fault, at } = scriptedRun({ 0: 'Pss', 8: 'PPs' })
+  const read = live.read.bind(live)
+  live.read = () => ({ ...read(), bounds: { ...read().bounds, stepDownMs: 20_000 } })
+  await fault('n1', 'cut-apart', 5)
+  expect(await Promise.race([brokenInvariant(live, { checks }, signal), at(20)])).toBeUndefined()
+})
+
 test('a scenario that has dismantled the cluster goes on to rebuild it', async () => {
   const { live, signal, fault, at } = scriptedRun({ 0: 'Pss', 8: 'PPs' })
   await fault('n1', 'cut-apart', 5)
