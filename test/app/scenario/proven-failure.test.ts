@@ -45,3 +45,14 @@ test('a failed assertion prevents the next fault, but not the first', async () =
   await at(12)
   expect(failureSoFar(live.read(), { checks })).toEqual(Foregone.by('nodes-stay-in-sync'))
 })
+
+test.for([
+  [7000, undefined],
+  [4000, Foregone.by('one-holder-at-a-time')],
+])('after the recovery, an overlap of 6 s is judged by a `leaderOverlap` of %i ms', async ([stepDownMs, failure]) => {
+  const { live, fault, at } = scriptedRun({ 0: 'Pss', 8: 'PPs', 14: 'sPs' })
+  await fault('n1', 'cut-apart', 5, 16)
+  await at(25)
+  const view = live.read()
+  expect(failureSoFar({ ...view, bounds: { ...view.bounds, stepDownMs } }, { checks })).toEqual(failure)
+})
