@@ -18,6 +18,9 @@ export default scenario(
       await using partition = await t.cluster.inject(isolate(primary))
       t.stage('observe')
       await t.expectServed(othersThan(primary, t.cluster))
+      // After a brief isolation, the old primary returns before it has noticed anything. The first one lasts until it
+      // has stepped down and tried to be elected again.
+      if (turn === 0) await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
 
       t.stage('heal')
       await partition.heal()
