@@ -1,5 +1,5 @@
 // The one table of old names that still work: keys of the files that people write, commands and flags.
-import { limitNames, limitUnit } from '../harness/limit-names.ts'
+import { limitNames, limitUnit } from '../harness/target/limit-names.ts'
 import type { Unit } from '../harness/units.ts'
 
 /**

@@ -4,7 +4,7 @@ import type { EngineSettings } from '../harness/access/power/engine.ts'
 import type { Endpoint } from '../harness/endpoints/endpoint.ts'
 import { dockerContainers, type Containers } from '../harness/engine/power.ts'
 import { systemOf } from '../harness/systems/index.ts'
-import type { Target } from '../harness/target.ts'
+import type { Target } from '../harness/target/target.ts'
 
 export interface Bench {
   target: Target

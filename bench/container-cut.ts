@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { attach } from '../app/targets/containers/attach.ts'
 import { readTargetFile } from '../app/targets/target-file.ts'
-import { nft } from '../harness/faults/cut/nft.ts'
+import { nft } from '../harness/faults/network/partition/nft.ts'
 import { asRoot } from '../harness/faults/on-node.ts'
 import { accessTo } from '../harness/systems/index.ts'
 import { isolateOnce } from './cut.ts'

@@ -1,9 +1,9 @@
 // Measures how long it takes to isolate a node and prove it, compared with the same work by hand.
 import type { FaultContext } from '../harness/fault.ts'
-import type { Cut } from '../harness/faults/cut/firewall.ts'
-import { nft } from '../harness/faults/cut/nft.ts'
-import { packets, sendTo } from '../harness/faults/cut/test-packets.ts'
-import { isolate, isolateKind } from '../harness/faults/isolate.ts'
+import type { Cut } from '../harness/faults/network/partition/firewall.ts'
+import { nft } from '../harness/faults/network/partition/nft.ts'
+import { packets, sendTo } from '../harness/faults/network/partition/test-packets.ts'
+import { isolate, isolateKind } from '../harness/faults/network/isolate.ts'
 import { asRoot } from '../harness/faults/on-node.ts'
 import { roles, type Bench } from './bench.ts'
 import type { Figure } from './figure.ts'

@@ -1,6 +1,6 @@
 // Powers off the primary and measures the outage until the standby takes over, compared with `fping -o`.
 import { scenarioOutagesByObserver } from '../harness/systems/checks.ts'
-import { powerOff } from '../harness/faults/power-off.ts'
+import { powerOff } from '../harness/faults/node/power-off.ts'
 import { Leases } from '../harness/leases/lease.ts'
 import { faultKinds } from '../harness/systems/index.ts'
 import { now } from '../harness/time/clock.ts'

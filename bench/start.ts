@@ -1,5 +1,5 @@
 // Measures how long a twin takes to start from cached images, compared with starting only its containers.
-import type { Target } from '../harness/target.ts'
+import type { Target } from '../harness/target/target.ts'
 import { engineOf } from './bench.ts'
 import type { Figure } from './figure.ts'
 

@@ -1,6 +1,6 @@
 // The interfaces through which Haywire reaches a cluster: shells and consoles over SSH, power control and switch ports.
 import type { ProcessIdentity } from './host/process-identity.ts'
-import type { SshAccess, Target } from './target.ts'
+import type { SshAccess, Target } from './target/target.ts'
 
 export interface CommandResult {
   /** null if a signal ended the command, or if the console shows no exit codes */

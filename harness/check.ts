@@ -2,7 +2,7 @@
 import { viewsIn } from './history/frames.ts'
 import type { LimitValues, History, Outcome, RunEvent, ScenarioEvent, VerdictEvent } from './history/history.ts'
 import { readerOf } from './history/reader.ts'
-import type { Need } from './needs.ts'
+import type { Need } from './target/needs.ts'
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
 

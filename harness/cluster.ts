@@ -3,7 +3,7 @@ import type { Access } from './access.ts'
 import type { Fault } from './fault.ts'
 import type { InjectOptions, Lease, Leases } from './leases/lease.ts'
 import { partitionLength } from './leases/limits.ts'
-import { dataNodesOf, type Target, type TargetNode } from './target.ts'
+import { dataNodesOf, type Target, type TargetNode } from './target/target.ts'
 
 /** One node of the cluster, with its name and addresses. In a template string it prints as its name. */
 export class ClusterNode {

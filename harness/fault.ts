@@ -1,8 +1,8 @@
 // Defines faults, which are plain data, and fault kinds, which inject, prove and heal them.
 import type { Access } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
-import type { Need } from './needs.ts'
-import type { Target } from './target.ts'
+import type { Need } from './target/needs.ts'
+import type { Target } from './target/target.ts'
 
 /** A description of a fault, such as `powerOff(node)`. It does nothing until you pass it to `cluster.inject()`. */
 export interface Fault<P = unknown> {

@@ -9,7 +9,7 @@ import {
   type SecretRef,
   type Target,
   type TargetNode,
-} from './target.ts'
+} from './target/target.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
 

@@ -2,7 +2,7 @@
 // contains no secrets.
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { RunClock } from './time/clock.ts'
-import type { Target } from './target.ts'
+import type { Target } from './target/target.ts'
 
 export interface RunContext {
   run: string

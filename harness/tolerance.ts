@@ -2,7 +2,7 @@
 
 /**
  * A check lists the tolerances that it may apply in `Check.tolerances`, and its verdict names those that it applied.
- * `test/checks/tolerances/` shows for each one that a defect just outside it fails.
+ * `test/harness/checks/tolerances/` shows for each one that a defect just outside it fails.
  */
 export interface Tolerance {
   /** a stable id: `lost-packet` */

@@ -33,7 +33,7 @@ export async function perform({ name, work }: TestStage, typed: string[]): Promi
     case 'scenarios': {
       const words = runArguments([...work.words, '--json', '--target', work.target], typed)
       const ran = await shown(name, { stdout: 'pipe' })`${haywire} run ${words}`
-      const validate = ['node', 'scripts/described.ts', 'runs/latest/history.jsonl']
+      const validate = ['node', 'scripts/validate-history.ts', 'runs/latest/history.jsonl']
       const history = await command(`history of ${work.target}`, validate)
       return { counts: sum(countScenarios(ran.stdout, ran.exitCode), history), code: codeOf(ran) as ExitCode }
     }

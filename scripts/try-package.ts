@@ -44,7 +44,7 @@ try {
   await writeFile(join(folder, 'values.mjs'), entries.join('') + importsOfReleases({ withTypes: false }))
   await there`${process.execPath} values.mjs`
   await writeFile(join(folder, 'types.mts'), importsOfReleases({ withTypes: true }))
-  await cp('scenarios/any/loss-of-the-holder.ts', join(folder, 'scenario.mts'))
+  await cp('scenarios/any/primary-power-loss.ts', join(folder, 'scenario.mts'))
   const options = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext', '--target', 'esnext']
   const nodeTypes = ['--typeRoots', resolve('node_modules/@types'), '--types', 'node']
   await there`${resolve('node_modules/.bin/tsc')} ${options} ${nodeTypes} types.mts scenario.mts`

@@ -10,7 +10,7 @@ import { readHistory } from '../harness/history/history.ts'
 import { identityOf, isAlive, type ProcessIdentity } from '../harness/host/process-identity.ts'
 import { writeRunContext } from '../harness/run-context.ts'
 import { labDir } from '../app/targets/twins.ts'
-import type { Target } from '../harness/target.ts'
+import type { Target } from '../harness/target/target.ts'
 import { memoryTarget } from './memory-cluster.ts'
 import { until } from './until-end.ts'
 

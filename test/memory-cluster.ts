@@ -3,7 +3,7 @@
 import { commandPorts } from '../harness/access/ports.ts'
 import { AccessError, type Access, type Ports, type PowerState, type Shell } from '../harness/access.ts'
 import type { Duration } from '../harness/time/duration.ts'
-import type { Target } from '../harness/target.ts'
+import type { Target } from '../harness/target/target.ts'
 
 const login = {
   host: '192.0.2.1',

@@ -13,11 +13,11 @@ const reachesOutside =
 /** These go through every recording, release, scenario, defect or example. They take long, but only use the CPU. */
 const exhaustive = [
   'test/{mutations,released,lint}/**',
-  'test/api/copied-scenarios.test.ts',
+  'test/harness/api/copied-scenarios.test.ts',
   'test/app/catalogue/defects.test.ts',
-  'test/checks/robustness.test.ts',
+  'test/harness/checks/robustness.test.ts',
   'test/docs/{code,target-files}.test.ts',
-  'test/history/{reader,schema}.test.ts',
+  'test/harness/history/{reader,schema}.test.ts',
   'test/reports/{outputs-agree,trends/chance}.test.ts',
 ]
 

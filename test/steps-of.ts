@@ -1,7 +1,7 @@
 // Runs assertions with a real story, and summarizes what it recorded.
 import { join } from 'node:path'
 import { readHistory } from '../harness/history/history.ts'
-import { Story } from '../harness/steps/story.ts'
+import { Story } from '../harness/scenario/steps/story.ts'
 import { runFiles } from './run-files.ts'
 
 /** One line for each step: `pass ZST-50: what was observed`, `not checked: why`, or the title of any other step. */

@@ -26,7 +26,8 @@ function partOf(file: string): string {
   const [top, folder, rest] = file.split('/')
   if (top === 'app') return rest === undefined ? 'app' : `app/${folder}`
   if (top !== 'harness') return top ?? file
-  const core = ['leases', 'time', 'host', 'endpoints', 'history', 'steps', 'text', 'workload']
+  if (file.startsWith('harness/target/schema/')) return 'harness/target/schema'
+  const core = ['leases', 'time', 'host', 'endpoints', 'history', 'scenario', 'target', 'text', 'workload']
   return rest === undefined || core.includes(folder ?? '') ? 'harness core' : `harness/${folder}`
 }
 
@@ -37,6 +38,7 @@ const library = [
   'harness/faults',
   'harness/probes',
   'harness/checks',
+  'harness/target/schema',
   'harness/systems',
   'harness/custom',
 ]
@@ -50,10 +52,19 @@ const mayImport: Record<string, string[]> = {
   'harness/faults': ['harness core'],
   'harness/probes': ['harness core', 'harness/access'],
   'harness/checks': ['harness core'],
-  'harness/systems': ['harness core', 'harness/access', 'harness/checks', 'harness/faults', 'harness/probes'],
+  'harness/target/schema': ['harness core', 'harness/access'],
+  'harness/systems': [
+    'harness core',
+    'harness/target/schema',
+    'harness/access',
+    'harness/checks',
+    'harness/faults',
+    'harness/probes',
+  ],
   'harness/api': library,
-  // Only the forwarding of released paths leads here. Some released code has since moved into the program.
-  'harness/compat': [...library, 'app/run'],
+  // Only the forwarding of released paths leads here.
+  'harness/compat': library,
+  'app/compat': ['app/run', ...library],
   'harness/custom': ['harness core', 'harness/faults', 'harness/systems'],
   scenarios: [],
   containers: ['harness core', 'harness/engine', 'harness/systems'],
@@ -122,7 +133,7 @@ describe('arrows', () => {
 })
 
 test('time limits are those of harness/time/deadline.ts: the ones of the platform may never end', () => {
-  const page = 'harness/systems/ssm/page.ts' // runs in the browser
+  const page = 'harness/systems/ssm/access/page.ts' // runs in the browser
   expect(
     sources.filter(
       file =>
@@ -156,15 +167,17 @@ const mayNameProducts: Record<string, string> = {
   'app/cli/parse.ts': 'lists the parsers',
   'app/fleet/database.ts': "the fleet's own database is one",
   'harness/systems/index.ts': 'lists the systems',
+  'harness/target/system-name.ts': 'lists their names',
+  'harness/history/stored-ids.ts': 'lists ids of their scenarios',
   'harness/systems/checks.ts': 'lists the checks',
   'app/catalogue/library-paths.ts': 'lists the entry points',
-  'harness/needs.ts': 'lists the needs, as one union type',
+  'harness/target/needs.ts': 'lists the needs, as one union type',
   'harness/history/history.ts': 'a released field of a history: vip',
 }
 
 test('no product is named outside its own folders', () => {
   const general = globSync('{app,harness,containers,reports}/**/*.{ts,js,py}', { cwd: root }).filter(
-    file => !/^(?:(?:harness\/systems|containers)\/[^/]+|harness\/(?:api|compat))\//.test(file),
+    file => !/^(?:(?:harness\/systems|containers)\/(?!contract|shared)[^/]+|harness\/(?:api|compat))\//.test(file),
   )
   const named = general.filter(file => {
     const code = readFileSync(join(root, file), 'utf8').replaceAll(/^\s*(?:\/\/|\*|\/\*|#).*/gm, '')

@@ -1,8 +1,8 @@
 // Gives a scenario that never calls `t.stage()` its stages, so that reports do not call a broken cluster "steady".
 import type { Cluster } from '../../harness/cluster.ts'
 import type { Lease } from '../../harness/leases/lease.ts'
-import type { Stage } from '../../harness/steps/story.ts'
-import type { ScenarioContext } from '../../harness/systems/scenario-context.ts'
+import type { Stage } from '../../harness/scenario/steps/story.ts'
+import type { ScenarioContext } from '../../harness/scenario/context.ts'
 import { overriding } from './overriding.ts'
 
 export function withAutomaticStages(t: ScenarioContext): ScenarioContext {

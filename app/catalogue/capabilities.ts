@@ -1,14 +1,20 @@
 // Decides which scenarios and checks a target supports, and says what is missing for the others.
 import { machineOf, powerCan } from '../../harness/access/power/index.ts'
-import { hasFirewall } from '../../harness/faults/cut/ports.ts'
-import { canTakeCards } from '../../harness/faults/engine-disconnect.ts'
+import { hasFirewall } from '../../harness/faults/network/partition/ports.ts'
+import { canTakeCards } from '../../harness/faults/network/engine-disconnect.ts'
 import { isInContainers } from '../../harness/faults/own-kernel.ts'
 import { message, nested } from '../../harness/message.ts'
-import type { Need } from '../../harness/needs.ts'
-import type { Scenario } from '../../harness/scenario.ts'
+import type { Need } from '../../harness/target/needs.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { targetReadings, systemOf } from '../../harness/systems/index.ts'
-import type { Capability } from '../../harness/systems/capability.ts'
-import { databaseDiskOf, dataDirectoriesOf, hasContainers, hasRootShell, type Target } from '../../harness/target.ts'
+import type { Capability } from '../../harness/systems/contract/capability.ts'
+import {
+  databaseDiskOf,
+  dataDirectoriesOf,
+  hasContainers,
+  hasRootShell,
+  type Target,
+} from '../../harness/target/target.ts'
 
 const general: Record<string, Capability> = {
   'root-shell': {

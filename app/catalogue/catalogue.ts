@@ -2,13 +2,14 @@
 import { globSync } from 'node:fs'
 import { basename, isAbsolute, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
+import { displayId, storedId } from '../../harness/history/stored-ids.ts'
 import { codeEnding } from '../../harness/host/code-ending.ts'
-import type { Scenario } from '../../harness/scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { systems } from '../../harness/systems/index.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { projectRoot } from '../project.ts'
 import './import-hook.ts'
-import { limitName } from '../../harness/limit-names.ts'
+import { limitName } from '../../harness/target/limit-names.ts'
 import { idOf, isForAny, perSystem, type Exported } from './per-system.ts'
 
 export interface CatalogueEntry extends Scenario {
@@ -24,7 +25,7 @@ export function loadableName({ id, file }: CatalogueEntry): string {
 /** Loads only these scenarios, in this order. Loading all of them would take a quarter of a second. */
 export async function loadNamed(names: string[], system: string): Promise<CatalogueEntry[]> {
   const loaded = names.map(async name => {
-    if (!isAbsolute(name)) return loadScenario(`scenarios/${name}${codeEnding}`)
+    if (!isAbsolute(name)) return loadScenario(`scenarios/${displayId('scenario', name)}${codeEnding}`)
     const { ownScenario } = await import('./own-scenario.ts')
     return (await ownScenario(name)) ?? []
   })
@@ -43,7 +44,7 @@ async function loadScenario(file: string): Promise<CatalogueEntry[]> {
   const found = scenario && idOf(scenario, name)
   if (!scenario || found !== id)
     throw new Error(`${file}: its default export must be the scenario ${id}, but is ${found ?? 'absent'}`)
-  return perSystem(scenario, name).map(each => ({ ...each, file }))
+  return perSystem(scenario, name).map(each => ({ ...each, id: storedId('scenario', id), file }))
 }
 
 /**
@@ -94,8 +95,10 @@ export async function systemsCalled(asked: string[], preferred: string[] = []): 
 async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEntry[]> {
   if (name === 'any') return all.filter(isForAny)
   const file = relative(projectRoot, resolve(name))
-  const found = all.filter(
-    scenario => [scenario.id, scenario.file, scenario.id.split('/')[1]].includes(name) || scenario.file === file,
+  const found = all.filter(scenario =>
+    [scenario.id, displayId('scenario', scenario.id)].some(
+      id => [id, basename(id)].includes(name) || [name, file].includes(`scenarios/${id}${codeEnding}`),
+    ),
   )
   // For a short name, a system's own scenario takes precedence over the generic one.
   const closer = found.filter(scenario => !isForAny(scenario)).map(({ system }) => system)

@@ -1,7 +1,7 @@
 // Leaves out the scenarios that crash a kernel or step a clock, unless they are named or the target allows them. This
 // happens when scenarios are chosen, because shards, queued jobs and rerun commands name each chosen one.
 import { isInContainers } from '../../harness/faults/own-kernel.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { chooseScenarios, type CatalogueEntry } from './catalogue.ts'
 
 export const consentNeeded =

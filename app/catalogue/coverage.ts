@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { parse } from 'yaml'
 import { worst } from '../../harness/check.ts'
 import type { History, StepEvent } from '../../harness/history/history.ts'
-import type { Scenario } from '../../harness/scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { SourceDocument } from '../../reports/acceptance/report.ts'
 import { projectRoot } from '../project.ts'
 

@@ -41,7 +41,7 @@ function byPackageName(specifier: string): string | undefined {
   return specifier === 'haywire/package.json' ? undefined : /^haywire\/(.+?)(?:\.[jt]s)?$/.exec(specifier)?.[1]
 }
 
-/** The library path of `../../harness/faults/power-off.ts` in a user's file, as the first releases had it written. */
+/** The library path of `../../harness/faults/node/power-off.ts` in a user's file, as the first releases had it written. */
 function byFilePath(specifier: string, importer = ''): string | undefined {
   if (!/^(?:\.{0,2}\/|file:)/.test(specifier) || !importer.startsWith('file:')) return undefined
   if (ownFolders.some(folder => importer.startsWith(folder))) return undefined

@@ -1,10 +1,10 @@
 // A scenario for any cluster becomes one scenario for each system that it runs on, all with the same id.
 import { genericScenario } from '../../harness/compat/generic-scenario.ts'
-import type { Scenario } from '../../harness/scenario.ts'
-import type { ScenarioDefinition } from '../../harness/systems/any-cluster.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
 import { systems } from '../../harness/systems/index.ts'
-import { portableOf } from '../../harness/systems/portable-scenario.ts'
-import { definitionOf, type AnyScenario } from '../../harness/systems/released-names.ts'
+import { portableOf } from '../../harness/scenario/portable-scenario.ts'
+import { definitionOf, type AnyScenario } from '../../harness/scenario/released-names.ts'
 import { withStrictCalls } from './strict-context.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */

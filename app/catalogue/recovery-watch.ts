@@ -1,8 +1,8 @@
 // When, and for how long, a scenario watches a cluster that has recovered from a fault.
 import type { Duration } from '../../harness/time/duration.ts'
-import { limitsFor, stated, type ScenarioLimit, type Scenario } from '../../harness/scenario.ts'
+import { limitsFor, stated, type ScenarioLimit, type Scenario } from '../../harness/scenario/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { unseenOn } from './capabilities.ts'
 
 export const recoveryWatchTitle = 'watch the recovered cluster for a failback or a late outage'

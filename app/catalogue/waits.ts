@@ -1,6 +1,6 @@
 // The rules by which a run shortens its holds and watches. The runner and the plan share them.
 import type { Effect } from '../../harness/history/history.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 
 /** How long a fault lasts after its failover: twice the lag from which a list counts as stale. */
 export const afterFailoverMs = 10_000

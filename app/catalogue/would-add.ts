@@ -1,9 +1,9 @@
 // Which scenarios can run on a target, and which more each missing key would enable.
 import { powerCan } from '../../harness/access/power/index.ts'
-import { hasFirewall, hasRoot } from '../../harness/faults/cut/ports.ts'
+import { hasFirewall, hasRoot } from '../../harness/faults/network/partition/ports.ts'
 import { systemOf } from '../../harness/systems/index.ts'
-import type { Remedy } from '../../harness/systems/capability.ts'
-import { databaseDiskOf, hasContainers, type SshAccess, type Target } from '../../harness/target.ts'
+import type { Remedy } from '../../harness/systems/contract/capability.ts'
+import { databaseDiskOf, hasContainers, type SshAccess, type Target } from '../../harness/target/target.ts'
 import { checksOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { consentNeeded, lacksConsent } from './consent.ts'

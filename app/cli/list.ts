@@ -7,7 +7,7 @@ import { checkTitle } from '../../harness/check.ts'
 import type { FaultKind } from '../../harness/fault.ts'
 import { knownChecks, tolerancesOf, type KnownCheck } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
-import type { System } from '../../harness/systems/system.ts'
+import type { System } from '../../harness/systems/contract/system.ts'
 import { isRunFolder, readConcluded } from '../../reports/index.ts'
 import type { History, StepEvent } from '../../harness/history/history.ts'
 import { HistoryFile } from '../../harness/history/reader.ts'
@@ -15,7 +15,7 @@ import { catalogue, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { acceptanceRows, coverageOf, type CoverageRow } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
-import { limitName } from '../../harness/limit-names.ts'
+import { limitName } from '../../harness/target/limit-names.ts'
 
 export function listCommand(): Command {
   return new Command('list')

@@ -1,7 +1,7 @@
 // Chooses the next sequence: first each fault by itself on the primary, where most failures are, then sequences with
 // untested pairs of faults.
 import { sample, shuffledSubarray, type Arbitrary } from 'fast-check'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import type { Exploration } from './exploration.ts'
 import type { KindName } from './kinds.ts'
 import {

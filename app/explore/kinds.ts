@@ -1,7 +1,7 @@
 // What exploring does to a node, by the words of a scenario's file.
-import type { Need } from '../../harness/needs.ts'
+import type { Need } from '../../harness/target/needs.ts'
 import { systemOf } from '../../harness/systems/index.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 
 interface Kind {

@@ -1,5 +1,5 @@
 // A sequence as the file of a scenario, as a person would write it: it can be run, read and changed.
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { kindOf } from './kinds.ts'
 import { nextPrimary, saySequence, scheduleOf, type Sequence } from './sequence.ts'
 

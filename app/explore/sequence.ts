@@ -1,7 +1,7 @@
 // A sequence of faults, each starting some time after the previous one, possibly overlapping.
 import { constantFrom, nat, noShrink, option, record, tuple, type Arbitrary } from 'fast-check'
 import { z } from 'zod'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { isKindName, kindOf, type KindName } from './kinds.ts'
 
 /** The nodes' variable names in a generated scenario: the original primary, then the others in order. */

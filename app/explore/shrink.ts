@@ -1,6 +1,6 @@
 // Shrinks a failing sequence to the fewest faults and shortest waits that still fail.
 import { assert, asyncProperty, interruptAfterTimeLimit, type Arbitrary } from 'fast-check'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { fitted, most, nextPrimary, type Move, type Sequence } from './sequence.ts'
 
 interface ShrinkOptions {

@@ -1,7 +1,7 @@
 // The ways in which a scenario's evidence is weaker than its checks suggest. Every verdict lists them in its scope.
 import type { ScenarioView } from '../../harness/check.ts'
 import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
-import { powerOffKind } from '../../harness/faults/power-off.ts'
+import { powerOffKind } from '../../harness/faults/node/power-off.ts'
 import { caveatsOfChecks } from '../../harness/systems/checks.ts'
 
 const onSimulator = 'this run was on a simulator; the real product was not tested'

@@ -1,7 +1,7 @@
 // Measures the memory, disk space and processes that each node uses at the end of a run, for the trends of a soak.
 import type { Access } from '../../harness/access.ts'
-import { measureWear } from '../../harness/systems/repeat-failure.ts'
-import { hasRootShell, type Target } from '../../harness/target.ts'
+import { measureWear } from '../../harness/systems/shared/repeat-failure.ts'
+import { hasRootShell, type Target } from '../../harness/target/target.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import type { NodeUsage } from '../../reports/run-file.ts'
 

@@ -1,7 +1,7 @@
 // Runs the slow probes (consoles, databases, pages, the client) in their own thread, so that they do not delay the
 // endpoint probes.
 import { parentPort, workerData } from 'node:worker_threads'
-import { KeptBrowser } from '../../harness/access/browser.ts'
+import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { watchFromClient } from '../../harness/probes/from-client.ts'
 import type { Sampling } from '../../harness/probes/sampling.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'

@@ -1,9 +1,9 @@
 // Records which checks and limits apply to a scenario on this target, and which checks cannot be judged there.
-import { showsTheSameAsBefore } from '../../harness/checks/shows-the-same-as-before.ts'
+import { showsTheSameAsBefore } from '../../harness/checks/recovery/same-output-after-recovery.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
-import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario.ts'
-import { hasContainers } from '../../harness/target.ts'
+import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario/scenario.ts'
+import { hasContainers } from '../../harness/target/target.ts'
 import { checksOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'

@@ -6,9 +6,9 @@ import { join } from 'node:path'
 import type { Access } from '../../harness/access.ts'
 import type { HealReport } from '../../harness/leases/heal.ts'
 import { noted, type Healer, type Journal } from '../../harness/leases/journal.ts'
-import type { ConfigurationChange, Configuration } from '../../harness/systems/configuration.ts'
+import type { ConfigurationChange, Configuration } from '../../harness/systems/contract/configuration.ts'
 import { systemOf } from '../../harness/systems/index.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { eventually, NotObserved } from '../../harness/time/eventually.ts'
 
 /** A cluster that has just settled may still write to its configuration. */

@@ -8,7 +8,7 @@ import { healthOf, timelineOf, type Episode } from '../../harness/checks/analysi
 import { confirmedBad } from '../../harness/checks/analysis/samples.ts'
 import { isServedNormally } from '../../harness/checks/analysis/served.ts'
 import type { Lease } from '../../harness/leases/lease.ts'
-import { awaitsStandbys } from '../../harness/systems/described/replication/standbys-follow-the-primary.ts'
+import { awaitsStandbys } from '../../harness/systems/generic/replication/standbys-follow-the-primary.ts'
 import { either } from '../../harness/time/deadline.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'

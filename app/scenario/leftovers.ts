@@ -1,6 +1,6 @@
 // Tracks the changes that no lease undoes: objects that a scenario creates, and nodes that it removes permanently.
 import type { Journal } from '../../harness/leases/journal.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 
 export class Leftovers {
   readonly #target: Pick<Target, 'nodes' | 'workload'>

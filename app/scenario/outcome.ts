@@ -2,8 +2,8 @@
 import { messageOf } from '../../harness/text/error-text.ts'
 import { worst } from '../../harness/check.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
-import type { Scenario } from '../../harness/scenario.ts'
-import { ExpectationFailed } from '../../harness/steps/story.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import { ExpectationFailed } from '../../harness/scenario/steps/story.ts'
 import { failuresIn, whyOf } from '../../reports/verdict/reasons.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 

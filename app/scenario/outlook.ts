@@ -1,7 +1,7 @@
 // Finds, from a scenario's dry run, the requirements that its next fault will test.
-import type { DryRunEvent } from '../../harness/steps/dry-run.ts'
-import type { Scenario } from '../../harness/scenario.ts'
-import type { Target } from '../../harness/target.ts'
+import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { acceptanceRows } from '../catalogue/coverage.ts'
 import { dryRun } from '../catalogue/dry-run.ts'
 

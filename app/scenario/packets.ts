@@ -4,7 +4,7 @@ import type { Access } from '../../harness/access.ts'
 import type { HistoryWriter } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import { PacketCapture } from '../../harness/probes/packet-capture.ts'
-import type { Story } from '../../harness/steps/story.ts'
+import type { Story } from '../../harness/scenario/steps/story.ts'
 
 const title = message('step.packets-of-clients-network', 'packet capture on the client network')
 

@@ -1,6 +1,6 @@
 // Collects the versions that the product under test reports, for the acceptance report.
 import { runFor } from '../../harness/own-commands.ts'
-import { dataNodesOf } from '../../harness/target.ts'
+import { dataNodesOf } from '../../harness/target/target.ts'
 import type { Session } from './session.ts'
 
 const limitMs = 10_000

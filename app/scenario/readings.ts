@@ -1,9 +1,9 @@
 // Reads the entries of a system's table, without changing anything.
 import { AccessError, type Access } from '../../harness/access.ts'
-import type { KeptBrowser } from '../../harness/access/browser.ts'
+import type { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
-import type { ReadingResult, Reading } from '../../harness/systems/reading.ts'
-import type { Target } from '../../harness/target.ts'
+import type { ReadingResult, Reading } from '../../harness/systems/contract/reading.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { limited } from '../../harness/time/deadline.ts'
 
 export interface ReadingFound extends ReadingResult {

@@ -1,7 +1,7 @@
 // The result of a scenario, and the contents of run.json.
 import type { Ending, Failure, RunFile } from '../../reports/run-file.ts'
 import type { JudgedScenario, RunVerdict } from '../../reports/verdict/verdict.ts'
-import type { Scenario } from '../../harness/scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 
 export type ScenarioVerdict = Ending
 

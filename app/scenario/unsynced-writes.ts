@@ -1,9 +1,9 @@
 // Prepares a cluster with data disks for a power loss, which drops only what is written from here on.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../../harness/access.ts'
-import { syncDisks } from '../../harness/faults/data-disks.ts'
-import type { Scenario } from '../../harness/scenario.ts'
-import { dataDirectoriesOf } from '../../harness/target.ts'
+import { syncDisks } from '../../harness/faults/disk/data-disks.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import { dataDirectoriesOf } from '../../harness/target/target.ts'
 import { asksFor } from '../catalogue/capabilities.ts'
 
 /** Enough for several writes at the usual rates, and far less than the 30 s after which Linux writes back by itself. */

@@ -1,10 +1,10 @@
 // Loads a cluster folder, which describes a cluster for a lab: an example cluster by name, any other by path.
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
-import { clusterTwin } from '../../containers/described/twin.ts'
-import { beginningOf } from '../../containers/described/networks.ts'
+import { clusterTwin } from '../../containers/generic/twin.ts'
+import { beginningOf } from '../../containers/generic/networks.ts'
 import type { Twin } from '../../containers/twin.ts'
-import type { DescribedTarget } from '../../harness/systems/described/target.ts'
+import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'

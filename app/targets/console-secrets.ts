@@ -2,7 +2,7 @@
 import { homedir } from 'node:os'
 import { isDistinctive, passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { redactJson, redactor } from '../../reports/redact.ts'
 
 /** Anything shorter is a part of ordinary words and numbers. */

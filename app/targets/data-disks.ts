@@ -1,7 +1,7 @@
 // Keeps `dataDirectories` in a running target only if a power loss will really drop their unsynced writes.
-import { inspectDisks, syncDisks } from '../../harness/faults/data-disks.ts'
+import { inspectDisks, syncDisks } from '../../harness/faults/disk/data-disks.ts'
 import { accessTo } from '../../harness/systems/index.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 
 export async function withProvenDisks(target: Target, say: (line: string) => void): Promise<Target> {

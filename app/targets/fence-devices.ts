@@ -1,8 +1,8 @@
 // Reads `fenceDevices` in a cluster folder's target file: the address of each node's BMC.
 import { z } from 'zod'
-import type { FenceDevice } from '../../containers/described/fence-devices.ts'
-import { beginningOf, clientsHost, lastOctetOf } from '../../containers/described/networks.ts'
-import type { Target } from '../../harness/target.ts'
+import type { FenceDevice } from '../../containers/generic/fence-devices.ts'
+import { beginningOf, clientsHost, lastOctetOf } from '../../containers/generic/networks.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
 const schema = z.record(z.string(), z.ipv4()).default({})

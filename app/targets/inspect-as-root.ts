@@ -1,9 +1,9 @@
 // Detects which tools Haywire can use on a machine, through a root shell and without changing anything.
 import { AccessError, type Shell } from '../../harness/access.ts'
-import { ownsMemory } from '../../harness/faults/less-memory.ts'
-import { hasQuotas } from '../../harness/faults/less-processor.ts'
+import { ownsMemory } from '../../harness/faults/node/limit-memory.ts'
+import { hasQuotas } from '../../harness/faults/node/throttle-cpu.ts'
 import { hasPython } from '../../harness/python.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { isMissingPackage, packagesToInstall, showMissingPackages } from './base-programs.ts'
 
 /** Timeout for the detection. */

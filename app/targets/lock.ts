@@ -8,7 +8,7 @@ import { identityOf, isAlive } from '../../harness/host/process-identity.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { stateDir } from '../../harness/host/state.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { hasRootShell } from '../../harness/target.ts'
+import { hasRootShell } from '../../harness/target/target.ts'
 
 interface Holder {
   run: string

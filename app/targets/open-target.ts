@@ -1,8 +1,8 @@
 // Opens a target: starts a twin on this machine, or connects to a real cluster.
 import { stringify } from 'yaml'
 import { joinEngine } from '../../harness/engine/share.ts'
-import type { Scenario } from '../../harness/scenario.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import type { Target } from '../../harness/target/target.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import { withFullPowerControl } from '../catalogue/capabilities.ts'
 import { ExitError, exitCodes } from '../exit.ts'

@@ -2,7 +2,7 @@
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/faults/hazards.ts'
-import { hasRootShell, type Hazard, type Target } from '../../harness/target.ts'
+import { hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { packagesToInstall } from './base-programs.ts'
 import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'

@@ -1,5 +1,5 @@
 // Chooses the variant of a twin that the scenarios need.
-import type { Scenario } from '../../harness/scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import type { TwinKind } from './twins.ts'

@@ -1,7 +1,7 @@
 // Reads `vm` in a cluster folder's target file: the hardware that its nodes get as virtual machines.
 import { z } from 'zod'
 import type { VmSettings } from '../../containers/vm/hardware.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { readAmount } from '../input/amounts.ts'
 

@@ -1,7 +1,7 @@
 // A Vitest fixture that starts a run before the test, and fails the test unless that run passes.
 import type { TestContext } from 'vitest'
-import type { ScenarioOptions } from '../../harness/systems/any-cluster.ts'
-import type { ScenarioContext } from '../../harness/systems/scenario-context.ts'
+import type { ScenarioOptions } from '../../harness/scenario/define.ts'
+import type { ScenarioContext } from '../../harness/scenario/context.ts'
 import { withoutHidden } from '../targets/console-secrets.ts'
 import { openContent, openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { startTestRun, testRuns, type TestRun } from './test-run.ts'

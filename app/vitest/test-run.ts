@@ -1,9 +1,9 @@
 // A run whose only scenario is conducted in this process, so that its body can be the code of a test.
 import { randomInt } from 'node:crypto'
 import { quote } from '../../harness/access.ts'
-import { scenario, type ScenarioOptions } from '../../harness/systems/any-cluster.ts'
+import { scenario, type ScenarioOptions } from '../../harness/scenario/define.ts'
 import type { RunContext } from '../../harness/run-context.ts'
-import type { ScenarioContext } from '../../harness/systems/scenario-context.ts'
+import type { ScenarioContext } from '../../harness/scenario/context.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { openScreen } from '../../reports/terminal/screen.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'

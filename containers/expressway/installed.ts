@@ -1,7 +1,7 @@
 // The files that tls.sh generates in the twin's folder: the peers' certificates, and what scenarios install on them.
 import { join } from 'node:path'
 import type { NodeCertificates, ServerCertificate } from '../../harness/systems/expressway/target.ts'
-import type { SecretRef } from '../../harness/target.ts'
+import type { SecretRef } from '../../harness/target/target.ts'
 import type { Lab, LabFile } from '../twin.ts'
 import { addressesOf, fullName, peersOf } from './peers.ts'
 

@@ -1,6 +1,6 @@
 // Commands that skew the clocks of the twin's services. Each service reads its offset from a file; see
 // node/usr/lib/haywire/clock.
-import type { ServiceClock, Target } from '../../harness/target.ts'
+import type { ServiceClock, Target } from '../../harness/target/target.ts'
 
 export const clocks: NonNullable<Target['clocks']> = {
   // Read from the Date header, so accurate only to the second.

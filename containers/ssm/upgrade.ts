@@ -1,5 +1,5 @@
 // The upgrade commands of the SSM twin, written as a user would. HA is stopped on a server while it is upgraded.
-import type { OwnUpgrade } from '../../harness/target.ts'
+import type { OwnUpgrade } from '../../harness/target/target.ts'
 import type { Lab } from '../twin.ts'
 import { variants, nextVersions, type VariantName } from './variants.ts'
 

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { ContainerNeeds, InjectedFile } from '../../harness/engine/engine.ts'
 import { weights } from '../../harness/engine/share.ts'
 import { EngineUnfit } from '../../harness/engine/unfit.ts'
-import type { PowerDriver } from '../../harness/target.ts'
+import type { PowerDriver } from '../../harness/target/target.ts'
 import type { Lab } from '../twin.ts'
 import type { Link } from './hardware.ts'
 

@@ -2,7 +2,7 @@
 import { X509Certificate } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { PowerDriver, Target } from '../../harness/target.ts'
+import type { PowerDriver, Target } from '../../harness/target/target.ts'
 import { bmcName, bmcOf, bmcPasswordFile, bmcUsername, whyBmcFails } from '../bmc/bmc.ts'
 import type { Lab, SmallMachine } from '../twin.ts'
 import { nodesOf } from './nodes.ts'

@@ -1,6 +1,6 @@
 // The upgrade commands of the ZStack twin, written as a user would. They migrate the management VM away first, if
 // possible, and then install another release of the HA suite.
-import type { OwnUpgrade } from '../../harness/target.ts'
+import type { OwnUpgrade } from '../../harness/target/target.ts'
 import type { Lab } from '../twin.ts'
 import { nodesOf } from './nodes.ts'
 

@@ -1,9 +1,9 @@
 // Wraps a shell so that each command's output becomes evidence of the current step.
 import type { Shell } from '../access.ts'
 import { textOf } from '../text/error-text.ts'
-import { note } from '../steps/notes.ts'
+import { note } from '../scenario/steps/notes.ts'
 import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
-import { short } from './ssh.ts'
+import { short } from './ssh/connection.ts'
 
 export function notedShell(shell: Shell, place: string): Shell {
   return {

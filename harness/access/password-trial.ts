@@ -11,7 +11,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError } from '../access.ts'
 import { readIfThere } from '../host/read-file.ts'
 import { stateDir } from '../host/state.ts'
-import type { SecretRef } from '../target.ts'
+import type { SecretRef } from '../target/target.ts'
 import { readSecret } from './secrets.ts'
 
 export interface Credentials {

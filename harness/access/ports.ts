@@ -3,7 +3,7 @@
 import { z } from 'zod'
 import { AccessError, type Ports } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
-import type { NetworkDriver } from '../target.ts'
+import type { NetworkDriver } from '../target/target.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { folder, ordered, ownCommand } from './power/own-command.ts'
 

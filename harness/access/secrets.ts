@@ -1,7 +1,7 @@
 // The references to secrets in a target, and all the secrets that its outputs must not contain.
 import { z } from 'zod'
 import { fileOf, readSecret } from '../host/read-secret.ts'
-import type { SecretRef, Target } from '../target.ts'
+import type { SecretRef, Target } from '../target/target.ts'
 import { isDistinctive, passwordsIn, secretVariable } from '../text/secrets-in-text.ts'
 
 export { fileOf, readSecret }

@@ -9,13 +9,13 @@ import {
   type StreamHandle,
 } from '../access.ts'
 import { sayMs } from '../time/duration.ts'
-import type { RootAccess } from '../target.ts'
-import { short } from './ssh.ts'
+import type { RootAccess } from '../target/target.ts'
+import { short } from './ssh/connection.ts'
 import type { Channel, Transport } from './transport.ts'
 import { either, limited } from '../time/deadline.ts'
-import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './login-output.ts'
-import { forAnyShell } from './login-shell.ts'
-import { answeringSudo, askingSudo } from './sudo-password.ts'
+import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './ssh/login-output.ts'
+import { forAnyShell } from './ssh/login-shell.ts'
+import { answeringSudo, askingSudo } from './ssh/sudo-password.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 import { exporting, withEnvAsInput } from '../user-environment.ts'
 

@@ -3,7 +3,7 @@
 import { AccessError, type CommandResult, type Shell } from '../access.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
 import { inTime, withoutControls } from './shell.ts'
-import { short } from './ssh.ts'
+import { short } from './ssh/connection.ts'
 import type { Channel, Transport } from './transport.ts'
 
 /** If the banner does not end with that line, the console is ready after this much silence. */

@@ -11,7 +11,7 @@ export interface Channel extends Duplex {
   close(): void
 }
 
-/** A connection to one machine, opened on demand. Every driver passes `test/access/transport-contract.ts`. */
+/** A connection to one machine, opened on demand. Every driver passes `test/harness/access/transport-contract.ts`. */
 export interface Transport {
   /** the user and the machine, for messages */
   readonly name: string

@@ -1,10 +1,10 @@
 // The entry point `haywire/expressway`: what scenarios for Cisco Expressway are written with.
 export { milliseconds, sayMs } from '../time/duration.ts'
-export { hasRoot } from '../faults/cut/ports.ts'
-export type { ExpectOptions } from '../systems/expectations.ts'
-export { backUp, expectStars, rejoin, restore } from '../systems/expressway/backup.ts'
+export { hasRoot } from '../faults/network/partition/ports.ts'
+export type { ExpectOptions } from '../systems/shared/expectations.ts'
+export { backUp, expectStars, rejoin, restore } from '../systems/expressway/expectations/backup.ts'
 export { sipReregistration, sipReregistrationAfterAll, noAnswerReported } from '../systems/expressway/limits.ts'
-export { expectCapacity, expectToCarry } from '../systems/expressway/capacity.ts'
+export { expectCapacity, expectToCarry } from '../systems/expressway/expectations/capacity.ts'
 export {
   addPeer,
   addressFields,
@@ -18,8 +18,8 @@ export {
   restartInOrder,
   save,
   swappedAddresses,
-} from '../systems/expressway/clustering.ts'
-export { modeField } from '../systems/expressway/clustering-fields.ts'
+} from '../systems/expressway/expectations/clustering.ts'
+export { modeField } from '../systems/expressway/access/clustering-fields.ts'
 export {
   expectCertificate,
   expectClusteringPage,
@@ -30,8 +30,8 @@ export {
   expectPrimary,
   expectSameFields,
   expectState,
-} from '../systems/expressway/clustering-shown.ts'
-export { expectLogsOf, expectSnapshot } from '../systems/expressway/diagnostics.ts'
+} from '../systems/expressway/expectations/clustering-shown.ts'
+export { expectLogsOf, expectSnapshot } from '../systems/expressway/expectations/diagnostics.ts'
 export {
   expectDenied,
   expectSipEndpointsElsewhere,
@@ -40,8 +40,8 @@ export {
   expectRouted,
   expectToServe,
   registerAndVanish,
-} from '../systems/expressway/sip-endpoints-expected.ts'
-export { ownAlarms, type Expressway } from '../systems/expressway/expectations.ts'
+} from '../systems/expressway/expectations/sip-endpoints.ts'
+export { ownAlarms, type Expressway } from '../systems/expressway/expectations/expectations.ts'
 export {
   beforeReset,
   expectAnnounced,
@@ -49,19 +49,19 @@ export {
   factoryResetLines,
   haveOptionKey,
   putImage,
-} from '../systems/expressway/factory-reset.ts'
-export { certified, changedCertificate } from '../systems/expressway/faults/certified.ts'
-export { clustered } from '../systems/expressway/faults/clustered.ts'
+} from '../systems/expressway/expectations/factory-reset.ts'
+export { certified, changedCertificate } from '../systems/expressway/faults/replace-certificate.ts'
+export { clustered } from '../systems/expressway/faults/change-clustering.ts'
 export { databaseDamaged } from '../systems/expressway/faults/database-damaged.ts'
 export { databaseDestroyed } from '../systems/expressway/faults/database-destroyed.ts'
 export { diagnosticLogging } from '../systems/expressway/faults/diagnostic-logging.ts'
-export { mapped } from '../systems/expressway/faults/mapped.ts'
+export { mapped } from '../systems/expressway/faults/map-address.ts'
 export { setting } from '../systems/expressway/faults/setting.ts'
-export { expectFollowing, unseenMs } from '../systems/expressway/following.ts'
-export { expectLogged, logsFrom } from '../systems/expressway/logged.ts'
+export { expectFollowing, unseenMs } from '../systems/expressway/expectations/following.ts'
+export { expectLogged, logsFrom } from '../systems/expressway/expectations/logged.ts'
 export { lostPeers } from '../systems/expressway/lost-peers.ts'
-export { expectAddressing } from '../systems/expressway/peer-addressing.ts'
-export { expectPeersAlike } from '../systems/expressway/peers-alike.ts'
+export { expectAddressing } from '../systems/expressway/expectations/peer-addressing.ts'
+export { expectPeersAlike } from '../systems/expressway/expectations/peers-alike.ts'
 export {
   followingAlarms,
   lostPeerAlarms,
@@ -72,9 +72,9 @@ export {
 } from '../systems/expressway/peers.ts'
 export { restarts } from '../systems/expressway/restarts.ts'
 export { administeredScenario, expresswayScenario, plainScenario } from '../systems/expressway/scenario.ts'
-export { deniedOn } from '../systems/expressway/settings.ts'
-export { expectSetting } from '../systems/expressway/settings-expected.ts'
-export { systemUnit } from '../systems/expressway/system-unit.ts'
+export { deniedOn } from '../systems/expressway/access/settings.ts'
+export { expectSetting } from '../systems/expressway/expectations/settings.ts'
+export { systemUnit } from '../systems/expressway/access/system-unit.ts'
 export type { UnfitReason } from '../systems/expressway/target.ts'
-export { upgrade } from '../systems/expressway/upgrade.ts'
+export { upgrade } from '../systems/expressway/expectations/upgrade.ts'
 export { wrongOrder } from '../systems/expressway/wrong-order.ts'

@@ -2,16 +2,16 @@
 export type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
 export { defineCheck, type CheckDefinition } from '../custom/define-check.ts'
 export { defineFault, type FaultDefinition } from '../custom/define-fault.ts'
-export type { Disruption } from '../disruption.ts'
+export type { Disruption } from '../scenario/disruption.ts'
 export type { Duration } from '../time/duration.ts'
 export type { Lease } from '../leases/lease.ts'
 export { listed, message, nested } from '../message.ts'
-export type { Need } from '../needs.ts'
-export type { Story } from '../steps/story.ts'
-export { repeatFailure } from '../systems/repeat-failure.ts'
-export { othersThan, scenario, type ScenarioDefinition, type ScenarioOptions } from '../systems/any-cluster.ts'
-export { loseThePrimary } from '../systems/lose-the-primary.ts'
-export type { ScenarioContext } from '../systems/scenario-context.ts'
+export type { Need } from '../target/needs.ts'
+export type { Story } from '../scenario/steps/story.ts'
+export { repeatFailure } from '../systems/shared/repeat-failure.ts'
+export { othersThan, scenario, type ScenarioDefinition, type ScenarioOptions } from '../scenario/define.ts'
+export { loseThePrimary } from '../systems/shared/lose-the-primary.ts'
+export type { ScenarioContext } from '../scenario/context.ts'
 export {
   defineWorkload,
   type WorkloadDefinition,

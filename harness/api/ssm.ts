@@ -1,6 +1,6 @@
 // The entry point `haywire/ssm`: what scenarios for Cisco SSM On-Prem are written with.
-export { hasFirewall, hasRoot } from '../faults/cut/ports.ts'
-export type { Partially } from '../steps/matching.ts'
+export { hasFirewall, hasRoot } from '../faults/network/partition/ports.ts'
+export type { Partially } from '../scenario/steps/matching.ts'
 export {
   bothLost,
   convergence,
@@ -27,16 +27,22 @@ export {
 } from '../systems/ssm/limits.ts'
 export { componentFailure } from '../systems/ssm/component-failure.ts'
 export { partitionsOfTheActive } from '../systems/ssm/partitions-of-the-active.ts'
-export { deploy, deployedFromTo, generateKeys, reinstallSecond, provision } from '../systems/ssm/deployment.ts'
-export type { Ssm } from '../systems/ssm/expectations.ts'
+export {
+  deploy,
+  deployedFromTo,
+  generateKeys,
+  reinstallSecond,
+  provision,
+} from '../systems/ssm/expectations/deployment.ts'
+export type { Ssm } from '../systems/ssm/expectations/expectations.ts'
 export { cardTaken, databaseKilled, diskIsFull, diskIsReadOnly, guardGivesUp } from '../systems/ssm/expected-lines.ts'
 export { centralBehaviour } from '../systems/ssm/faults/central-behaviour.ts'
 export { haStop } from '../systems/ssm/faults/ha-stop.ts'
 export { productRegistration } from '../systems/ssm/faults/product-registration.ts'
 export { inTurn } from '../systems/ssm/in-turn.ts'
-export type { Inventory } from '../systems/ssm/licensing/inventory.ts'
-export { usageOf } from '../systems/ssm/licensing/shown.ts'
-export type { Synchronized } from '../systems/ssm/licensing/synchronizations.ts'
+export type { Inventory } from '../systems/ssm/expectations/licensing/inventory.ts'
+export { usageOf } from '../systems/ssm/expectations/licensing/shown.ts'
+export type { Synchronized } from '../systems/ssm/expectations/licensing/synchronizations.ts'
 export { pacemakerDaemons } from '../systems/ssm/pacemaker-daemons.ts'
 export type { HaStatus } from '../systems/ssm/parse/ha-status.ts'
 export { documentedInformation } from '../systems/ssm/readings.ts'
@@ -55,8 +61,8 @@ export {
   replayLocation,
   slaveOf,
   stopped,
-} from '../systems/ssm/shown.ts'
-export { query } from '../systems/ssm/sql.ts'
+} from '../systems/ssm/expectations/shown.ts'
+export { query } from '../systems/ssm/access/sql.ts'
 export { staleStandby } from '../systems/ssm/stale-standby.ts'
 export { standbyScenario } from '../systems/ssm/standby-scenario.ts'
-export { takesOver } from '../systems/ssm/takes-over.ts'
+export { takesOver } from '../systems/ssm/expectations/takes-over.ts'

@@ -1,5 +1,5 @@
 // The entry point `haywire/zstack`: the API for writing ZStack scenarios.
-export { shows } from '../steps/matching.ts'
+export { shows } from '../scenario/steps/matching.ts'
 export {
   afterLinkFlaps,
   convergence,
@@ -28,16 +28,16 @@ export {
   vmOfEachLevel,
   vmsOn,
   withDashes,
-} from '../systems/zstack/business-vms.ts'
-export { expectBonds } from '../systems/zstack/bonds.ts'
-export type { ClusterConfiguration } from '../systems/zstack/cluster-configuration.ts'
+} from '../systems/zstack/expectations/business-vms.ts'
+export { expectBonds } from '../systems/zstack/expectations/bonds.ts'
+export type { ClusterConfiguration } from '../systems/zstack/access/cluster-configuration.ts'
 export { componentFailure } from '../systems/zstack/component-failure.ts'
-export { expectPeersReached } from '../systems/zstack/connections.ts'
-export { addressedAs } from '../systems/zstack/console.ts'
-export { expectStillDeleted, makeAndDelete } from '../systems/zstack/deleted-zone.ts'
-export type { Zstack } from '../systems/zstack/expectations.ts'
-export { byHand } from '../systems/zstack/faults/by-hand.ts'
-export { configured } from '../systems/zstack/faults/configured.ts'
+export { expectPeersReached } from '../systems/zstack/expectations/connections.ts'
+export { addressedAs } from '../systems/zstack/access/console.ts'
+export { expectStillDeleted, makeAndDelete } from '../systems/zstack/expectations/deleted-zone.ts'
+export type { Zstack } from '../systems/zstack/expectations/expectations.ts'
+export { byHand } from '../systems/zstack/faults/save-platform-state.ts'
+export { configured } from '../systems/zstack/faults/import-config.ts'
 export { haltVm } from '../systems/zstack/faults/halt-vm.ts'
 export { maintenance } from '../systems/zstack/faults/maintenance.ts'
 export { nodePassword } from '../systems/zstack/faults/node-password.ts'
@@ -54,8 +54,8 @@ export {
   reconnect,
   replace,
   uninstall,
-} from '../systems/zstack/installing.ts'
-export { beginToMove, expectMigrationRefused, expectStays, moveVm } from '../systems/zstack/migration.ts'
+} from '../systems/zstack/expectations/installing.ts'
+export { beginToMove, expectMigrationRefused, expectStays, moveVm } from '../systems/zstack/expectations/migration.ts'
 export {
   dataNetwork,
   expectCopyEnded,
@@ -63,13 +63,13 @@ export {
   storageNetwork,
   vitalNetworks,
 } from '../systems/zstack/networks.ts'
-export { expectLacp, expectNodeSetup } from '../systems/zstack/node-setup.ts'
+export { expectLacp, expectNodeSetup } from '../systems/zstack/expectations/node-setup.ts'
 export { parseUninstall } from '../systems/zstack/parse/install.ts'
 export { parseCheck, parseReset, parseVersion, parseWritten } from '../systems/zstack/parse/sayings.ts'
 export { parseStatus } from '../systems/zstack/parse/status.ts'
 export { agentRead, consulUnitRead, daemonRead, hostsAgent } from '../systems/zstack/readings.ts'
 export { plainScenario, servedOtherwise, zstackScenario } from '../systems/zstack/scenario.ts'
-export { expectServedFrom, vmAddresses, type VmAddresses } from '../systems/zstack/subnets.ts'
+export { expectServedFrom, vmAddresses, type VmAddresses } from '../systems/zstack/expectations/subnets.ts'
 export {
   currentConfiguration,
   expectConfiguration,
@@ -83,4 +83,4 @@ export {
   reimport,
   installer,
   withNameServer,
-} from '../systems/zstack/zsha.ts'
+} from '../systems/zstack/expectations/zsha.ts'

@@ -1,8 +1,7 @@
-// What a scenario records for a user's check, and how that check reads it and the faults from the history.
+// How a user's check reads the faults, and what its scenario recorded, from the history.
 import type { ScenarioView } from '../check.ts'
 import { ended, faultsOf } from './analysis/faults.ts'
-import { nameOf, type Cluster, type NodeLike } from '../cluster.ts'
-import type { Story } from '../steps/story.ts'
+import { probeOf } from '../scenario/observe.ts'
 
 /** One value that a scenario recorded with `t.observe()`. */
 export interface Observation<Value = string> {
@@ -22,32 +21,6 @@ export interface InjectedFault {
   from: number
   /** when it was undone; Infinity if it never was */
   to: number
-}
-
-/** A shell command, which runs as root on the node and must exit 0, or a function that returns a JSON value. */
-export type ObservationSource = string | (() => unknown)
-
-/** Records what a command prints, without surrounding white space, or what a function returns. */
-export function observe(
-  { cluster, story }: { cluster: Cluster; story: Story },
-  name: string,
-  node: NodeLike,
-  source: ObservationSource,
-): Promise<void> {
-  if (typeof source !== 'string' && typeof source !== 'function')
-    throw new TypeError(`observe "${name}": pass a name, a node, and a shell command or a function`)
-  const on = cluster.node(nameOf(node)).name
-  return story.measure(probeOf(name), on, async () => {
-    if (typeof source === 'function') {
-      const value: unknown = await source()
-      if (JSON.stringify(value) === undefined) throw new Error(`observe "${name}": the function returned no JSON value`)
-      return value
-    }
-    const options = { signal: story.signal, timeoutMs: commandTimeoutMs }
-    const { code, stdout, stderr } = await cluster.access.root(on).run(source, options)
-    if (code !== 0) throw new Error(`observe "${name}": \`${source}\` exited ${code} on ${on}. ${stderr}`.trim())
-    return stdout.trim()
-  })
 }
 
 /**
@@ -78,11 +51,4 @@ export function injectedFaults(history: ScenarioView): InjectedFault[] {
     const from = fault.phases.proven
     return from === undefined ? [] : [{ name: fault.fault, node: fault.node, from, to: ended(fault) }]
   })
-}
-
-const commandTimeoutMs = 30_000
-
-/** The prefix keeps a user's values away from the built-in checks, which read samples by their probe. */
-function probeOf(name: string): string {
-  return `observation "${name}"`
 }

@@ -1,7 +1,7 @@
 // Asks nodes for their role during a fault, when the cluster may have fenced one of them.
 import type { Access } from '../access.ts'
-import { askNodes, holdsService, type ExplainedWord } from '../systems/described/on-nodes.ts'
-import type { DescribedTarget } from '../systems/described/target.ts'
+import { askNodes, holdsService, type ExplainedWord } from '../systems/generic/on-nodes.ts'
+import type { DescribedTarget } from '../systems/generic/target.ts'
 
 /**
  * Leaves out the nodes that cannot be asked, if another one is the service's primary. The checks judge their

@@ -1,7 +1,7 @@
 // Released exports for Expressway whose signatures have changed.
-import { Administrators } from '../systems/expressway/administrators.ts'
-import { expectToCarry } from '../systems/expressway/capacity.ts'
-import type { Expressway } from '../systems/expressway/expectations.ts'
+import { Administrators } from '../systems/expressway/workload/administrators.ts'
+import { expectToCarry } from '../systems/expressway/expectations/capacity.ts'
+import type { Expressway } from '../systems/expressway/expectations/expectations.ts'
 import type { Maker } from './types.ts'
 
 export class AdministratorsWithWords extends Administrators implements Maker {

@@ -1,8 +1,9 @@
 // Each system's `forAny`, as released: it takes a scenario that states `befalls`.
-import type { Scenario } from '../scenario.ts'
-import { systems, type SystemName } from '../systems/index.ts'
-import { portableOf } from '../systems/portable-scenario.ts'
-import { definitionOf, type AnyScenario } from '../systems/released-names.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import { systems } from '../systems/index.ts'
+import type { SystemName } from '../target/system-name.ts'
+import { portableOf } from '../scenario/portable-scenario.ts'
+import { definitionOf, type AnyScenario } from '../scenario/released-names.ts'
 
 type ForAny = (released: AnyScenario) => Scenario | undefined
 

@@ -1,8 +1,8 @@
 // Gives a released scenario with `system: 'described'` the members that it knew, such as `holder()`.
-import type { Scenario } from '../scenario.ts'
-import type { Described } from '../systems/described/expectations.ts'
-import { withReleasedNames } from '../systems/released-names.ts'
-import { contextOf } from '../systems/scenario-context.ts'
+import type { Scenario } from '../scenario/scenario.ts'
+import type { Described } from '../systems/generic/expectations.ts'
+import { withReleasedNames } from '../scenario/released-names.ts'
+import { contextOf } from '../scenario/context.ts'
 
 export function genericScenario(scenario: Scenario): Scenario {
   return {

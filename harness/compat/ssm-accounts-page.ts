@@ -1,8 +1,8 @@
 // SSM's Accounts window as functions, as released. Today it is the class `AccountsPage`.
-import type { PageReader } from '../access/page-reader.ts'
-import { AccountsPage, type Account } from '../systems/ssm/pages/accounts.ts'
-import { choose, send } from '../systems/ssm/pages/form.ts'
-import { usual } from '../systems/ssm/words.ts'
+import type { PageReader } from '../access/browser/page-reader.ts'
+import { AccountsPage, type Account } from '../systems/ssm/access/pages/accounts.ts'
+import { choose, send } from '../systems/ssm/access/pages/form.ts'
+import { usual } from '../systems/ssm/labels.ts'
 
 export function findAccount(reader: PageReader, name: string, signal: AbortSignal): Promise<Account | undefined> {
   return new AccountsPage(reader, usual).find(name, signal)

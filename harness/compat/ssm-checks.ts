@@ -1,7 +1,7 @@
 // SSM's checks as the first release exported them, when SSM was the only system.
 import type { Check } from '../check.ts'
 import { targetNodes } from '../checks/analysis/evidence.ts'
-import { nothingAcknowledgedLost } from '../checks/nothing-acknowledged-lost.ts'
+import { nothingAcknowledgedLost } from '../checks/data/no-data-loss.ts'
 import { ssmChecks } from '../systems/ssm/checks/index.ts'
 import type { Making } from './telling.ts'
 

@@ -1,8 +1,8 @@
 // The first release's readers of SSM's pages, which find pages by path and elements by `data-` attributes.
 import type { Page } from 'playwright-core'
-import { NoPage } from '../access/tab.ts'
-import type { Account } from '../systems/ssm/pages/accounts.ts'
-import { clickThrough } from '../systems/ssm/pages/click-through.ts'
+import { NoPage } from '../access/browser/tab.ts'
+import type { Account } from '../systems/ssm/access/pages/accounts.ts'
+import { clickThrough } from '../systems/ssm/access/pages/click-through.ts'
 
 export const accountsPath = (search: string): string => `/accounts?search=${encodeURIComponent(search)}`
 export const newAccountPath = '/accounts/new'

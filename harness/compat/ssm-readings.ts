@@ -12,7 +12,7 @@ import { usualGapMs, type Surface } from '../checks/analysis/surfaces.ts'
 import { missingFrom, recordGapMs } from '../checks/analysis/watch.ts'
 import { vip } from '../systems/ssm/checks/endpoints.ts'
 import { gapMs } from '../systems/ssm/checks/readings.ts'
-import { accounts } from '../systems/ssm/writes.ts'
+import { accounts } from '../systems/ssm/workload/writes.ts'
 
 /** A database answer that is older than this says nothing about the present. */
 const outdatedMs = 200

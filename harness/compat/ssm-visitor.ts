@@ -1,9 +1,9 @@
 // The first release's client of SSM's web interface, which logs in with single HTTP requests and no browser.
 import { createSecureContext } from 'node:tls'
-import { exchangeHttp, longTimeouts, type HttpPlace, type HttpTimeouts } from '../access/exchange.ts'
+import { exchangeHttp, longTimeouts, type HttpPlace, type HttpTimeouts } from '../access/http/exchange.ts'
 import { readSecret } from '../access/secrets.ts'
 import { portOf, type SsmTarget } from '../systems/ssm/target.ts'
-import type { WebAnswer, WebRequest } from '../systems/ssm/web.ts'
+import type { WebAnswer, WebRequest } from '../systems/ssm/access/web.ts'
 
 export interface Session {
   cookie: string

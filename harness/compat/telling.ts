@@ -1,11 +1,11 @@
 // `Telling` and `Making`, the released forms of `Presentation` and `Writes`.
 import type { Presentation, Writes } from '../presentation.ts'
 import { presentation as expressway } from '../systems/expressway/presentation.ts'
-import * as expresswayWrites from '../systems/expressway/writes.ts'
+import * as expresswayWrites from '../systems/expressway/workload/writes.ts'
 import { presentation as ssm } from '../systems/ssm/presentation.ts'
-import * as ssmWrites from '../systems/ssm/writes.ts'
+import * as ssmWrites from '../systems/ssm/workload/writes.ts'
 import { presentation as zstack } from '../systems/zstack/presentation.ts'
-import * as zstackWrites from '../systems/zstack/writes.ts'
+import * as zstackWrites from '../systems/zstack/workload/writes.ts'
 
 export interface Making {
   make: string

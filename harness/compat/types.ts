@@ -1,8 +1,8 @@
 // Released interfaces whose members have other names today.
 import type { Finding } from '../checks/analysis/findings.ts'
 import type { RoleSamples } from '../checks/analysis/roles.ts'
-import type { Capability } from '../systems/capability.ts'
-import type { Target } from '../target.ts'
+import type { Capability } from '../systems/contract/capability.ts'
+import type { Target } from '../target/target.ts'
 import type { Writer } from '../workload/workload.ts'
 
 export interface Gift<T extends Target = Target> {

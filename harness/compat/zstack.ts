@@ -3,7 +3,7 @@ import type { ScenarioView } from '../check.ts'
 import { isRecord, memoized, type ProbeReading } from '../checks/analysis/evidence.ts'
 import type { Finding } from '../checks/analysis/findings.ts'
 import { heldBy, recordsOf, type RoleSamples } from '../checks/analysis/roles.ts'
-import type { Host } from '../systems/zstack/hosts.ts'
+import type { Host } from '../systems/zstack/access/hosts.ts'
 
 export const stateWords: Record<Host['state'], RegExp> = {
   Enabled: /启用|Enabled/,

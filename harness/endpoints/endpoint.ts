@@ -1,6 +1,6 @@
 // Describes endpoints, where clients connect and outages are measured, and classifies their answers.
 import { ownerOf } from '../host/neighbours.ts'
-import type { OpenSshHost } from '../target.ts'
+import type { OpenSshHost } from '../target/target.ts'
 
 /**
  * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import { dockerClient } from './client.ts'
 import { readIfThere } from '../host/read-file.ts'
-import type { Target } from '../target.ts'
+import type { Target } from '../target/target.ts'
 
 /** By node, the stall since the previous call, in ms. A node that is off or cannot be measured has no entry. */
 type NodeStalls = () => Record<string, number>

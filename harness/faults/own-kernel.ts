@@ -1,7 +1,7 @@
 // Guards the faults that change a kernel. In a container they would hit its host, and on this machine Haywire itself.
 import { readFileSync, statSync } from 'node:fs'
 import type { FaultContext } from '../fault.ts'
-import { hasContainers, type Target } from '../target.ts'
+import { hasContainers, type Target } from '../target/target.ts'
 import { asRoot } from './on-node.ts'
 
 const bootIdFile = '/proc/sys/kernel/random/boot_id'

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { homedir } from 'node:os'
 import { AccessError } from '../access.ts'
-import type { SecretRef } from '../target.ts'
+import type { SecretRef } from '../target/target.ts'
 import { decoded } from '../text/saved-text.ts'
 
 /** The secret's value, without the blank lines that editors add to a file. */

@@ -2,7 +2,7 @@
 import { milliseconds, type Duration } from '../time/duration.ts'
 import type { FaultKind } from '../fault.ts'
 import type { Effect } from '../history/history.ts'
-import type { Target } from '../target.ts'
+import type { Target } from '../target/target.ts'
 
 /** A cluster may decide to fence a node just before a heal, and its fence agent takes time. */
 export const lateFencingMs = 30_000

@@ -2,9 +2,9 @@
 import type { Agent } from 'node:http'
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import { connect as connectTls, type ConnectionOptions } from 'node:tls'
-import { jumpHostAt } from '../access/openssh/jump-host.ts'
+import { jumpHostAt } from '../access/ssh/openssh/jump-host.ts'
 import type { Endpoint } from '../endpoints/endpoint.ts'
-import type { OpenSshHost } from '../target.ts'
+import type { OpenSshHost } from '../target/target.ts'
 import type { Recording } from './client.ts'
 import { now } from '../time/clock.ts'
 

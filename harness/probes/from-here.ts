@@ -2,7 +2,7 @@
 import { loadavg } from 'node:os'
 import type { Endpoint } from '../endpoints/endpoint.ts'
 import type { RunClock } from '../time/clock.ts'
-import type { Crowd } from './crowd.ts'
+import type { Crowd } from './cpu-wait.ts'
 import { samplersOf } from './endpoint-samplers.ts'
 import { rounded, type Emit } from './samples.ts'
 import { everyPeriod, percentile99, type Punctuality, type Tick } from './schedule.ts'

@@ -1,8 +1,8 @@
 // Probes an endpoint over HTTP: whether it answers, which server does, and whether its certificate is valid.
 import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
-import { jumpHostAt } from '../access/openssh/jump-host.ts'
-import { tlsContext } from '../access/tls-context.ts'
+import { jumpHostAt } from '../access/ssh/openssh/jump-host.ts'
+import { tlsContext } from '../access/http/tls-context.ts'
 import { answerIn, isElsewhere, isServed, type Endpoint, type EndpointHttp } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { answerMs, samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'

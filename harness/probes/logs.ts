@@ -13,7 +13,7 @@ import {
   type ProductLog,
   type RawLine,
 } from '../logs.ts'
-import type { Target } from '../target.ts'
+import type { Target } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { measureClock, sharedClock, type ClockOffset } from './clock-offset.ts'
 import { containerRoot, withOutput } from './container-output.ts'

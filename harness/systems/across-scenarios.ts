@@ -8,7 +8,7 @@ import { atTime } from '../checks/analysis/say.ts'
 import { framesOf, isIn, type ScenarioFrame, type ScenarioHead } from '../history/frames.ts'
 import type { Outline } from '../history/outline.ts'
 import type { HistoryReader } from '../history/reader.ts'
-import { dataNodesOf } from '../target.ts'
+import { dataNodesOf } from '../target/target.ts'
 import { systemIn } from './checks.ts'
 import { systems } from './index.ts'
 

@@ -2,28 +2,28 @@
 import { throughContainers } from '../access/container/index.ts'
 import { openAccess } from '../access/index.ts'
 import type { Access } from '../access.ts'
-import { KeptBrowser } from '../access/browser.ts'
+import { KeptBrowser } from '../access/browser/browser.ts'
 import type { FaultContext, FaultKind } from '../fault.ts'
-import { formerVersionKind } from '../faults/former-version.ts'
+import { formerVersionKind } from '../faults/node/restore-version.ts'
 import { generalFaults } from '../faults/index.ts'
-import { defaultTimeoutMs } from '../scenario.ts'
-import { hasContainers, type Target } from '../target.ts'
+import { defaultTimeoutMs } from '../scenario/scenario.ts'
+import { hasContainers, type Target } from '../target/target.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
 import type { Writer } from '../workload/workload.ts'
-import { described } from './described/system.ts'
+import { described } from './generic/system.ts'
 import { expressway } from './expressway/system.ts'
-import { openHealth } from './health.ts'
-import { machineReadings } from './machine.ts'
-import type { Reading } from './reading.ts'
+import { openHealth } from './shared/health.ts'
+import { machineReadings } from './shared/machine.ts'
+import type { Reading } from './contract/reading.ts'
+import type { SystemName } from '../target/system-name.ts'
 import { ssm } from './ssm/system.ts'
-import type { System } from './system.ts'
+import type { System } from './contract/system.ts'
 import { zstack } from './zstack/system.ts'
 
-const byName = { ssm, zstack, expressway, described }
-
-/** The `system` of a target file. */
-export type SystemName = keyof typeof byName
-export const systems: Readonly<Record<string, System>> = byName
+export const systems: Readonly<Record<string, System>> = { ssm, zstack, expressway, described } satisfies Record<
+  SystemName,
+  System
+>
 
 /** Throws if no system has that name. */
 export function systemOf({ system }: Pick<Target, 'system'>): System {

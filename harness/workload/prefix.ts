@@ -1,5 +1,5 @@
 // Names test data. Each workload of a run has its own prefix, so that it reads back and removes only its own data.
-import type { Target } from '../target.ts'
+import type { Target } from '../target/target.ts'
 import { now, type RunClock } from '../time/clock.ts'
 
 /** `kind` sets it apart from the records. Six digits fit between the prefix and `longestName`. */

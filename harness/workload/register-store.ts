@@ -1,5 +1,5 @@
 // What a product supplies for registers, and the tests that it works: before a scenario, and after the cleanup.
-import type { Target } from '../target.ts'
+import type { Target } from '../target/target.ts'
 import type { RunClock } from '../time/clock.ts'
 import { eventually } from '../time/eventually.ts'
 import type { WorkloadEndpoint } from './module-definition.ts'

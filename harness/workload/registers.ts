@@ -1,7 +1,7 @@
 // Runs clients that overwrite a few registers, each time with a new value, and keep reading them everywhere.
 import type { HistoryWriter, OpEvent } from '../history/history.ts'
 import type { Journal } from '../leases/journal.ts'
-import type { Target } from '../target.ts'
+import type { Target } from '../target/target.ts'
 import { now } from '../time/clock.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { Pacing } from './pacing.ts'

@@ -2,7 +2,7 @@
 // only if the checks that judge it passed.
 import { worst } from '../../harness/check.ts'
 import type { Outcome } from '../../harness/history/history.ts'
-import { nobodyStates } from '../../harness/scenario.ts'
+import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { topicsOf } from '../verdict/topics.ts'

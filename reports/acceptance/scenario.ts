@@ -1,6 +1,6 @@
 // The record of one scenario: its faults, outages and checks, and each step with its evidence.
 import { sayMs } from '../../harness/time/duration.ts'
-import { nobodyStates } from '../../harness/scenario.ts'
+import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { checkWords, endingWords, sayDate, sayLength, sayMoment } from '../html/words.ts'
 import type { FaultReport, ScenarioReport } from '../model.ts'

@@ -1,5 +1,5 @@
 // The procedure table of a scenario: each step with what was expected and observed, and its evidence below.
-import { observedAfter } from '../../harness/steps/story.ts'
+import { observedAfter } from '../../harness/scenario/steps/story.ts'
 import { Exhibits } from '../evidence.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'

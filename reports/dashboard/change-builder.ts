@@ -11,7 +11,7 @@ import type {
   StepEvent,
 } from '../../harness/history/history.ts'
 import type { Lane, Presentation, Tally } from '../../harness/presentation.ts'
-import { nobodyStates } from '../../harness/scenario.ts'
+import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { freshMs, takeFault, takeSample, type Faults, type Silent, type LatestStates } from '../known.ts'
 import { inShort } from '../say.ts'

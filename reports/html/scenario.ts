@@ -25,7 +25,7 @@ import {
   word,
   type Tone,
 } from './words.ts'
-import { limitName } from '../../harness/limit-names.ts'
+import { limitName } from '../../harness/target/limit-names.ts'
 
 export function scenarioSection(
   scenario: ScenarioReport,

@@ -2,7 +2,7 @@
 import type { Convergence, Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { Tally } from '../../harness/presentation.ts'
-import { nobodyStates } from '../../harness/scenario.ts'
+import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import type { InScenario } from '../run-file.ts'
 import { precise } from '../say.ts'
 import type { ObservedScenario } from './observed.ts'

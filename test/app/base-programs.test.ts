@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { inspectAsRoot, lackingOnNode, withPrograms } from '../../app/targets/inspect-as-root.ts'
 import { missingPrograms } from '../../scripts/test-programs.ts'
-import { noSandbox, sandbox } from '../faults/sandbox.ts'
+import { noSandbox, sandbox } from '../harness/faults/sandbox.ts'
 import { memoryTarget } from '../memory-cluster.ts'
 import { untilEnd } from '../until-end.ts'
 

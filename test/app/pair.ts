@@ -1,14 +1,14 @@
 // A pair of servers of this process: their consoles answer as those of a real pair, and nothing else is there.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { startSshServer, type TestServer } from '../access/ssh-server.ts'
+import { startSshServer, type TestServer } from '../harness/access/ssh/ssh-server.ts'
 
 export interface Pair extends AsyncDisposable {
   active: TestServer
   standby: TestServer
 }
 
-const transcripts = join(import.meta.dirname, '../systems/ssm/transcripts')
+const transcripts = join(import.meta.dirname, '../harness/systems/ssm/parse/transcripts')
 
 export async function startPair(): Promise<Pair> {
   const console = (transcript: string): Record<string, string> => ({

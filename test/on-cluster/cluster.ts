@@ -1,13 +1,13 @@
 // Runs the fault contract on the cluster whose target file HAYWIRE_CONTRACT_TARGET names.
 import { readTargetFile } from '../../app/targets/target-file.ts'
-import { KeptBrowser } from '../../harness/access/browser.ts'
+import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import type { Fault } from '../../harness/fault.ts'
-import { openHealth } from '../../harness/systems/health.ts'
+import { openHealth } from '../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import type { Duration } from '../../harness/time/duration.ts'
 import { eventually } from '../../harness/time/eventually.ts'
-import { faultContract, type ContractOptions } from '../faults/contract.ts'
+import { faultContract, type ContractOptions } from '../harness/faults/contract.ts'
 import { untilEnd } from '../until-end.ts'
 
 const targetFile = process.env.HAYWIRE_CONTRACT_TARGET

@@ -7,10 +7,10 @@ import { attach, type AttachOptions } from '../../app/targets/containers/attach.
 import { readTargetFile } from '../../app/targets/target-file.ts'
 import { untilAddressesHeld } from '../../harness/engine/attached/addresses.ts'
 import { attachmentLabel, dockerAt } from '../../harness/engine/attached/docker.ts'
-import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
+import { isolate, isolateKind } from '../../harness/faults/network/isolate.ts'
 import { accessTo } from '../../harness/systems/index.ts'
-import { attachedContainerOf } from '../../harness/target.ts'
-import { inject, output } from '../faults/sandbox.ts'
+import { attachedContainerOf } from '../../harness/target/target.ts'
+import { inject, output } from '../harness/faults/sandbox.ts'
 import { untilEnd } from '../until-end.ts'
 
 const image = '${HAYWIRE_BASE_IMAGE}'

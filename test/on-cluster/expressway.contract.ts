@@ -2,9 +2,13 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { healRun } from '../../harness/leases/heal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
-import { enforce } from '../../harness/systems/expressway/clustering.ts'
-import { certified, certifiedKind, expectOwnCertificate } from '../../harness/systems/expressway/faults/certified.ts'
-import { clustered, clusteredKind } from '../../harness/systems/expressway/faults/clustered.ts'
+import { enforce } from '../../harness/systems/expressway/expectations/clustering.ts'
+import {
+  certified,
+  certifiedKind,
+  expectOwnCertificate,
+} from '../../harness/systems/expressway/faults/replace-certificate.ts'
+import { clustered, clusteredKind } from '../../harness/systems/expressway/faults/change-clustering.ts'
 import { databaseDamaged, databaseDamagedKind } from '../../harness/systems/expressway/faults/database-damaged.ts'
 import { databaseDestroyed, databaseDestroyedKind } from '../../harness/systems/expressway/faults/database-destroyed.ts'
 import { newSoftware, newSoftwareKind } from '../../harness/systems/expressway/faults/new-software.ts'

@@ -1,5 +1,5 @@
 // The hardened lab as its administrator would describe it: one address for each node, and root only through sudo.
-import type { Target } from '../../harness/target.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { target } from './cluster.ts'
 
 // The password of `admin` in hardened/Dockerfile.

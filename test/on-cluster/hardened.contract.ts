@@ -1,7 +1,7 @@
 // Haywire works on hardened nodes: iptables under firewalld, an unlisted network, sudo with a password, and noexec.
 import { expect, onTestFinished, test } from 'vitest'
 import { inspectTarget } from '../../app/targets/inspect.ts'
-import { isolate, isolateKind } from '../../harness/faults/isolate.ts'
+import { isolate, isolateKind } from '../../harness/faults/network/isolate.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { untilEnd } from '../until-end.ts'
 import { contractOnCluster, nodes, unreachable } from './cluster.ts'

@@ -1,5 +1,5 @@
 // The faults that any node can suffer keep the contract in containers that have systemd, sshd and two networks.
-import { engineDisconnect, engineDisconnectKind } from '../../harness/faults/engine-disconnect.ts'
+import { engineDisconnect, engineDisconnectKind } from '../../harness/faults/network/engine-disconnect.ts'
 import { nodeContracts, partitionContracts } from './any-node.ts'
 import { contractOnCluster, nodes, target, unreachable, untilHealthy } from './cluster.ts'
 import { powerLossContract } from './data-disks.ts'

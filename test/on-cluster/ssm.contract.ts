@@ -1,7 +1,7 @@
 // The faults that need SSM's console, its guard or its database disk keep the contract on its twin.
-import { clockOffset, clockOffsetKind } from '../../harness/faults/clock-offset.ts'
-import { diskFull, diskFullKind } from '../../harness/faults/disk-full.ts'
-import { diskReadOnly, diskReadOnlyKind } from '../../harness/faults/disk-read-only.ts'
+import { clockOffset, clockOffsetKind } from '../../harness/faults/clock/clock-offset.ts'
+import { diskFull, diskFullKind } from '../../harness/faults/disk/disk-full.ts'
+import { diskReadOnly, diskReadOnlyKind } from '../../harness/faults/disk/disk-read-only.ts'
 import { haStop, haStopKind } from '../../harness/systems/ssm/faults/ha-stop.ts'
 import { contractOnCluster, nodes, target } from './cluster.ts'
 

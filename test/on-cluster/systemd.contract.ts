@@ -1,10 +1,10 @@
 // What faults rely on systemd for, on a real one: the node's own undo, restarts after a kill, and CPU quotas.
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { arm, disarm, undoFile, whetherArmed } from '../../harness/faults/armed-undo.ts'
-import { killProcess, killProcessKind } from '../../harness/faults/kill-process.ts'
-import { throttleCpu, lessProcessorKind } from '../../harness/faults/less-processor.ts'
+import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
+import { throttleCpu, lessProcessorKind } from '../../harness/faults/node/throttle-cpu.ts'
 import { accessTo } from '../../harness/systems/index.ts'
-import { inject, output } from '../faults/sandbox.ts'
+import { inject, output } from '../harness/faults/sandbox.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
 import { nodes, target } from './cluster.ts'
 

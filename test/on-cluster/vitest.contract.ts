@@ -10,8 +10,8 @@ import { dockerAt } from '../../harness/engine/attached/docker.ts'
 import { ensureBase } from '../../harness/engine/base.ts'
 import { ensureImage, imageOf } from '../../harness/engine/images.ts'
 import { openEngine } from '../../harness/engine/open.ts'
-import { pauseProcess } from '../../harness/faults/pause-process.ts'
-import type { ScenarioContext } from '../../harness/systems/scenario-context.ts'
+import { pauseProcess } from '../../harness/faults/process/pause-process.ts'
+import type { ScenarioContext } from '../../harness/scenario/context.ts'
 
 const quietly = (): void => undefined
 const engine = await openEngine(quietly)

@@ -22,7 +22,8 @@ function write(path: string, text: string): string {
 
 test('every value is there', async () => {
   const missing: string[] = []
-  for (const [path, { values }] of releasedExports) {
+  // A module without values may be the program of a thread, which cannot be imported.
+  for (const [path, { values }] of releasedExports.filter(([, { values }]) => values.length > 0)) {
     const module = await import(`haywire/${path}`)
     missing.push(...values.filter(name => module[name] === undefined).map(name => `${path}: ${name}`))
   }

@@ -1,4 +1,4 @@
-// Every path and export that the library had in ca32285, da75a98 or 143cb9ca.
+// Every path and export that the library had in ca32285, da75a98, 143cb9ca or 3dfa6047.
 import released from './exports.json' with { type: 'json' }
 
 export const releasedExports: [string, { values: string[]; types: string[] }][] = Object.entries(released)

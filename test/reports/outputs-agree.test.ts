@@ -11,7 +11,7 @@ import { acceptanceReportOf, renderAcceptanceReport, type AcceptanceOptions } fr
 import { endText, words } from '../../reports/terminal/end-text.ts'
 import { endingWords } from '../../reports/html/words.ts'
 import { openRun } from '../../reports/verdict/open-run.ts'
-import { fault } from '../checks/literal.ts'
+import { fault } from '../harness/checks/literal.ts'
 import { replayed } from './dashboard/dashboard.ts'
 import { ran } from './verdict/commands.ts'
 import { asReleased, dataLoss, evidencePath, recordRun, rewrite, splitBrain, withoutLines } from './verdict/runs.ts'

@@ -37,7 +37,7 @@ test.for([
 })
 
 test.for([
-  ['only computes', 'test/units.test.ts', 'unit'],
+  ['only computes', 'test/harness/units.test.ts', 'unit'],
   ['starts a process', 'test/bootstrap/child.test.ts', 'integration'],
   ['has a helper that starts one', 'test/app/fleet/labs.test.ts', 'integration'],
   ['opens a browser', 'test/reports/html/page.test.ts', 'integration'],

@@ -1,6 +1,6 @@
 // Prints the acceptance report and its annex to PDF, with one Chromium for all of them.
 import type { Page } from 'playwright-core'
-import { KeptBrowser } from '../../../harness/access/browser.ts'
+import { KeptBrowser } from '../../../harness/access/browser/browser.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 
 export class Printer implements AsyncDisposable {

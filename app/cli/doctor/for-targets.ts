@@ -1,6 +1,6 @@
 // The prerequisites of `haywire doctor --target`: only what those clusters need.
-import type { InspectionKeys } from '../../../harness/systems/described/inspections/keys.ts'
-import { hasContainers, type Target } from '../../../harness/target.ts'
+import type { InspectionKeys } from '../../../harness/systems/generic/inspections/keys.ts'
+import { hasContainers, type Target } from '../../../harness/target/target.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
 import { findTwin } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'

@@ -5,7 +5,7 @@ import { uncheckedBy, type ReadingFound } from '../../scenario/readings.ts'
 import { targetAliases } from '../../aliases.ts'
 import { currentKey } from '../../input/renamed.ts'
 import { parseSource, readLimited } from '../../input/source.ts'
-import type { Target } from '../../../harness/target.ts'
+import type { Target } from '../../../harness/target/target.ts'
 
 export type Accepted = Required<Pick<Target, 'words' | 'unwatched'>>
 

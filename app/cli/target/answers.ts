@@ -2,8 +2,8 @@
 import { targetAliases } from '../../aliases.ts'
 import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { listed } from '../../../harness/systems/described/field-schemas.ts'
-import type { SetupQuestion } from '../../../harness/systems/setup.ts'
+import { listed } from '../../../harness/target/schema/fields.ts'
+import type { SetupQuestion } from '../../../harness/systems/contract/setup.ts'
 import type { Asker } from './ask.ts'
 
 type Content = Record<string, unknown>

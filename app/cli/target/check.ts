@@ -1,6 +1,6 @@
 // `haywire target check`: tests a target file against its cluster, and lists the scenarios that can run.
 import { Command } from 'commander'
-import { KeptBrowser } from '../../../harness/access/browser.ts'
+import { KeptBrowser } from '../../../harness/access/browser/browser.ts'
 import { count } from '../../../reports/say.ts'
 import { targetAliases } from '../../aliases.ts'
 import { requireKnownLimits } from '../../catalogue/catalogue.ts'
@@ -16,7 +16,7 @@ import { onEach, withPrograms } from '../../targets/inspect-as-root.ts'
 import { readAll, uncheckedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
 import { additionsTo, reachOf, type Addition, type RunnableScenarios } from '../../catalogue/would-add.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
-import type { Target } from '../../../harness/target.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './accept.ts'
 import { askAt } from './ask.ts'
 

@@ -6,7 +6,7 @@ import { withNodesLocated } from '../../targets/reachable.ts'
 import { readTargetContent } from '../../targets/target-file.ts'
 import { AccessError } from '../../../harness/access.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
-import type { Target } from '../../../harness/target.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import type { Answers } from './answers.ts'
 import { detectCapabilities } from './root.ts'
 

@@ -2,9 +2,9 @@
 import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { AccessError } from '../../../harness/access.ts'
-import { hasAnotherPassphrase, needsPassphrase, privateKeyOf } from '../../../harness/access/private-key.ts'
+import { hasAnotherPassphrase, needsPassphrase, privateKeyOf } from '../../../harness/access/ssh/private-key.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import type { SecretRef, SshAccess } from '../../../harness/target.ts'
+import type { SecretRef, SshAccess } from '../../../harness/target/target.ts'
 import type { Answers } from './answers.ts'
 import { fileOf } from '../../../harness/access/secrets.ts'
 

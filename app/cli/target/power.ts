@@ -1,7 +1,7 @@
 // Prompts for a power driver, and for the settings that its schema requires.
 import { z } from 'zod'
 import { powerSchema } from '../../../harness/access/power/index.ts'
-import type { TargetNode } from '../../../harness/target.ts'
+import type { TargetNode } from '../../../harness/target/target.ts'
 import type { Answers } from './answers.ts'
 
 type JsonSchema = z.core.JSONSchema.BaseSchema

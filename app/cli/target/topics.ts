@@ -1,7 +1,7 @@
 // Offers a system's optional topics, and tries the answers of each on the cluster before it keeps them.
 import { textOf } from '../../../harness/text/error-text.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
-import type { Dialogue, Setup, SetupTopic } from '../../../harness/systems/setup.ts'
+import type { Dialogue, Setup, SetupTopic } from '../../../harness/systems/contract/setup.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import type { Answers } from './answers.ts'
 import type { Asker } from './ask.ts'

@@ -1,9 +1,9 @@
 // Asks whether to trust the unknown CA of a web UI, and saves its certificate next to the target file.
 import { writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
-import { strangeIssuerOf, type Issuer } from '../../../harness/access/certificate.ts'
-import type { System } from '../../../harness/systems/system.ts'
-import type { Target } from '../../../harness/target.ts'
+import { strangeIssuerOf, type Issuer } from '../../../harness/access/http/certificate.ts'
+import type { System } from '../../../harness/systems/contract/system.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import type { Answers } from './answers.ts'
 
 /** `path` is that of the target file, without its extension. */

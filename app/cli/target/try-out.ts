@@ -1,8 +1,8 @@
 // Tests each answer against the cluster as soon as it is given, and asks again if it does not work.
 import { textOf } from '../../../harness/text/error-text.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
-import type { SetupQuestion } from '../../../harness/systems/setup.ts'
-import type { Target } from '../../../harness/target.ts'
+import type { SetupQuestion } from '../../../harness/systems/contract/setup.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { readTargetContent } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'

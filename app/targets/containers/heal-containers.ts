@@ -2,7 +2,7 @@
 import { dockerAt, ignoring } from '../../../harness/engine/attached/docker.ts'
 import { createSidecar } from '../../../harness/engine/attached/sidecar.ts'
 import type { HealReport } from '../../../harness/leases/heal.ts'
-import { attachedContainerOf, type Target } from '../../../harness/target.ts'
+import { attachedContainerOf, type Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { abandonedAttachments, release } from './attachment.ts'
 

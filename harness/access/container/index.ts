@@ -1,6 +1,6 @@
 // The `Access` to nodes that are a user's containers: shells in their sidecars, and power control by the engine.
 import { AccessError, type Access, type Container, type Power, type Shell } from '../../access.ts'
-import { attachedContainerOf, type Target } from '../../target.ts'
+import { attachedContainerOf, type Target } from '../../target/target.ts'
 import { notedShell } from '../noted-shell.ts'
 import { rootShell } from '../shell.ts'
 import type { Transport } from '../transport.ts'

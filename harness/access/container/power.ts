@@ -2,7 +2,7 @@
 import { quote, type Power, type Shell } from '../../access.ts'
 import { dockerContainers, type Containers } from '../../engine/power.ts'
 import { identityOf } from '../../host/process-identity.ts'
-import type { ContainerAccess } from '../../target.ts'
+import type { ContainerAccess } from '../../target/target.ts'
 import { eventually } from '../../time/eventually.ts'
 import { enginePower } from '../power/engine.ts'
 import { holdAddresses, startAtOwnAddresses } from '../../engine/attached/addresses.ts'

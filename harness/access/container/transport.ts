@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline'
 import { Duplex, PassThrough } from 'node:stream'
 import { AccessError } from '../../access.ts'
-import type { ContainerAccess } from '../../target.ts'
+import type { ContainerAccess } from '../../target/target.ts'
 import { messageOf } from '../../text/error-text.ts'
 import type { Channel, Transport } from '../transport.ts'
 import { dockerAt, ignoring } from '../../engine/attached/docker.ts'

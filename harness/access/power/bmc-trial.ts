@@ -1,5 +1,5 @@
 // Stops logging in to a BMC that has refused the first login, because many lock the account or block the client.
-import type { SecretRef } from '../../target.ts'
+import type { SecretRef } from '../../target/target.ts'
 import { withTrial } from '../password-trial.ts'
 import { readSecret } from '../secrets.ts'
 

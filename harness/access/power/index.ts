@@ -1,7 +1,7 @@
 // Lists the power drivers by their names in a target file.
 import { z } from 'zod'
 import type { Power } from '../../access.ts'
-import type { PowerDriver } from '../../target.ts'
+import type { PowerDriver } from '../../target/target.ts'
 import { commands } from './commands.ts'
 import type { Driver, PowerAbility } from './driver.ts'
 import { engine } from './engine.ts'

@@ -1,6 +1,6 @@
 // Decides which disturbance is the outage of a fault or of its heal. Clients must be served at all other times.
 import type { ScenarioView } from '../../check.ts'
-import { noOutage } from '../../scenario.ts'
+import { noOutage } from '../../scenario/scenario.ts'
 import { faultedNodesIn } from '../tolerances/faulted-node.ts'
 import { packetMs, settlesMs } from '../tolerances/outages.ts'
 import { isNormalIn, type Disturbance } from './disturbances.ts'

@@ -1,9 +1,9 @@
 // Some faults must not interrupt clients at all. That needs no stated limit: only the length of a failover does.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
-import { noOutage } from '../../scenario.ts'
+import { noOutage } from '../../scenario/scenario.ts'
 import { limitOf, isStated, type AppliedLimit } from './say.ts'
-import { limitName } from '../../limit-names.ts'
+import { limitName } from '../../target/limit-names.ts'
 
 /**
  * The longest gap that the limit `name` allows. If the limit is not stated, old histories hold Haywire's 10-minute

@@ -1,8 +1,8 @@
 // Formats times, limits and lists, so that all checks word them alike.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
-import { nobodyStates, setByTarget } from '../../scenario.ts'
-import { limitName } from '../../limit-names.ts'
+import { nobodyStates, setByTarget } from '../../scenario/scenario.ts'
+import { limitName } from '../../target/limit-names.ts'
 
 /** `at 12.34 s`: seconds since the run's start. */
 export function atTime(t: number): string {

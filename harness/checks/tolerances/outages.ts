@@ -1,5 +1,5 @@
 // The tolerances that all outage checks share.
-import { noOutage } from '../../scenario.ts'
+import { noOutage } from '../../scenario/scenario.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 

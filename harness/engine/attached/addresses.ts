@@ -3,7 +3,7 @@
 import type Docker from 'dockerode'
 import { startUntilReady } from '../output.ts'
 import { numberOf } from '../subnets.ts'
-import type { ContainerAccess, ContainerNetwork } from '../../target.ts'
+import type { ContainerAccess, ContainerNetwork } from '../../target/target.ts'
 import { attachmentLabel, dockerAt, helperOptions, ignoring } from './docker.ts'
 import { poolOf } from './pool.ts'
 

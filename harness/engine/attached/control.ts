@@ -2,7 +2,7 @@
 import type Docker from 'dockerode'
 import type { Container } from '../../access.ts'
 import { identityOf } from '../../host/process-identity.ts'
-import type { ContainerAccess } from '../../target.ts'
+import type { ContainerAccess } from '../../target/target.ts'
 import { outputOf } from '../output.ts'
 import { holdAddresses } from './addresses.ts'
 import { containerDisks } from './disks.ts'

@@ -3,7 +3,7 @@
 // disk into its node as a volume. Removing the containers frees the loop devices.
 import type Docker from 'dockerode'
 import { quote, type Disks } from '../../access.ts'
-import { dataDiskGiB, type ContainerAccess, type ContainerDisk } from '../../target.ts'
+import { dataDiskGiB, type ContainerAccess, type ContainerDisk } from '../../target/target.ts'
 import { ownDisks, runIn } from '../disks/own-disks.ts'
 import { diskHelperConfig, diskProgram, diskPrograms, ownDiskFile, pythonCommand } from '../disks/programs.ts'
 import { Engine } from '../engine.ts'

@@ -1,7 +1,7 @@
 // The engine's API for the containers of a user, and the labels of what Haywire adds beside them.
 import { randomBytes } from 'node:crypto'
 import type Docker from 'dockerode'
-import type { ContainerAccess } from '../../target.ts'
+import type { ContainerAccess } from '../../target/target.ts'
 import { dockerClient } from '../client.ts'
 
 /** Marks every container that Haywire adds. Its value is the id of the attachment. */

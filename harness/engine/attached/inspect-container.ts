@@ -1,7 +1,7 @@
 // Decides whether a container can be a node, and finds its networks.
 import type Docker from 'dockerode'
 import { identityOf } from '../../host/process-identity.ts'
-import type { ContainerNetwork } from '../../target.ts'
+import type { ContainerNetwork } from '../../target/target.ts'
 import { composeLabels } from './compose.ts'
 import { poolOf } from './pool.ts'
 

@@ -1,6 +1,6 @@
 // Makes nodes of a user's containers: finds each one, and adds its sidecar. Removes those again.
 import type Docker from 'dockerode'
-import type { ContainerAccess, ContainerDisk, TargetNode } from '../../target.ts'
+import type { ContainerAccess, ContainerDisk, TargetNode } from '../../target/target.ts'
 import { exitOf } from '../output.ts'
 import { holdAddresses, refuseLanAddresses, untilAddressesHeld } from './addresses.ts'
 import { composeLabels } from './compose.ts'

@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import type Docker from 'dockerode'
 import { quote } from '../../access.ts'
-import type { ContainerAccess } from '../../target.ts'
+import type { ContainerAccess } from '../../target/target.ts'
 import { dockerAt, helperOptions } from './docker.ts'
 
 export const sidecarImageFolder = join(import.meta.dirname, 'sidecar')

@@ -1,5 +1,5 @@
 // The capabilities specific to Expressway that scenarios can need, and how to add each one to a target.
-import { withAddress, withNodes, type Capability } from '../capability.ts'
+import { withAddress, withNodes, type Capability } from '../contract/capability.ts'
 import { copy } from './limits.ts'
 import type { ExpresswayTarget, ServerCertificate, UnfitReason } from './target.ts'
 

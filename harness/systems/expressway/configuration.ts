@@ -1,6 +1,6 @@
 // Reads the cluster's peer list and primary, as the console commands that would set them.
-import { firstAnswer, type Configuration } from '../configuration.ts'
-import { ExpresswayConsole } from './console.ts'
+import { firstAnswer, type Configuration } from '../contract/configuration.ts'
+import { ExpresswayConsole } from './access/console.ts'
 
 export const configuration: Configuration = {
   read: (access, signal) =>

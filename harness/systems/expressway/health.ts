@@ -2,12 +2,12 @@
 // web UI of one peer.
 import type { Cluster } from '../../cluster.ts'
 import type { PollResult } from '../../time/eventually.ts'
-import type { ExpresswayConsole } from './console.ts'
-import type { PeerPages } from './pages.ts'
+import type { ExpresswayConsole } from './access/console.ts'
+import type { PeerPages } from './access/pages.ts'
 import { troubleIn } from './peers.ts'
 import { sampleConsole, type ConsoleSample } from './probes/console.ts'
 import { samplePage } from './probes/page.ts'
-import { primaryOf } from './settings.ts'
+import { primaryOf } from './access/settings.ts'
 import type { ExpresswayTarget } from './target.ts'
 
 /** Checks the cluster's health once. The value is the name of the configuration primary. */

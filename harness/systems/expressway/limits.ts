@@ -1,7 +1,7 @@
 // The limits for Expressway scenarios. Those that a document states also apply to real clusters, the others only to
 // twins. A target can override each by name: a twin replicates more often and detects a silent peer sooner.
 import { milliseconds, type Duration } from '../../time/duration.ts'
-import { limitsFor, stated, type ScenarioLimit, type Limit } from '../../scenario.ts'
+import { limitsFor, stated, type ScenarioLimit, type Limit } from '../../scenario/scenario.ts'
 import type { ExpresswayTarget } from './target.ts'
 
 /** Time until a peer raises its alarms for an unresponsive peer, in ms. */

@@ -2,7 +2,7 @@
 import { normalized } from '../../text/ip-address.ts'
 import type { XStatus } from './parse/xstatus.ts'
 import { certifiedName, type ExpresswayTarget } from './target.ts'
-import { wordingFor, type ExpresswayWording } from './words.ts'
+import { wordingFor, type ExpresswayWording } from './labels.ts'
 
 /** The database does not replicate with a peer. */
 const databaseFailure = '20006'

@@ -1,10 +1,10 @@
 // How an Expressway cluster is shown in reports and on the dashboard.
 import type { SampleEvent } from '../../history/history.ts'
 import { message } from '../../message.ts'
-import { settings } from './writes.ts'
+import { settings } from './workload/writes.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
-import type { CallSample } from './sip-endpoints.ts'
-import type { LongCallSample } from './long-call.ts'
+import type { CallSample } from './workload/sip-endpoints.ts'
+import type { LongCallSample } from './workload/long-call.ts'
 import type { ConsoleSample } from './probes/console.ts'
 import { clusterAlarms } from './peers.ts'
 import type { RegistrationSample } from './probes/endpoints.ts'

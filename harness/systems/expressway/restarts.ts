@@ -2,9 +2,9 @@
 import type { ClusterNode } from '../../cluster.ts'
 import { milliseconds } from '../../time/duration.ts'
 import { message } from '../../message.ts'
-import { restartEach } from './clustering.ts'
-import { expectFollowing } from './following.ts'
-import { expectLogged, logsFrom } from './logged.ts'
+import { restartEach } from './expectations/clustering.ts'
+import { expectFollowing } from './expectations/following.ts'
+import { expectLogged, logsFrom } from './expectations/logged.ts'
 import { expresswayScenario, type ExpresswayScenario } from './scenario.ts'
 
 interface Restarts {

@@ -1,7 +1,7 @@
 // Builds Expressway scenarios, with the checks and limits that each kind gets by default.
-import type { Scenario } from '../../scenario.ts'
-import { checksOnRecords } from '../record-checks.ts'
-import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import type { Scenario } from '../../scenario/scenario.ts'
+import { checksOnRecords } from '../shared/record-checks.ts'
+import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
 import {
   alarms,
   convergence,
@@ -13,7 +13,7 @@ import {
   recoveryGap,
   viewsAgree,
 } from './limits.ts'
-import type { Expressway } from './expectations.ts'
+import type { Expressway } from './expectations/expectations.ts'
 
 export type ExpresswayScenario = Scenario<(expressway: Expressway) => Promise<void>>
 

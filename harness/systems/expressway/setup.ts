@@ -1,11 +1,11 @@
 // The questions and lookups with which `target new` creates an Expressway target file.
 import { isIP } from 'node:net'
 import { bracketed } from '../../text/ip-address.ts'
-import { shownAt } from '../../access/tab.ts'
-import type { Acquaintance, Setup } from '../setup.ts'
-import { ExpresswayConsole } from './console.ts'
-import { PeerPages } from './pages.ts'
-import { primaryOf } from './settings.ts'
+import { shownAt } from '../../access/browser/tab.ts'
+import type { Acquaintance, Setup } from '../contract/setup.ts'
+import { ExpresswayConsole } from './access/console.ts'
+import { PeerPages } from './access/pages.ts'
+import { primaryOf } from './access/settings.ts'
 import type { ExpresswayTarget } from './target.ts'
 
 export const setup: Setup<ExpresswayTarget> = {

@@ -1,6 +1,6 @@
 // The schema of a Cisco Expressway target file.
 import { z } from 'zod'
-import { name, nodes, secretRef, targetSchema } from '../target-schema.ts'
+import { name, nodes, secretRef, targetSchema } from '../../target/schema/common.ts'
 import { unfitReasons, type ExpresswayTarget } from './target.ts'
 
 const domain = z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)*$/i, 'must be a domain: apolo.local')

@@ -1,6 +1,6 @@
 // The target keys specific to Expressway: the web UI, certificates to install, and the settings for SIP endpoints.
-import type { SecretRef, SoftwarePackage, Target } from '../../target.ts'
-import type { Transport } from './sip/connection.ts'
+import type { SecretRef, SoftwarePackage, Target } from '../../target/target.ts'
+import type { Transport } from './access/sip/connection.ts'
 
 export interface ExpresswayTarget extends Target {
   /** the web UI, XML and REST API, which every peer serves at its own address */

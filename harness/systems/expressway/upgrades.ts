@@ -2,12 +2,12 @@
 // raise an alarm (Cluster Creation and Maintenance Deployment Guide; Alarms Reference, 20008).
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
-import type { Upgrades } from '../scenario-context.ts'
-import { expectGreen } from './clustering-shown.ts'
-import { expectToServe } from './sip-endpoints-expected.ts'
-import type { Expressway } from './expectations.ts'
-import { systemUnit } from './system-unit.ts'
-import { upgradeAsFault } from './upgrade.ts'
+import type { Upgrades } from '../../scenario/context.ts'
+import { expectGreen } from './expectations/clustering-shown.ts'
+import { expectToServe } from './expectations/sip-endpoints.ts'
+import type { Expressway } from './expectations/expectations.ts'
+import { systemUnit } from './access/system-unit.ts'
+import { upgradeAsFault } from './expectations/upgrade.ts'
 
 export class PeerUpgrades implements Upgrades {
   readonly #expressway: Expressway

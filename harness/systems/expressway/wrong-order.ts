@@ -3,10 +3,10 @@
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { repaired } from './limits.ts'
-import { expectGreen } from './clustering-shown.ts'
-import { ownAlarms, type Expressway } from './expectations.ts'
+import { expectGreen } from './expectations/clustering-shown.ts'
+import { ownAlarms, type Expressway } from './expectations/expectations.ts'
 import { plainScenario, type ExpresswayScenario } from './scenario.ts'
-import { upgrade } from './upgrade.ts'
+import { upgrade } from './expectations/upgrade.ts'
 
 interface WrongOrder {
   title: string

@@ -5,12 +5,12 @@ import type { Duration } from '../../time/duration.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import { message } from '../../message.ts'
-import type { Need } from '../../needs.ts'
-import type { ScenarioLimit } from '../../scenario.ts'
+import type { Need } from '../../target/needs.ts'
+import type { ScenarioLimit } from '../../scenario/scenario.ts'
 import { atLeast, convergence, writeOutage } from './limits.ts'
-import { masterOf, normalPage } from './shown.ts'
+import { masterOf, normalPage } from './expectations/shown.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
-import { takesOver } from './takes-over.ts'
+import { takesOver } from './expectations/takes-over.ts'
 
 export interface ComponentFailure {
   title: string

@@ -1,5 +1,5 @@
 // Reads the static part of Pacemaker's configuration through a root shell.
-import { firstAnswer, type Configuration } from '../configuration.ts'
+import { firstAnswer, type Configuration } from '../contract/configuration.ts'
 import { nodeState } from './node-state.ts'
 import type { SsmTarget } from './target.ts'
 

@@ -1,9 +1,9 @@
 // The checks and limits that SSM On-Prem, an active/standby pair, gets in the scenarios for any cluster.
 import { message } from '../../message.ts'
-import type { PortableScenario } from '../portable-scenario.ts'
-import { losesQuorum, losesThePrimary } from '../../disruption.ts'
-import { withOwnUpgrades } from '../own-upgrades.ts'
-import type { ChecksAndLimits } from '../released-names.ts'
+import type { PortableScenario } from '../../scenario/portable-scenario.ts'
+import { losesQuorum, losesThePrimary } from '../../scenario/disruption.ts'
+import { withOwnUpgrades } from '../shared/rolling-upgrade.ts'
+import type { ChecksAndLimits } from '../../scenario/released-names.ts'
 import {
   always,
   primaryStays,
@@ -12,7 +12,7 @@ import {
   survivorsOfNodeLossOnly,
   type Rule,
   type Rules,
-} from '../standard-checks.ts'
+} from '../shared/standard-checks.ts'
 import {
   bothLost,
   convergenceOfTheFailed,

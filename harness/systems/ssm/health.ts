@@ -1,14 +1,14 @@
 // The health check of an SSM cluster: the consoles, the page and the VIP agree on one master with a streaming standby,
 // and no transition is in progress.
 import type { SsmCluster } from './cluster.ts'
-import { unlike } from '../../steps/matching.ts'
+import { unlike } from '../../scenario/steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import { unsettledIn } from './parse/cluster-top.ts'
-import type { SsmConsole } from './console.ts'
-import type { SsmGui } from './gui.ts'
+import type { SsmConsole } from './access/console.ts'
+import type { SsmGui } from './access/gui.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 import { readsGui } from './target.ts'
-import { serverAt } from './wire.ts'
+import { serverAt } from './access/wire.ts'
 
 export async function health(
   cluster: SsmCluster,

@@ -3,10 +3,10 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import type { ExpectedLine } from '../../logs.ts'
 import { message } from '../../message.ts'
-import type { Need } from '../../needs.ts'
-import type { ScenarioLimit } from '../../scenario.ts'
+import type { Need } from '../../target/needs.ts'
+import type { ScenarioLimit } from '../../scenario/scenario.ts'
 import { writeOutage } from './limits.ts'
-import { masterOf, normalPage } from './shown.ts'
+import { masterOf, normalPage } from './expectations/shown.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
 export interface InTurn {

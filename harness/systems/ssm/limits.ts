@@ -1,7 +1,7 @@
 // The limits of the SSM scenarios on a twin, each derived from its timers (containers/ssm/README.md). Cisco states none
 // of them, so a real cluster is held to the limits in its target file.
 import { atLeast } from '../../time/duration.ts'
-import { limitsFor, noMoment, type ScenarioLimit, type Limit, type TargetLimits } from '../../scenario.ts'
+import { limitsFor, noMoment, type ScenarioLimit, type Limit, type TargetLimits } from '../../scenario/scenario.ts'
 
 export { atLeast } from '../../time/duration.ts'
 

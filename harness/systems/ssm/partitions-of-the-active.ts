@@ -1,13 +1,13 @@
 // The shared scenario that partitions the active server in each possible way. The servers swap roles each time.
 import type { ClusterNode } from '../../cluster.ts'
-import { everyPartition } from '../../faults/every-partition.ts'
+import { everyPartition } from '../../faults/network/every-partition.ts'
 import type { ExpectedLine } from '../../logs.ts'
-import type { Partially } from '../../steps/matching.ts'
+import type { Partially } from '../../scenario/steps/matching.ts'
 import { message, nested } from '../../message.ts'
-import type { ScenarioLimit } from '../../scenario.ts'
+import type { ScenarioLimit } from '../../scenario/scenario.ts'
 import { writeOutage } from './limits.ts'
-import { masterOf } from './shown.ts'
-import type { HaPage } from './pages/high-availability.ts'
+import { masterOf } from './expectations/shown.ts'
+import type { HaPage } from './access/pages/high-availability.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
 export interface CutsOfTheActive {

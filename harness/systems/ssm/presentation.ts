@@ -4,7 +4,7 @@ import { message } from '../../message.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './endpoints.ts'
 import type { HaStatus } from './parse/ha-status.ts'
-import { accounts, registrations } from './writes.ts'
+import { accounts, registrations } from './workload/writes.ts'
 
 export const presentation: Presentation = {
   product: 'SSM On-Prem',

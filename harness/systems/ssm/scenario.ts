@@ -1,10 +1,10 @@
 // Defines a scenario for SSM On-Prem.
-import { checksOnRecords } from '../record-checks.ts'
-import { fieldsOf, type OptionsFor } from '../released-names.ts'
-import type { ScenarioLimit, Scenario } from '../../scenario.ts'
+import { checksOnRecords } from '../shared/record-checks.ts'
+import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
+import type { ScenarioLimit, Scenario } from '../../scenario/scenario.ts'
 import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './limits.ts'
 import { changedByLicensing } from './readings.ts'
-import type { Ssm } from './expectations.ts'
+import type { Ssm } from './expectations/expectations.ts'
 
 export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
 

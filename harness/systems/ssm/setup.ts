@@ -1,10 +1,10 @@
 // The questions and discovery steps that create a target file for SSM On-Prem.
 import { readSecret } from '../../access/secrets.ts'
-import { shownAt } from '../../access/tab.ts'
-import type { CommandInspection, Setup, SetupQuestion } from '../setup.ts'
-import { SsmConsole } from './console.ts'
-import { SsmGui } from './gui.ts'
-import { isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole, tokenOf } from './own-product.ts'
+import { shownAt } from '../../access/browser/tab.ts'
+import type { CommandInspection, Setup, SetupQuestion } from '../contract/setup.ts'
+import { SsmConsole } from './access/console.ts'
+import { SsmGui } from './access/gui.ts'
+import { isRegistered, isUnregistered, licencesUsedBy, OwnProductConsole, tokenOf } from './access/own-product.ts'
 import type { OwnProduct, SsmTarget } from './target.ts'
 
 const roles = { master: 'active', slave: 'standby', down: 'without a database' }

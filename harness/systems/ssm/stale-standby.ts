@@ -3,7 +3,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
 import { writeStall } from './limits.ts'
-import { isolatedPage, masterAlone, masterOf, normalPage } from './shown.ts'
+import { isolatedPage, masterAlone, masterOf, normalPage } from './expectations/shown.ts'
 import { cardTaken } from './expected-lines.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 

@@ -1,8 +1,8 @@
 // The shared scenario for faults on the standby or between the servers: clients may notice only a pause in writes.
 import type { ClusterNode } from '../../cluster.ts'
-import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
 import { readGap, writeStall } from './limits.ts'
-import type { Ssm } from './expectations.ts'
+import type { Ssm } from './expectations/expectations.ts'
 import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
 
 type Definition = Pick<SsmScenario, 'title' | 'limit' | 'needs'> &

@@ -1,7 +1,16 @@
 // The schema of an SSM On-Prem target file.
 import { z } from 'zod'
 import { folder } from '../../access/power/own-command.ts'
-import { absolutePath, address, name, nodes, secretRef, serviceClock, ssh, targetSchema } from '../target-schema.ts'
+import {
+  absolutePath,
+  address,
+  name,
+  nodes,
+  secretRef,
+  serviceClock,
+  ssh,
+  targetSchema,
+} from '../../target/schema/common.ts'
 import type { SsmTarget } from './target.ts'
 
 const product = z.strictObject({

@@ -1,6 +1,6 @@
 // The SSM-specific parts of a target: the VIP, the GUI, and the surrounding machines.
 import { isIP } from 'node:net'
-import type { SecretRef, SshAccess, Target } from '../../target.ts'
+import type { SecretRef, SshAccess, Target } from '../../target/target.ts'
 
 export interface TargetProduct {
   /** The product instance name. */

@@ -3,10 +3,10 @@
 import type { ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
 import { message } from '../../message.ts'
-import type { Need } from '../../needs.ts'
-import type { ChecksAndLimits } from '../released-names.ts'
+import type { Need } from '../../target/needs.ts'
+import type { ChecksAndLimits } from '../../scenario/released-names.ts'
 import { recoveryGap } from './limits.ts'
-import { moveVm } from './migration.ts'
+import { moveVm } from './expectations/migration.ts'
 import { servedOtherwise, zstackScenario, type ZstackScenario } from './scenario.ts'
 
 export interface ComponentFailure extends Pick<ChecksAndLimits, 'checks' | 'promises'> {

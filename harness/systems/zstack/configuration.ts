@@ -1,6 +1,6 @@
 // Reads the configuration of management-node HA from `zsha status-conf`, so that a run can detect changes to it.
-import { firstAnswer, type Configuration } from '../configuration.ts'
-import { printedStatus } from './printed-status.ts'
+import { firstAnswer, type Configuration } from '../contract/configuration.ts'
+import { printedStatus } from './access/printed-status.ts'
 import { nodeState } from './node-state.ts'
 
 export const configuration: Configuration = {

@@ -1,7 +1,7 @@
 // The endpoints that Haywire probes: the management VM's web UI and API, on whichever node the VM runs.
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import type { ZstackTarget } from './target.ts'
-import { wordingFor } from './words.ts'
+import { wordingFor } from './labels.ts'
 
 /** The display name of each endpoint. */
 export const called = { api: 'API', gui: 'web UI' } as const

@@ -1,9 +1,9 @@
 // Adapts the `any/` scenarios to ZStack. The primary is the node that runs the management VM.
 import { message } from '../../message.ts'
-import type { PortableScenario } from '../portable-scenario.ts'
-import { losesQuorum, type DisruptionFacts } from '../../disruption.ts'
-import { withOwnUpgrades } from '../own-upgrades.ts'
-import type { ChecksAndLimits } from '../released-names.ts'
+import type { PortableScenario } from '../../scenario/portable-scenario.ts'
+import { losesQuorum, type DisruptionFacts } from '../../scenario/disruption.ts'
+import { withOwnUpgrades } from '../shared/rolling-upgrade.ts'
+import type { ChecksAndLimits } from '../../scenario/released-names.ts'
 import {
   hasSurvivors,
   never,
@@ -13,7 +13,7 @@ import {
   standardChecks,
   survivorsOfNodeLossOnly,
   type Rules,
-} from '../standard-checks.ts'
+} from '../shared/standard-checks.ts'
 import { afterLinkFlaps, letGo, outageWithoutMajority, recoveryGap } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
 import { zstackScenario, type ZstackScenario } from './scenario.ts'

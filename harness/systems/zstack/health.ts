@@ -1,11 +1,11 @@
 // The health check: all consoles agree that every node is up and one runs the VM, and all hosts are connected.
 import type { Cluster } from '../../cluster.ts'
-import { unlike } from '../../steps/matching.ts'
+import { unlike } from '../../scenario/steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
-import type { ZstackApi } from './api.ts'
+import type { ZstackApi } from './access/api.ts'
 import { lacking } from './checks/health.ts'
-import { askConsole } from './console.ts'
-import { hostOf, hostsIn } from './hosts.ts'
+import { askConsole } from './access/console.ts'
+import { hostOf, hostsIn } from './access/hosts.ts'
 import type { ZstackTarget } from './target.ts'
 
 export async function health(

@@ -1,12 +1,12 @@
 // What a ZStack scenario records before its faults and verifies after them: an API session and the business VMs' disks.
 import type { Access } from '../../access.ts'
-import { longTimeouts } from '../../access/exchange.ts'
+import { longTimeouts } from '../../access/http/exchange.ts'
 import type { Held } from '../../workload/held.ts'
 import { heldLogin } from '../../workload/held-login.ts'
-import { ZstackApi } from './api.ts'
-import { readSetting } from './platform.ts'
+import { ZstackApi } from './access/api.ts'
+import { readSetting } from './access/platform.ts'
 import type { ZstackTarget } from './target.ts'
-import { heldDisks } from './vm-disks.ts'
+import { heldDisks } from './access/vm-disks.ts'
 
 export function held(target: ZstackTarget, access: Access<ZstackTarget>): Held[] {
   const api = new ZstackApi(target)

@@ -1,8 +1,8 @@
 // The scenario template for a partitioned host, which must stop its business VMs before another host starts them.
-import { isolate } from '../../faults/isolate.ts'
-import type { Need } from '../../needs.ts'
-import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from './business-vms.ts'
-import { byHand } from './faults/by-hand.ts'
+import { isolate } from '../../faults/network/isolate.ts'
+import type { Need } from '../../target/needs.ts'
+import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from './expectations/business-vms.ts'
+import { byHand } from './faults/save-platform-state.ts'
 import { zstackScenario, type ZstackScenario } from './scenario.ts'
 
 interface HostCutOff {

@@ -1,6 +1,6 @@
 // The need `key-login`: root logs in to the nodes with an SSH key, so a scenario can change its password.
-import type { SshNode, TargetNode } from '../../target.ts'
-import type { Capability } from '../capability.ts'
+import type { SshNode, TargetNode } from '../../target/target.ts'
+import type { Capability } from '../contract/capability.ts'
 import type { ZstackTarget } from './target.ts'
 
 export function byKey(node: Pick<TargetNode, 'ssh' | 'root'> | undefined): boolean {

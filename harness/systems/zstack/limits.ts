@@ -10,7 +10,7 @@ import {
   type ScenarioLimit,
   type Limit,
   type TargetLimits,
-} from '../../scenario.ts'
+} from '../../scenario/scenario.ts'
 
 /** How long a copy of the management VM may keep running after its node has lost quorum. */
 export const giveUp: ScenarioLimit = {

@@ -1,6 +1,6 @@
 // Where a ZStack node logs, how its lines are parsed, which lines are fatal, and which errors are expected.
-import type { Target } from '../../target.ts'
-import { wordingFor } from './words.ts'
+import type { Target } from '../../target/target.ts'
+import { wordingFor } from './labels.ts'
 import type { FatalLogPattern, ExpectedLine, LogLine, ProductLog, RawLine } from '../../logs.ts'
 
 /** Consul puts the log level in the text (hashicorp/go-hclog). Older versions write `[ERR]`. */

@@ -1,9 +1,9 @@
 // The networks of a ZStack cluster, by their names in the target file, and the needs that depend on them.
 import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
-import { withAddress, withNodes, type Capability } from '../capability.ts'
-import { askConsole } from './console.ts'
-import type { Zstack } from './expectations.ts'
+import { withAddress, withNodes, type Capability } from '../contract/capability.ts'
+import { askConsole } from './access/console.ts'
+import type { Zstack } from './expectations/expectations.ts'
 import type { ZstackTarget } from './target.ts'
 
 /** The name of the data network in a target file. Only business VMs use this network. */

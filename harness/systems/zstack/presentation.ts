@@ -3,9 +3,9 @@ import type { SampleEvent } from '../../history/history.ts'
 import { listed, message } from '../../message.ts'
 import { presentEndpoint, type Lane, type Presentation } from '../../presentation.ts'
 import { called } from './endpoints.ts'
-import type { ZshaWord } from './console.ts'
-import { zones } from './writes.ts'
-import type { PlatformWord } from './platform.ts'
+import type { ZshaWord } from './access/console.ts'
+import { zones } from './workload/writes.ts'
+import type { PlatformWord } from './access/platform.ts'
 
 export const presentation: Presentation = {
   product: 'ZStack',

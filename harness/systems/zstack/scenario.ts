@@ -1,7 +1,7 @@
 // Defines scenarios for ZStack's management-node HA.
-import type { ScenarioLimit, Scenario } from '../../scenario.ts'
-import { checksOnRecords } from '../record-checks.ts'
-import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import type { ScenarioLimit, Scenario } from '../../scenario/scenario.ts'
+import { checksOnRecords } from '../shared/record-checks.ts'
+import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
 import {
   consoleAnswer,
   convergence,
@@ -21,7 +21,7 @@ import {
   writeStall,
   writeStallWithoutMajority,
 } from './limits.ts'
-import type { Zstack } from './expectations.ts'
+import type { Zstack } from './expectations/expectations.ts'
 
 export type ZstackScenario = Scenario<(zstack: Zstack) => Promise<void>>
 

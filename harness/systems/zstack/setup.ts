@@ -1,9 +1,9 @@
 // The questions that `haywire target new` asks about a ZStack cluster, and what it discovers by itself.
-import { shownAt } from '../../access/tab.ts'
-import type { Introduction, Setup } from '../setup.ts'
-import { ZstackGui } from './gui.ts'
+import { shownAt } from '../../access/browser/tab.ts'
+import type { Introduction, Setup } from '../contract/setup.ts'
+import { ZstackGui } from './access/gui.ts'
 import { parseStatus } from './parse/status.ts'
-import { consoleLimitMs, printedStatus } from './printed-status.ts'
+import { consoleLimitMs, printedStatus } from './access/printed-status.ts'
 import type { ZstackTarget } from './target.ts'
 
 export const setup: Setup<ZstackTarget> = {

@@ -1,6 +1,6 @@
 // The schema of a target file for ZStack's management-node HA.
 import { z } from 'zod'
-import { absolutePath, address, nodes, secretRef, ssh, targetSchema } from '../target-schema.ts'
+import { absolutePath, address, nodes, secretRef, ssh, targetSchema } from '../../target/schema/common.ts'
 import type { ZstackTarget } from './target.ts'
 
 const webUrl = z.url({ protocol: /^https?$/ })

@@ -1,5 +1,5 @@
 // The ZStack-specific keys of a target file.
-import type { SecretRef, SshAccess, Target } from '../../target.ts'
+import type { SecretRef, SshAccess, Target } from '../../target/target.ts'
 
 export interface ZstackTarget extends Target {
   /** The management VM, which runs on one of the nodes and has its own address. */

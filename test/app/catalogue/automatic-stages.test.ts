@@ -3,9 +3,9 @@ import { expect, test } from 'vitest'
 import { dryRun } from '../../../app/catalogue/dry-run.ts'
 import { perSystem } from '../../../app/catalogue/per-system.ts'
 import { withStrictCalls } from '../../../app/catalogue/strict-context.ts'
-import { powerOff } from '../../../harness/faults/power-off.ts'
-import { scenario } from '../../../harness/systems/any-cluster.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { powerOff } from '../../../harness/faults/node/power-off.ts'
+import { scenario } from '../../../harness/scenario/define.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 
 async function stagesOf(body): Promise<string[]> {
   const [planned] = perSystem(scenario({ title: 'Mine', systems: ['described'] }, body), 'mine')

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { askedOfTwin, lackingFor, unseenOn, withFullPowerControl } from '../../../app/catalogue/capabilities.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { systems } from '../../../harness/systems/index.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 
 const bare = { ...memoryTarget, twin: false, capabilities: { ...memoryTarget.capabilities, nft: false } }
 

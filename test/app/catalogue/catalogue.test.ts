@@ -14,11 +14,11 @@ import {
 import { checkDefects, checkNames, plantedDefects } from '../../../app/catalogue/defect.ts'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { systemMeant } from '../../../app/targets/twins.ts'
-import { limitsFor, nobodyStates, defaultTimeoutMs } from '../../../harness/scenario.ts'
-import type { TargetNode } from '../../../harness/target.ts'
+import { limitsFor, nobodyStates, defaultTimeoutMs } from '../../../harness/scenario/scenario.ts'
+import type { TargetNode } from '../../../harness/target/target.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 import { complete, onMachines } from './target-for.ts'
 
 const all = await catalogue()
@@ -202,7 +202,7 @@ test.each([
 })
 
 test('a scenario that is named without a target is run on the twin of its own system', async () => {
-  expect(await systemsCalled(['ssm/teardown', 'scenarios/ssm/blips.ts', 'deploy'])).toEqual(['ssm'])
+  expect(await systemsCalled(['ssm/teardown', 'scenarios/ssm/link-flaps.ts', 'deploy'])).toEqual(['ssm'])
   expect(await systemsCalled(['blips'])).toEqual(['ssm'])
   expect(await systemsCalled(['blips', 'kill-of-z'])).toEqual(['zstack'])
   expect(await systemsCalled(['blips'], ['expressway'])).toEqual(['expressway'])

@@ -9,9 +9,9 @@ import { recoveryWatchTitle } from '../../../app/catalogue/recovery-watch.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import { scenariosOf } from '../../../harness/check.ts'
 import { systems } from '../../../harness/systems/index.ts'
-import { RehearsedStory } from '../../../harness/steps/dry-run.ts'
+import { RehearsedStory } from '../../../harness/scenario/steps/dry-run.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 import { targetFor } from './target-for.ts'
 
 const ssm = twinOf('ssm').described()

@@ -2,10 +2,10 @@
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { variantFor } from '../../../app/targets/variant.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
-import type { DescribedTarget } from '../../../harness/systems/described/target.ts'
+import type { DescribedTarget } from '../../../harness/systems/generic/target.ts'
 import type { ZstackTarget } from '../../../harness/systems/zstack/target.ts'
-import type { Target } from '../../../harness/target.ts'
-import { clusterOf, pair } from '../../systems/described/pair.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { clusterOf, pair } from '../../harness/systems/generic/pair.ts'
 
 const faults = { switchover: { do: ':' }, own: { do: ':', prove: ':', undo: ':' } }
 

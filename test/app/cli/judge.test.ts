@@ -7,8 +7,8 @@ import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
 import { ExitError } from '../../../app/exit.ts'
 import { judgeCommand } from '../../../app/cli/judge.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
-import { ack, fault, heal, phase, read } from '../../checks/literal.ts'
-import { run } from '../../checks/story.ts'
+import { ack, fault, heal, phase, read } from '../../harness/checks/literal.ts'
+import { run } from '../../harness/checks/story.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-judge-'))
 afterAll(() => rmSync(folder, { recursive: true }))

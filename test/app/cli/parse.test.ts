@@ -7,7 +7,9 @@ import { ExitError, exitCodes } from '../../../app/exit.ts'
 import { parserOf } from '../../../app/cli/parse.ts'
 
 const main = join(import.meta.dirname, '../../../app/cli/main.ts')
-const stopped = readFileSync(join(import.meta.dirname, '../../systems/ssm/transcripts/stopped-8-202105.txt'))
+const stopped = readFileSync(
+  join(import.meta.dirname, '../../harness/systems/ssm/parse/transcripts/stopped-8-202105.txt'),
+)
 
 // Each is a process of its own, which loads the whole command: a second or two on a busy machine.
 test('prints JSON for valid input, and nothing for invalid input', { timeout: 60_000 }, () => {

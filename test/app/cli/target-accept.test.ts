@@ -8,7 +8,7 @@ import { proposalsFor, writeAccepted } from '../../../app/cli/target/accept.ts'
 import { lackingFor } from '../../../app/catalogue/capabilities.ts'
 import { readAll, uncheckedBy } from '../../../app/scenario/readings.ts'
 import { systems } from '../../../harness/systems/index.ts'
-import { wordingOf } from '../../../harness/systems/words.ts'
+import { wordingOf } from '../../../harness/systems/contract/labels.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 
 const words = {

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { Answers } from '../../../app/cli/target/answers.ts'
 import { chooseTopics } from '../../../app/cli/target/topics.ts'
 import { readAnswers } from '../../../app/cli/target/try-out.ts'
-import { described } from '../../../harness/systems/described/system.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { described } from '../../../harness/systems/generic/system.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 
 const basics = { name: 'lab', system: 'described', nodes: pair.nodes, endpoints: { web: 'http://127.0.0.1/' } }
 const onNodes = { isPrimary: 'lead', healthCheck: 'well', stop: 'stop', start: 'start' }

@@ -24,7 +24,7 @@ import {
 import { shrink } from '../../../app/explore/shrink.ts'
 import { twins } from '../../../app/targets/twins.ts'
 import { openScreen } from '../../../reports/terminal/screen.ts'
-import { clusterOf, pair } from '../../systems/described/pair.ts'
+import { clusterOf, pair } from '../../harness/systems/generic/pair.ts'
 import { simulateTime, untilEnd } from '../../until-end.ts'
 
 let folder = ''

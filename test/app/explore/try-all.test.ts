@@ -7,7 +7,7 @@ import { Exploration } from '../../../app/explore/exploration.ts'
 import { tryAll } from '../../../app/explore/explore.ts'
 import { kindsFor } from '../../../app/explore/kinds.ts'
 import { nextPrimary, sequences } from '../../../app/explore/sequence.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 /** `breaks` returns the checks that a sequence fails; without any, the run is inconclusive. */

@@ -5,7 +5,7 @@ import { once } from 'node:events'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
 import { openDatabase, type Queries } from '../../../app/fleet/database.ts'
 import { Fleet } from '../../../app/fleet/jobs.ts'
-import { certificate, key } from '../../probes/misbehaving-server.ts'
+import { certificate, key } from '../../harness/probes/misbehaving-server.ts'
 import { noPostgres, startPostgres, type Postgres } from './postgres.ts'
 
 test.each([

@@ -10,8 +10,8 @@ import { Answers } from '../../../app/cli/target/answers.ts'
 import { projectRoot } from '../../../app/project.ts'
 import { readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
 import { twins } from '../../../app/targets/twins.ts'
-import { limitNames } from '../../../harness/limit-names.ts'
-import type { Target } from '../../../harness/target.ts'
+import { limitNames } from '../../../harness/target/limit-names.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 
 const head = `name: lab

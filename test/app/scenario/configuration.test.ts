@@ -102,7 +102,7 @@ test('the consoles of others show it without one', async () => {
   expect(await read('expressway', { 'xConfiguration Alternates': `*c ${settings}\n*c/end\nOK\n` })).toEqual([settings])
   expect(systemOf({ system: 'expressway' }).configuration.undo({ came: [], went: [settings] })).toEqual([settings])
   const status = readFileSync(
-    join(import.meta.dirname, '../../systems/zstack/parse/transcripts/status-conf.txt'),
+    join(import.meta.dirname, '../../harness/systems/zstack/parse/transcripts/status-conf.txt'),
     'utf8',
   )
   expect(await read('zstack', { 'zsha status-conf': status })).toContain('  "MemorySizeInGB": 8,')

@@ -4,7 +4,7 @@ import { Holds } from '../../../app/scenario/holds.ts'
 import type { Effect, LimitValues } from '../../../harness/history/history.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
 import { milliseconds } from '../../../harness/time/duration.ts'
-import { acks } from '../../checks/literal.ts'
+import { acks } from '../../harness/checks/literal.ts'
 import { simulateTime } from '../../until-end.ts'
 import { scriptedRun, type Script } from './scripted-run.ts'
 

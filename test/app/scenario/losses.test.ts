@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { Losses } from '../../../app/scenario/losses.ts'
 import type { Fault } from '../../../harness/fault.ts'
-import { powerOff } from '../../../harness/faults/power-off.ts'
-import { unheardNode } from '../../../harness/systems/described/faults/unheard-node.ts'
+import { powerOff } from '../../../harness/faults/node/power-off.ts'
+import { unheardNode } from '../../../harness/systems/generic/faults/drop-from-peer.ts'
 
 function watched(): { losses: Losses; done: string[] } {
   const done: string[] = []

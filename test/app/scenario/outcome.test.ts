@@ -1,7 +1,7 @@
 // How a scenario ends, for everything that can be known of it then; what holds at the same time has an order.
 import { expect, test } from 'vitest'
 import { scenarioResultOf, type EndedScenario } from '../../../app/scenario/outcome.ts'
-import { ExpectationFailed } from '../../../harness/steps/story.ts'
+import { ExpectationFailed } from '../../../harness/scenario/steps/story.ts'
 
 const scenario = { id: 'ssm/told', title: 'a promise', covers: ['SSM-1'] }
 const calm: EndedScenario = { scenario, verdicts: [], unhealed: [], interrupted: false, destroying: [] }

@@ -4,7 +4,7 @@ import { noteProductVersions } from '../../../app/scenario/product-version.ts'
 import type { Session } from '../../../app/scenario/session.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 const onFirst = `[ $HAYWIRE_NODE = ${pair.nodes[0]?.name} ]`

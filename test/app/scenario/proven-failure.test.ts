@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { brokenInvariant, failureSoFar } from '../../../app/scenario/proven-failure.ts'
 import { Foregone } from '../../../app/scenario/stop-early.ts'
-import { step } from '../../checks/literal.ts'
+import { step } from '../../harness/checks/literal.ts'
 import { simulateTime } from '../../until-end.ts'
 import { scriptedRun, type Script } from './scripted-run.ts'
 

@@ -2,10 +2,10 @@
 import { beforeEach, expect, test } from 'vitest'
 import { RecoveryWatch } from '../../../app/scenario/recovery-watch.ts'
 import type { Effect } from '../../../harness/history/history.ts'
-import type { Scenario } from '../../../harness/scenario.ts'
+import type { Scenario } from '../../../harness/scenario/scenario.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { limited } from '../../../harness/time/deadline.ts'
-import { acks, step } from '../../checks/literal.ts'
+import { acks, step } from '../../harness/checks/literal.ts'
 import { simulateTime } from '../../until-end.ts'
 import { scriptedRun, type Script } from './scripted-run.ts'
 

@@ -8,7 +8,7 @@ import type { Effect, HistoryEvent, LimitValues } from '../../../harness/history
 import { systemOf } from '../../../harness/systems/index.ts'
 import { now } from '../../../harness/time/clock.ts'
 import { runFiles } from '../../run-files.ts'
-import { pair } from '../../systems/described/pair.ts'
+import { pair } from '../../harness/systems/generic/pair.ts'
 import { untilEnd } from '../../until-end.ts'
 
 /** From each second on, a letter for each of n1, n2 and n3: Primary, standby, unhealthy standby, or `-` for silence. */

@@ -7,7 +7,7 @@ import { checkDefects, checkNames, readDefect } from '../../../app/catalogue/def
 import { clusterIn } from '../../../app/targets/cluster-folder.ts'
 import { exampleClusters } from '../../../app/targets/example-clusters.ts'
 import { knownTwin } from '../../../app/targets/twins.ts'
-import { readdressed } from '../../../containers/described/networks.ts'
+import { readdressed } from '../../../containers/generic/networks.ts'
 import { defectFiles } from '../../../containers/twin-defects.ts'
 import { variantOf, unbuilt } from '../../../containers/twin-lab.ts'
 import { firstVariant } from '../../../containers/twin.ts'

@@ -7,8 +7,8 @@ import { parse } from 'yaml'
 import { newTarget } from '../../../app/cli/target/new.ts'
 import { readInventory } from '../../../app/targets/inventory.ts'
 import { missingPrograms } from '../../../scripts/test-programs.ts'
-import { startOpenSshLab } from '../../access/openssh-lab.ts'
-import { portOf } from '../../probes/listening.ts'
+import { startOpenSshLab } from '../../harness/access/ssh/openssh-lab.ts'
+import { portOf } from '../../harness/probes/listening.ts'
 
 /** A file as `ansible-inventory --list` prints it. */
 function inventoryOf(hostvars: Record<string, object>): string {

@@ -11,7 +11,7 @@ import { identityOf, type ProcessIdentity } from '../../../harness/host/process-
 import { registeredRuns, registerRun } from '../../../harness/host/run-registry.ts'
 import { stateDir } from '../../../harness/host/state.ts'
 import { Journal, openLeases } from '../../../harness/leases/journal.ts'
-import { powerOff } from '../../../harness/faults/power-off.ts'
+import { powerOff } from '../../../harness/faults/node/power-off.ts'
 import { context, stateHome } from '../../doomed.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'

@@ -2,9 +2,9 @@ import { describe, expect, test } from 'vitest'
 import { withAddressesOf } from '../../../app/targets/node-addresses.ts'
 import { requireReachable } from '../../../app/targets/reachable.ts'
 import { readTargetText } from '../../../app/targets/target-file.ts'
-import type { Target } from '../../../harness/target.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import { missingPrograms } from '../../../scripts/test-programs.ts'
-import { startOpenSshLab } from '../../access/openssh-lab.ts'
+import { startOpenSshLab } from '../../harness/access/ssh/openssh-lab.ts'
 import { untilEnd } from '../../until-end.ts'
 
 const missing = missingPrograms(['ssh'])

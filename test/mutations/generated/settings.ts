@@ -1,6 +1,6 @@
 // Rewrites a recording as if its target file had other limits, or no flight recorder.
 import type { History, LimitValues } from '../../../harness/history/history.ts'
-import { defaultTimeoutMs, nobodyStates, setByTarget } from '../../../harness/scenario.ts'
+import { defaultTimeoutMs, nobodyStates, setByTarget } from '../../../harness/scenario/scenario.ts'
 import { isSample } from '../recording.ts'
 import { withoutChecks } from './edits.ts'
 import type { Stretch } from './stretches.ts'

@@ -6,7 +6,7 @@ import { acceptanceRows, acceptedSystems, requirementsOf } from '../../../app/ca
 import { readDetails } from '../../../app/cli/acceptance-report/details-file.ts'
 import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
 import type { Style } from '../../../harness/presentation.ts'
-import { nobodyStates } from '../../../harness/scenario.ts'
+import { nobodyStates } from '../../../harness/scenario/scenario.ts'
 import {
   acceptanceReportOf,
   renderAcceptanceReport,

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { expect, onTestFinished, test } from 'vitest'
-import { findBrowser, KeptBrowser } from '../../../harness/access/browser.ts'
+import { findBrowser, KeptBrowser } from '../../../harness/access/browser/browser.ts'
 import { htmlReport } from '../../../reports/html/report.ts'
 import { literalRun, logLine } from './runs.ts'
 

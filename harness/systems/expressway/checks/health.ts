@@ -1,7 +1,7 @@
 // An Expressway cluster is healthy if every peer is connected to all others and has no cluster alarm.
 import { healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
-import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
+import type { ConvergenceFacts } from '../../../checks/recovery/cluster-converges.ts'
 import type { ConsoleSample } from '../probes/console.ts'
 import { complaintOf, consolesOf, gapMs, pagesAreRead, pagesOf, surfacesOf } from './readings.ts'
 

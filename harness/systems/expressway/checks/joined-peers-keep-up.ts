@@ -8,7 +8,7 @@ import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { highestOf, type ConsoleSample, type WatchedSample } from '../probes/console.ts'
-import { settings } from '../writes.ts'
+import { settings } from '../workload/writes.ts'
 import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf } from './readings.ts'
 
 export const joinedPeersKeepUp: Check = {

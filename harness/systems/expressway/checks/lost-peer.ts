@@ -1,5 +1,5 @@
 // Which other peers the console and the Clustering page of each Expressway peer show as working.
-import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
+import { showingAsWorking, type TellersFacts } from '../../../checks/status/lost-nodes-reported.ts'
 import { nodeCalled, surfacesOf } from './readings.ts'
 
 export const lostPeer: TellersFacts = {

@@ -11,7 +11,7 @@ import {
   type Readings,
 } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
-import { viewOf, type View } from '../../../checks/views-agree.ts'
+import { viewOf, type View } from '../../../checks/status/consistent-status.ts'
 import { troubleIn } from '../peers.ts'
 import type { ConsoleSample, WatchedSample } from '../probes/console.ts'
 import type { WatchedPage } from '../probes/page.ts'

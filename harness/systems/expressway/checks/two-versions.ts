@@ -5,7 +5,7 @@ import { nodesOf } from '../../../checks/analysis/evidence.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
 import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
 import type { Tolerance } from '../../../tolerance.ts'
-import { settings } from '../writes.ts'
+import { settings } from '../workload/writes.ts'
 
 const twoVersions: Tolerance = {
   name: 'peers-of-two-versions',

@@ -5,7 +5,7 @@ import { asRoot } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { timeoutsFor } from '../limits.ts'
-import { ExpresswayConsole, observeWhetherAway } from '../console.ts'
+import { ExpresswayConsole, observeWhetherAway } from '../access/console.ts'
 import { restartedKind } from './restarted.ts'
 
 /** The peers use Mnesia, which always gives its schema file this name. */

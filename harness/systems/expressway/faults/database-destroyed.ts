@@ -2,7 +2,7 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
-import { commandOn } from '../../titles.ts'
+import { commandOn } from '../../../scenario/titles.ts'
 import { restartedKind } from './restarted.ts'
 
 const command = 'clusterdb_destroy_and_purge_data.sh'

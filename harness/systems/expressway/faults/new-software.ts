@@ -2,9 +2,9 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
-import type { SoftwarePackage } from '../../../target.ts'
+import type { SoftwarePackage } from '../../../target/target.ts'
 import { timeoutsFor } from '../limits.ts'
-import type { PeerPages } from '../pages.ts'
+import type { PeerPages } from '../access/pages.ts'
 import { proveAway, proveBack } from './restarted.ts'
 import { withPages } from './with-pages.ts'
 

@@ -1,8 +1,8 @@
 // A fault that changes one setting on a peer's console.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
-import { commandOn } from '../../titles.ts'
-import { ExpresswayConsole } from '../console.ts'
+import { commandOn } from '../../../scenario/titles.ts'
+import { ExpresswayConsole } from '../access/console.ts'
 
 interface Set {
   /** `H323 Mode` */

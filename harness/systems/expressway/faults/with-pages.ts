@@ -1,8 +1,8 @@
 // Gives faults access to a peer's web UI. A fault is injected, proven and healed in separate calls, possibly in
 // different processes, so each process keeps one browser open while it needs it.
-import { KeptBrowser } from '../../../access/browser.ts'
+import { KeptBrowser } from '../../../access/browser/browser.ts'
 import type { FaultContext } from '../../../fault.ts'
-import { PeerPages } from '../pages.ts'
+import { PeerPages } from '../access/pages.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 /** A slow heal on a busy host is still a heal, so pages get longer timeouts. */

@@ -1,9 +1,9 @@
 // Samples a peer's console every few seconds: its alarms, its connected peers, and the workload's settings.
 import type { Access } from '../../../access.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import { ExpresswayConsole } from '../console.ts'
+import { ExpresswayConsole } from '../access/console.ts'
 import { inTouchBy } from '../peers.ts'
-import { deniedOn } from '../settings.ts'
+import { deniedOn } from '../access/settings.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 export interface ConsoleSample {

@@ -1,7 +1,7 @@
 // Probes SIP service: every few seconds, each SIP endpoint refreshes its registration and calls another one.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import type { SlowProbe } from '../../system.ts'
-import { endpointsOf, type CallSample, type SipEndpoint } from '../sip-endpoints.ts'
+import type { SlowProbe } from '../../contract/system.ts'
+import { endpointsOf, type CallSample, type SipEndpoint } from '../workload/sip-endpoints.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 export interface RegistrationSample {

@@ -1,6 +1,6 @@
 // The slow probes of an Expressway cluster: each peer's console and web UI, and the SIP endpoints.
-import type { SlowProbe } from '../../system.ts'
-import { PeerPages } from '../pages.ts'
+import type { SlowProbe } from '../../contract/system.ts'
+import { PeerPages } from '../access/pages.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import { watchConsole } from './console.ts'
 import { endpointProbes } from './endpoints.ts'

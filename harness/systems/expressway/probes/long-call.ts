@@ -1,7 +1,7 @@
 // Probes whether a continuous call through each peer is still up.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import type { SlowProbe } from '../../system.ts'
-import { LongCall, type LongCallSample } from '../long-call.ts'
+import type { SlowProbe } from '../../contract/system.ts'
+import { LongCall, type LongCallSample } from '../workload/long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
 
 const periodMs = 2000

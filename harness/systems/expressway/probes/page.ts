@@ -1,7 +1,7 @@
 // Samples a peer's web UI in a browser every few seconds: its alarms and its connected peers.
 import { AccessError } from '../../../access.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import type { PeerPages } from '../pages.ts'
+import type { PeerPages } from '../access/pages.ts'
 import { inTouchBy } from '../peers.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import type { ConsoleSample } from './console.ts'

@@ -1,10 +1,10 @@
 // The evidence for the split-brain check: each server's flight record, SQL, ARP and the responses to clients.
-import type { PrimaryFacts } from '../../../checks/one-holder-at-a-time.ts'
+import type { PrimaryFacts } from '../../../checks/primary/no-split-brain.ts'
 import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { heldBy } from '../../../checks/analysis/roles.ts'
-import { accounts } from '../writes.ts'
+import { accounts } from '../workload/writes.ts'
 import { activeServers, databasesOf, gapMs, vipAnswersOf, vipClaimsOf } from './readings.ts'
 
 export const activeServer: PrimaryFacts = {

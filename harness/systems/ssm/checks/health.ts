@@ -1,6 +1,6 @@
 // Defines a healthy SSM cluster: one database streams to the other, the VIP answers, and the GUI shows Normal.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { clusterConverges, type ConvergenceFacts } from '../../../checks/cluster-converges.ts'
+import { clusterConverges, type ConvergenceFacts } from '../../../checks/recovery/cluster-converges.ts'
 import { lacks, type Readings } from '../../../checks/analysis/evidence.ts'
 import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'

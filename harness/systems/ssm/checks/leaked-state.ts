@@ -1,5 +1,5 @@
 // SSM's additions to the leaked-state check: the cluster configuration and the replication slots.
-import { listOf, sameList, sameFlag, type LeakedStateFacts } from '../../../checks/nothing-left-behind.ts'
+import { listOf, sameList, sameFlag, type LeakedStateFacts } from '../../../checks/recovery/no-leaked-state.ts'
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 import type { Audit } from '../../../checks/analysis/node-state.ts'
 

@@ -1,5 +1,5 @@
 // Which servers the High Availability page and the consoles of an SSM cluster show as working.
-import { showingAsWorking, type TellersFacts } from '../../../checks/lost-nodes-are-told.ts'
+import { showingAsWorking, type TellersFacts } from '../../../checks/status/lost-nodes-reported.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { haPagesOf } from './readings.ts'
 

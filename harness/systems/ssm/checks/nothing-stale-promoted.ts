@@ -8,7 +8,7 @@ import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import type { RoleSamples } from '../../../checks/analysis/roles.ts'
 import { atTime, fromTo } from '../../../checks/analysis/say.ts'
 import { missingFrom, notRunning, recordGapMs } from '../../../checks/analysis/watch.ts'
-import { accounts } from '../writes.ts'
+import { accounts } from '../workload/writes.ts'
 import { activeServers, databasesOf, vipAnswersOf } from './readings.ts'
 import { trialsOf, type Trial } from './stale-standby.ts'
 

@@ -1,12 +1,12 @@
 // What SSM guarantees of its accounts and logins, beyond that no account is lost.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { contentIsIntact } from '../../../checks/content-is-intact.ts'
-import { failedWritesWorkWhenRepeated } from '../../../checks/failed-writes-work-when-repeated.ts'
-import { loginWorksOrEnds } from '../../../checks/login-survives-or-ends.ts'
+import { contentIsIntact } from '../../../checks/data/content-is-intact.ts'
+import { failedWritesWorkWhenRepeated } from '../../../checks/availability/failed-writes-work-when-repeated.ts'
+import { loginWorksOrEnds } from '../../../checks/availability/login-survives-or-ends.ts'
 import { lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { attemptsOf, operationsOf } from '../../../checks/analysis/ledger.ts'
 import type { Tolerance } from '../../../tolerance.ts'
-import { accounts } from '../writes.ts'
+import { accounts } from '../workload/writes.ts'
 
 const unlistedAccount: Tolerance = {
   name: 'unlisted-account',

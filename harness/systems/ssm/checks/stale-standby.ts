@@ -5,7 +5,7 @@ import { ended, faultsOf, named, type FaultTimeline } from '../../../checks/anal
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
-import { accounts } from '../writes.ts'
+import { accounts } from '../workload/writes.ts'
 import { readFlight, readSql, streaming } from './readings.ts'
 import { recordGapMs, type TimeWindow } from '../../../checks/analysis/watch.ts'
 

@@ -12,7 +12,14 @@ import { faultFreePeriods } from '../../../checks/analysis/faults.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import { limitOf } from '../../../checks/analysis/say.ts'
 import { outOfReach, watchOf } from '../../../checks/analysis/watch.ts'
-import { silentPage, unspoken, viewOf, within, type View, type ViewsFacts } from '../../../checks/views-agree.ts'
+import {
+  silentPage,
+  unspoken,
+  viewOf,
+  within,
+  type View,
+  type ViewsFacts,
+} from '../../../checks/status/consistent-status.ts'
 import {
   databasesOf,
   gapMs,

@@ -4,8 +4,8 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
-import { commandOn } from '../../titles.ts'
-import { SsmConsole } from '../console.ts'
+import { commandOn } from '../../../scenario/titles.ts'
+import { SsmConsole } from '../access/console.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 
 /** A stop demotes the database and stops each resource in turn. A start may have to copy the database. */

@@ -3,10 +3,10 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { commandOf, isRegistered, isUnregistered, OwnProductConsole, tokenOf } from '../own-product.ts'
+import { commandOf, isRegistered, isUnregistered, OwnProductConsole, tokenOf } from '../access/own-product.ts'
 import type { ProductLicensing } from '../parse/show-license-all.ts'
 import type { SsmTarget } from '../target.ts'
-import { serverAt } from '../wire.ts'
+import { serverAt } from '../access/wire.ts'
 
 interface Registration {
   /** when the product was last seen unregistered, in ms since the epoch */

@@ -1,6 +1,6 @@
 // Polls the High Availability Status page at the VIP with a browser.
 import { AccessError } from '../../../access.ts'
-import type { HaPage } from '../pages/high-availability.ts'
+import type { HaPage } from '../access/pages/high-availability.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 
 const periodMs = 2000

@@ -1,6 +1,6 @@
 // The low-frequency probes of an SSM cluster: the page at the VIP, and each server's console and database.
-import type { SlowProbe } from '../../system.ts'
-import { SsmGui } from '../gui.ts'
+import type { SlowProbe } from '../../contract/system.ts'
+import { SsmGui } from '../access/gui.ts'
 import { readsGui, type SsmTarget } from '../target.ts'
 import { watchConsole } from './console.ts'
 import { watchGui } from './gui.ts'

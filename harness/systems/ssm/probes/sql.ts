@@ -1,7 +1,7 @@
 // Polls a node's database four times a second through one long-lived psql.
 import type { Access, StreamHandle } from '../../../access.ts'
 import { now } from '../../../time/clock.ts'
-import { wal } from '../sql.ts'
+import { wal } from '../access/sql.ts'
 import { shortly, type Sampling } from '../../../probes/sampling.ts'
 import { rounded } from '../../../probes/samples.ts'
 import { everyPeriod } from '../../../probes/schedule.ts'

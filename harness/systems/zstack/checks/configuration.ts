@@ -1,6 +1,6 @@
 // Checks that all nodes show the same cluster configuration.
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
-import { viewOf, type ViewsFacts } from '../../../checks/views-agree.ts'
+import { viewOf, type ViewsFacts } from '../../../checks/status/consistent-status.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import { consolesOf } from './readings.ts'
 import { meantMs } from './views.ts'

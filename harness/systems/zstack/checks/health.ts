@@ -1,9 +1,9 @@
 // A ZStack cluster is healthy if the API responds and every console reports HA services on all nodes and one VM.
 import type { ScenarioView } from '../../../check.ts'
-import type { ConvergenceFacts } from '../../../checks/cluster-converges.ts'
+import type { ConvergenceFacts } from '../../../checks/recovery/cluster-converges.ts'
 import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
-import type { ZshaWord } from '../console.ts'
+import type { ZshaWord } from '../access/console.ts'
 import { apiAnswersOf, consolesOf, gapMs } from './readings.ts'
 
 export const health: ConvergenceFacts<ZshaWord> = {

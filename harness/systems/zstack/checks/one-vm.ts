@@ -1,5 +1,5 @@
 // Checks that at most one management VM runs, using the nodes' flight records and the responses at the VM's address.
-import type { PrimaryFacts } from '../../../checks/one-holder-at-a-time.ts'
+import type { PrimaryFacts } from '../../../checks/primary/no-split-brain.ts'
 import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { apiAnswersOf, secondCopies, startsTold, vmPrimaries } from './readings.ts'

@@ -13,7 +13,7 @@ import {
 } from '../../../checks/analysis/evidence.ts'
 import { primariesBy, holdsOr, type RoleHistory } from '../../../checks/analysis/primaries.ts'
 import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
-import type { ZshaWord } from '../console.ts'
+import type { ZshaWord } from '../access/console.ts'
 import { startProbe } from '../probes/start.ts'
 
 /** The longest allowed gap between samples. Consoles are sampled every 5 s, and wait for unreachable nodes. */

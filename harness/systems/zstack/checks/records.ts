@@ -1,9 +1,9 @@
 // What ZStack guarantees of its zones, sessions and disks, beyond that no zone is lost.
 import type { Check } from '../../../check.ts'
-import { contentIsIntact } from '../../../checks/content-is-intact.ts'
-import { failedWritesWorkWhenRepeated } from '../../../checks/failed-writes-work-when-repeated.ts'
-import { loginSurvives } from '../../../checks/login-survives-or-ends.ts'
-import { zones } from '../writes.ts'
+import { contentIsIntact } from '../../../checks/data/content-is-intact.ts'
+import { failedWritesWorkWhenRepeated } from '../../../checks/availability/failed-writes-work-when-repeated.ts'
+import { loginSurvives } from '../../../checks/availability/login-survives-or-ends.ts'
+import { zones } from '../workload/writes.ts'
 import { businessVmsKeepTheirDisks } from './vm-disks.ts'
 
 export const recordChecks: Check[] = [

@@ -4,7 +4,7 @@ import { evidenceOf, lacks, nodesOf } from '../../../checks/analysis/evidence.ts
 import { ended, faultsOf, unheard } from '../../../checks/analysis/faults.ts'
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { outOfReach } from '../../../checks/analysis/watch.ts'
-import { unspoken, viewOf, type View, type ViewsFacts } from '../../../checks/views-agree.ts'
+import { unspoken, viewOf, type View, type ViewsFacts } from '../../../checks/status/consistent-status.ts'
 import { questionsOnVms } from './business-vms.ts'
 import { consolesOf, gapMs, hostsShown, vmPrimaries } from './readings.ts'
 

@@ -7,7 +7,7 @@ import { atTime } from '../../../checks/analysis/say.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { StepEvent } from '../../../history/history.ts'
 import type { Tolerance } from '../../../tolerance.ts'
-import type { BusinessVm, PlatformWord } from '../platform.ts'
+import type { BusinessVm, PlatformWord } from '../access/platform.ts'
 
 /** The `action` of a step that starts a VM, on the VM's uuid. */
 export const startVmAction = 'start-vm'

@@ -5,7 +5,7 @@ import type { Fault, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { bootOf, inVm } from '../vm-login.ts'
+import { bootOf, inVm } from '../access/vm-login.ts'
 
 /** A real management VM stops its services first. */
 const goneWithin = '90s'

@@ -1,13 +1,13 @@
 // Puts a host into maintenance mode, in which the platform runs no VMs on it and it can be powered off.
-import { longTimeouts } from '../../../access/exchange.ts'
+import { longTimeouts } from '../../../access/http/exchange.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
 import { message } from '../../../message.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
-import { loggedIn, movingMs, type ZstackApi } from '../api.ts'
-import { hostAt, hostsIn, type Host, type HostInventory } from '../hosts.ts'
+import { loggedIn, movingMs, type ZstackApi } from '../access/api.ts'
+import { hostAt, hostsIn, type Host, type HostInventory } from '../access/hosts.ts'
 import type { ZstackTarget } from '../target.ts'
 import { putBack, runningOn, type VmStates } from './vms-before.ts'
 

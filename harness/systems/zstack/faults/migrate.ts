@@ -3,7 +3,7 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message, nested } from '../../../message.ts'
-import { addressedAs } from '../console.ts'
+import { addressedAs } from '../access/console.ts'
 
 /** Allows for copying several GB of memory over a shared network. */
 const commandLimitMs = 110_000

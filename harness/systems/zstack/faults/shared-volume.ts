@@ -3,11 +3,11 @@ import { quote } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind, Proof } from '../../../fault.ts'
 import { applyWithRollback, disarm, disarmByHand, whetherArmed } from '../../../faults/armed-undo.ts'
-import { deleteTable } from '../../../faults/nft-table.ts'
+import { deleteTable } from '../../../faults/network/nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { shownBy, type ClusterConfiguration } from '../cluster-configuration.ts'
+import { shownBy, type ClusterConfiguration } from '../access/cluster-configuration.ts'
 
 type VolumeFailure = 'hangs' | 'read-only' | 'gone'
 

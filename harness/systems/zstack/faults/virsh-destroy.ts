@@ -3,7 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { commandOn } from '../../titles.ts'
+import { commandOn } from '../../../scenario/titles.ts'
 
 /** The VM's libvirt domain name, which is the same on every node. */
 const domain = 'ZStack Management Node VM'

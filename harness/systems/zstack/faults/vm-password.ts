@@ -3,7 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import type { ZstackTarget } from '../target.ts'
-import { inVm } from '../vm-login.ts'
+import { inVm } from '../access/vm-login.ts'
 import { changedPassword, restoredByHand, type ChangedPassword } from './changed-password.ts'
 
 /** Changes the root password in the management VM until the fault is healed. */

@@ -1,8 +1,8 @@
 // Saves and restores the VMs that run on hosts before maintenance. The platform stops a VM that it cannot migrate, and
 // restarts only some of them.
-import { longTimeouts } from '../../../access/exchange.ts'
-import { movingMs, type ZstackApi } from '../api.ts'
-import type { VmInventory } from '../platform.ts'
+import { longTimeouts } from '../../../access/http/exchange.ts'
+import { movingMs, type ZstackApi } from '../access/api.ts'
+import type { VmInventory } from '../access/platform.ts'
 
 /** Each VM's state, by uuid. */
 export type VmStates = Record<string, string>

@@ -5,7 +5,7 @@ import { proofOf } from '../../../faults/on-node.ts'
 import { bootLimitMs } from '../../../leases/limits.ts'
 import { message } from '../../../message.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
-import { askConsole, type ZshaWord } from '../console.ts'
+import { askConsole, type ZshaWord } from '../access/console.ts'
 
 /** The command works through the nodes one at a time. */
 const commandLimitMs = 60_000

@@ -2,8 +2,8 @@
 import { isIP } from 'node:net'
 import { outputOf, type Output } from '../../transcripts/prompts.ts'
 import { linesOf, NotUnderstood, quoted, type Line } from '../../transcripts/transcript.ts'
-import type { Target } from '../../../target.ts'
-import { wordingFor, type ZstackWording } from '../words.ts'
+import type { Target } from '../../../target/target.ts'
+import { wordingFor, type ZstackWording } from '../labels.ts'
 
 /** The output of `zsha status`. A field is null if its section was not printed. */
 export interface ZshaStatus {

@@ -2,8 +2,8 @@
 import type { Access } from '../../../access.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
 import { NotUnderstood } from '../../transcripts/transcript.ts'
-import { askConsole } from '../console.ts'
-import type { StatusCommand } from '../printed-status.ts'
+import { askConsole } from '../access/console.ts'
+import type { StatusCommand } from '../access/printed-status.ts'
 
 const periodMs = 5000
 /** A shorter interval while the node is unreachable, to notice its return quickly. */

@@ -1,6 +1,6 @@
 // The slow probes of a ZStack cluster: each node's console, the web UI, and the platform's API.
-import type { SlowProbe } from '../../system.ts'
-import { ZstackGui } from '../gui.ts'
+import type { SlowProbe } from '../../contract/system.ts'
+import { ZstackGui } from '../access/gui.ts'
 import type { ZstackTarget } from '../target.ts'
 import { watchConsole } from './console.ts'
 import { startProbe, watchStart } from './start.ts'

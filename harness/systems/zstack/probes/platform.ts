@@ -1,7 +1,7 @@
 // Samples the platform's view of the business VMs every few seconds.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import { ZstackApi } from '../api.ts'
-import { platformOf } from '../platform.ts'
+import { ZstackApi } from '../access/api.ts'
+import { platformOf } from '../access/platform.ts'
 import type { ZstackTarget } from '../target.ts'
 
 const periodMs = 2000

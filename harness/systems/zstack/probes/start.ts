@@ -1,7 +1,7 @@
 // Samples the management node's join date, which changes with every start and so identifies the responding VM.
-import type { HttpTimeouts } from '../../../access/exchange.ts'
+import type { HttpTimeouts } from '../../../access/http/exchange.ts'
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import { ZstackApi } from '../api.ts'
+import { ZstackApi } from '../access/api.ts'
 import type { ZstackTarget } from '../target.ts'
 
 export const startProbe = 'management-node'

@@ -1,7 +1,7 @@
 // Samples the hosts page of the web UI in a browser.
 import { sampleEvery, type Sampling } from '../../../probes/sampling.ts'
-import type { ZstackGui } from '../gui.ts'
-import type { Host } from '../hosts.ts'
+import type { ZstackGui } from '../access/gui.ts'
+import type { Host } from '../access/hosts.ts'
 
 /** Each sample reloads the page, which costs about a second of CPU time. */
 const periodMs = 10_000

@@ -1,0 +1,134 @@
+// Finds and launches a headless Chromium or Chrome.
+import { accessSync, constants, existsSync, rmSync } from 'node:fs'
+import { createRequire } from 'node:module'
+import { delimiter, isAbsolute, join } from 'node:path'
+import type { Browser, BrowserType, LaunchOptions } from 'playwright-core'
+import { AccessError } from '../../access.ts'
+import { lowerBrowserShare } from '../../engine/share.ts'
+import { membersOfGroup } from '../../host/process-group.ts'
+import { makeBrowserFolder } from './browser-folder.ts'
+
+/**
+ * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
+ * is a wrapper script, which a kill would hit instead of the browser, so the binary's path is used.
+ */
+const windowless = ['/usr/lib/chromium/chromium-headless-shell', 'chrome-headless-shell']
+/** The command names used by Debian, Ubuntu, Google and Chromium's own builds. */
+const names = [...windowless, 'chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable', 'chrome']
+
+/** The path of a browser: the one that CHROMIUM names, one on the PATH, or the one that Playwright downloaded. */
+export function findBrowser(): string | undefined {
+  const named = process.env.CHROMIUM
+  if (named) return named
+  const folders = (process.env.PATH ?? '').split(delimiter)
+  const candidates = names.flatMap(name => (isAbsolute(name) ? [name] : folders.map(folder => join(folder, name))))
+  return candidates.find(isProgram) ?? [chromium().executablePath()].find(isProgram)
+}
+
+/** Loads Playwright on demand, as that takes half a second and most processes of a run need no browser. */
+function chromium(): BrowserType {
+  return (createRequire(import.meta.url)('playwright-core') as { chromium: BrowserType }).chromium
+}
+
+/** One browser shared by all pages of this process, because it takes a second to start. */
+export class KeptBrowser {
+  #launching: Promise<Browser> | undefined
+  #folder: string | undefined
+  /**
+   * Logouts to run before closing, each with its own timeout. A product may allow few sessions and keep them for hours.
+   */
+  readonly farewells = new Set<() => Promise<void>>()
+
+  /**
+   * Launches the browser on first use, and again if it has died. Rejects with an AccessError of kind `missing` if none
+   * is installed.
+   */
+  async launched(): Promise<Browser> {
+    const launching = (this.#launching ??= this.#launch())
+    try {
+      const browser = await launching
+      if (browser.isConnected()) return browser
+    } catch (error) {
+      if (this.#launching === launching) this.#launching = undefined
+      throw error
+    }
+    // Only the first caller that finds it dead launches a new one.
+    if (this.#launching === launching) this.#launching = this.#launch()
+    return this.#launching ?? this.launched()
+  }
+
+  async close(): Promise<void> {
+    const browser = await this.#launching?.catch(() => undefined)
+    if (browser?.isConnected()) await Promise.allSettled([...this.farewells].map(farewell => farewell()))
+    try {
+      await browser?.close()
+    } finally {
+      // Retry, as the browser's last process may still be writing.
+      if (this.#folder !== undefined)
+        rmSync(this.#folder, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 })
+    }
+  }
+
+  async #launch(): Promise<Browser> {
+    const executablePath = findBrowser()
+    if (!executablePath)
+      throw new AccessError(
+        'missing',
+        'there is no Chromium or Chrome: install one, or name it in the environment variable CHROMIUM',
+      )
+    this.#folder ??= makeBrowserFolder()
+    const browser = await launchIn(this.#folder, optionsFor(executablePath))
+    await lowerBrowserShare(() => processesOf(browser))
+    return browser
+  }
+}
+
+/** The browser's process group. Empty if the browser has died, which its next use reports. */
+async function processesOf(browser: Browser): Promise<number[]> {
+  try {
+    const session = await browser.newBrowserCDPSession()
+    const { processInfo } = await session.send('SystemInfo.getProcessInfo')
+    await session.detach()
+    return processInfo.filter(({ type }) => type === 'browser').flatMap(({ id }) => membersOfGroup(id))
+  } catch {
+    return []
+  }
+}
+
+/** Playwright and Chromium both create their folders in TMPDIR. */
+async function launchIn(folder: string, options: LaunchOptions): Promise<Browser> {
+  const usual = process.env.TMPDIR
+  process.env.TMPDIR = folder
+  try {
+    return await chromium().launch(options)
+  } finally {
+    if (usual === undefined) delete process.env.TMPDIR
+    else process.env.TMPDIR = usual
+  }
+}
+
+function optionsFor(executablePath: string): LaunchOptions {
+  return {
+    executablePath,
+    // Keep the browser alive on Ctrl-C, as Haywire still reads pages while it heals.
+    handleSIGINT: false,
+    handleSIGTERM: false,
+    handleSIGHUP: false,
+    args: [
+      '--disable-gpu',
+      '--disable-background-networking',
+      // Chromium's sandbox refuses to run as root.
+      ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
+    ],
+  }
+}
+
+function isProgram(path: string): boolean {
+  if (!existsSync(path)) return false
+  try {
+    accessSync(path, constants.X_OK)
+    return true
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,203 @@
+// One browser tab that loads pages with a user's timeout, and drops its connections after a failed load.
+import type { BrowserContext, BrowserContextOptions, Page, Response } from 'playwright-core'
+import { AccessError } from '../../access.ts'
+import { giveUpPage } from '../../scenario/steps/notes.ts'
+import type { KeptBrowser } from './browser.ts'
+import { markScriptedLinks } from './scripted-links.ts'
+
+/** How long a user waits for a page. The pages normally load in about 50 ms. */
+export const pageLimitMs = 4000
+
+/** A page did not load, or the wrong one did. The message is short: `timeout`, `refused` or `http 503`. */
+export class NoPage extends Error {
+  override name = 'NoPage'
+}
+
+/** Adds the URL to the error if the page does not load. */
+export async function shownAt<T>(url: string, shown: Promise<T>): Promise<T> {
+  try {
+    return await shown
+  } catch (error) {
+    if (error instanceof AccessError) throw error
+    const why = error instanceof NoPage ? error.message : wordOf(error as Error)
+    throw new NoPage(`${url}: ${why}`, { cause: error })
+  }
+}
+
+export type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>
+
+export class Tab {
+  readonly #browser: KeptBrowser
+  readonly #login: Pick<BrowserContextOptions, 'httpCredentials'>
+  #context: BrowserContext | undefined
+  #page: Page | undefined
+  /** kept when the connections are dropped, as a session may survive a failover */
+  #cookies: Cookies = []
+
+  /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
+  constructor(browser: KeptBrowser, login: Pick<BrowserContextOptions, 'httpCredentials'> = {}) {
+    this.#login = login
+    this.#browser = browser
+  }
+
+  /** The tab's page, opened on first use. */
+  async page(): Promise<Page> {
+    return this.#page ?? (await this.#newPage())
+  }
+
+  /** Saves the page's cookies, which are restored if the tab is reopened. */
+  async keepCookies(): Promise<Cookies> {
+    this.#cookies = (await this.#page?.context().cookies()) ?? []
+    return this.#cookies
+  }
+
+  /** Closes the page, so that the next one starts with only these cookies: by default, logged out. */
+  async forget(cookies: Cookies = []): Promise<void> {
+    await this.close()
+    this.#cookies = cookies
+  }
+
+  /**
+   * Runs `work`, and rejects with `NoPage` if a page did not load. Rejects with an AccessError instead if the browser
+   * died (`broken`) or the test host's interfaces changed (`host-changed`).
+   */
+  async attempt<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
+    signal.throwIfAborted()
+    try {
+      return await work()
+    } catch (error) {
+      const died = !(error instanceof NoPage) && this.#died(error as Error)
+      // The open connections may lead to a dead server, so reconnect for the next page.
+      if (!(error instanceof NoPage)) await this.#giveUp()
+      signal.throwIfAborted()
+      // A failure of other access, such as SSH, says nothing about the page.
+      if (error instanceof AccessError) throw error
+      if (died) throw new AccessError('broken', 'the browser died while loading a page', { cause: error })
+      if (dropped(error)) throw hostChanged(error)
+      throw error instanceof NoPage ? error : new NoPage(wordOf(error as Error), { cause: error })
+    }
+  }
+
+  /** Loads a URL. Rejects with `NoPage` if the status is 400 or higher. */
+  async goTo(page: Page, url: string, signal: AbortSignal, withinMs: number = pageLimitMs): Promise<void> {
+    // Changing only the fragment would not reload the page.
+    if (url.includes('#')) await page.goto('about:blank', { signal })
+    const response: Response | null = await asLongAsItTakes(
+      limitMs => page.goto(url, { timeout: limitMs, waitUntil: 'domcontentloaded', signal }),
+      withinMs,
+    )
+    const status = response?.status() ?? 0
+    if (status >= 400) throw new NoPage(`http ${status}`)
+  }
+
+  /** Whether the browser or the page's process has died unexpectedly. */
+  #died({ message }: Error): boolean {
+    return (
+      this.#page?.isClosed() === true ||
+      this.#context?.browser()?.isConnected() === false ||
+      /Target crashed|Page crashed/.test(message)
+    )
+  }
+
+  async #newPage(): Promise<Page> {
+    try {
+      return await this.#openPage()
+    } catch (cause) {
+      throw cause instanceof AccessError
+        ? cause
+        : new AccessError('broken', 'the browser could not open a page', { cause })
+    }
+  }
+
+  async #openPage(): Promise<Page> {
+    const browser = await this.#browser.launched()
+    // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
+    this.#context = await browser.newContext({
+      ...this.#login,
+      ignoreHTTPSErrors: true,
+      viewport: { width: 1280, height: 900 },
+      reducedMotion: 'reduce',
+    })
+    await this.#context.addInitScript(preventRefresh)
+    await this.#context.addInitScript(markScriptedLinks)
+    await this.#context.addCookies(this.#cookies)
+    this.#page = await this.#context.newPage()
+    return this.#page
+  }
+
+  async #giveUp(): Promise<void> {
+    const context = this.#context
+    const page = this.#page
+    this.#context = undefined
+    this.#page = undefined
+    await giveUpPage(page, async () => context?.close().catch(() => undefined))
+  }
+
+  async close(): Promise<void> {
+    const context = this.#context
+    this.#context = undefined
+    this.#page = undefined
+    await context?.close().catch(() => undefined)
+  }
+}
+
+/**
+ * Retries a request within the page timeout if Chromium dropped it. That happens whenever the test host gains or loses
+ * an interface, as when a container starts. Chromium's own reload may then interrupt the retry.
+ */
+export async function asLongAsItTakes<T>(
+  ask: (limitMs: number) => Promise<T>,
+  withinMs: number = pageLimitMs,
+): Promise<T> {
+  const limit = performance.now() + withinMs
+  for (;;) {
+    try {
+      return await ask(Math.max(1, limit - performance.now()))
+    } catch (error) {
+      if (
+        (!dropped(error) && !/interrupted by another navigation/.test((error as Error).message)) ||
+        performance.now() >= limit
+      )
+        throw error
+    }
+  }
+}
+
+/**
+ * Runs in the browser, and stops pages such as High Availability Status from refreshing themselves. A refresh during
+ * the next navigation would replace the requested page.
+ */
+function preventRefresh(): void {
+  // Wait for `load`, as stopping earlier would also cancel the page's images and styles.
+  addEventListener('load', () => {
+    if (document.querySelector('meta[http-equiv=refresh i]')) window.stop()
+  })
+}
+
+/** Whether the browser dropped a request because the test host's interfaces changed. */
+export function dropped(error: unknown): boolean {
+  return /net::ERR_NETWORK_CHANGED/.test((error as Error).message)
+}
+
+/** The error for a dropped request, which says nothing about the product. */
+export function hostChanged(cause: unknown): AccessError {
+  return new AccessError(
+    'host-changed',
+    'Chromium dropped the request because a network interface of this host appeared or disappeared',
+    { cause },
+  )
+}
+
+/** `timeout`, `refused`, `unreachable`, `reset`, or the browser's first line. */
+function wordOf({ name, message }: Error): string {
+  if (name === 'TimeoutError' || /TimeoutError|net::ERR_ABORTED/.test(message)) return 'timeout'
+  const code = /net::ERR_(\w+)/.exec(message)?.[1] ?? ''
+  const words: [RegExp, string][] = [
+    [/REFUSED/, 'refused'],
+    [/UNREACHABLE|INTERNET_DISCONNECTED/, 'unreachable'],
+    [/TIMED_OUT/, 'timeout'],
+    [/RESET|CLOSED|EMPTY_RESPONSE|ABORTED/, 'reset'],
+    [/RESPONSE_CODE_FAILURE/, 'http error'],
+  ]
+  return words.find(([pattern]) => pattern.test(code))?.[1] ?? (code || (message.split('\n')[0] ?? name))
+}

@@ -1,0 +1,159 @@
+// Sends one HTTP request on a new connection, and reports how far it got, which decides whether it may have had an
+// effect.
+import { request, type IncomingHttpHeaders } from 'node:http'
+import { connect, type Socket } from 'node:net'
+import { connect as connectTls, type SecureContext } from 'node:tls'
+import { note } from '../../scenario/steps/notes.ts'
+import { wireWord } from '../../endpoints/wire-error.ts'
+import { asEvidence } from '../../text/secrets-in-text.ts'
+
+export interface HttpPlace {
+  host: string
+  port: number
+  /** for HTTPS, the trusted certificates; create it once, as parsing them costs more than a handshake */
+  secureContext?: SecureContext
+  /** the name in the server's certificate, if it differs from the host */
+  certifiedAs?: string
+}
+
+export interface HttpRequest {
+  method: string
+  path: string
+  headers?: Record<string, string>
+  body?: string
+}
+
+export interface HttpResponse {
+  status: number
+  headers: IncomingHttpHeaders
+  body: string
+}
+
+/** A response or an error. If `sent` is false, no part of the request can have reached the product. */
+export type HttpExchange = { answer: HttpResponse } | { error: string; sent: boolean }
+
+/** The timeouts for connecting (including TLS) and for the response. */
+export interface HttpTimeouts {
+  connectMs: number
+  answerMs: number
+}
+
+/**
+ * For the workload. Connecting on a LAN takes about 10 ms, and a long connect timeout would notice a recovery late. The
+ * response timeout is typical of users' scripts, and longer than a switchover.
+ */
+export const brisk: HttpTimeouts = { connectMs: 1000, answerMs: 10_000 }
+/** For requests that must succeed even on a busy machine. */
+export const longTimeouts: HttpTimeouts = { connectMs: 10_000, answerMs: 30_000 }
+
+/** Network and product errors are results, not rejections. */
+export async function exchangeHttp(
+  place: HttpPlace,
+  wanted: HttpRequest,
+  { connectMs, answerMs }: HttpTimeouts,
+  signal?: AbortSignal,
+): Promise<HttpExchange> {
+  const socket = await connected(place, connectMs, signal)
+  if (!('write' in socket)) return { error: socket.error, sent: false }
+  return answered(socket, place, wanted, answerMs, signal)
+}
+
+const abortedError = 'told to stop'
+
+/** Keeps a response as evidence of the current step. Do not use it for a login, whose response contains the session. */
+export function noteAnswer({ method, path }: Pick<HttpRequest, 'method' | 'path'>, outcome: HttpExchange): void {
+  if ('error' in outcome && outcome.error === abortedError) return
+  const title = `${method} ${path}`
+  const text = (): string =>
+    'error' in outcome ? `(${outcome.error})` : `http ${outcome.answer.status}\n\n${inLines(outcome.answer.body)}`
+  note(title, { title, text: () => asEvidence(text()) })
+}
+
+function inLines(body: string): string {
+  try {
+    return JSON.stringify(JSON.parse(body), undefined, 2)
+  } catch {
+    return body
+  }
+}
+
+function connected(
+  { host, port, secureContext, certifiedAs }: HttpPlace,
+  limitMs: number,
+  signal: AbortSignal | undefined,
+): Promise<Socket | { error: string }> {
+  return new Promise(resolve => {
+    const socket = secureContext
+      ? connectTls({ host, port, secureContext, ...(certifiedAs === undefined ? {} : { servername: certifiedAs }) })
+      : connect({ host, port })
+    const failed = (error: string): void => {
+      settle()
+      socket.on('error', () => undefined)
+      socket.destroy()
+      resolve({ error })
+    }
+    const limit = setTimeout(() => failed('timeout'), limitMs)
+    const stop = (): void => failed(abortedError)
+    const settle = (): void => {
+      clearTimeout(limit)
+      signal?.removeEventListener('abort', stop)
+      socket.removeAllListeners()
+    }
+    if (signal?.aborted) return stop()
+    signal?.addEventListener('abort', stop, { once: true })
+    socket.once('error', error => failed(wireWord(error)))
+    socket.once('close', () => failed('reset'))
+    // No part of the request has been written before this event.
+    socket.once(secureContext ? 'secureConnect' : 'connect', () => {
+      settle()
+      resolve(socket)
+    })
+  })
+}
+
+function answered(
+  socket: Socket,
+  { host }: HttpPlace,
+  { method, path, headers, body }: HttpRequest,
+  limitMs: number,
+  signal: AbortSignal | undefined,
+): Promise<HttpExchange> {
+  return new Promise(resolve => {
+    const call = request({
+      createConnection: () => socket,
+      method,
+      path,
+      headers: {
+        host,
+        connection: 'close',
+        ...headers,
+        ...(body === undefined ? {} : { 'content-length': Buffer.byteLength(body) }),
+      },
+    })
+    const settle = (outcome: HttpExchange): void => {
+      clearTimeout(limit)
+      signal?.removeEventListener('abort', stop)
+      call.removeAllListeners()
+      call.on('error', () => undefined)
+      call.destroy()
+      resolve(outcome)
+    }
+    const failed = (error: string): void => settle({ error, sent: true })
+    const limit = setTimeout(() => failed('timeout'), limitMs)
+    const stop = (): void => failed(abortedError)
+    signal?.addEventListener('abort', stop, { once: true })
+    call.once('error', error => failed(wireWord(error)))
+    call.once('response', response => {
+      let text = ''
+      response.setEncoding('utf8').on('data', (part: string) => {
+        text += part
+      })
+      response.once('error', error => failed(wireWord(error)))
+      response.once('aborted', () => failed('reset'))
+      response.once('end', () =>
+        settle({ answer: { status: response.statusCode ?? 0, headers: response.headers, body: text } }),
+      )
+    })
+    call.end(body)
+  })
+}

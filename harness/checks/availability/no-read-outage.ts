@@ -1,0 +1,156 @@
+// Clients do not notice the loss of a standby or of a redundant node: no gap exceeds the limit, and every page loads.
+import { unknown, type Check, type ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { readingsOf, type ProbeReading } from '../analysis/evidence.ts'
+import {
+  anybodyAsked,
+  pingsMissing,
+  sayOutageOf,
+  takesEndpointAway,
+  unasked,
+  sayInterruption,
+  type EndpointAnalysis,
+  type Surface,
+} from '../analysis/availability.ts'
+import { faultsOf } from '../analysis/faults.ts'
+import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
+import { gapLimitOf } from '../analysis/no-outage.ts'
+import { outageTolerances } from '../tolerances/outages.ts'
+import { lateUnlessRefused } from '../analysis/refusals.ts'
+import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
+import { watchOf } from '../analysis/watch.ts'
+
+/** A page that a probe loads repeatedly through the endpoints. */
+export interface PageFacts {
+  probe: string
+  /** its name in reasons: `High Availability Status` */
+  called: string
+  read(value: unknown): object | undefined
+}
+
+/** What a page's probe says when the product, and not the browser, failed to show it. */
+const noPage = /^(timeout|refused|unreachable|reset|http .*)$/
+
+/** `door` names the endpoints in the statement: `the VIP`. The endpoint of a faulted node is not judged. */
+export function readsSeeNoGap({
+  door: endpoint,
+  doors: endpoints,
+  page,
+}: {
+  door: string
+  doors: EndpointAnalysis
+  page?: PageFacts
+}): Check {
+  return {
+    name: 'reads-see-no-gap',
+    title: 'No read outage',
+    statement:
+      `Connections and pages at ${endpoint} keep working during the fault: no gap exceeds the limit, ` +
+      'and every page loads.',
+    bounds: ['readGapMs'],
+    tolerances: outageTolerances,
+    applies: view => limitOf(view, 'readGapMs') !== undefined && anybodyAsked(view, endpoints),
+    judge(view) {
+      const limit = gapLimitOf(view, 'readGapMs')
+      if (!limit) return unknown(missingLimit('readGapMs'))
+      const faults = faultsOf(view)
+      const gone = (node: string | undefined): boolean =>
+        faults.some(fault => fault.node === node && takesEndpointAway(fault))
+      const surfaces = endpoints.surfacesOf(view).filter(surface => !gone(surface.door.node))
+      const interruptions = endpoints.silencesOf(view).filter(({ surface }) => surfaces.includes(surface))
+      const pages = page ? readingsOf(view, { probe: page.probe }, page.read) : { readings: [], odd: [] }
+      return conclude({
+        tolerated: endpoints.toleratedIn(view),
+        broken: [
+          ...pagesMissed(view, surfaces, pages.readings, limit.limit).map(({ t, end, error }) => {
+            const missed = violation(
+              'every page to load',
+              `${page?.called} failed ${fromTo(t, end)}, although ${endpoint} kept answering: ${error}`,
+              t,
+              end,
+            )
+            return error === 'timeout' ? tooLate({ byMs: end - t - limit.limit, from: t, to: end }, missed) : missed
+          }),
+          ...interruptions
+            .filter(({ failed, ms }) => failed && ms > limit.limit)
+            .map(interruption =>
+              lateUnlessRefused(
+                interruption,
+                interruption.ms - limit.limit,
+                violation(
+                  `no gap longer than ${limit.said}`,
+                  `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}`,
+                  interruption.failed?.first ?? interruption.after,
+                  interruption.before,
+                ),
+              ),
+            ),
+        ],
+        missing: [
+          ...(faults.length === 0 ? [finding('no fault was injected')] : []),
+          ...unasked(view, endpoints, () => 'a gap may have been missed'),
+          ...(surfaces.length === 0 && endpoints.surfacesOf(view).length > 0
+            ? [finding('every endpoint belongs to a faulted node, so none could be checked')]
+            : []),
+          ...(page && pages.readings.length === 0
+            ? [finding(`there are no ${page.probe} samples, so no page was checked`)]
+            : []),
+          ...[pages, ...surfaces].flatMap(({ odd }) => odd),
+          ...pingsMissing(view, endpoints),
+          ...interruptions
+            .filter(({ ms, mostMs }) => ms <= limit.limit && mostMs > limit.limit)
+            .map(interruption =>
+              finding(
+                `${interruption.surface.name} ${interruption.failed ? 'got few answers' : 'has no samples'} ` +
+                  `${fromTo(interruption.after, interruption.before)} (${sayMs(interruption.mostMs)}), ` +
+                  `so a gap longer than ${limit.said} may have been missed`,
+                interruption.after,
+                interruption.before,
+              ),
+            ),
+        ],
+        seen: () => {
+          const attempts = surfaces.reduce((sum, { readings }) => sum + readings.length, 0)
+          const worst = interruptions.toSorted((a, b) => b.ms - a.ms)[0]
+          return finding(
+            worst
+              ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, seen by ${worst.surface.name}; ` +
+                  `limit ${limit.said}`
+              : `all ${attempts} attempts by ${surfaces.map(({ name }) => name).join(', ')} were answered; ` +
+                  `limit ${limit.said}`,
+          )
+        },
+      })
+    },
+  }
+}
+
+/**
+ * Pages that failed or timed out although every HTTP request around them was answered, so the connection was not the
+ * cause.
+ */
+function pagesMissed(
+  view: ScenarioView,
+  surfaces: Surface[],
+  pages: ProbeReading<unknown>[],
+  limitMs: number,
+): ProbeReading<unknown>[] {
+  const { from, to } = watchOf(view)
+  return pages.filter(({ t, end, error, node }) => {
+    const answers = surfaces
+      .filter(({ kind, door: endpoint }) => kind === 'http' && endpoint.node === node)
+      .flatMap(({ readings }) => readings)
+    const around = [
+      answers.findLast(answer => answer.end <= t),
+      ...answers.filter(answer => answer.end > t && answer.t < end),
+      answers.find(answer => answer.t >= end),
+    ]
+    return (
+      t > from &&
+      end < to &&
+      noPage.test(error ?? '') &&
+      (error !== 'timeout' || end - t > limitMs) &&
+      around.every(answer => answer?.value?.ok === true)
+    )
+  })
+}

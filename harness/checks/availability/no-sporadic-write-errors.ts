@@ -1,0 +1,42 @@
+// Outside an outage, writes work as well as before the first fault. Other checks judge the length of outages.
+import { unknown, type Check } from '../../check.ts'
+import type { Writes } from '../../presentation.ts'
+import type { EndpointAnalysis } from '../analysis/availability.ts'
+import { conclude, finding } from '../analysis/findings.ts'
+import { judgeService, sayPhases } from '../analysis/in-service.ts'
+import { slowerAfterFailover } from '../analysis/latency.ts'
+import { attemptsOf } from '../analysis/ledger.ts'
+import { limitOf } from '../analysis/say.ts'
+import { hasFailed, registerStreams, writeStream } from '../analysis/streams.ts'
+import { faultedNode, linkFlaps, lostPacket, oneInterruption } from '../tolerances/outages.ts'
+
+export interface WritersFacts {
+  statement: string
+  /** each kind of record that clients create, the workload's own first */
+  allWrites: [Writes, ...Writes[]]
+  doors: EndpointAnalysis
+}
+
+export function noWriteRefusedInService({ statement, allWrites, doors: endpoints }: WritersFacts): Check {
+  return {
+    name: 'no-write-refused-in-service',
+    title: 'No failed writes outside an outage',
+    statement,
+    bounds: [],
+    needs: ['workload'],
+    tolerances: [oneInterruption, faultedNode, linkFlaps, lostPacket, slowerAfterFailover],
+    // It needs a steady load: a single attempt says nothing about service.
+    applies: view => limitOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, allWrites[0]).length > 0,
+    judge(view) {
+      const records = allWrites
+        .map(writes => writeStream(view, endpoints, writes))
+        .filter(({ attempts }) => attempts.length > 0)
+      if (records.length === 0) return unknown('no write was attempted')
+      if (records.every(({ attempts }) => attempts.every(hasFailed))) return unknown('no write was acknowledged')
+      return conclude({
+        ...judgeService(view, [...records, ...registerStreams(view, endpoints, 'set')]),
+        seen: () => finding(`failed writes and median response time: ${sayPhases(view, records)}`),
+      })
+    },
+  }
+}

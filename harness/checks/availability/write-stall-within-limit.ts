@@ -1,0 +1,135 @@
+// Writes may stall until the cluster notices a fault, but one is acknowledged again within the limit.
+import { unknown, type Check, type ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { message } from '../../message.ts'
+import type { EndpointAnalysis } from '../analysis/availability.ts'
+import { partialOutagesBeyond } from '../analysis/disturbances.ts'
+import { writeStream } from '../analysis/streams.ts'
+import { writeLimitName } from '../analysis/client-outages.ts'
+import { ended, faultsOf, named, sinceFault, type FaultTimeline } from '../analysis/faults.ts'
+import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
+import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
+import { windowsOf } from '../analysis/phases.ts'
+import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { faultedNode, noMajority, presenterPause } from '../tolerances/outages.ts'
+import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
+import { watchOf, type TimeWindow } from '../analysis/watch.ts'
+import { stallsOf } from '../analysis/write-stalls.ts'
+import type { Writes } from '../../presentation.ts'
+
+export interface StallFacts {
+  statement: string
+  writes: Writes
+  /** With them, a stall behind a VIP lasts until the share of failed writes is normal again. */
+  endpoints?: EndpointAnalysis
+  /**
+   * The periods in which no node may serve, so that no limit applies. `inDoubt` has the faults for which that is
+   * unknown. A fault stands for the whole time that it is in effect.
+   */
+  nobodyMayServe?(view: ScenarioView): {
+    surely: (TimeWindow | FaultTimeline)[]
+    inDoubt: (Finding & { fault: FaultTimeline })[]
+  }
+}
+
+export function writesStallShorterThanLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): Check {
+  const { thing } = writes
+  return {
+    name: 'writes-stall-shorter-than-bound',
+    title: 'Write stall duration',
+    statement,
+    bounds: ['writeStallMs'],
+    needs: ['workload'],
+    tolerances: [faultedNode, noMajority, presenterPause],
+    applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
+    judge(view) {
+      const limit = writeLimitName(view)
+      const appliedLimit = limitOf(view, limit)
+      if (!appliedLimit) return unknown(missingLimit(limit))
+      const { surely, inDoubt } = nobodyMayServe?.(view) ?? { surely: [], inDoubt: [] }
+      const closed = surely.map(time => ('began' in time ? { from: time.began, to: ended(time) } : time))
+      const { stalls, load, acknowledged } = stallsOf(view, writes, closed)
+      const during = (fault: FaultTimeline, { from, to }: TimeWindow): boolean =>
+        fault.began < to && ended(fault) > from
+      const faults = faultsOf(view)
+      const lastHeal = Math.max(...faults.map(ended))
+      const stream = endpoints && writeStream(view, endpoints, writes)
+      const partial = partialOutagesBeyond(view, stream ? [stream] : [], appliedLimit)
+      const paceMs = paceOf(attemptsOf(view, writes))
+      // The lower end of a stall leaves out the time in which no write was due, or none went to a node that serves.
+      const overLimit = stalls
+        .filter(({ ms }) => ms > appliedLimit.limit)
+        .map(stall => {
+          const spent = stream ? spentOnFaultedNode(view, stream, stall) : 0
+          const byMs = stall.ms - (1 + spent) * paceMs - appliedLimit.limit
+          return {
+            ...stall,
+            byMs,
+            isBadLuck:
+              spent > 0 &&
+              byMs <= 0 &&
+              windowsOf(view, ['faulted']).every(one => one.to <= stall.from || one.from >= stall.to),
+          }
+        })
+      const tooLong = overLimit.filter(({ isBadLuck }) => !isBadLuck)
+      return conclude({
+        tolerated: [
+          overLimit.length > tooLong.length && faultedNode,
+          stalls.some(({ afterClosed }) => afterClosed) && noMajority,
+          stalls.some(({ from, to, ms }) => ms < to - from) && presenterPause,
+        ],
+        broken: tooLong
+          .filter(stall => stall.byMs > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))
+          .map(({ from, to, ms, byMs }) =>
+            tooLate(
+              { byMs, from, to },
+              violation(
+                `an acknowledged ${thing} at least every ${appliedLimit.said}`,
+                `there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
+                from,
+                to,
+              ),
+            ),
+          )
+          .concat(partial.broken),
+        missing: [
+          ...partial.missing,
+          ...tooLong
+            .filter(({ byMs }) => byMs <= 0)
+            .map(({ from, to }) =>
+              finding(`the stall ${fromTo(from, to)} may have exceeded ${appliedLimit.said}`, from, to),
+            ),
+          ...inDoubt
+            .filter(({ fault }) => tooLong.some(stall => during(fault, stall)))
+            .map(({ why, at }) => finding(`${why}, so it may have been right to refuse writes`, ...at)),
+          ...(acknowledged.length === 0
+            ? [finding(message('reason.no-was-acknowledged-at-all', 'no {thing} was acknowledged at all', { thing }))]
+            : []),
+          ...(faults.length === 0 ? [finding('no fault was injected')] : []),
+          ...faults.flatMap(fault => unloaded(view, fault, load)),
+          ...(lastHeal < Infinity && acknowledged.length > 0 && acknowledged.every(t => t <= lastHeal)
+            ? [finding(`no ${thing} was acknowledged after the last heal, ${atTime(lastHeal)}`, lastHeal)]
+            : []),
+        ],
+        seen: () => {
+          const worst = stalls[0] ?? { from: 0, to: 0, ms: 0 }
+          return finding(
+            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ` +
+              `${fromTo(worst.from, worst.to)}; ${sayAgainstLimit(view, limit, worst.ms)}`,
+            worst.from,
+            worst.to,
+          )
+        },
+      })
+    },
+  }
+}
+
+/** If clients did not write throughout a fault, the length of its stall is unknown. */
+function unloaded(view: ScenarioView, fault: FaultTimeline, load: { from: number; to: number }[]): Finding[] {
+  const until = Math.min(fault.phases['proven-healed'] ?? ended(fault), watchOf(view).to)
+  if (load.some(({ from, to }) => from <= fault.began && to >= until - pauseMs)) return []
+  return [
+    finding(`clients did not write throughout ${named(fault)}, ${fromTo(fault.began, until)}`, fault.began, until),
+  ]
+}

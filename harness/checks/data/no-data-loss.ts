@@ -1,0 +1,240 @@
+// No data loss: every acknowledged write is stored once at the end, through every reader, and no refused one is.
+import type { Check, ScenarioView } from '../../check.ts'
+import { evidenceOf } from '../analysis/evidence.ts'
+import { sinceFault } from '../analysis/faults.ts'
+import { finalReads, lateWrites } from '../analysis/final-reads.ts'
+import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
+import { attemptsOf, ledgerOf, type LedgerEntry, type Operation } from '../analysis/ledger.ts'
+import { atTime, fromTo, isSetByTarget, limitOf } from '../analysis/say.ts'
+import { acceptedLoss, judgeLoss, type LossWindows } from '../tolerances/accepted-loss.ts'
+import { windowsOf } from '../analysis/phases.ts'
+import { sayMs } from '../../time/duration.ts'
+import { lagMs } from '../../workload/late-writes.ts'
+import type { Writes, Tally } from '../../presentation.ts'
+import type { Tolerance } from '../../tolerance.ts'
+
+/** A reason lists this many names, and counts the rest. */
+const spelled = 5
+
+const unansweredWrite: Tolerance = {
+  name: 'unanswered-write',
+  allows: 'a write without a clear answer that is stored everywhere, or nowhere',
+  reason: 'After a timeout or a reset, a client cannot know whether its write took effect.',
+}
+
+export interface LossFacts {
+  name: string
+  /** default: `No data loss` */
+  title?: string
+  statement: string
+  writes: Writes
+  /** The endpoints or nodes through which all records must be read back at the end. */
+  readers(view: ScenarioView): string[]
+  /** The reader that clients use. A record that it lists is not called lost if a node's own copy lacks it. */
+  forClients?: string
+  /** A list may name a record twice, as an at-least-once queue does: this check then leaves duplicates to another. */
+  mayListTwice?: true
+  /** With it, `limits.dataLoss` accepts the loss of writes around a fault on the primary. */
+  lossWindows?: LossWindows
+}
+
+export function nothingAcknowledgedLost({
+  name,
+  title = 'No data loss',
+  statement,
+  writes,
+  readers,
+  forClients,
+  mayListTwice,
+  lossWindows,
+}: LossFacts): Check {
+  return {
+    name,
+    title,
+    statement,
+    bounds: lossWindows ? ['dataLossMs'] : [],
+    needs: ['workload'],
+    tolerances: [unansweredWrite, ...(lossWindows ? [acceptedLoss] : [])],
+    applies: view => evidenceOf(view).ops.some(({ f }) => f === writes.create),
+    judge(view) {
+      const { thing } = writes
+      const ledger = ledgerOf(view, writes)
+      const tried = [...ledger.made.values()]
+      const acknowledged = tried.filter(one => one.acknowledged.length > 0)
+      const { surfaces, missing } = finalReads(ledger, thing, readers(view))
+      const late = lateWrites(ledger, thing, surfaces)
+      const twice = acknowledged.filter(one => one.acknowledged.length > 1)
+      const last = (one: LedgerEntry): number => Math.max(...one.acknowledged.map(({ completed }) => completed))
+      const found = surfaces.map(({ surface, read }) => {
+        const there = new Map<string, number>()
+        for (const name of read.names) there.set(name, (there.get(name) ?? 0) + 1)
+        return { surface, by: `${surface} ${atTime(read.completed)}`, t: read.completed, there }
+      })
+      /** One finding for each set of wrong records, naming all read-backs that show that set. */
+      const wrong = (
+        which: (there: Map<string, number>, surface: string) => LedgerEntry[],
+        say: (made: LedgerEntry[]) => string,
+        sayShort?: (made: LedgerEntry[]) => string,
+      ): Finding[] => {
+        const groups = new Map<string, { made: LedgerEntry[]; by: string[]; at: number[] }>()
+        for (const { surface, by, t, there } of found) {
+          const made = which(there, surface)
+          if (made.length === 0) continue
+          const group = groups.get(names(made)) ?? { made, by: [], at: made.slice(0, spelled).map(last) }
+          group.by.push(by)
+          group.at.push(t)
+          groups.set(names(made), group)
+        }
+        return [...groups.values()].map(({ made, by, at }) => ({
+          ...finding(`${say(made)}; read back through ${by.join(', ')}`, ...at.filter(Number.isFinite)),
+          ...(sayShort && made.length > 1 && { short: `${sayShort(made)}; read back through ${by.join(', ')}` }),
+        }))
+      }
+      const lossOf = (one: LedgerEntry): string =>
+        `${one.name} (acknowledged ${atTime(last(one))}${servers(one)}, ${sinceFault(view, last(one))})`
+      const unclear = tried.filter(one => one.acknowledged.length === 0 && !one.refused)
+      const somewhere = unclear.filter(({ name }) => found.some(({ there }) => there.has(name)))
+      const loss = judgeLoss(view, lostEverywhere(acknowledged, found), lossWindows)
+      const windows = loss.said.map(said => `; ${said}`).join('')
+      const served = found.find(({ surface }) => surface === forClients)?.there
+      const broken: Finding[] = [
+        ...wrong(
+          there => acknowledged.filter(({ name }) => !there.has(name) && !served?.has(name) && !loss.excused.has(name)),
+          lost =>
+            `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ` +
+            `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}${windows}`,
+          lost => `${lost.length} of ${acknowledged.length} ${thing}s lost, ${sayWhen(view, lost.map(last))}${windows}`,
+        ),
+        ...wrong(
+          there => acknowledged.filter(({ name }) => !there.has(name) && served?.has(name)),
+          lacking =>
+            `expected every acknowledged ${thing} in every copy; clients can read ${lacking.length} ` +
+            `that are missing here: ${names(lacking)}`,
+          lacking =>
+            `a node's copy lacks ${lacking.length} ${thing}s that clients can read, ${sayWhen(view, lacking.map(last))}`,
+        ),
+        ...wrong(
+          there => (mayListTwice ? [] : tried.filter(({ name }) => (there.get(name) ?? 0) > 1)),
+          doubled => `expected each ${thing} once; found more than once: ${names(doubled)}`,
+        ),
+        ...wrong(
+          there => tried.filter(({ name, refused }) => refused && there.has(name)),
+          refused => `expected no refused ${thing}; found anyway: ${names(refused)}`,
+        ),
+        ...wrong(
+          (there, surface) => somewhere.filter(({ name }) => !there.has(name) && !late.isLate(surface, name)),
+          lacking => `expected the same ${thing}s everywhere; stored elsewhere and missing here: ${names(lacking)}`,
+        ),
+      ]
+      if (twice.length > 0)
+        broken.push(
+          finding(
+            `expected each ${thing} to be acknowledged once; acknowledged twice, so the first write was lost: ` +
+              `${names(twice)}`,
+            ...twice.slice(0, spelled).map(last),
+          ),
+        )
+      if (broken.length === 0) broken.push(...(lossWindows ? laggingReplicas(view) : []))
+      if (acknowledged.length === 0) missing.push(finding(`no ${thing} was acknowledged, so none could be lost`))
+      return conclude({
+        broken,
+        missing: [...ledger.odd, ...missing, ...late.missing, ...loss.missing],
+        tolerated: [
+          unclear.length > 0 && unansweredWrite,
+          loss.excused.size > 0 && loss.missing.length === 0 && acceptedLoss,
+        ],
+        seen: () =>
+          finding(
+            loss.said.map(said => `${said}; `).join('') +
+              `every ${loss.excused.size > 0 ? 'other ' : ''}acknowledged ${thing} ` +
+              `is stored${mayListTwice ? '' : ' once'}, and no refused one is: ` +
+              `${acknowledged.length} acknowledged, ${tried.filter(({ refused }) => refused).length} refused, ` +
+              `${unclear.length} without a clear answer; ` +
+              `read back through ${surfaces.map(({ surface }) => surface).join(', ')}`,
+            ...surfaces.map(({ read }) => read.completed),
+          ),
+      })
+    },
+    measure: view => ({ made: tallyOf(view, { writes, readers, forClients, lossWindows }) }),
+  }
+}
+
+/** A failover to a replica that lags by more than `limits.dataLoss` would lose more than the target accepts. */
+function laggingReplicas(view: ScenarioView): Finding[] {
+  const limit = limitOf(view, 'dataLossMs')
+  if (!limit || !isSetByTarget(view, 'dataLossMs')) return []
+  return evidenceOf(view).ops.flatMap(({ t, node, lagMs: ms = 0 }) => {
+    // A replica may have received a write that it does not show yet.
+    const byMs = ms - limit.limit - lagMs
+    if (byMs <= 0) return []
+    const observed = `${node} was at least ${sayMs(ms)} behind after the recovery`
+    return tooLate({ byMs, from: t - ms, to: t }, violation(`a replica lag within ${limit.said}`, observed, t))
+  })
+}
+
+/** A record that one reader has and another lacks is not lost by a failover: the copies have diverged. */
+function lostEverywhere(acknowledged: LedgerEntry[], lists: { there: { has(name: string): boolean } }[]): Operation[] {
+  if (lists.length === 0) return []
+  return acknowledged.filter(({ name }) => !lists.some(({ there }) => there.has(name))).flatMap(one => one.acknowledged)
+}
+
+/** A record counts as lost if any final read-back lacks it, unless clients can read it. */
+function tallyOf(
+  view: ScenarioView,
+  { writes, readers, forClients, lossWindows }: Pick<LossFacts, 'writes' | 'readers' | 'forClients' | 'lossWindows'>,
+): Tally[] {
+  const attempts = attemptsOf(view, writes)
+  if (attempts.length === 0) return []
+  const ledger = ledgerOf(view, writes)
+  const { surfaces } = finalReads(ledger, writes.thing, readers(view))
+  const lists = surfaces.map(({ surface, read }) => ({ surface, there: new Set(read.names) }))
+  const served = lists.find(({ surface }) => surface === forClients)?.there
+  const acknowledged = [...ledger.made.values()].filter(one => one.acknowledged.length > 0)
+  const lost = acknowledged
+    .map(({ name }) => name)
+    .filter(name => !served?.has(name) && lists.some(({ there }) => !there.has(name)))
+  const staleCopies = lists
+    .filter(({ there }) => acknowledged.some(({ name }) => served?.has(name) && !there.has(name)))
+    .map(({ surface }) => surface)
+  const everywhere = lostEverywhere(acknowledged, lists)
+  const { figure } = judgeLoss(view, everywhere, lossWindows)
+  const failedOver = windowsOf(view, ['failed-over'])
+  const sent = attempts.filter(({ invoked }) => failedOver.some(({ from, to }) => from <= invoked && invoked < to))
+  const failed = sent.filter(({ outcome }) => outcome !== 'ok').length
+  const isMeasured = lists.length > 0 && everywhere.length === lost.length
+  return [
+    {
+      thing: writes.thing,
+      acknowledged: acknowledged.length,
+      refused: attempts.filter(({ outcome }) => outcome === 'fail').length,
+      unknown: attempts.filter(({ outcome }) => outcome === 'info').length,
+      lost: lists.length === 0 ? null : lost,
+      ...(failed > 0 && { afterFailover: { failed, attempts: sent.length } }),
+      ...(staleCopies.length > 0 && { staleCopies }),
+      ...(figure && isMeasured && (lost.length > 0 || isSetByTarget(view, 'dataLossMs')) && { dataLoss: figure }),
+    },
+  ]
+}
+
+function sayWhen(view: ScenarioView, acknowledged: number[]): string {
+  const [first = 0, ...later] = acknowledged.toSorted((a, b) => a - b)
+  return `acknowledged ${fromTo(first, later.at(-1) ?? first)} (starting ${sinceFault(view, first)})`
+}
+
+function servers({ acknowledged }: LedgerEntry): string {
+  const by = [...new Set(acknowledged.flatMap(({ node }) => node ?? []))]
+  return by.length > 0 ? ` by ${by.join(' and ')}` : ''
+}
+
+function names(made: LedgerEntry[]): string {
+  return (
+    made
+      .slice(0, spelled)
+      .map(({ name }) => name)
+      .join(', ') + rest(made)
+  )
+}
+
+function rest(made: LedgerEntry[]): string {
+  return made.length > spelled ? ` and ${made.length - spelled} more` : ''
+}

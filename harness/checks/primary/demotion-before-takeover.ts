@@ -1,0 +1,222 @@
+// A partitioned primary steps down before another node takes over, according to the nodes' own answers.
+import type { Check, ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { deposalsOf, deposedLeader } from '../tolerances/deposed-leader.ts'
+import { demotionLimit } from '../analysis/demotions.ts'
+import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
+import { ended, faultsOf, named, sinceFault, unheard, type FaultTimeline } from '../analysis/faults.ts'
+import { sayPeerFenced } from '../analysis/fencings.ts'
+import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
+import type { RoleHistory } from '../analysis/primaries.ts'
+import { attemptsOf, type Operation } from '../analysis/ledger.ts'
+import { clockSkew } from '../analysis/node-state.ts'
+import { answersIn, resolutionOf, spansOf, takeoversIn, type RoleSamples, type Takeover } from '../analysis/roles.ts'
+import { atTime, limitOf } from '../analysis/say.ts'
+import { notRunning, samplingTolerances } from '../analysis/watch.ts'
+import type { Writes } from '../../presentation.ts'
+
+export interface LettingGoFacts {
+  statement: string
+  holders(view: ScenarioView): RoleHistory
+  /** what clients write to the primary */
+  writes: Writes
+  /** a broken component may keep the primary from hearing its peers, as a partition does */
+  hurtIsDeaf?: true
+  /** a target file may tolerate a deposed leader */
+  mayBeDeposed?: true
+}
+
+export function givesUpBeforeTakeover({
+  statement,
+  holders: primariesIn,
+  writes,
+  hurtIsDeaf,
+  mayBeDeposed,
+}: LettingGoFacts): Check {
+  const deaf = (fault: FaultTimeline): boolean => unheard(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
+  return {
+    name: 'gives-up-before-takeover',
+    title: 'Old primary steps down first',
+    statement,
+    bounds: ['giveUpMs', 'takeOverMs', ...(mayBeDeposed ? ['stepDownMs'] : [])],
+    tolerances: [...(mayBeDeposed ? [deposedLeader] : []), ...samplingTolerances],
+    needs: ['recorder'],
+    applies: view => evidenceOf(view).samples.has('flight') && faultsOf(view).some(deaf),
+    judge(view) {
+      const primaries = primariesIn(view)
+      const { held, limitMs, missing, unseen = [], tolerated = [] } = primaries
+      const spans = spansOf(held, limitMs)
+      const takeovers = takeoversIn(spans)
+      const [stayed] = takeovers.length === 0 ? sayPeerFenced(view, spans) : []
+      const attempts = attemptsOf(view, writes)
+      const deposals = mayBeDeposed ? deposalsOf(view, primaries, writes) : []
+      const ordered = takeovers.map(takeover => {
+        const { last, acknowledged } = order(takeover, held, attempts)
+        const isDeposed = deposals.some(({ node, to }) => node === takeover.from.node && to === last.end)
+        return { takeover, last, acknowledged, isDeposed }
+      })
+      const wrongBy = (skewMs: number): Finding[] =>
+        ordered.flatMap(({ takeover, last, acknowledged, isDeposed }) => [
+          ...(isDeposed ? [] : late(view, takeover, last, acknowledged, skewMs)),
+          ...againstTimers(view, takeover, held, { skewMs, deaf }),
+        ])
+      const skewMs = clockSkew(view)
+      return conclude({
+        broken: wrongBy(skewMs),
+        tolerated: [
+          ...tolerated,
+          ordered.some(({ takeover, last, isDeposed }) => isDeposed && last.t > takeover.to.first.end) && deposedLeader,
+        ],
+        missing: [
+          ...wrongBy(0).map(({ why, at }) => finding(`${why}; but clocks may be off by ${sayMs(skewMs)}`, ...at)),
+          ...(unseen.length > 0 ? unseen : takeovers.flatMap(takeover => unproven(view, takeover, held))),
+          ...missing,
+          ...(takeovers.length === 0 && !stayed
+            ? [finding('no node took over, so the order could not be checked')]
+            : []),
+        ],
+        seen: () =>
+          stayed ??
+          finding(
+            ordered
+              .map(({ takeover, last, acknowledged }) => sayOrder(view, takeover, last.t, acknowledged))
+              .join('; '),
+            ...ordered.flatMap(({ takeover, last }) => [last.t, takeover.to.first.t]),
+          ),
+      })
+    },
+  }
+}
+
+/** The old primary's last sample in that role before it next took over, and the new one's first acknowledged write. */
+function order(
+  { from, to, until }: Takeover,
+  held: RoleSamples,
+  attempts: Operation[],
+): { last: ProbeReading<unknown>; acknowledged: Operation | undefined } {
+  const last = lastHeld(held, from.node, until) ?? from.last
+  const acknowledged = attempts
+    .filter(
+      ({ outcome, node, completed }) =>
+        outcome === 'ok' && node === to.node && completed > from.first.end && completed < until,
+    )
+    .sort((a, b) => a.completed - b.completed)[0]
+  return { last, acknowledged }
+}
+
+/** A partitioned primary must be seen to stop, by the takeover and within the limit. Falling silent is not enough. */
+function unproven(view: ScenarioView, { from, to }: Takeover, held: RoleSamples): Finding[] {
+  const partition = faultsOf(view).findLast(
+    fault => fault.node === from.node && unheard(fault) && fault.began <= to.first.end && to.first.t < ended(fault),
+  )
+  if (!partition) return []
+  const answers = answersIn(held.get(from.node))
+  const stopped = Math.min(
+    answers.find(({ t, value }) => t > from.last.t && !value)?.t ?? Infinity,
+    ...notRunning(view, from.node, answers).flatMap(halt => (halt.to > from.last.end ? halt.from : [])),
+  )
+  const silent = (until: string): Finding[] => [
+    finding(`${from.node} was primary ${atTime(from.last.t)}, and gave no other answer until ${until}`, from.last.t),
+  ]
+  if (stopped > to.first.end && stopped - from.last.end > resolutionOf(answers))
+    return silent(`after ${to.node} took over ${atTime(to.first.t)}`)
+  const limit = demotionLimit(view)
+  const isInTime = !limit || Math.min(stopped, ended(partition)) - (partition.phases.proven ?? stopped) <= limit.limit
+  return isInTime ? [] : silent(`the limit of ${limit.said} had passed`)
+}
+
+function late(
+  view: ScenarioView,
+  { from, to }: Takeover,
+  last: ProbeReading<unknown>,
+  acknowledged: Operation | undefined,
+  skewMs: number,
+): Finding[] {
+  const began = to.first.end
+  if (last.t > began + skewMs) {
+    return [
+      violation(
+        `${to.node} to take over only after ${from.node} had stepped down`,
+        `by the flight records ${from.node} was still primary ${sayMs(last.t - began)} later, ` +
+          `${atTime(last.t)} (${sinceFault(view, last.t)})`,
+        began,
+        last.t,
+      ),
+    ]
+  }
+  if (acknowledged && last.t > acknowledged.completed + skewMs) {
+    return [
+      violation(
+        `${from.node} to step down before ${to.node} acknowledged a write`,
+        `by its flight record it was still primary ${sayMs(last.t - acknowledged.completed)} later, ` +
+          `${atTime(last.t)} (${sinceFault(view, last.t)})`,
+        acknowledged.completed,
+        last.t,
+      ),
+    ]
+  }
+  return []
+}
+
+/**
+ * Checks the step-down and takeover timers, if the history has limits for them. They start when the partition takes
+ * effect, between the fault's request and its proof.
+ */
+function againstTimers(
+  view: ScenarioView,
+  { from, to, until }: Takeover,
+  held: RoleSamples,
+  { skewMs, deaf }: { skewMs: number; deaf: (fault: FaultTimeline) => boolean },
+): Finding[] {
+  const fault = faultsOf(view).findLast(candidate => candidate.node === from.node && candidate.began <= to.first.t)
+  // The other node has to wait only if this one went silent, and not if it learns that this one has gone.
+  if (!fault || !(deaf(fault) || fault.effect === 'off')) return []
+  const findings: Finding[] = []
+  const giveUp = demotionLimit(view)
+  const last = lastHeld(held, from.node, Math.min(until, ended(fault)))
+  const heldMs = last && fault.phases.proven !== undefined ? last.t - fault.phases.proven - skewMs : 0
+  if (giveUp && last && heldMs > giveUp.limit)
+    findings.push(
+      tooLate(
+        { byMs: heldMs - giveUp.limit, from: fault.began, to: last.t },
+        violation(
+          `${from.node} to step down within ${giveUp.said}`,
+          `it was still primary ${atTime(last.t)}, ${sayMs(heldMs)} after ${named(fault)} was proven`,
+          last.t,
+        ),
+      ),
+    )
+  const takeOver = limitOf(view, 'takeOverMs')
+  const waitedMs = to.first.end - fault.began + skewMs
+  // Once healed, the old primary can report that it has stepped down, so the other node need not wait.
+  const silent = ended(fault) > to.first.end
+  // A node that waited for a CPU went silent before the fault, so the other node's timer started early.
+  if (takeOver && silent && waitedMs < takeOver.limit)
+    findings.push(
+      tooLate(
+        { byMs: takeOver.limit - waitedMs, from: fault.began, to: to.first.t },
+        violation(
+          `${to.node} to wait for ${takeOver.said}`,
+          `it took over ${atTime(to.first.t)}, ${sayMs(waitedMs)} after ${named(fault)} was requested`,
+          to.first.t,
+        ),
+      ),
+    )
+  return findings
+}
+
+function lastHeld(held: RoleSamples, node: string, before: number): ProbeReading<boolean> | undefined {
+  return held.get(node)?.findLast(({ t, value }) => t < before && value)
+}
+
+function sayOrder(view: ScenarioView, { from, to }: Takeover, last: number, write: Operation | undefined): string {
+  return (
+    `${from.node} was last primary ${atTime(last)} (${sinceFault(view, last)}); ` +
+    `${to.node} took over ${relative(to.first.t - last)}` +
+    (write ? ` and acknowledged its first write ${relative(write.completed - last)}` : '')
+  )
+}
+
+function relative(ms: number): string {
+  return ms < 0 ? `${sayMs(-ms)} earlier` : `${sayMs(ms)} later`
+}

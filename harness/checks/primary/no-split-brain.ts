@@ -1,0 +1,241 @@
+// No split brain: two nodes are never primary at the same time.
+//
+// The check uses two kinds of evidence. Claims are each node's own samples of its role: two that overlap fail the
+// check. Activities are seen from outside, such as which node answered a client: two nodes that alternate without a
+// switchover fail it.
+import type { ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import type { Writes } from '../../presentation.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { deposalsOf, deposedLeader } from '../tolerances/deposed-leader.ts'
+import { evidenceOf } from '../analysis/evidence.ts'
+import { sinceFault } from '../analysis/faults.ts'
+import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
+import type { RoleHistory } from '../analysis/primaries.ts'
+import type { PrimaryCheck } from '../analysis/intervals.ts'
+import { overlapsOf, spansOf, takeoversIn, type Overlap } from '../analysis/roles.ts'
+import { fromTo, listed } from '../analysis/say.ts'
+import { countBelow } from '../analysis/sorted.ts'
+import { thawedPrimary, thawsOfPrimaries, type Thaw } from '../tolerances/thaws.ts'
+import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/watch.ts'
+
+export interface PrimaryFacts {
+  name: string
+  /** default: `No split brain` */
+  title?: string
+  statement: string
+  /** the product's word for its primary: `active server` */
+  holder: string
+  /** The probes that see the primary from outside. Without samples of at least one, the verdict is unknown. */
+  witnesses(view: ScenarioView): string[]
+  /** the endpoint at which the primary answers clients: `the VIP` */
+  door: string
+  applies(view: ScenarioView): boolean
+  /** The sources that report each node's role. The nodes' own records come first. */
+  claimed(view: ScenarioView): Claimed[]
+  /** What only a primary does, with the node that did it each time. */
+  seen(view: ScenarioView): PrimaryActivity[]
+  /** what clients write; if given, a target file may tolerate a deposed leader */
+  writes?: Writes
+}
+
+/** The roles of all nodes according to one source. */
+export interface Claimed extends RoleHistory {
+  /** describes an overlap in this source: `by SQL neither database was in recovery` */
+  what: string
+  /** how far the nodes' clocks may differ */
+  skewMs?: number
+}
+
+/** Something that only the primary does, such as answering at the VIP. */
+export interface PrimaryActivity {
+  /** describes two nodes that alternate: `on the wire the VIP was claimed by both in turn` */
+  what: string
+  deeds: Deed[]
+  /** not tolerated even from a node that was just thawed */
+  never?: true
+}
+
+export interface Deed {
+  t: number
+  end: number
+  who: string
+}
+
+/** No cluster switches over and back this fast, so an answer from another node in between means that both serve. */
+const thereAndBackMs = 3000
+
+/** The usual election timeouts of Raft are shorter, so `limits.leaderOverlap` is not suggested for a longer overlap. */
+const briefOverlapMs = 5000
+
+const overlapHint =
+  '. The overlap was brief. If the former primary cannot commit without a majority, as in Raft, ' +
+  '`limits.leaderOverlap` allows for it'
+
+export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
+  const { name, title = 'No split brain', statement, holder: primary, door: endpoint } = facts
+  return {
+    name,
+    title,
+    statement,
+    bounds: ['letGoMs', ...(facts.writes ? ['stepDownMs'] : [])],
+    tolerances: [thawedPrimary, ...(facts.writes ? [deposedLeader] : []), ...samplingTolerances],
+    applies: facts.applies,
+    primaries: view => facts.claimed(view)[0] ?? { held: new Map(), missing: [] },
+    brokenIn: ({ views }) => views.map(view => splitBrainIn(view, facts).broken).find(({ length }) => length > 0) ?? [],
+    judge(view) {
+      const { claims, broken, unclear, excused } = splitBrainIn(view, facts)
+      const expected = facts.witnesses(view)
+      const witnesses = expected.filter(probe => evidenceOf(view).samples.has(probe))
+      return conclude({
+        broken,
+        tolerated: [...excused.map(({ by }) => by), ...claims.flatMap(({ tolerated = [] }) => tolerated)],
+        missing: [
+          ...unclear,
+          ...claims.flatMap(({ unseen = [], missing }) => [...unseen, ...missing]),
+          ...(witnesses.length === 0
+            ? [finding(`there are no ${listed(expected, 'or')} samples to confirm the nodes' own records`)]
+            : []),
+        ],
+        seen: () => {
+          const nodes = [...(claims[0]?.held.keys() ?? [])]
+          const polls = (evidenceOf(view).samples.get('flight') ?? []).filter(({ value }) => value !== undefined).length
+          const sources = [...(polls > 0 ? [`${polls} flight records of ${listed(nodes)}`] : []), ...witnesses]
+          return finding(
+            `never two ${primary}s${sayTolerated(excused)}; evidence: ` +
+              `${listed([...sources, `every answer at ${endpoint}`])}`,
+          )
+        },
+      })
+    },
+  }
+}
+
+interface SplitBrain {
+  claims: Claimed[]
+  broken: Finding[]
+  /** overlaps that the error of the nodes' clocks neither proves nor rules out */
+  unclear: Finding[]
+  excused: (Overlap & { by: Tolerance })[]
+}
+
+function sayTolerated(overlaps: SplitBrain['excused']): string {
+  const [first] = overlaps
+  if (!first) return ''
+  const when = fromTo(Math.min(...overlaps.map(({ from }) => from)), Math.max(...overlaps.map(({ to }) => to)))
+  return `, except for the tolerated overlap with a ${first.by === deposedLeader ? 'deposed' : 'thawed'} one ${when}`
+}
+
+function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
+  const claims = facts.claimed(view)
+  const thaws = claims[0] ? thawsOfPrimaries(view, claims[0]) : []
+  const expected = `one ${facts.holder}`
+  const doubt = (skewMs: number): string =>
+    `the nodes' clocks may be off by ${sayMs(skewMs)}, which may hide a split brain`
+  const judged = claims.map(claim => {
+    const { what, held, limitMs, skewMs = 0 } = claim
+    const allowed = [
+      ...thaws.map(thaw => ({ ...thaw, by: thawedPrimary })),
+      ...(facts.writes ? deposalsOf(view, claim, facts.writes) : []).map(time => ({ ...time, by: deposedLeader })),
+    ]
+    const toleranceFor = (overlap: Overlap, slackMs = 0): Tolerance | undefined =>
+      allowed.find(one => covers(one, overlap, slackMs))?.by
+    const hintFor = (overlap: Overlap): string =>
+      facts.writes && deposalsOf(view, claim, facts.writes, briefOverlapMs).some(one => covers(one, overlap))
+        ? overlapHint
+        : ''
+    const certain = overlapsOf(held, limitMs, skewMs)
+    const possible = skewMs > 0 ? overlapsOf(held, limitMs, -skewMs) : []
+    return {
+      excused: certain.flatMap(overlap => {
+        const by = toleranceFor(overlap)
+        return by ? [{ ...overlap, by }] : []
+      }),
+      broken: oncePerPair(certain.filter(overlap => !toleranceFor(overlap))).map(overlap =>
+        violation(expected, sayOverlap(view, overlap, what) + hintFor(overlap), overlap.from, overlap.to),
+      ),
+      unclear: oncePerPair(possible.filter(overlap => !toleranceFor(overlap, skewMs))).map(overlap =>
+        finding(`${doubt(skewMs)}; ${sayOverlap(view, overlap, `perhaps ${what}`)}`, overlap.from, overlap.to),
+      ),
+    }
+  })
+  const handovers = handoversIn(claims[0])
+  return {
+    claims,
+    excused: judged.flatMap(({ excused }) => excused),
+    unclear: judged.flatMap(({ unclear }) => unclear),
+    broken: [
+      ...judged.flatMap(({ broken }) => broken),
+      ...facts
+        .seen(view)
+        .flatMap(({ what, deeds, never }) =>
+          returns(view, deeds, { thaws: never ? [] : thaws, handovers }, expected, what),
+        ),
+    ],
+  }
+}
+
+function covers(allowed: TimeWindow & { node: string }, { a, b, from, to }: Overlap, slackMs = 0): boolean {
+  return [a, b].includes(allowed.node) && from >= allowed.from - slackMs && to <= allowed.to + slackMs
+}
+
+/** Whether the role can have moved to another node and back between two times, according to the nodes' records. */
+type Handovers = (from: number, to: number) => boolean
+
+function handoversIn(claim: Claimed | undefined): Handovers {
+  if (!claim || claim.missing.length > 0) return (from, to) => to - from > thereAndBackMs
+  const { held, limitMs = recordGapMs, skewMs = 0 } = claim
+  const times = takeoversIn(spansOf(held, limitMs)).map(({ to }) => to.first.t)
+  const slackMs = limitMs + skewMs
+  return (from, to) =>
+    to - from > thereAndBackMs && times.filter(t => t >= from - slackMs && t <= to + slackMs).length >= 2
+}
+
+/** Each overlap is found twice, once from each of its two nodes. */
+function oncePerPair(overlaps: Overlap[]): Overlap[] {
+  return overlaps.filter(({ a, b }, index) => !overlaps.slice(0, index).some(other => other.a === b && other.b === a))
+}
+
+function sayOverlap(view: ScenarioView, { a, b, from, to }: Overlap, what: string): string {
+  return `${a} and ${b}: ${what} ${fromTo(from, to)} (${sinceFault(view, from)})`
+}
+
+/** Finds a node that acted between two actions of another node, although the role did not move there and back. */
+function returns(
+  view: ScenarioView,
+  deeds: Deed[],
+  { thaws, handovers }: { thaws: Thaw[]; handovers: Handovers },
+  expected: string,
+  what: string,
+): Finding[] {
+  const found = new Map<string, { who: string; other: string; first: Deed; last: Deed; count: number }>()
+  const names = [...new Set(deeds.map(({ who }) => who))]
+  for (const other of names) {
+    const others = deeds.filter(deed => deed.who === other)
+    const ends = others.map(({ end }) => end).sort((a, b) => a - b)
+    const starts = others.map(({ t }) => t).sort((a, b) => a - b)
+    for (const deed of deeds) {
+      if (
+        deed.who === other ||
+        thaws.some(({ node, from, to }) => (node === deed.who || node === other) && deed.t >= from && deed.end <= to)
+      )
+        continue
+      const before = ends[countBelow(ends, deed.t) - 1]
+      const after = starts[countBelow(starts, deed.end, true)]
+      if (before === undefined || after === undefined || handovers(before, after)) continue
+      const key = [deed.who, other].sort().join(' ')
+      const entry = found.get(key)
+      if (entry) Object.assign(entry, { last: deed, count: entry.count + 1 })
+      else found.set(key, { who: deed.who, other, first: deed, last: deed, count: 1 })
+    }
+  }
+  return [...found.values()].map(({ who, other, first, last, count }) =>
+    violation(
+      expected,
+      `${who} and ${other}: ${what}, ${count} times ${fromTo(first.t, last.end)}, ` +
+        `with no switchover in between (${sinceFault(view, first.t)})`,
+      first.t,
+      last.end,
+    ),
+  )
+}

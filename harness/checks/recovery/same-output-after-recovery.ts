@@ -1,0 +1,104 @@
+// A recovered cluster shows the same settings, alarms, lists, versions and certificates as before. This catches changes
+// that no other check covers.
+import { unknown, type Check } from '../../check.ts'
+import { message } from '../../message.ts'
+import type { Tolerance } from '../../tolerance.ts'
+import { conclude, finding, type Finding } from '../analysis/findings.ts'
+import { listed } from '../analysis/say.ts'
+import {
+  asReview,
+  differencesIn,
+  allowedDifferencesOf,
+  snapshotsOf,
+  idOf,
+  placeOf,
+  unanswered,
+  type Difference,
+  type StateSnapshot,
+} from '../analysis/snapshots.ts'
+
+/** A reason spells out this many differences, and counts the rest. */
+const shown = 12
+/** The first line, which is all that a terminal shows, names this many facts. */
+const named = 3
+
+/** The scenario's begin event lists them with their reasons, as `mayDiffer`. */
+export const changingFacts: Tolerance = {
+  name: 'changing-facts',
+  allows: 'a change in a fact that the system or the scenario lists as changing, or in the listed part of its value',
+  reason: 'Roles move, counters count, time passes, and the scenario creates records of its own.',
+}
+
+/** How long a scenario repeats a reading that differs or fails. */
+export const sameWithin = { twin: '60s', real: '180s' } as const
+
+const readAgain: Tolerance = {
+  name: 'same-when-read-again',
+  allows:
+    'a page or command that differs or fails after the recovery, ' +
+    `and is as before within ${sameWithin.real} (${sameWithin.twin} on a twin)`,
+  reason: 'Alarms clear and settings are copied only when the product checks again, which some do every two minutes.',
+}
+
+export const showsTheSameAsBefore: Check = {
+  name: 'shows-the-same-as-before',
+  title: 'Same output after recovery',
+  statement:
+    'After the last heal, each page, console command and API response shows the same as before the first fault, ' +
+    'on every node. Only roles, counters, times and what the scenario changed may differ.',
+  bounds: [],
+  tolerances: [changingFacts, readAgain],
+  applies: view => snapshotsOf(view).before.length > 0,
+  // A twin is known to be readable, so there the check stays and is unknown.
+  unwatched: view =>
+    view.run?.target?.twin || snapshotsOf(view).before.some(({ facts }) => facts)
+      ? undefined
+      : 'no page or command could be read before the first fault',
+  judge(view) {
+    const { before, after } = snapshotsOf(view)
+    const readable = before.filter(({ facts }) => facts)
+    if (readable.length === 0)
+      return unknown(message('reason.nothing-was-read-before-first-fault', 'nothing was read before the first fault'))
+    const differences = differencesIn(before, after, allowedDifferencesOf(view))
+    const facts = readable.reduce((sum, snapshot) => sum + Object.keys(snapshot.facts ?? {}).length, 0)
+    const unread = readable.flatMap(snapshot => unreadAfter(snapshot, after))
+    return conclude({
+      broken: [
+        ...(differences.length > 0 ? [told(differences, facts)] : []),
+        ...unread.filter(({ confirmed }) => confirmed),
+      ],
+      missing: unread,
+      tolerated: [
+        differencesIn(before, after, []).length > differences.length && changingFacts,
+        after.some(
+          snapshot => snapshot.readAgain && snapshot.facts && !differences.some(one => one.face === snapshot),
+        ) && readAgain,
+      ],
+      seen: () =>
+        finding(`${facts} facts in ${readable.length} readings are unchanged`, ...after.slice(0, 1).map(({ t }) => t)),
+    })
+  },
+}
+
+function told(differences: Difference[], facts: number): Finding {
+  const more = differences.length - shown
+  const names = [...new Set(differences.map(({ fact }) => fact))]
+  const some = [...names.slice(0, named), ...(names.length > named ? [`${names.length - named} others`] : [])]
+  return finding(
+    [
+      `expected the same output as before the first fault; ${differences.length} of ${facts} facts differ: ` +
+        `${listed(some)}`,
+      ...differences.slice(0, shown).map(asReview),
+      ...(more > 0 ? [`and ${more} more`] : []),
+    ].join('\n'),
+    ...new Set(differences.slice(0, shown).map(({ face: snapshot }) => snapshot.t)),
+  )
+}
+
+function unreadAfter(snapshot: StateSnapshot, after: StateSnapshot[]): (Finding & { confirmed: boolean })[] {
+  const last = after.find(one => idOf(one) === idOf(snapshot))
+  const { facts, unread, readAgain } = last ?? {}
+  if (facts) return []
+  const why = `${placeOf(snapshot)} could not be read after the last heal${unread === undefined ? '' : `: ${unread}`}`
+  return [{ ...unanswered(why, last ?? snapshot), confirmed: readAgain === true }]
+}

@@ -1,0 +1,180 @@
+// No status page or command keeps showing a lost node as working.
+import { unknown, type Check, type ScenarioView } from '../../check.ts'
+import { sayMs } from '../../time/duration.ts'
+import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
+import { ended, named, type FaultTimeline } from '../analysis/faults.ts'
+import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
+import { isDown, lossesOf } from '../analysis/losses.ts'
+import { classify, confirmedBad, runsOf, takenIn, type Sample } from '../analysis/samples.ts'
+import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from '../analysis/say.ts'
+import { limitName } from '../../target/limit-names.ts'
+
+/** A loss of this length must have a sample: status is polled every few seconds, and a poll may be slow. */
+const unaskedMs = 30_000
+/** Without a stated limit, a loss that stays unreported for this long makes the verdict unknown. */
+const unnoticedMs = 20_000
+
+export interface TellersFacts {
+  statement: string
+  /** the limit for noticing a loss; default: `toldMs` */
+  bound?: string
+  /** the surfaces report only overall health, so a failure may have another cause than the lost node */
+  summary?: true
+  /** The surfaces that list the working nodes. A node's own samples do not count while it is lost. */
+  tellers(view: ScenarioView): { surface: string; node?: string; readings: ProbeReading<string[]>[] }[]
+}
+
+/** What one surface showed during one loss. */
+interface Account {
+  loss: FaultTimeline
+  surface: string
+  /** bad if it showed the node as working */
+  looks: Sample[]
+}
+
+export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, tellers }: TellersFacts): Check {
+  return {
+    name: 'lost-nodes-are-told',
+    title: 'Lost nodes are reported',
+    statement,
+    bounds: [limit],
+    applies: view => limitOf(view, limit) !== undefined && lossesOf(view).length > 0,
+    unwatched: view => whyTooShort(view, accountsOf(view, tellers), limit),
+    judge(view) {
+      const appliedLimit = limitOf(view, limit)
+      if (!appliedLimit) return unknown(missingLimit(limit))
+      const accounts = accountsOf(view, tellers)
+      const tooShort = whyTooShort(view, accounts, limit)
+      if (tooShort !== undefined) return unknown(tooShort)
+      const late = accounts.map(account => noticedLate(account, appliedLimit))
+      const samples = accounts.flatMap(account => account.looks)
+      return conclude({
+        broken: accounts.flatMap((account, index) => (summary ? undefined : shownAgain(account)) ?? late[index] ?? []),
+        missing: [
+          ...unasked(view, accounts, appliedLimit),
+          ...accounts.flatMap(account => unconfirmed(account, appliedLimit)),
+          ...(isStated(view, limit) ? [] : lossesOf(view).flatMap(loss => neverNoticed(loss, accounts, limit))),
+        ],
+        seen: () =>
+          finding(
+            `${samples.length} samples during a loss; none showed the node as working after ${appliedLimit.said}`,
+          ),
+      })
+    },
+  }
+}
+
+/** Derives from any surface's readings which nodes it shows as working; undefined if a reading does not say. */
+export function showingAsWorking<T>(
+  readings: ProbeReading<T>[],
+  working: (value: T) => string[] | null | undefined,
+): ProbeReading<string[]>[] {
+  return readings.map(({ value, ...reading }) => {
+    const nodes = value === undefined ? undefined : working(value)
+    return nodes ? { ...reading, value: nodes } : reading
+  })
+}
+
+function accountsOf(view: ScenarioView, tellers: TellersFacts['tellers']): Account[] {
+  const losses = lossesOf(view)
+  const isLost = (node: string | undefined, t: number): boolean =>
+    losses.some(loss => loss.node === node && loss.began <= t && t <= ended(loss))
+  const surfaces = tellers(view)
+  return losses.flatMap(loss =>
+    surfaces.map(({ surface, node, readings }) => ({
+      loss,
+      surface,
+      looks: classify(takenIn({ from: provenAt(loss), to: ended(loss) }, readings), (working, { t }) =>
+        isLost(node, t) ? null : working.includes(loss.node) ? 'shown as working' : undefined,
+      ).filter(({ state }) => state !== 'missing'),
+    })),
+  )
+}
+
+/** A limit runs from the proof, because a power driver may be slow to act. */
+function provenAt({ phases, began }: FaultTimeline): number {
+  return phases.proven ?? began
+}
+
+function noticedLate({ loss, surface, looks: samples }: Account, limit: AppliedLimit): Finding | undefined {
+  const from = provenAt(loss)
+  const [first, ...more] = confirmedBad(samples).flatMap(run => run.samples.filter(({ t }) => t > from + limit.limit))
+  if (!first) return undefined
+  const to = (more.at(-1) ?? first).t
+  return tooLate(
+    { byMs: to - from - limit.limit, from, to },
+    violation(
+      `${loss.node} to be shown as lost within ${limit.said} of ${named(loss)}`,
+      `${surface} still showed it as working ${atTime(first.t)}, ` +
+        `${sayMs(first.t - loss.began)} after the ` +
+        `fault${more.length > 0 ? `, and in ${more.length} later samples` : ''}`,
+      first.t,
+    ),
+  )
+}
+
+function unconfirmed({ loss, surface, looks: [only, ...more] }: Account, { limit }: AppliedLimit): Finding[] {
+  if (only?.state !== 'bad' || more.length > 0 || only.t <= provenAt(loss) + limit) return []
+  return [finding(`${surface} showed ${loss.node} as working ${atTime(only.t)}, and gave no other answer`, only.t)]
+}
+
+/** This needs no limit: nothing can be heard from a node that is down. */
+function shownAgain({ loss, surface, looks: samples }: Account): Finding | undefined {
+  const missed = runsOf(samples, 'good').find(run => run.samples.length > 1)?.samples[0]
+  const again = missed && isDown(loss.effect) && confirmedBad(samples).find(({ from }) => from > missed.t)?.samples[0]
+  if (!again) return undefined
+  return finding(
+    `${surface} showed ${loss.node} as lost ${atTime(missed.t)} and as working again ${atTime(again.t)}, ` +
+      `during ${named(loss)}`,
+    again.t,
+  )
+}
+
+/** A loss that ends before anyone has noticed it, and before anyone had to, proves nothing. */
+function whyTooShort(view: ScenarioView, accounts: Account[], limit: string): string | undefined {
+  const samples = accounts.flatMap(({ loss, looks }) =>
+    looks.map(({ t, state }) => ({ afterMs: t - loss.began, state })),
+  )
+  if (samples.length === 0) return tooShortToSample(view)
+  const dueMs = Math.min(limitOf(view, limit)?.limit ?? 0, isStated(view, limit) ? Infinity : unnoticedMs)
+  const longestMs = longestLossMs(view)
+  if (longestMs > dueMs + unaskedMs || samples.some(({ afterMs, state }) => state === 'good' || afterMs > dueMs))
+    return undefined
+  return `the node was back before its loss had to be reported; the longest loss lasted only ${sayMs(longestMs)}`
+}
+
+/** Without a sample there is no pass. If a loss was long enough for one, the result is unknown instead: `unasked`. */
+function tooShortToSample(view: ScenarioView): string | undefined {
+  const longestMs = longestLossMs(view)
+  if (longestMs > unaskedMs) return undefined
+  if (lossesOf(view).length === 0) return 'no node was lost'
+  return `no status was sampled while a node was lost; the longest loss lasted only ${sayMs(longestMs)}`
+}
+
+function longestLossMs(view: ScenarioView): number {
+  const { last } = evidenceOf(view)
+  return Math.max(0, ...lossesOf(view).map(loss => Math.min(ended(loss), last) - loss.began))
+}
+
+/** A loss that outlasts the limit needs a sample after the limit. Any other loss needs a sample at some time. */
+function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): Finding[] {
+  const longestMs = longestLossMs(view)
+  const afterMs = longestMs > limit.limit + unaskedMs ? limit.limit : 0
+  const asked = accounts.some(({ loss, looks: samples }) => samples.some(({ t }) => t > loss.began + afterMs))
+  if (asked) return []
+  const when = afterMs > 0 ? `more than ${limit.said} after` : 'after'
+  return [finding(`no status was sampled ${when} a node was lost; the longest loss lasted ${sayMs(longestMs)}`)]
+}
+
+function neverNoticed(loss: FaultTimeline, accounts: Account[], limit: string): Finding[] {
+  const samples = accounts.flatMap(account => (account.loss === loss ? account.looks : []))
+  const last = Math.max(...samples.map(({ t }) => t))
+  if (last - loss.began <= unnoticedMs || samples.some(({ state }) => state === 'good')) return []
+  return [
+    finding(
+      `${loss.node} was still shown as working ${sayMs(last - loss.began)} after ${named(loss)}. ` +
+        `Set \`limits.${limitName(limit)}\` to the time that the cluster may take to notice`,
+      last,
+    ),
+  ]
+}

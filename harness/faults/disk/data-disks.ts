@@ -1,0 +1,42 @@
+// The disks that Haywire has made for a target's `dataDirectories`: finds them, tests them, and syncs them.
+import type { Access, Disks } from '../../access.ts'
+import { dataDirectoriesOf, dataNodesOf } from '../../target/target.ts'
+import { messageOf } from '../../text/error-text.ts'
+
+export function disksOf(node: string, access: Access): Disks {
+  const disks = dataDirectoriesOf(access.target).length > 0 ? access.power(node).disks : undefined
+  if (disks) return disks
+  throw new Error('Haywire adds disks only to a cluster folder, and to a compose project that it starts itself')
+}
+
+/** The data directory that holds the path; the first one for a relative path. Throws if there is none. */
+export function directoryOf(path: string, { target }: Access): string {
+  const directories = dataDirectoriesOf(target)
+  const found = directories.find(directory => !path.startsWith('/') || `${path}/`.startsWith(`${directory}/`))
+  if (found !== undefined) return found
+  throw new Error(`${path} is in none of the target's \`dataDirectories\` (${directories.join(', ') || 'it has none'})`)
+}
+
+/** Says what is on the disks. Rejects if a node lacks one, or if no node has written anything to a directory. */
+export async function inspectDisks(access: Access): Promise<string> {
+  const { dataDirectories = [], nodes } = access.target
+  const count = (node: string, directory: string): Promise<number> =>
+    disksOf(node, access)
+      .countFiles(directory)
+      .catch((cause: unknown) => {
+        throw new Error(`${directory} of ${node}: ${messageOf(cause)}`, { cause })
+      })
+  const found: string[] = []
+  for (const directory of dataDirectories) {
+    const counts = await Promise.all(dataNodesOf(nodes).map(({ name }) => count(name, directory)))
+    if (counts.every(files => files === 0))
+      throw new Error(`${directory} has no files on any node; name the directory in which the cluster stores its data`)
+    found.push(`${directory} has a disk of its own on each node (files: ${counts.join(', ')})`)
+  }
+  return found.join('; ')
+}
+
+export async function syncDisks(access: Access): Promise<void> {
+  const { target } = access
+  await Promise.all(target.nodes.map(({ name }) => disksOf(name, access).sync(dataDirectoriesOf(target))))
+}

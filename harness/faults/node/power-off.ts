@@ -1,0 +1,107 @@
+// Power loss: a node's links go silent, then all its processes die at once. A container loses its unsynced writes only
+// in the target's `dataDirectories`.
+import type { Access, Knock, PowerState } from '../../access.ts'
+import { nameOf, type NodeLike } from '../../cluster.ts'
+import { bootLimitMs } from '../../leases/limits.ts'
+import { message } from '../../message.ts'
+import { eventually } from '../../time/eventually.ts'
+import type { Fault, FaultKind } from '../../fault.ts'
+import { proofOf } from '../on-node.ts'
+
+/** A BMC reports "off" some seconds after the command; a container engine does at once. */
+const offWithin = '30s'
+/** How long a node must not answer to count as silent, in ms: a hundred times what a LAN needs. */
+const silentForMs = 100
+
+const says = { accepts: 'accepts connections', refuses: 'refuses connections', silent: 'is silent' }
+
+type PowerOff = Record<string, never>
+
+/** Cuts the node's power without warning. Healing powers it on again. */
+export function powerOff(node: NodeLike): Fault<PowerOff> {
+  return {
+    kind: 'power-off',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.power-off', 'power off {node}', { node: nameOf(node) }),
+  }
+}
+
+export const powerOffKind: FaultKind<PowerOff> = {
+  name: 'power-off',
+  what: "Cuts a node's power without warning.",
+  details:
+    'Its links go silent, then all its processes die at once; the disk is kept. A container loses the writes that ' +
+    "were never synced only in the target's dataDirectories.",
+  effect: () => 'off',
+  needs: ['power'],
+
+  async prepare(parameters, node, { access, signal }) {
+    if ((await access.power(node).status(signal)) !== 'on') throw new Error(`${node} is already powered off`)
+    await access.power(node).requireReturn?.(signal)
+    return parameters
+  },
+
+  async inject(_parameters, node, { access, signal }) {
+    await access.power(node).off(signal)
+  },
+
+  async prove(_parameters, node, { access, signal }) {
+    const observe = async (signal: AbortSignal) => {
+      const { power, knock, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
+      signal.throwIfAborted()
+      // A partitioned node is silent too, so the power driver must confirm that it is off.
+      return { value: power, satisfied: power === 'off' && knock === 'silent', observed }
+    }
+    return proofOf(eventually(`${node} is off and silent`, observe, { within: offWithin, signal }))
+  },
+
+  async inForce(_parameters, node, { access, signal }) {
+    const { power, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
+    if (power === 'off') return { proven: true, evidence: 'power is off' }
+    return { proven: false, why: power === 'on' ? `something else powered ${node} on` : observed }
+  },
+
+  async heal(_parameters, node, { access, signal }) {
+    await access.power(node).on(signal)
+  },
+
+  async proveHealed(_parameters, node, { access, signal }) {
+    const observe = async (signal: AbortSignal) => {
+      const { power, knock, observed } = await inspect(node, access, { withinMs: 500, signal })
+      signal.throwIfAborted()
+      // It was still powering off when the command to power on arrived.
+      if (power === 'off') await access.power(node).on(signal)
+      return { value: power, satisfied: power === 'on' && knock === 'accepts', observed }
+    }
+    return proofOf(
+      eventually(`${node} is on, and its ${access.container?.(node) ? 'sidecar' : 'SSH server'} runs`, observe, {
+        within: `${bootLimitMs(access.target)}ms`,
+        every: '100ms',
+        signal,
+      }),
+    )
+  },
+
+  undo: (_parameters, node) => `switch ${node} on`,
+}
+
+/** A BMC may lose power together with its node. Then only the node's silence can be observed. */
+async function inspect(
+  node: string,
+  access: Access,
+  { withinMs, signal }: { withinMs: number; signal: AbortSignal },
+): Promise<{ power: PowerState | 'unknown'; knock: Knock; observed: string }> {
+  const [{ power, why }, knock] = await Promise.all([
+    access
+      .power(node)
+      .status(signal)
+      .then(
+        power => ({ power, why: '' }),
+        (error: Error) => ({ power: 'unknown' as const, why: ` (${error.message})` }),
+      ),
+    access.knock(node, { withinMs, signal }),
+  ])
+  const asked = access.container?.(node) ? 'its sidecar' : 'the SSH port'
+  return { power, knock, observed: `power is ${power}${why}, ${asked} ${says[knock]}` }
+}

@@ -1,0 +1,59 @@
+// Shuts a node down gracefully through its operating system, and leaves it powered off.
+import { AccessError } from '../../access.ts'
+import { nameOf, type NodeLike } from '../../cluster.ts'
+import type { Fault, FaultKind } from '../../fault.ts'
+import { bootLimitMs } from '../../leases/limits.ts'
+import { message } from '../../message.ts'
+import { eventually } from '../../time/eventually.ts'
+import { powerOffKind } from './power-off.ts'
+
+const commandLimitMs = 20_000
+const commandNotFound = 127
+/** How long a node must not answer to count as silent, in ms. */
+const silentForMs = 500
+
+type ShutDown = Record<string, never>
+
+/** Shuts the node down gracefully and leaves it powered off. Healing powers it on again. */
+export function shutDown(node: NodeLike): Fault<ShutDown> {
+  return {
+    kind: 'shut-down',
+    node: nameOf(node),
+    parameters: {},
+    title: message('fault.shut-down', 'shut down {node}', { node: nameOf(node) }),
+  }
+}
+
+export const shutDownKind: FaultKind<ShutDown> = {
+  ...powerOffKind,
+  name: 'shut-down',
+  what: 'Shuts a node down gracefully (systemctl poweroff, or docker stop).',
+  details: 'The node stays off until healing powers it on.',
+  needs: ['power', 'root-shell'],
+
+  async inject(_parameters, node, { access, signal }) {
+    const container = access.container?.(node)
+    if (container) return container.stop()
+    // The connection may be closed before the command has ended.
+    const ended = await access
+      .root(node)
+      .run('systemctl poweroff', { signal, timeoutMs: commandLimitMs })
+      .catch((error: unknown) => {
+        if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
+        return undefined
+      })
+    // Other exit codes may come from the shutdown itself, which kills the command.
+    if (ended?.code === commandNotFound) throw new Error(`${node} cannot be shut down: ${ended.stderr.trim()}`)
+    const power = access.power(node)
+    await eventually(
+      `${node} has stopped`,
+      async () => {
+        const knock = await access.knock(node, { withinMs: silentForMs, signal })
+        const state = await power.status(signal)
+        return { value: state, satisfied: state === 'off', observed: `power is ${state}, its SSH port ${knock}` }
+      },
+      // Allow as long as for a boot: systemd gives each service 90 s to stop.
+      { within: `${bootLimitMs(access.target)}ms`, every: '200ms', signal },
+    )
+  },
+}

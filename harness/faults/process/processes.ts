@@ -1,0 +1,291 @@
+// Finds the processes of a service: those of its systemd unit, or those with one of the given names.
+import { quote } from '../../access.ts'
+import { message } from '../../message.ts'
+import { eventually } from '../../time/eventually.ts'
+import type { FaultContext } from '../../fault.ts'
+import type { ProcessIdentity } from '../../host/process-identity.ts'
+import { asRoot, type NodeAccess } from '../on-node.ts'
+
+export interface SystemdUnit {
+  /** its full name: `corosync.service` */
+  id: string
+  controlGroup: string
+  /** started by systemd at boot, rather than by the product */
+  enabled: boolean
+}
+
+/** A resolved service: process names, or a unit if a single name matches an active one. */
+export interface Service {
+  names: string[]
+  /** only the processes that have this among their arguments */
+  argument?: string
+  unit?: SystemdUnit
+  /** the PID namespaces in which its processes were found; processes of the same name elsewhere are unrelated */
+  namespaces?: string[]
+}
+
+/** The service's name for messages. */
+export function sayService({ names = [] }: Partial<Pick<Service, 'names'>>): string {
+  return names[0] !== undefined && names.length > 1
+    ? message('fault.process-and-more', '{process} and {number} more', { process: names[0], number: names.length - 1 })
+    : (names[0] ?? 'a service')
+}
+
+export interface SeenProcess extends ProcessIdentity {
+  /** its first 15 characters */
+  name: string
+  /** as in /proc/PID/stat: R, S, D, T … */
+  state: string
+  /** its PID namespace: each container has another */
+  namespace?: string
+}
+
+/** A database needs a second to restart, and listing all processes takes as long on a busy machine. */
+const startsWithin = '20s'
+
+/** Names of units and processes go into shell commands, so only these characters are allowed. */
+const namePattern = /^[A-Za-z0-9@:._-]+(?:\|[A-Za-z0-9@:._-]+)*$/
+
+async function findService(
+  { names, argument }: Pick<Service, 'names' | 'argument'>,
+  node: string,
+  context: NodeAccess,
+): Promise<Service> {
+  const odd = names.find(name => !namePattern.test(name))
+  if (odd !== undefined) throw new Error(`not the name of a unit or a process: ${JSON.stringify(odd)}`)
+  if (argument === '') throw new Error('the argument must not be empty: it would match every process')
+  // A unit has no arguments.
+  if (argument !== undefined) return { names, argument }
+  const [name, ...more] = names
+  if (name === undefined || more.length > 0) return { names }
+  const shown = await asRoot(
+    node,
+    `if [ -d /run/systemd/system ]; then systemctl show -p Id -p ActiveState -p ControlGroup -p UnitFileState -p WantedBy -- ${quote(name)}; fi`,
+    context,
+  )
+  const property = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(shown)?.[1] ?? ''
+  const controlGroup = property('ControlGroup')
+  // The root control group is everything: a unit without one of its own has no processes.
+  const active = ['active', 'activating', 'reloading'].includes(property('ActiveState')) && controlGroup.length > 1
+  // Debian's PostgreSQL clusters are `enabled-runtime`. A SysV script is `generated` whether or not a boot starts it.
+  const state = property('UnitFileState')
+  const enabled =
+    ['enabled', 'enabled-runtime'].includes(state) || (state === 'generated' && property('WantedBy') !== '')
+  return { names, ...(active ? { unit: { id: property('Id'), controlGroup, enabled } } : {}) }
+}
+
+/**
+ * Finds the service and its processes, and waits for one that is restarting. Rejects if one of several names has no
+ * process, because the fault would then do less than its title says.
+ */
+export async function runningService(
+  wanted: Pick<Service, 'names' | 'argument'>,
+  node: string,
+  context: FaultContext,
+): Promise<{ service: Service; processes: SeenProcess[] }> {
+  const { names, argument } = wanted
+  const { value } = await eventually(
+    `${sayService({ names })} runs on ${node}`,
+    async () => {
+      const service = await findService(wanted, node, context)
+      const found = await matching(service, node, context)
+      const { processes } = found
+      const absent = service.unit ? [] : names.filter(name => !processes.some(process => isCalled(process, name)))
+      const runs = processes.length > 0 && absent.length === 0
+      return {
+        value: { service, found },
+        satisfied: runs,
+        observed: runs
+          ? 'it runs'
+          : `there is neither an active unit ${(absent.length > 0 ? absent : names).join(' or ')} nor a process of that name${argument === undefined ? '' : ` with ${argument} among its arguments`}`,
+      }
+    },
+    { within: startsWithin, every: '50ms', signal: context.signal },
+  )
+  const processes = safeToSignal(value.service, value.found, node)
+  const namespaces = [...new Set(processes.flatMap(({ namespace }) => namespace ?? []))]
+  return { service: { ...value.service, ...(value.service.unit ? {} : { namespaces }) }, processes }
+}
+
+/** What a kill or a pause would hit right now; undefined if it does not run. Throws if the fault would be refused. */
+export async function signalTargets(
+  wanted: Pick<Service, 'names' | 'argument'>,
+  node: string,
+  context: NodeAccess,
+): Promise<{ service: Service; processes: SeenProcess[] } | undefined> {
+  const service = await findService(wanted, node, context)
+  const processes = await processesOf(service, node, context)
+  return processes.length === 0 ? undefined : { service, processes }
+}
+
+/** The faults that apply to it: a unit can be stopped, killed or paused; a plain process only killed or paused. */
+export async function runsAs(
+  wanted: Pick<Service, 'names' | 'argument'>,
+  node: string,
+  context: NodeAccess,
+): Promise<'unit' | 'process' | undefined> {
+  const service = await findService(wanted, node, context)
+  if (service.unit) return 'unit'
+  return (await matching(service, node, context)).processes.length > 0 ? 'process' : undefined
+}
+
+/** Matches alternatives such as `new|old`, since releases differ. The kernel keeps only the first 15 characters. */
+function isCalled({ name: seen }: Pick<SeenProcess, 'name'>, names: string): boolean {
+  return names.split('|').some(name => seen === name.slice(0, 15))
+}
+
+/** The service's current processes. Throws if signalling them would be unsafe or would have no effect. */
+export async function processesOf(service: Service, node: string, context: NodeAccess): Promise<SeenProcess[]> {
+  return safeToSignal(service, await matching(service, node, context), node)
+}
+
+interface Matches {
+  processes: SeenProcess[]
+  /** the PIDs of our own shell and its ancestors */
+  ourselves: Set<number>
+  /** PID 1 can be signalled from outside */
+  isContainer: boolean
+}
+
+/** The undo timers, fault programs and flight recorders: `services: [python3]` does not mean them. */
+const ownPrograms = '/run/haywire-[0-9a-f]*[.](wait|py)|/var/lib/haywire-flight[-]'
+
+async function matching(
+  { names, argument, unit, namespaces }: Service,
+  node: string,
+  context: NodeAccess,
+): Promise<Matches> {
+  const listing = await asRoot(
+    node,
+    `echo "self $$"; grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup
+ls -l /proc/[0-9]*/ns/pid 2>/dev/null
+grep -lsE ${quote(ownPrograms)} /proc/[0-9]*/cmdline | sed 's/^/own /'
+${argument === undefined ? '' : `grep -lsF -- ${quote(argument)} /proc/[0-9]*/cmdline; `}exit 0`,
+    context,
+  )
+  const pidsIn = (pattern: RegExp): Set<number> => new Set([...listing.matchAll(pattern)].map(([, pid]) => Number(pid)))
+  const [told, own] = [pidsIn(/^\/proc\/(\d+)\/cmdline$/gm), pidsIn(/^own \/proc\/(\d+)\/cmdline$/gm)]
+  const all = parseListing(listing)
+  const self = Number(/^self (\d+)$/m.exec(listing)?.[1])
+  // Without CAP_SYS_PTRACE the namespace of another user's process cannot be read. Such a node runs no containers.
+  const ownNamespace = all.find(({ pid }) => pid === self)?.namespace
+  const found = all
+    .map(process => ({ ...process, namespace: process.namespace ?? ownNamespace }))
+    .filter(process =>
+      unit
+        ? process.groups.some(group => group === unit.controlGroup || group.startsWith(`${unit.controlGroup}/`))
+        : names.some(name => isCalled(process, name)) &&
+          (argument === undefined || told.has(process.pid)) &&
+          !own.has(process.pid) &&
+          (process.namespace === undefined || (namespaces?.includes(process.namespace) ?? true)),
+    )
+  return {
+    processes: found.map(({ parent: _parent, groups: _groups, ...process }) => process),
+    ourselves: lineage(all, self),
+    isContainer: context.access.container?.(node) !== undefined,
+  }
+}
+
+function safeToSignal(
+  { names, unit }: Service,
+  { processes, ourselves, isContainer }: Matches,
+  node: string,
+): SeenProcess[] {
+  const service = `${sayService({ names })} on ${node}`
+  if (!isContainer && processes.some(({ pid }) => pid === 1))
+    throw new Error(`${service} is PID 1, which cannot be killed or paused from inside the node`)
+  const fatal = processes.find(({ pid }) => ourselves.has(pid))
+  if (fatal)
+    throw new Error(
+      `${service} carries Haywire's connection to the node (process ${fatal.pid}, ${fatal.name}), ` +
+        `so the fault could not be healed`,
+    )
+  for (const name of unit ? [] : names) {
+    const groups = Map.groupBy(
+      processes.filter(process => isCalled(process, name)),
+      ({ namespace }) => namespace,
+    )
+    if (groups.size > 1) {
+      const listed = [...groups].map(
+        ([namespace, group]) => `${group.map(({ pid }) => pid).join(', ')} in ${namespace}`,
+      )
+      throw new Error(
+        `processes called ${name} run in ${groups.size} PID namespaces of ${node}, so some may belong to unrelated containers: ${listed.join('; ')}. Name the systemd unit or scope instead`,
+      )
+    }
+  }
+  return processes
+}
+
+/** Those of these processes that are still there, with their present state. */
+export async function stillThere(
+  processes: ProcessIdentity[],
+  node: string,
+  context: FaultContext,
+): Promise<SeenProcess[]> {
+  const listing = await asRoot(
+    node,
+    `grep -s '' ${processes.map(({ pid }) => `/proc/${pid}/stat`).join(' ')} /dev/null; exit 0`,
+    context,
+  )
+  return parseListing(listing).filter(({ pid, startTime }) =>
+    processes.some(process => process.pid === pid && process.startTime === startTime),
+  )
+}
+
+interface ListedProcess extends SeenProcess {
+  parent: number
+  groups: string[]
+}
+
+function parseListing(text: string): ListedProcess[] {
+  const processes = new Map<number, ListedProcess>()
+  for (const [, pid, name = '', state = '', parent, rest = ''] of text.matchAll(
+    /^\/proc\/(\d+)\/stat:\d+ \((.*)\) (\S) (\d+) (.*)$/gm,
+  )) {
+    // The start time is field 22, and `rest` begins with field 5.
+    const startTime = rest.split(' ')[17]
+    if (startTime !== undefined && state !== 'Z' && state !== 'X')
+      processes.set(Number(pid), { pid: Number(pid), startTime, state, name, parent: Number(parent), groups: [] })
+  }
+  for (const [, pid, group = ''] of text.matchAll(/^\/proc\/(\d+)\/cgroup:\d+:[^:]*:(.*)$/gm))
+    processes.get(Number(pid))?.groups.push(group)
+  for (const [, pid, namespace] of text.matchAll(/ \/proc\/(\d+)\/ns\/pid -> (pid:\[\d+\])$/gm)) {
+    const process = processes.get(Number(pid))
+    if (process) process.namespace = namespace
+  }
+  return [...processes.values()]
+}
+
+/** The process and all its ancestors. */
+function lineage(all: ListedProcess[], pid: number): Set<number> {
+  const found = new Set<number>()
+  for (let current = pid; current > 0 && !found.has(current);) {
+    found.add(current)
+    current = all.find(process => process.pid === current)?.parent ?? 0
+  }
+  return found
+}
+
+/**
+ * Shell commands that send the signal to each of these processes, unless it has ended or its PID was reused.
+ *
+ * A killed service must get no chance to clean up, such as releasing a VIP. So all are stopped before the first is
+ * killed, and children are killed before their parents: when a parent dies, the kernel and systemd resume its children.
+ */
+export function signalAll(signal: 'KILL' | 'STOP' | 'CONT', processes: ProcessIdentity[]): string {
+  const ordered = signal === 'KILL' ? processes.toSorted(youngestFirst) : processes
+  return `same=
+for entry in ${ordered.map(({ pid, startTime }) => `${pid}:${startTime}`).join(' ')}; do
+  stat=$(cat /proc/\${entry%:*}/stat 2>/dev/null) || continue
+  set -- \${stat##*) }
+  if [ "\${20}" = "\${entry#*:}" ]; then same="$same \${entry%:*}"; fi
+done
+${signal === 'KILL' ? '[ -z "$same" ] || kill -STOP $same 2>/dev/null\n' : ''}[ -z "$same" ] || kill -${signal} $same 2>/dev/null || for pid in $same; do
+  kill -${signal} $pid 2>/dev/null || [ ! -e /proc/$pid ] || exit 1
+done`
+}
+
+function youngestFirst(a: ProcessIdentity, b: ProcessIdentity): number {
+  return Number(b.startTime) - Number(a.startTime) || b.pid - a.pid
+}

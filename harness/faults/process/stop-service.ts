@@ -1,0 +1,148 @@
+// Stops a service gracefully, as an administrator would. Unlike after a crash, systemd does not restart it.
+import { quote } from '../../access.ts'
+import { nameOf, type NodeLike } from '../../cluster.ts'
+import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { message } from '../../message.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
+import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
+import { asRoot, proofOf, serviceMs, serviceWithin, unlessOff } from '../on-node.ts'
+import { processesOf } from './processes.ts'
+
+interface StopService {
+  unit: string
+  /** The scenario tests whether the product starts the service by itself. */
+  untilStarted?: true
+  /** found on the node before: the active units that stop with it */
+  dependents?: string[]
+}
+
+interface UnitState {
+  id: string
+  state: string
+  controlGroup: string
+  canStart: boolean
+  /** the units to which systemd passes a stop on */
+  stops: string[]
+}
+
+/** systemd passes a stop along these dependencies, but not a start (systemd.unit(5)). */
+const stopsAlong = ['RequiredBy', 'RequisiteOf', 'BoundBy', 'ConsistsOf', 'PropagatesStopTo']
+
+/** Stops an active systemd unit gracefully, such as `consul` or `z.service`. Healing starts it again. */
+export function stopService(
+  node: NodeLike,
+  unit: string,
+  options: Pick<StopService, 'untilStarted'> = {},
+): Fault<StopService> {
+  return {
+    kind: 'stop-service',
+    node: nameOf(node),
+    parameters: { unit, ...options },
+    title: message('fault.stop-service', 'stop {service} on {node}', { service: unit, node: nameOf(node) }),
+  }
+}
+
+export const stopServiceKind: FaultKind<StopService> = {
+  name: 'stop-service',
+  what: 'Stops a service on a node gracefully (systemctl stop).',
+  details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
+  effect: () => 'hurt',
+  needs: ['root-shell'],
+
+  async prepare({ unit, ...options }, node, context) {
+    const named = await inspect(unit, node, context)
+    if (named.state !== 'active') throw new Error(`${unit} on ${node} is ${named.state}, so it cannot be stopped`)
+    const others = await stoppedWith(named, node, context)
+    // Throws if Haywire's connection to the node depends on one of the units.
+    for (const { id, controlGroup } of [named, ...others.filter(other => other.controlGroup !== '')])
+      await processesOf({ names: [id], unit: { id, controlGroup, enabled: true } }, node, context)
+    const dependents = others.filter(({ canStart }) => canStart).map(({ id }) => id)
+    return { unit: named.id, ...options, ...(dependents.length > 0 && { dependents }) }
+  },
+
+  async inject(parameters, node, context) {
+    const { unit } = parameters
+    const { lease, deadlineMs } = context
+    await asRoot(node, arm({ lease, undo: startAll(parameters), afterMs: deadlineMs }), context)
+    context.armed(`the node starts ${unit} automatically after ${deadlineMs} ms`)
+    await asRoot(node, `${onlyIfArmed(lease)}\nsystemctl stop --no-block ${quote(unit)}`, context)
+  },
+
+  prove: ({ unit }, node, context) => untilTheyAre(['inactive', 'failed'], [unit], node, context),
+
+  async inForce({ unit, untilStarted }, node, context) {
+    const { state } = await inspect(unit, node, context)
+    if (untilStarted) return { proven: true, evidence: `${unit} is ${state}: the product may start it` }
+    return ['inactive', 'failed'].includes(state)
+      ? { proven: true, evidence: `${unit} is ${state}` }
+      : { proven: false, why: `something else started ${unit}: it is ${state}` }
+  },
+
+  async heal(parameters, node, context) {
+    await unlessOff(node, context, () =>
+      asRoot(node, `${startAll(parameters)} || exit 1\n${disarm(context.lease)}`, {
+        ...context,
+        lastsMs: serviceMs,
+      }),
+    )
+  },
+
+  async proveHealed(parameters, node, context) {
+    const early = await proofIfOffOrArmed(node, context)
+    if (early) return early
+    return untilTheyAre(['active'], unitsOf(parameters), node, context)
+  },
+
+  undo: (parameters, node, lease) =>
+    `as root on ${node}: systemctl start ${unitsOf(parameters).join(' ')}; ${disarmByHand(lease)}`,
+}
+
+/** The active units that stop if this one does, directly or through others. */
+async function stoppedWith(first: UnitState, node: string, context: FaultContext): Promise<UnitState[]> {
+  const names = new Set(first.stops)
+  const found: UnitState[] = []
+  for (const name of names) {
+    const unit = await inspect(name, node, context)
+    if (unit.id !== first.id && ['active', 'reloading'].includes(unit.state)) found.push(unit)
+    for (const further of unit.stops) names.add(further)
+  }
+  return found
+}
+
+function unitsOf({ unit, dependents = [] }: StopService): string[] {
+  return [unit, ...dependents]
+}
+
+function startAll(parameters: StopService): string {
+  return `systemctl start ${unitsOf(parameters).map(quote).join(' ')}`
+}
+
+function untilTheyAre(states: string[], units: string[], node: string, context: FaultContext): Promise<Proof> {
+  const observe = async (): Promise<PollResult<undefined>> => {
+    const seen: string[] = []
+    for (const unit of units) seen.push((await inspect(unit, node, context)).state)
+    const observed = units.map((unit, index) => `${unit} is ${seen[index]}`).join(', ')
+    return { value: undefined, satisfied: seen.every(state => states.includes(state)), observed }
+  }
+  const expected = units.map(unit => `${unit} is ${states[0]}`).join(', ')
+  return proofOf(eventually(expected, observe, { within: serviceWithin, every: '50ms', signal: context.signal }))
+}
+
+async function inspect(unit: string, node: string, context: FaultContext): Promise<UnitState> {
+  const asked = ['Id', 'ActiveState', 'ControlGroup', 'CanStart', ...stopsAlong].map(key => `-p ${key}`).join(' ')
+  const shown = await asRoot(node, `systemctl show ${asked} -- ${quote(unit)}`, context)
+  const property = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(shown)?.[1] ?? ''
+  return {
+    id: property('Id'),
+    state: property('ActiveState'),
+    controlGroup: property('ControlGroup'),
+    canStart: property('CanStart') !== 'no',
+    // In a list, systemctl quotes a name that has a backslash.
+    stops: stopsAlong.flatMap(
+      key =>
+        property(key)
+          .replaceAll('\\\\', '\\')
+          .match(/[^\s"]+/g) ?? [],
+    ),
+  }
+}

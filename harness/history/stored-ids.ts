@@ -1,0 +1,108 @@
+// Stored files, JSON output and the library's values keep the id with which a thing was first released. People read and
+// write its plain id. This table is the only place that knows both; a new id needs no entry.
+
+/** Stored id → plain id. A guarantee has the id of its check. */
+const plainIds = {
+  system: { described: 'generic' },
+  scenario: {
+    'any/loss-of-the-holder': 'any/primary-power-loss',
+    'any/loss-of-another-node': 'any/standby-power-loss',
+    'any/loss-of-all': 'any/cluster-power-loss',
+    'any/cut-from-the-others': 'any/primary-partitioned',
+    'any/isolation-of-the-holder': 'any/primary-isolated',
+    'any/kills-of-the-holder': 'any/primary-services-killed',
+    'any/hangs-of-the-holder': 'any/primary-services-hung',
+    'any/stop-of-the-holder': 'any/primary-graceful-stop',
+    'any/losses-in-a-row': 'any/repeated-power-loss',
+    'any/isolations-in-a-row': 'any/repeated-isolation',
+    'any/isolation-after-a-loss': 'any/isolation-after-rejoin',
+    'any/loss-during-an-upgrade': 'any/power-loss-during-upgrade',
+    'any/late-return': 'any/late-rejoin',
+    'any/blips': 'any/link-flaps',
+    'any/greedy-neighbour': 'any/noisy-neighbour',
+    'any/name-server': 'any/dns-failure',
+    'any/target-faults': 'any/custom-faults',
+    'ssm/blips': 'ssm/link-flaps',
+    'ssm/all-networks-cuts': 'ssm/all-networks-partitions',
+    'ssm/heartbeat-cuts': 'ssm/heartbeat-partitions',
+    'ssm/public-cuts': 'ssm/public-partitions',
+    'ssm/cut-from-each-other': 'ssm/servers-partitioned',
+    'ssm/handover-with-clocks-off': 'ssm/switchover-with-clock-skew',
+    'ssm/handovers-in-a-row': 'ssm/switchovers-in-a-row',
+    'ssm/ten-handovers': 'ssm/ten-switchovers',
+    'ssm/power-loss-after-a-handover': 'ssm/power-loss-after-a-switchover',
+    'ssm/clock-off': 'ssm/clock-skew',
+    'zstack/blips': 'zstack/link-flaps',
+    'zstack/half-a-link': 'zstack/one-way-partition',
+    'expressway/blips': 'expressway/link-flaps',
+    'expressway/half-a-link': 'expressway/one-way-partition',
+    'expressway/peers-far-apart': 'expressway/peer-latency',
+    'expressway/unfit-machines': 'expressway/incompatible-peers',
+  },
+  check: {
+    'one-holder-at-a-time': 'no-split-brain',
+    'one-active-at-a-time': 'no-split-brain',
+    'one-management-vm-at-a-time': 'no-split-brain',
+    'no-acknowledged-record-lost': 'no-data-loss',
+    'no-acknowledged-account-lost': 'no-data-loss',
+    'no-acknowledged-zone-lost': 'no-data-loss',
+    'no-acknowledged-setting-lost': 'no-data-loss',
+    'minority-holds-nothing': 'no-primary-without-quorum',
+    'service-is-held': 'primary-takes-over',
+    'service-stays': 'no-needless-failover',
+    'gives-up-before-takeover': 'demotion-before-takeover',
+    'outage-shorter-than-bound': 'outage-within-limit',
+    'writes-stall-shorter-than-bound': 'write-stall-within-limit',
+    'recovery-interrupts-nobody': 'no-recovery-outage',
+    'planned-work-interrupts-nobody': 'no-maintenance-outage',
+    'reads-see-no-gap': 'no-read-outage',
+    'no-read-refused-in-service': 'no-sporadic-read-errors',
+    'no-write-refused-in-service': 'no-sporadic-write-errors',
+    'logs-tell-no-bad-news': 'no-log-errors',
+    'nothing-left-behind': 'no-leaked-state',
+    'lost-nodes-are-told': 'lost-nodes-reported',
+    'views-agree': 'consistent-status',
+    'one-start-for-each-fault': 'no-needless-restarts',
+    'last-failover-is-like-the-first': 'no-failover-degradation',
+    'named-checks-hold': 'gui-and-cli-checks',
+    'named-checks-hold-during-faults': 'gui-and-cli-checks-during-faults',
+    'shows-the-same-as-before': 'same-output-after-recovery',
+    'what-runs-answers': 'service-responds',
+    'alarms-come-once': 'no-spurious-alarms',
+    'running-calls-go-on': 'no-dropped-calls',
+    'calls-go-on-or-are-released': 'no-stuck-calls',
+  },
+  fault: {
+    'less-processor': 'throttle-cpu',
+    'less-memory': 'limit-memory',
+    blips: 'flap-links',
+    'name-server': 'break-dns',
+    'unheard-node': 'drop-from-peer',
+    'second-family': 'add-ipv6-address',
+    'former-version': 'restore-version',
+    certified: 'replace-certificate',
+    clustered: 'change-clustering',
+    mapped: 'map-address',
+    configured: 'import-config',
+    'by-hand': 'save-platform-state',
+  },
+  tolerance: {
+    'nobody-may-serve': 'no-eligible-primary',
+    'time-to-give-up': 'demotion-delay',
+    'changing-facts': 'volatile-values',
+    'late-during-audits': 'late-during-collection',
+  },
+}
+
+export type IdKind = keyof typeof plainIds
+
+/** The id that people see. It accepts both forms. */
+export function displayId(kind: IdKind, id: string): string {
+  const table: Record<string, string> = plainIds[kind]
+  return (Object.hasOwn(table, id) && table[id]) || id
+}
+
+/** The id that files hold. It accepts both forms. */
+export function storedId(kind: Exclude<IdKind, 'check'>, id: string): string {
+  return Object.entries(plainIds[kind]).find(([, plain]) => plain === id)?.[0] ?? id
+}

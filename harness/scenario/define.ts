@@ -1,0 +1,65 @@
+// How a scenario for any cluster is written: `scenario(options, body)`.
+import type { Check } from '../check.ts'
+import type { Cluster, ClusterNode } from '../cluster.ts'
+import type { Scenario } from './scenario.ts'
+import type { Disruption } from './disruption.ts'
+import type { SystemName } from '../target/system-name.ts'
+import type { ScenarioContext } from './context.ts'
+
+/** The first argument of `scenario()`: its title, what it needs, and what it does to the cluster. */
+export interface ScenarioOptions {
+  /** What the scenario shows, in one sentence. */
+  title: string
+  /** What the target must offer, such as `power` or `root-shell`. Without it the scenario is skipped. */
+  needs?: Scenario['needs']
+  /** What the scenario does to the cluster. It selects the standard checks. Default: the primary loses power. */
+  disruption?: Disruption
+  /** More checks, in addition to the standard ones: your own from `defineCheck()`, or Haywire's by id. */
+  checks?: (Check | string)[]
+  /** The systems that it runs on; `described` is a generic cluster. Default: all. */
+  systems?: SystemName[]
+  /** Default: `any/` and the name of the file without its extension. No other id is accepted. */
+  id?: `any/${string}`
+}
+
+/** What `scenario()` returns, and a scenario file exports as its default. */
+export interface ScenarioDefinition {
+  options: ScenarioOptions
+  body(t: ScenarioContext): Promise<void>
+}
+
+/**
+ * Defines a scenario that runs on any cluster. Haywire first calls `body` for a dry run, in which nothing is injected
+ * or awaited. If the body has side effects of its own, skip them while `t.dryRun` is true.
+ *
+ * @example
+ * export default scenario({ title: 'A standby takes over', needs: ['power'] }, async t => {
+ *   const primary = await t.primary()
+ *   await using fault = await t.cluster.inject(powerOff(primary))
+ *   await t.expectServed(othersThan(primary, t.cluster))
+ *   await fault.heal()
+ *   await t.expectHealthy()
+ * })
+ */
+export function scenario(options: ScenarioOptions, body: ScenarioDefinition['body']): ScenarioDefinition {
+  return { options, body }
+}
+
+/** All nodes except this one, witnesses last. Throws if it is not a node of the cluster, or if there is no other. */
+export function othersThan(node: ClusterNode, cluster: Pick<Cluster, 'nodes'>): [ClusterNode, ...ClusterNode[]] {
+  // A scenario file is run without a type check, so the arguments may be anything.
+  const nodes = cluster?.nodes
+  if (!nodes) throw new TypeError('othersThan() needs the cluster too: othersThan(node, t.cluster)')
+  if (node instanceof Promise)
+    throw new TypeError('othersThan() was given a promise. Add `await`: othersThan(await t.primary(), t.cluster)')
+  if (!nodes.some(({ name }) => name === node?.name))
+    throw new TypeError(
+      `othersThan() takes a node of the cluster, but was given ${JSON.stringify(node)}. ` +
+        'Use `await t.primary()` or `t.cluster.node(name)`.',
+    )
+  const [first, ...more] = nodes
+    .filter(({ name }) => name !== node.name)
+    .toSorted((a, b) => Number(a.role === 'witness') - Number(b.role === 'witness'))
+  if (!first) throw new Error(`${node} is the only node of its cluster`)
+  return [first, ...more]
+}

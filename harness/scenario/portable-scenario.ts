@@ -1,0 +1,35 @@
+// The form in which a scenario for any cluster is given to each system.
+import { withDefaults, type DisruptionFacts } from './disruption.ts'
+import type { Scenario } from './scenario.ts'
+import type { ScenarioDefinition } from './define.ts'
+import { withReleasedNames } from './released-names.ts'
+import { contextOf, type ClusterDriver } from './context.ts'
+
+/** A definition with its defaults filled in, from which each system makes a scenario of its own. */
+export interface PortableScenario extends Pick<Scenario, 'title' | 'needs'> {
+  id: `any/${string}`
+  facts: DisruptionFacts
+  /** The ids of the checks that it adds to the standard ones. */
+  checks: string[]
+  body(driver: ClusterDriver): Promise<void>
+}
+
+export function portableOf(definition: ScenarioDefinition, id: PortableScenario['id']): PortableScenario {
+  const { title, needs = [], disruption = {}, checks = [] } = definition.options
+  return {
+    id,
+    title,
+    needs,
+    facts: withDefaults(disruption),
+    checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
+    body: driver =>
+      definition.body(
+        withReleasedNames({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) }),
+      ),
+  }
+}
+
+/** Only a scenario that needs `wipe` requires `--destroy` on a real cluster. */
+function refuseWipe(): never {
+  throw new Error("t.wipeNode() deletes data, so the scenario has to declare it: add `needs: ['wipe']`")
+}

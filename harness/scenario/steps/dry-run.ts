@@ -1,0 +1,92 @@
+// Runs a scenario as a dry run: it reports each step and fault, and touches no cluster.
+import type { Duration } from '../../time/duration.ts'
+import { nodesBrokenBy, type Fault, type FaultKind } from '../../fault.ts'
+import type { InjectOptions, Lease } from '../../leases/lease.ts'
+import type { Target } from '../../target/target.ts'
+import { Story, type Expectation, type Stage } from './story.ts'
+
+/** One thing that a scenario would do. */
+export type DryRunEvent =
+  | { does: 'stage'; stage: Stage }
+  | { does: 'step'; title: string; for?: Duration }
+  | { does: 'measure'; probe: string; node: string }
+  | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'check' | 'expected' | 'rows' | 'within' | 'for'>)
+  | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
+  | { does: 'heal'; fault: Fault }
+  | { does: 'hold'; length: Duration; until?: 'failover' }
+
+type EmitEvent = (event: DryRunEvent) => void
+
+export class RehearsedStory extends Story {
+  override readonly dryRun = true
+  readonly #emit: EmitEvent
+
+  constructor(scenario: string, emit: EmitEvent) {
+    super({ scenario, history: undefined as never, evidenceDir: '', signal: new AbortController().signal, without: [] })
+    this.#emit = emit
+  }
+
+  override stage(stage: Stage): void {
+    this.#emit({ does: 'stage', stage })
+  }
+
+  override async step<T>(title: string, body: () => Promise<T>): Promise<T> {
+    this.#emit({ does: 'step', title })
+    return body()
+  }
+
+  override async pause(title: string, length: Duration): Promise<void> {
+    this.#emit({ does: 'step', title, for: length })
+  }
+
+  override async measure(probe: string, node: string): Promise<void> {
+    this.#emit({ does: 'measure', probe, node })
+  }
+
+  override async expect<T>(
+    title: string,
+    { check, expected, within, for: length, rows }: Expectation<T>,
+  ): Promise<undefined> {
+    this.#emit({ does: 'expect', title, check, expected, within, for: length, rows })
+    return undefined
+  }
+}
+
+export class RehearsedLeases {
+  readonly #kinds: Readonly<Record<string, FaultKind>>
+  readonly #target: Target
+  readonly #emit: EmitEvent
+  readonly #inForce = new Set<Fault>()
+  /** the largest set of nodes that were broken at the same time */
+  mostAtOnce: readonly string[] = []
+
+  constructor(kinds: Readonly<Record<string, FaultKind>>, target: Target, emit: EmitEvent) {
+    this.#kinds = kinds
+    this.#target = target
+    this.#emit = emit
+  }
+
+  async inject(fault: Fault, { atOnce }: InjectOptions = {}): Promise<Lease> {
+    const emit = this.#emit
+    const undo = this.#kinds[fault.kind]?.undo(fault.parameters, fault.node, 'LEASE', this.#target) ?? 'unknown fault'
+    this.#inForce.add(fault)
+    const broken = nodesBrokenBy([...this.#inForce], this.#kinds)
+    if (broken.length > this.mostAtOnce.length) this.mostAtOnce = broken
+    emit({ does: 'fault', fault, by: this.#kinds[fault.kind]?.by?.(fault.parameters, fault.node), undo, atOnce })
+    let healed = false
+    const heal = async (): Promise<void> => {
+      if (!healed) emit({ does: 'heal', fault })
+      healed = true
+      this.#inForce.delete(fault)
+    }
+    return {
+      id: 'LEASE',
+      fault,
+      said: '',
+      saidAtHeal: '',
+      heal,
+      [Symbol.asyncDispose]: heal,
+      hold: async (length, _, options) => emit({ does: 'hold', length, ...options }),
+    }
+  }
+}

@@ -1,0 +1,74 @@
+// Saves the evidence files of one scenario, within size limits that keep a long series of runs small.
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Evidence, Outcome } from '../../history/history.ts'
+import type { Note } from './notes.ts'
+
+/** If a step takes more notes than this, only the last ones are kept. */
+const mostNotes = 8
+/** The size budget for a scenario's notes. Screenshots of passed steps are the first to be dropped. */
+const notesBytes = 6_000_000
+const passedPicturesBytes = 2_000_000
+
+interface File {
+  title: string
+  content: string | Uint8Array
+  contentType: string
+  ending: string
+}
+
+export class EvidenceFolder {
+  readonly #folder: string
+  readonly #name: string
+  #files = 0
+  #notesBytes = 0
+
+  constructor(folder: string, scenario: string) {
+    this.#name = slug(scenario)
+    this.#folder = join(folder, this.#name)
+  }
+
+  /** Saves one file. `called` goes into the file name, where secrets cannot be redacted. */
+  keep(step: number, called: string, { title, content, contentType, ending }: File): Evidence {
+    mkdirSync(this.#folder, { recursive: true })
+    this.#files += 1
+    const unique = `${Date.now().toString(36)}-${this.#files}`
+    const name = `${String(step).padStart(2, '0')}-${slug(called)}-${unique}.${ending}`
+    writeFileSync(join(this.#folder, name), content)
+    return { title, path: join('evidence', this.#name, name), contentType }
+  }
+
+  /** Saves a step's notes. Screenshots are included if the step did not pass, or if it read only web pages. */
+  async keepNotes(step: number, called: string, notes: Note[], outcome: Outcome): Promise<Evidence[]> {
+    const last = notes.slice(-mostNotes)
+    const isPictured = outcome !== 'pass' || last.every(({ picture }) => picture)
+    // In turn, because they share one browser and each has a timeout.
+    const pictures: (Uint8Array | undefined)[] = []
+    for (const { picture } of isPictured ? last : []) pictures.push(await picture?.())
+    return last.flatMap(({ title, text }, index) => {
+      const files = [
+        { title, content: Buffer.from(text()), contentType: 'text/plain', ending: 'txt', most: notesBytes },
+        {
+          title,
+          content: pictures[index],
+          contentType: 'image/png',
+          ending: 'png',
+          most: outcome === 'pass' ? passedPicturesBytes : notesBytes,
+        },
+      ]
+      return files.flatMap(({ content, most, ...file }) => {
+        if (!content || this.#notesBytes + content.length > most) return []
+        this.#notesBytes += content.length
+        return [this.keep(step, called, { ...file, content })]
+      })
+    })
+  }
+}
+
+function slug(text: string): string {
+  return text
+    .toLowerCase()
+    .replaceAll(/[^a-z0-9]+/g, '-')
+    .replaceAll(/^-|-$/g, '')
+    .slice(0, 60)
+}

@@ -1,0 +1,224 @@
+// Runs the steps and assertions of a scenario, and records each in the history with its evidence.
+import { setTimeout as pause } from 'node:timers/promises'
+import { textOf } from '../../text/error-text.ts'
+import { milliseconds, type Duration } from '../../time/duration.ts'
+import { always, eventually, NotObserved, observeOnce, type PollResult } from '../../time/eventually.ts'
+import { EvidenceFolder } from './evidence-folder.ts'
+import type { Evidence, HistoryWriter, Outcome, StepEvent } from '../../history/history.ts'
+import { message, nested, type NestedText } from '../../message.ts'
+import { NoteTaker } from './notes.ts'
+
+export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
+
+export interface Expectation<T> {
+  /** the check that this assertion counts toward; a check's verdict is the worst outcome of its assertions */
+  check: string
+  /** the ids of the requirements that this assertion proves */
+  rows?: string[]
+  /** the readings that it depends on; if one is unavailable on this cluster, the step is reported as not checked */
+  needs?: string[]
+  /** why this cluster does not show it; the step is then reported as not checked */
+  unreadable?: string
+  /** the expected state in words, for the report */
+  expected: string
+  look(signal: AbortSignal): Promise<PollResult<T>>
+  /** passes as soon as the condition holds within this time */
+  within?: Duration
+  /** passes if the condition holds for this long; without `within` and `for`, it must hold now */
+  for?: Duration
+  every?: Duration
+  /** `look` has a side effect that later steps need, so it runs once even if the check is left out */
+  acts?: boolean
+  /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */
+  action?: StepEvent['action']
+  /** collects evidence after the last poll, whatever the outcome, instead of keeping what that poll read */
+  evidence?: (signal: AbortSignal) => Promise<Evidence[]>
+}
+
+/** A failed assertion. It is already recorded in the history. */
+export class ExpectationFailed extends Error {
+  override name = 'ExpectationFailed'
+}
+
+/** The `observed` text of an assertion that passed, with the time it took. */
+export function observedAfter(seen: NestedText, tookMs: number): string {
+  return message('reason.observed-after', '{seen} (after {number} ms)', { seen, number: Math.round(tookMs) })
+}
+
+/** Records the stages, steps and expectations of a scenario in the history, for the reports and the checks. */
+export class Story {
+  readonly signal: AbortSignal
+  /** True if the scenario is only being planned: nothing is injected, awaited or asserted. */
+  readonly dryRun: boolean = false
+  readonly #history: HistoryWriter
+  readonly #evidence: EvidenceFolder
+  readonly #scenario: string
+  readonly #without: ReadonlySet<string>
+  #stage: Stage = 'steady'
+  readonly #changed: ((signal: AbortSignal) => Promise<void>) | undefined
+  readonly #unchecked: (needs: string[]) => string | undefined
+  #steps = 0
+  #unsettled = new Set<string>()
+
+  constructor(options: {
+    scenario: string
+    history: HistoryWriter
+    evidenceDir: string
+    signal: AbortSignal
+    without: string[]
+    /** resolves when a probe sees a fact change */ changed?: (signal: AbortSignal) => Promise<void>
+    /** why one of these readings is unavailable on this cluster, if any is */
+    unwatched?: (needs: string[]) => string | undefined
+  }) {
+    this.#scenario = options.scenario
+    this.#history = options.history
+    this.#evidence = new EvidenceFolder(options.evidenceDir, options.scenario)
+    this.#without = new Set(options.without)
+    this.signal = options.signal
+    this.#changed = options.changed
+    this.#unchecked = options.unwatched ?? (() => undefined)
+  }
+
+  /** The titles of assertions that have not finished. If any remain at the end, the scenario forgot an `await`. */
+  get unsettled(): string[] {
+    return [...this.#unsettled]
+  }
+
+  /** Sets the stage under which the following steps are recorded. */
+  stage(stage: Stage): void {
+    this.#stage = stage
+  }
+
+  /** Runs `body` as a step, and records when it began and ended. */
+  async step<T>(title: string, body: () => Promise<T>): Promise<T> {
+    const step = this.#next()
+    const common = { type: 'step' as const, step, title, stage: this.#stage }
+    this.#history.append({ ...common, phase: 'begin' })
+    using taker = new NoteTaker()
+    try {
+      const result = await taker.during(body)
+      const evidence = await this.#keepNotes(common, taker, 'pass')
+      this.#history.append({ ...common, phase: 'end', evidence })
+      return result
+    } catch (error) {
+      const evidence = await this.#keepNotes(common, taker, 'unknown')
+      this.#history.append({ ...common, phase: 'end', outcome: 'unknown', observed: textOf(error), evidence })
+      throw error
+    }
+  }
+
+  /** A step that only lets time pass. The plan counts it as a fixed wait. */
+  pause(title: string, length: Duration): Promise<void> {
+    return this.step(title, () => pause(milliseconds(length), undefined, { signal: this.signal }))
+  }
+
+  /** Takes one measurement on a node, and records it or its error as a sample of `probe` for the checks. */
+  async measure(probe: string, node: string, observe: () => Promise<unknown>): Promise<void> {
+    try {
+      this.#history.append({ type: 'sample', probe, node, value: await observe() })
+    } catch (error) {
+      this.#history.append({ type: 'sample', probe, node, error: textOf(error) })
+      throw error
+    }
+  }
+
+  /**
+   * Asserts a condition, and records what was expected and observed. Rejects with `ExpectationFailed` if it does not
+   * hold. If its check is left out or a reading is unavailable, it records that and asserts nothing.
+   */
+  async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
+    const { check, expected, rows, within, for: duration, needs = [], action } = expectation
+    const step = this.#next()
+    const common = {
+      type: 'step' as const,
+      step,
+      title,
+      stage: this.#stage,
+      check,
+      expected,
+      ...(rows ? { rows } : {}),
+      ...(within ? { within } : {}),
+      ...(duration ? { for: duration } : {}),
+      ...(action && { action }),
+    }
+    const takenOut = this.#without.has(check)
+    const unwatched = takenOut ? undefined : (expectation.unreadable ?? this.#unchecked(needs))
+    if (takenOut || unwatched !== undefined) {
+      if (action) this.#history.append({ type: 'step', step, phase: 'begin', title, stage: this.#stage, action })
+      if (expectation.acts) await expectation.look(this.signal).catch(() => undefined)
+      this.#history.append({
+        type: 'step',
+        step,
+        phase: 'end',
+        title: takenOut
+          ? message('step.taken-out', '{step} (not checked: {check} is left out)', { step: nested(title), check })
+          : message('step.not-checked', '{step} (not checked)', { step: nested(title) }),
+        stage: this.#stage,
+        ...(unwatched === undefined ? {} : { check, unwatched }),
+      })
+      return undefined
+    }
+    this.#history.append({ ...common, phase: 'begin' })
+    this.#unsettled.add(title)
+    using taker = new NoteTaker()
+    const observe = (signal: AbortSignal): Promise<PollResult<T>> => taker.during(() => expectation.look(signal))
+    const end = async (outcome: Outcome, observed: string, wait?: NotObserved): Promise<void> => {
+      const seenLast = wait?.observations.at(-1)?.observed
+      const evidence = await (expectation.evidence?.(this.signal) ?? this.#keepNotes(common, taker, outcome))
+      this.#history.append({
+        ...common,
+        phase: 'end',
+        outcome,
+        observed,
+        ...(seenLast === undefined ? {} : { seenLast }),
+        ...(wait?.unseen ? { unseen: true } : {}),
+        evidence,
+      })
+      this.#unsettled.delete(title)
+    }
+    try {
+      const found = await this.#wait(title, { ...expectation, look: observe })
+      await end('pass', observedAfter(nested(found.observed), found.tookMs))
+      return found.value
+    } catch (error) {
+      const failed = error instanceof NotObserved && !error.blind
+      await end(failed ? 'fail' : 'unknown', textOf(error), error instanceof NotObserved ? error : undefined)
+      throw failed ? new ExpectationFailed(`${title}: expected ${expected}; ${error.message}`, { cause: error }) : error
+    }
+  }
+
+  /** Saves a text file as evidence, named after `title`. */
+  keepText(title: string, text: string): Evidence {
+    return this.keep(title, text, 'text/plain', 'txt')
+  }
+
+  keep(title: string, content: string | Uint8Array, contentType: string, ending: string): Evidence {
+    return this.#evidence.keep(this.#steps, title, { title, content, contentType, ending })
+  }
+
+  #keepNotes(
+    { step, title }: { step: string; title: string },
+    taker: NoteTaker,
+    outcome: Outcome,
+  ): Promise<Evidence[]> {
+    // Skip screenshots when the run is aborted, so that they do not delay the cleanup.
+    const notes = this.signal.aborted ? taker.notes.map(({ title, text }) => ({ title, text })) : taker.notes
+    return this.#evidence.keepNotes(Number(step.split('#').at(-1)), title, notes, outcome)
+  }
+
+  async #wait<T>(
+    title: string,
+    { look: observe, within, for: duration, every }: Expectation<T>,
+  ): Promise<{ value: T; tookMs: number; observed: string }> {
+    const options = { signal: this.signal, ...(every ? { every } : {}) }
+    if (duration) return always(title, observe, { ...options, for: duration })
+    return within
+      ? eventually(title, observe, { ...options, within, ...(this.#changed ? { changed: this.#changed } : {}) })
+      : observeOnce(title, observe, this.signal)
+  }
+
+  #next(): string {
+    this.#steps += 1
+    return `${this.#scenario}#${this.#steps}`
+  }
+}

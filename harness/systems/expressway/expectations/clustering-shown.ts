@@ -1,0 +1,334 @@
+// Assertions about the cluster as its peers show it: the primary, the connected peers, and what System > Clustering
+// displays and rejects.
+import type { ClusterNode } from '../../../cluster.ts'
+import { listed, message, nested } from '../../../message.ts'
+import type { ExpectOptions } from '../../shared/expectations.ts'
+import { chosen, type BySome, type Expressway, type Nodes, type ExpectedSurface } from './expectations.ts'
+import { documentedFields, modeField, primaryField } from '../access/clustering-fields.ts'
+import type { ClusteringFields } from '../faults/change-clustering.ts'
+import { inTouchBy, nodeAt } from '../peers.ts'
+import { primaryNumber } from '../access/settings.ts'
+import { peersByRest, xmlAt } from '../access/wire.ts'
+
+const seventh = 'Peer 7 address'
+
+/** Expects each of `nodes` to show `primary` as the configuration primary, in the console, web UI and XML. */
+export async function expectPrimary(
+  expressway: Expressway,
+  nodes: Nodes,
+  primary: ClusterNode,
+  options: ExpectOptions,
+): Promise<void> {
+  const { cluster, console, timeouts } = expressway
+  const wanted = await expressway.numberOf(primary)
+  await expressway.bySurface(nodes, {
+    title: node =>
+      message('step.calls-configuration-primary', '{node} shows {other} as the configuration primary', {
+        node,
+        other: primary,
+      }),
+    check: 'configuration-follows-the-primary',
+    expected: `peer ${wanted}`,
+    within: timeouts.copy,
+    ...options,
+    surfaces: {
+      console: [
+        'cluster-settings',
+        async (node, signal) => primaryNumber(await console.settings(node, 'Alternates', signal)),
+      ],
+      page: [
+        'clustering-page',
+        async (node, signal) =>
+          Number((await expressway.pagesOf(node).clusteringFields([primaryField], signal))[primaryField]),
+      ],
+      XML: [
+        'cluster-settings-by-xml',
+        async (node, signal) => {
+          const xml = await xmlAt('/Configuration/Alternates', node, cluster.target, signal)
+          return Number(/<Configuration(?:Primary|Master)\b[^>]*>\s*"?(\d)/i.exec(xml)?.[1])
+        },
+      ],
+    },
+    judge: number => ({ satisfied: number === wanted, observed: `peer ${number}` }),
+  })
+}
+
+/** Expects each of `nodes` to be connected to all the others in the console and web UI, with the database active. */
+export async function expectGreen(
+  expressway: Expressway,
+  nodes: readonly ClusterNode[],
+  options: ExpectOptions = {},
+): Promise<void> {
+  const { cluster, console, timeouts } = expressway
+  await expressway.bySurface(nodes, {
+    title: node => message('step.in-touch-with-every-peer', '{node} is connected to every peer', { node }),
+    check: 'configuration-follows-the-primary',
+    expected: message('reason.peers-all-of-them-active', '{number} peers, all active', {
+      number: nodes.length,
+    }),
+    within: timeouts.healthy,
+    ...options,
+    surfaces: {
+      console: [
+        'peers-by-console',
+        async (node, signal) => ({
+          peers: inTouchBy(await console.peers(node, signal), node.name, cluster.target),
+          database: 'Active',
+        }),
+      ],
+      page: [
+        'clustering-page',
+        async (node, signal) => {
+          const { peers, database } = await expressway.pagesOf(node).clustering(signal)
+          return { peers: inTouchBy(peers, node.name, cluster.target), database }
+        },
+      ],
+    },
+    judge: ({ peers, database }) => {
+      const said = Object.entries(peers).map(([peer, inTouch]) => `${peer} ${inTouch ? 'is' : 'is not'} connected`)
+      // A peer need not list itself.
+      return {
+        satisfied: said.length >= nodes.length - 1 && Object.values(peers).every(Boolean) && database === 'Active',
+        observed: `${said.join(', ')}; the database is ${database}`,
+      }
+    },
+  })
+}
+
+/** Expects none of `nodes` to show a lost peer as active, in the console and web UI or only in those named in `by`. */
+export async function expectOutOfTouch(
+  expressway: Expressway,
+  nodes: Nodes,
+  lost: readonly ClusterNode[],
+  { by, ...options }: ExpectOptions & BySome,
+): Promise<void> {
+  const { cluster, console, timeouts } = expressway
+  await expressway.bySurface(nodes, {
+    title: node =>
+      message('step.out-of-touch', '{node} has lost contact with {others}', {
+        node,
+        others: listed(lost),
+      }),
+    check: 'configuration-follows-the-primary',
+    expected: 'no lost peer is shown as active',
+    within: timeouts.silence,
+    ...options,
+    surfaces: chosen(
+      {
+        console: [
+          'peers-by-console',
+          async (node, signal) => inTouchBy(await console.peers(node, signal), node.name, cluster.target),
+        ],
+        page: [
+          'clustering-page',
+          async (node, signal) =>
+            inTouchBy((await expressway.pagesOf(node).clustering(signal)).peers, node.name, cluster.target),
+        ],
+      } satisfies Record<string, ExpectedSurface<Record<string, boolean>>>,
+      by,
+    ),
+    judge: peers => {
+      const shown = lost.filter(({ name }) => name in peers)
+      return {
+        satisfied: shown.length === lost.length && shown.every(({ name }) => !peers[name]),
+        observed:
+          shown.map(({ name }) => `${name} ${peers[name] ? 'is' : 'is not'} connected`).join(', ') ||
+          'they are not listed',
+      }
+    },
+  })
+}
+
+/** Expects the Clustering page of every peer to show this TLS verification mode. */
+export async function expectModeEverywhere(
+  expressway: Expressway,
+  mode: 'Permissive' | 'Enforce',
+  options: ExpectOptions,
+): Promise<void> {
+  await expressway.bySurface(expressway.cluster.nodes, {
+    title: node => message('step.has-tls-verification-mode', '{node} has TLS verification mode {mode}', { node, mode }),
+    check: 'configuration-follows-the-primary',
+    expected: mode,
+    within: expressway.timeouts.copy,
+    ...options,
+    surfaces: {
+      page: [
+        'clustering-page',
+        async (node, signal) => (await expressway.pagesOf(node).clusteringFields([modeField], signal))[modeField],
+      ],
+    },
+    judge: seen => ({ satisfied: seen === mode, observed: seen ?? 'no mode' }),
+  })
+}
+
+/** Expects the Clustering page of `node` to show a matching state beside `address`. */
+export async function expectState(
+  expressway: Expressway,
+  node: ClusterNode,
+  address: string,
+  state: RegExp,
+  options: ExpectOptions,
+): Promise<void> {
+  await expressway.story.expect(
+    message('step.what-says', 'the state of {other} as shown on {node}', { node, other: address }),
+    {
+      check: 'gui-as-documented',
+      needs: ['clustering-page'],
+      expected: state.source,
+      within: expressway.timeouts.healthy,
+      ...options,
+      every: '500ms',
+      look: async signal => {
+        const { peers } = await expressway.pagesOf(node).clustering(signal)
+        return matched(peers[address], state)
+      },
+    },
+  )
+}
+
+/** Expects the Clustering page of `node` to show a matching status for the certificate of `other`. */
+export async function expectCertificate(
+  expressway: Expressway,
+  node: ClusterNode,
+  other: ClusterNode,
+  judgement: RegExp,
+  options: ExpectOptions,
+): Promise<void> {
+  const { cluster, timeouts, story } = expressway
+  await story.expect(
+    message('step.what-says-of-certificate', 'the certificate status of {other} as shown on {node}', { node, other }),
+    {
+      check: 'gui-as-documented',
+      needs: ['clustering-page'],
+      expected: judgement.source,
+      within: timeouts.healthy,
+      ...options,
+      every: '500ms',
+      look: async signal => {
+        const { certificates } = await expressway.pagesOf(node).clustering(signal)
+        const address = Object.keys(certificates).find(each => nodeAt(each, cluster.target) === other.name)
+        return matched(certificates[address ?? ''], judgement)
+      },
+    },
+  )
+}
+
+function matched(seen: string | undefined, wanted: RegExp) {
+  return { value: seen, satisfied: wanted.test(seen ?? ''), observed: seen ?? 'nothing' }
+}
+
+/**
+ * Expects System > Clustering to have the documented fields, no seventh peer, and each peer's state and certificate.
+ */
+export async function expectClusteringPage(expressway: Expressway, node: ClusterNode): Promise<void> {
+  const { target } = expressway.cluster
+  const stateOf = (address: string): RegExp =>
+    nodeAt(address, target) === node.name ? /^This system/ : /^Active as \S+/
+  await expressway.story.expect(message('step.system-clustering', 'System > Clustering of {node}', { node }), {
+    check: 'gui-as-documented',
+    needs: ['clustering-page'],
+    expected: 'the documented fields, six peer fields, and a certificate status and state beside each listed peer',
+    rows: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-29'],
+    look: async signal => {
+      const page = await expressway.pagesOf(node).clusteringLayout(signal, [...documentedFields, seventh])
+      const wrong = [
+        ...documentedFields.filter(label => !page.labels.includes(label)).map(label => `no field ${label}`),
+        ...(page.labels.includes(seventh) ? ['a seventh peer'] : []),
+        ...(page.marksOwn ? [] : ['no † on per-peer settings']),
+        ...(Object.keys(page.peers).length > 0 ? [] : ['no peer']),
+        ...Object.entries(page.peers).flatMap(([address, state]) =>
+          stateOf(address).test(state) && page.certificates[address] ? [] : [`${address}: ${state}`],
+        ),
+      ]
+      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
+    },
+  })
+}
+
+/** Expects the same System > Clustering fields on all `nodes`: addresses and their order, primary, name and modes. */
+export async function expectSameFields(
+  expressway: Expressway,
+  nodes: readonly ClusterNode[],
+  options: ExpectOptions = {},
+): Promise<void> {
+  const { story, timeouts } = expressway
+  await story.expect(
+    message('step.same-clustering-fields', 'System > Clustering is the same on {count} peers', {
+      count: nodes.length,
+    }),
+    {
+      check: 'configuration-follows-the-primary',
+      needs: ['clustering-page'],
+      expected: `the same values on ${nodes.join(', ')}`,
+      within: timeouts.copy,
+      rows: ['EXP-26'],
+      ...options,
+      every: '500ms',
+      look: async signal => {
+        const pages = await Promise.all(
+          nodes.map(node => expressway.pagesOf(node).clusteringFields(documentedFields, signal)),
+        )
+        const [first = {}] = pages
+        const others = documentedFields.filter(label => pages.some(page => page[label] !== first[label]))
+        const said = others.map(label => `${label}: ${pages.map(page => page[label] || 'nothing').join(' and ')}`)
+        return { value: others, satisfied: others.length === 0, observed: said.join(', ') || 'the same values' }
+      },
+    },
+  )
+}
+
+/** Expects the REST API to list the same peer addresses as the console, in the same order. */
+export async function expectPeersByRest(expressway: Expressway, node: ClusterNode): Promise<void> {
+  const expected = await expressway.addresses(node)
+  await expressway.story.expect(
+    message('step.peers-that-rest-lists', 'the peers that the REST API of {node} lists', { node }),
+    {
+      check: 'console-as-documented',
+      needs: ['peers-by-rest'],
+      expected: expected.join(', '),
+      look: async signal => {
+        const found = await peersByRest(node, expressway.cluster.target, signal)
+        return { value: found, satisfied: found.join() === expected.join(), observed: found.join(', ') || 'none' }
+      },
+    },
+  )
+}
+
+/**
+ * Expects System > Clustering to reject these fields with a reason. Runs only on a twin: no document says that a real
+ * peer rejects them, and one that saves them changes the whole cluster.
+ */
+export async function expectNotSaved(
+  expressway: Expressway,
+  node: ClusterNode,
+  fields: ClusteringFields,
+  { what, rows }: { what: string; rows: string[] },
+): Promise<void> {
+  if (!expressway.cluster.target.twin) {
+    await expressway.story.step(`skipped on a real cluster, which might accept it: save ${what}`, async () => undefined)
+    return
+  }
+  const pages = expressway.pagesOf(node)
+  const labels = Object.keys(fields)
+  await expressway.story.expect(
+    message('step.cannot-be-saved', '{what} cannot be saved on {node}', { what: nested(what), node }),
+    {
+      check: 'gui-as-documented',
+      expected: 'the fields are unchanged, and the page gives a reason',
+      rows,
+      acts: true,
+      look: async signal => {
+        const before = await pages.clusteringFields(labels, signal)
+        const said = await pages.saveClustering(fields, signal)
+        const after = await pages.clusteringFields(labels, signal)
+        const kept = labels.every(label => after[label] === before[label])
+        if (!kept) await pages.saveClustering(before, signal)
+        return {
+          value: said,
+          satisfied: kept && said !== '',
+          observed: kept ? `not saved: ${said || 'no message'}` : 'it was saved',
+        }
+      },
+    },
+  )
+}

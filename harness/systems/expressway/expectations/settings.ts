@@ -1,0 +1,26 @@
+// Asserts the value of one setting on a peer's console.
+import { message } from '../../../message.ts'
+import type { ExpectOptions } from '../../shared/expectations.ts'
+import type { Expressway, Nodes } from './expectations.ts'
+
+/** Expects the setting at `path` to have `value` on each of `nodes`. */
+export function expectSetting(
+  expressway: Expressway,
+  nodes: Nodes,
+  path: string,
+  value: string,
+  { check = 'configuration-follows-the-primary', ...options }: ExpectOptions & { check?: string } = {},
+): Promise<void> {
+  const { console, timeouts } = expressway
+  return expressway.bySurface(nodes, {
+    title: node => message('step.setting-on-node', '{setting} on {node}', { setting: path, node }),
+    check,
+    expected: value,
+    within: timeouts.copy,
+    ...options,
+    surfaces: {
+      console: ['settings', async (node, signal) => (await console.settings(node, path, signal))[0]?.value ?? ''],
+    },
+    judge: seen => ({ satisfied: seen === value, observed: seen || 'none' }),
+  })
+}

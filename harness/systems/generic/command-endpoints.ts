@@ -1,0 +1,81 @@
+// Endpoints that are a command: the user's own client runs on this host once a second.
+import { runHere, sayEnded } from '../../host/commands.ts'
+import {
+  answerMs,
+  samplerFor,
+  replied,
+  wrongReply,
+  type Sampler,
+  type RequestOutcome,
+  type Recording,
+} from '../../probes/client.ts'
+import { shortly } from '../../probes/sampling.ts'
+import { everyPeriod } from '../../probes/schedule.ts'
+import { addressOf } from '../../target/target.ts'
+import type { SlowProbe } from '../contract/system.ts'
+import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
+import type { RepeatedCommand } from './sampler/commands.ts'
+import type { DescribedTarget } from './target.ts'
+import { displayed } from '../../text/displayed-text.ts'
+
+/** Each run starts processes on this host. */
+const everyMs = 1000
+
+export interface EndpointCommand extends CommandEndpoint {
+  name: string
+  node?: string
+  env: Record<string, string>
+}
+
+/** A command that names HAYWIRE_NODE or HAYWIRE_ADDRESS is one endpoint for each node. */
+export function commandsOf({ doors: endpoints, nodes }: Pick<DescribedTarget, 'doors' | 'nodes'>): EndpointCommand[] {
+  return Object.entries(endpoints).flatMap(([name, endpoint]): EndpointCommand[] => {
+    if ('url' in endpoint) return []
+    if (!isOnEachNode(endpoint)) return [{ ...endpoint, name, env: {} }]
+    return nodesWith(endpoint, nodes).map(node => ({
+      ...endpoint,
+      name,
+      node: node.name,
+      env: { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) },
+    }))
+  })
+}
+
+export function measuredEndpoints(target: DescribedTarget): RepeatedCommand[] {
+  return commandsOf(target).map(({ name, command, expect = '', env }) => ({
+    key: `endpoints.${name}`,
+    node: undefined,
+    command,
+    env,
+    answerIn: ({ code, stdout }) => String(code === 0 && shows(stdout, expect)),
+    limitMs: answerMs,
+  }))
+}
+
+/** They are slow probes because a process would inherit the raised priority of the others. */
+export function commandProbes(target: DescribedTarget): SlowProbe<DescribedTarget>[] {
+  return commandsOf(target).map(endpoint => ({
+    probe: `${endpoint.name}-command`,
+    ...(endpoint.node === undefined ? {} : { node: endpoint.node }),
+    awaited: true,
+    start: ({ looking: sampling }) => everyPeriod(everyMs, commandSampler(endpoint, target, sampling), sampling),
+  }))
+}
+
+export function commandSampler(
+  { name, node, command, expect = '', env }: EndpointCommand,
+  { onThisHost: { folder } }: Pick<DescribedTarget, 'onThisHost'>,
+  { signal, ...recording }: Recording & { signal?: AbortSignal },
+): Sampler {
+  const run = async (): Promise<RequestOutcome | undefined> => {
+    const ended = await runHere(command, { env, folder, limitMs: answerMs, ...(signal ? { signal } : {}) })
+    if (signal?.aborted) return undefined
+    if (ended.code !== 0) return { error: sayEnded(ended) }
+    return shows(ended.stdout, expect) ? replied : wrongReply('without the expected text')
+  }
+  return samplerFor(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)
+}
+
+function shows(printed: string, expected: string): boolean {
+  return [printed, displayed(printed)].some(text => text.includes(expected))
+}

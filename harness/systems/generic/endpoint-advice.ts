@@ -1,0 +1,53 @@
+// What to write in the target file if an endpoint fails in a way that its description may cause.
+import { notForwarded } from '../../access/ssh/openssh/forwarded-socket.ts'
+import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
+
+/** By the codes of Node and OpenSSL; the first that matches applies. */
+const byError: [code: RegExp, advice: string][] = [
+  [/ALERT_CERTIFICATE_REQUIRED/, `The server requires a client certificate: add ${clientCertificate()}`],
+  [
+    /ALERT_(?:UNKNOWN_CA|BAD_CERTIFICATE|CERTIFICATE_|UNSUPPORTED_CERTIFICATE)/,
+    "The server rejects the client's certificate: give `clientCertificate` one that is valid and signed by a CA it trusts",
+  ],
+  [/ALERT_HANDSHAKE_FAILURE/, `If the server requires a client certificate, add ${clientCertificate()}`],
+  [
+    /ALTNAME_INVALID|UNRECOGNIZED_NAME/,
+    "The server's certificate is for another name: add `serverName: NAME` with a name that is in it",
+  ],
+  [/CERT_HAS_EXPIRED|CERT_NOT_YET_VALID/, "The server's certificate is not valid now: renew it, or check the clocks"],
+  [
+    /DEPTH_ZERO_SELF_SIGNED/,
+    "The server's certificate is self-signed: save it, and add `ca: file:/path/to/certificate.pem`",
+  ],
+  [
+    /SELF_SIGNED|UNABLE_TO_(?:VERIFY|GET_ISSUER)/,
+    "The CA that signed the server's certificate is not trusted: add `ca: file:/path/to/ca.pem`, with any intermediate CAs",
+  ],
+  [/^EPROTO$|WRONG_VERSION_NUMBER/, 'The TLS handshake failed: if this port serves plain HTTP, write `http://`'],
+  [/^HPE_/, 'The answer is not HTTP: write `https://` or `tcp://`'],
+  [/^ERR_INVALID_CHAR$/, 'A value in `headers` has a line break or a character that is not ASCII'],
+]
+
+export function adviceOnError(error: string, { mustStayOpen, via }: Endpoint): string | undefined {
+  if (error === closedAtOnce && mustStayOpen) return 'A load balancer does that when it has no healthy backend'
+  const advice = byError.find(([code]) => code.test(error))?.[1]
+  if (advice !== undefined || !via) return advice
+  return error === notForwarded
+    ? `The jump host ${via.host} does not forward to it: see AllowTcpForwarding and PermitOpen in sshd_config`
+    : `It is probed from the jump host ${via.host}; to probe it from this host, add \`via: direct\``
+}
+
+export function adviceOnStatus(status: number, { http }: Endpoint): string | undefined {
+  if (status === 401 || status === 403)
+    return `Add or correct \`login: { user: NAME, password: env:VARIABLE }\` or \`headers\` (a password in the URL is not sent), or accept it with \`acceptStatus: [${status}]\``
+  // nginx completes the handshake and says "No required SSL certificate was sent".
+  if (status === 400 && http?.secure && !http.client)
+    return `If the server requires a client certificate, add ${clientCertificate()}`
+  if (status >= 300 && status < 400)
+    return `Use the URL that it redirects to, or accept the redirect itself with \`acceptStatus: [${status}]\``
+  return undefined
+}
+
+function clientCertificate(): string {
+  return '`clientCertificate: { certificate: file:/path/to/client.pem, privateKey: file:/path/to/client.key }`'
+}

@@ -1,0 +1,142 @@
+// The `endpoints` of a target file: which keys each kind of endpoint takes.
+import { isIP } from 'node:net'
+import { z } from 'zod'
+import { jumpPattern } from '../../access/ssh/openssh/host.ts'
+import { secretRef } from '../../access/secrets.ts'
+import { longestMs, tooLong } from '../../time/duration.ts'
+import { eachNode, type DescribedEndpoint } from './endpoint.ts'
+import { command, pattern } from '../../target/schema/fields.ts'
+
+const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, or udp://HOST:PORT'
+
+const needsEndpoint = 'needs at least one endpoint: `web: http://192.0.2.10/`'
+
+const url = z
+  .string({ error: mustBeUrl })
+  .regex(/^(?:https?:\/\/[^\s/]+|(?:tcp|udp):\/\/[^\s/]+:\d+$)/, { error: mustBeUrl, abort: true })
+  .refine(text => URL.canParse(text), { error: 'must be a URL', abort: true })
+  // Older files may have a user and password there. They were never sent, and must not be printed.
+  .overwrite(text => text.replace(/^(\w+:\/\/)[^/?#]*@/, '$1'))
+
+const hex = z.string().regex(/^(?:\s*[\da-f]{2})+\s*$/i, 'must be pairs of hexadecimal digits: "00 1f"')
+const payload = z.union([z.string().min(1), z.strictObject({ hex })], { error: 'must be text, or { hex: "00 1f" }' })
+
+/** A reference is kept under the key `secret`, by which reports know what to redact. */
+export const maybeSecret = z.union(
+  [
+    z.string().transform(text => (secretRef.safeParse(text).success ? { secret: text } : text)),
+    z.strictObject({ secret: secretRef }),
+  ],
+  { error: 'must be text in quotes, or refer to a secret as env:NAME or file:/path' },
+)
+
+const token = /^[\w!#$%&'*+.^`|~-]+$/
+const hostName = z.string().regex(/^[\w-]+(?:\.[\w-]+)*\.?$/, 'must be a host name: app.example.com')
+
+/** The keys that shape an HTTP request. */
+export const httpFields = {
+  via: z.string().regex(jumpPattern, 'must be `direct`, or a jump host as for `ssh -J`').optional(),
+  method: z.string().regex(token, 'must be an HTTP method: POST').toUpperCase().optional(),
+  body: maybeSecret.optional(),
+  headers: z.record(z.string(), maybeSecret).optional(),
+  login: z.strictObject({ user: z.string().min(1), password: secretRef }).optional(),
+  ca: secretRef.optional(),
+  clientCertificate: z
+    .strictObject({ certificate: secretRef, privateKey: secretRef, passphrase: secretRef.optional() })
+    .optional(),
+  serverName: hostName.refine(name => isIP(name) === 0, 'must be a host name, not an address').optional(),
+}
+
+const keys = z.strictObject(
+  {
+    url: url.optional(),
+    command: command.optional(),
+    nodes: z.array(z.string()).min(1, 'needs at least one node').optional(),
+    expect: payload.optional(),
+    serves: z.array(z.int().min(100).max(599)).optional(),
+    answeredBy: pattern.optional(),
+    ...httpFields,
+    send: payload.optional(),
+    lookup: hostName.optional(),
+    keepAlive: z.boolean().optional(),
+    clientTimeoutMs: z.number().min(1000, 'must be at least 1s').max(longestMs, tooLong).optional(),
+  },
+  { error: ({ code }) => (code === 'invalid_type' ? `${mustBeUrl}; or have a \`url\` or a \`command\`` : undefined) },
+)
+
+type Keys = z.output<typeof keys>
+export type Mistake = [path: string[], message: string]
+
+/** Endpoints by name. A URL alone is short for `{ url: … }`. */
+export const endpointsSchema = z
+  .record(
+    z.string().regex(/^[a-z][a-z0-9-]*$/, 'an endpoint name may have only lowercase letters, digits and dashes'),
+    z.preprocess(
+      written => (typeof written === 'string' ? { url: written } : written),
+      keys
+        .superRefine((endpoint, context) => {
+          for (const [path, message] of mistakesIn(endpoint)) context.addIssue({ code: 'custom', path, message })
+        })
+        .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
+    ),
+    { error: ({ code }) => (code === 'invalid_type' ? needsEndpoint : undefined) },
+  )
+  .refine(endpoints => Object.keys(endpoints).length > 0, needsEndpoint)
+
+const httpKeys = ['method', 'body', 'headers', 'login', 'serverName', 'keepAlive', 'clientTimeoutMs']
+/** Older target files may have these on any URL. */
+const urlKeys = ['url', 'via', 'expect', 'serves', 'answeredBy', 'ca']
+const keysByKind: Record<string, string[]> = {
+  http: [...urlKeys, ...httpKeys],
+  https: [...urlKeys, ...httpKeys, 'clientCertificate'],
+  tcp: [...urlKeys, 'send', 'keepAlive', 'clientTimeoutMs'],
+  udp: ['url', 'via', 'expect', 'send', 'lookup'],
+  command: ['command', 'expect'],
+}
+
+function mistakesIn(endpoint: Keys): Mistake[] {
+  if ((endpoint.url === undefined) === (endpoint.command === undefined))
+    return [[[], 'needs either a `url` or a `command`']]
+  const kind = endpoint.url?.split(':')[0] ?? 'command'
+  // `lab up` writes an empty list of statuses for every URL.
+  const given = Object.keys(endpoint).filter(key => key !== 'serves' || endpoint.serves?.length !== 0)
+  const foreign = given.filter(key => key !== 'nodes' && !keysByKind[kind]?.includes(key))
+  if (foreign.length > 0) return foreign.map(key => [[key], `does not apply to ${kind} endpoints`])
+  if (kind === 'tcp' || kind === 'udp')
+    return [...requestMistakes(endpoint), ...(kind === 'udp' ? udpMistakes(endpoint) : [])]
+  return typeof endpoint.expect === 'object' ? [[['expect'], 'must be text']] : httpMistakes(endpoint)
+}
+
+function requestMistakes({ send, keepAlive, clientTimeoutMs }: Keys): Mistake[] {
+  if (typeof send === 'string' && /\\[rn]$/.test(send))
+    return [[['send'], 'ends with a backslash and a letter: for a line end, use double quotes: "PING\\r\\n"']]
+  if (keepAlive && send === undefined) return [[['keepAlive'], 'needs `send`, a request to repeat on the connection']]
+  return clientTimeoutMs !== undefined && !keepAlive ? [[['clientTimeoutMs'], 'needs `keepAlive: true`']] : []
+}
+
+function udpMistakes({ url = '', send, lookup, expect }: Keys): Mistake[] {
+  const { hostname, port } = new URL(url)
+  if (lookup === undefined)
+    return send === undefined && port !== '53'
+      ? [[[], 'a UDP server only answers a request: add `send`, or `lookup` for DNS, or use a `command`']]
+      : []
+  if (send !== undefined) return [[['send'], 'cannot be combined with `lookup`']]
+  if (!eachNode.test(url) && isIP(hostname.replaceAll(/[[\]]/g, '')) === 0)
+    return [[['url'], 'must have the IP address of the DNS server']]
+  return expect === undefined || (typeof expect === 'string' && isIP(expect) !== 0)
+    ? []
+    : [[['expect'], 'must be the IP address that `lookup` resolves to']]
+}
+
+export function httpMistakes({ headers = {}, method, expect, answeredBy }: Keys): Mistake[] {
+  if (method === 'HEAD' && (expect ?? answeredBy) !== undefined)
+    return [[['method'], 'an answer to HEAD has no text for `expect` or `instancePattern`: use GET']]
+  return Object.entries(headers).flatMap(([name, value]): Mistake[] => {
+    const path = ['headers', name]
+    if (!token.test(name)) return [[path, 'is not the name of an HTTP header']]
+    if (typeof value !== 'string') return []
+    if (/authorization$|^cookie$|token$|api-?key$/i.test(name))
+      return [[path, 'is a secret: refer to its whole value as env:NAME or file:/path']]
+    return /^[\t -~]*$/.test(value) ? [] : [[path, 'must be one line of ASCII text']]
+  })
+}

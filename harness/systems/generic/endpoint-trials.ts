@@ -1,0 +1,53 @@
+// Asks each endpoint once, as its probe does, and says why an answer is not a good one.
+import { jumpHostAt } from '../../access/ssh/openssh/jump-host.ts'
+import { readReply } from '../../checks/analysis/answers.ts'
+import type { Endpoint } from '../../endpoints/endpoint.ts'
+import type { Sampler, Recording } from '../../probes/client.ts'
+import { requestAt } from '../../probes/endpoint-samplers.ts'
+import type { Sample } from '../../probes/samples.ts'
+import { tcp } from '../../probes/tcp.ts'
+import { messageOf } from '../../text/error-text.ts'
+import { startClock } from '../../time/clock.ts'
+import { commandSampler, commandsOf } from './command-endpoints.ts'
+import { probedEndpointsOf } from './probed-endpoints.ts'
+import { adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
+import type { DescribedTarget } from './target.ts'
+
+export interface EndpointTrial {
+  name: string
+  node: string | undefined
+  /** undefined if it serves */
+  whyClosed(): Promise<string | undefined>
+}
+
+export function endpointTrials(target: DescribedTarget): EndpointTrial[] {
+  return [
+    ...probedEndpointsOf(target).map(endpoint =>
+      trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint),
+    ),
+    ...commandsOf(target).map(command => trial(command, to => commandSampler(command, target, to))),
+  ]
+}
+
+function trial(
+  { name, node }: Pick<Endpoint, 'name' | 'node'>,
+  samplerTo: (to: Recording) => Sampler,
+  endpoint?: Endpoint,
+): EndpointTrial {
+  const say = (what: string, advice: string | undefined): string =>
+    `the endpoint ${name}${node === undefined ? '' : ` of ${node}`} ${what}${advice ? `. ${advice}` : ''}`
+  return {
+    name,
+    node,
+    async whyClosed() {
+      const noLogin = endpoint?.via && (await jumpHostAt(endpoint.via).ready().catch(messageOf))
+      if (noLogin) return say(`cannot be probed: ${noLogin}`, undefined)
+      const { value, error } = await new Promise<Sample>(emit =>
+        samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }),
+      )
+      if (error !== undefined) return say(`gives no answer: ${error}`, endpoint && adviceOnError(error, endpoint))
+      const { ok = true, status = 0, wrong } = readReply(value) ?? {}
+      return ok ? undefined : say(`answers ${wrong ?? status}`, endpoint && adviceOnStatus(status, endpoint))
+    },
+  }
+}

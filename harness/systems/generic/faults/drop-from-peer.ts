@@ -1,0 +1,29 @@
+// Drops the packets that a node receives from a partitioned peer. Multicast such as VRRP can be blocked for a single
+// receiver only on arrival, so a partition needs a rule on every node. This node does not count as faulty.
+import { nameOf, type NodeLike } from '../../../cluster.ts'
+import type { Fault, FaultKind } from '../../../fault.ts'
+import { isolate, isolateKind } from '../../../faults/network/isolate.ts'
+import { message } from '../../../message.ts'
+
+type Isolation = ReturnType<typeof isolate>['parameters']
+
+export function unheardNode(lost: NodeLike, by: NodeLike): Fault<Isolation> {
+  const { node, parameters } = isolate(by, { peers: [lost], direction: 'in' })
+  return {
+    kind: 'unheard-node',
+    node,
+    parameters,
+    title: message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
+      node: nameOf(by),
+      lost: nameOf(lost),
+    }),
+  }
+}
+
+export const unheardNodeKind: FaultKind<Isolation> = {
+  ...isolateKind,
+  name: 'unheard-node',
+  what: 'Drops all packets that a node receives from one peer.',
+  effect: () => 'unharmed',
+  needs: ['packet-filter'],
+}

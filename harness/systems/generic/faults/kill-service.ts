@@ -1,0 +1,45 @@
+// Kills a service. Healing runs the user's start command for whatever has not restarted by itself.
+import { nameOf, type NodeLike } from '../../../cluster.ts'
+import type { Fault, FaultKind } from '../../../fault.ts'
+import { killProcess, killProcessKind, killProcessWith } from '../../../faults/process/kill-process.ts'
+import { runFor } from '../../../own-commands.ts'
+import { onService } from '../services.ts'
+
+type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: string; mayStayDown?: boolean }
+
+export function killService(
+  node: NodeLike,
+  service: string,
+  start: string | undefined,
+  { mayStayDown = false } = {},
+): Fault<Killed> {
+  const { parameters, title } = onService(service, node, { whole: killProcess, alone: killProcessWith })
+  return {
+    kind: 'kill-service',
+    node: nameOf(node),
+    parameters: { ...parameters, ...(start === undefined ? {} : { start }), ...(mayStayDown && { mayStayDown }) },
+    title,
+  }
+}
+
+export const killServiceKind: FaultKind<Killed> = {
+  ...killProcessKind,
+  name: 'kill-service',
+  what: 'Kills a service from `onNodes.services` with SIGKILL.',
+  details:
+    'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
+  effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
+
+  async prepare({ start, mayStayDown, ...parameters }, node, context) {
+    const found = (await killProcessKind.prepare?.(parameters, node, context)) ?? parameters
+    return { ...found, ...(start === undefined ? {} : { start }), ...(mayStayDown && { mayStayDown }) }
+  },
+
+  async heal(parameters, node, context) {
+    await killProcessKind.heal(parameters, node, context)
+    if (parameters.start !== undefined) await runFor(node, 'start', parameters.start, context)
+  },
+
+  undo: (parameters, node, lease) =>
+    parameters.start === undefined ? killProcessKind.undo(parameters, node, lease) : `on ${node}: ${parameters.start}`,
+}

@@ -1,0 +1,38 @@
+// How a generic cluster is judged in a scenario for any cluster: by the standard checks, with no differences.
+import type { Scenario } from '../../scenario/scenario.ts'
+import type { PortableScenario } from '../../scenario/portable-scenario.ts'
+import { losesQuorum } from '../../scenario/disruption.ts'
+import { primaryStays, standardChecks } from '../shared/standard-checks.ts'
+import { merged } from './features.ts'
+import { limits, readGap, writeGap } from './limits.ts'
+import { describedChecks } from './checks/index.ts'
+
+export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): Scenario {
+  return {
+    id,
+    system: 'described',
+    title,
+    covers: [],
+    promises: [
+      ...standardChecks(
+        facts,
+        describedChecks,
+        merged(feature => feature.rules),
+      ),
+      ...checks,
+    ],
+    bounds: {
+      ...limits,
+      ...merged(feature => feature.limits),
+      ...(primaryStays(facts) && { readGapMs: readGap, writeStallMs: writeGap }),
+    },
+    limit: '30min',
+    ...(needs.includes('wipe') && { destroys: 'for a while' }),
+    // A fault on every node does not have to know which one is the primary.
+    needs: losesQuorum(facts)
+      ? needs
+      : [...needs, 'holder', ...(facts.affects === 'standby' ? (['standby'] as const) : [])],
+    uses: ['workload', 'recorder'],
+    body,
+  }
+}

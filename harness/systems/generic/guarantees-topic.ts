@@ -1,0 +1,29 @@
+// What `target new` asks about `guarantees`.
+import type { Dialogue, SetupTopic } from '../contract/setup.ts'
+import type { Guarantee } from './target.ts'
+
+export const guaranteesTopic: SetupTopic = {
+  name: 'guarantees',
+  about: 'quorum, fencing, failback, duplicates',
+  ask: dialogue =>
+    askGuarantees(dialogue, {
+      'minority-holds-nothing': 'a node without a majority stops serving',
+      'last-node-serves': 'the last node that runs serves, without a majority',
+      fencing: 'a lost primary is fenced, or steps down, before another takes over',
+      'always-fences': 'the same, and a partitioned or frozen primary is always fenced',
+      'no-automatic-failback': 'a node that returns does not take the primary role back',
+      'lost-nodes-are-told': 'the health check fails on the other nodes while one is down',
+      'no-record-stored-twice': 'no record is duplicated',
+      'records-keep-their-order': 'records are listed in the order in which they were written',
+    }),
+}
+
+export async function askGuarantees(dialogue: Dialogue, offered: Partial<Record<Guarantee, string>>): Promise<void> {
+  addGuarantees(dialogue, await dialogue.choose('Guarantees', offered))
+}
+
+/** Adds the chosen ones to those that are already stated. */
+export function addGuarantees(dialogue: Dialogue, chosen: string[]): void {
+  const stated = (dialogue.get('guarantees') ?? []) as string[]
+  if (chosen.length > 0) dialogue.set('guarantees', [...new Set([...stated, ...chosen])])
+}

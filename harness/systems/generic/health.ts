@@ -1,0 +1,61 @@
+// Whether a generic cluster is healthy: every health check passes, one node is primary, and every endpoint answers.
+import type { Access } from '../../access.ts'
+import { unlike } from '../../scenario/steps/matching.ts'
+import type { PollResult } from '../../time/eventually.ts'
+import { lacking } from './checks/health.ts'
+import { endpointTrials } from './endpoint-trials.ts'
+import { adviceOnPrimaries, holdsService, withFailures, type NodeWord } from './on-nodes.ts'
+import { answersOf, askedStatus, noAnswer } from './sampler/status.ts'
+import type { DescribedTarget } from './target.ts'
+
+/** Rejects if nothing is known to be wrong, but a node gave no answer. */
+export async function health(
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+  status = askedStatus(access),
+): Promise<PollResult<string | undefined>> {
+  const { nodes, onNodes, onWitnesses, services, activeActive } = access.target
+  const asked = (onNodes.holds ?? onNodes.whole ?? onWitnesses?.healthCheck) !== undefined
+  const [{ words, silence }, closed] = await Promise.all([
+    answersOf(asked ? nodes : [], node => status.word(node, signal)),
+    closedEndpoints(access.target),
+  ])
+  const [silent] = words.find(([, word]) => !isComplete(word)) ?? []
+  const missing = silence ?? (silent && noAnswer(withFailures(`${silent} gave no answer`, words)))
+  // The primaries can be counted only if every node has answered.
+  const known = missing ? words.map(([node, { whole }]) => [node, { whole: whole !== false }] as const) : words
+  const why = lacking(known) ?? closed[0]
+  const advice = activeActive || status.afterFault() ? '' : adviceOnPrimaries(known)
+  if (why !== undefined) return unlike(undefined, withFailures(why + advice, words))
+  if (missing) throw missing
+  const primaryOf = (service?: string): string | undefined => words.find(([, word]) => holdsService(word, service))?.[0]
+  const primary = activeActive ? undefined : primaryOf()
+  const held = services
+    ? Object.keys(services)
+        .map(service => `${primaryOf(service)} is primary of ${service}, `)
+        .join('')
+    : primary === undefined
+      ? ''
+      : `${primary} is primary, `
+  return { value: primary, satisfied: true, observed: `${held}${nodes.length} nodes, and every endpoint answers` }
+}
+
+/** The reason for each endpoint that gives no good answer. */
+export async function closedEndpoints(target: DescribedTarget): Promise<string[]> {
+  return (await Promise.all(endpointTrials(target).map(one => one.whyClosed()))).flatMap(why => why ?? [])
+}
+
+/** The endpoints that fail on all of these nodes. A node that has lost its peers may close its own endpoint. */
+export async function closedEverywhere(target: DescribedTarget, of: readonly { name: string }[]): Promise<string[]> {
+  const endpoints = endpointTrials(target).filter(
+    ({ node }) => node === undefined || of.some(({ name }) => name === node),
+  )
+  const whys = await Promise.all(endpoints.map(one => one.whyClosed()))
+  return Object.values(Object.groupBy(whys.entries(), ([index]) => endpoints[index]?.name ?? '')).flatMap((all = []) =>
+    all.every(([, why]) => why !== undefined) ? all.flatMap(([, why]) => why ?? []) : [],
+  )
+}
+
+function isComplete({ holds, whole: healthy, services = {} }: NodeWord): boolean {
+  return ![holds, healthy, ...Object.values(services)].includes(null)
+}

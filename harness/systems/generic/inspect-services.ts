@@ -1,0 +1,46 @@
+// What `target check` says about `onNodes.services`: what a kill would hit on each node, or why it would be refused.
+import type { Access } from '../../access.ts'
+import { messageOf } from '../../text/error-text.ts'
+import { signalTargets } from '../../faults/process/processes.ts'
+import { shellOn } from '../../own-commands.ts'
+import { dataNodesOf, hasContainers } from '../../target/target.ts'
+import { serviceCalled } from './services.ts'
+import type { DescribedTarget } from './target.ts'
+
+/** Finds processes as the faults do. A service that runs on only some nodes may belong to the primary. */
+export async function inspectServices(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  const { onNodes } = access.target
+  const nodes = dataNodesOf(access.target.nodes)
+  const lines: string[] = []
+  const problems: string[] = []
+  for (const service of onNodes.services ?? []) {
+    const found = await Promise.allSettled(nodes.map(({ name }) => describeOn(name, service, access, signal)))
+    problems.push(...found.flatMap(each => (each.status === 'rejected' ? [messageOf(each.reason)] : [])))
+    const told = found.flatMap(each => (each.status === 'fulfilled' ? [each.value] : []))
+    if (told.filter(each => each === undefined).length === nodes.length)
+      problems.push(`${service} has no processes on any node`)
+    lines.push(
+      `${service}: ${told.map((each, index) => `${each ?? 'not running'} on ${nodes[index]?.name}`).join('; ')}`,
+    )
+  }
+  if (problems.length > 0) throw new Error(problems.join('\n'))
+  return lines.join('\n')
+}
+
+async function describeOn(
+  node: string,
+  name: string,
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  // `target new` asks for the services before it has found a root shell, and any user can list processes.
+  const shell = shellOn(access, node)
+  const found = await signalTargets(serviceCalled(name), node, { access: { ...access, root: () => shell }, signal })
+  if (!found) return undefined
+  const { unit } = found.service
+  const what = unit ? `unit ${unit.id}` : `PID ${found.processes.map(({ pid }) => pid).join(', ')}`
+  const isMain = found.processes.some(({ pid }) => pid === 1)
+  const restarted = isMain || unit?.enabled === true || access.target.onNodes.start !== undefined
+  const unless = hasContainers(access.target) ? ', unless its container exits' : ''
+  return restarted ? what : `${what} (not restarted after a kill without \`onNodes.start\`${unless})`
+}

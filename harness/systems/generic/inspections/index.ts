@@ -1,0 +1,72 @@
+// Reads the product through its GUI and CLI: what must stay in sync, and the user's named checks.
+import { losesQuorum } from '../../../scenario/disruption.ts'
+import type { Capability } from '../../contract/capability.ts'
+import { always, ruleFor } from '../../shared/standard-checks.ts'
+import type { Feature } from '../feature.ts'
+import { sharedStatus } from '../sampler/status.ts'
+import type { DescribedTarget } from '../target.ts'
+import { checkByMoment, nodesStayInSync, statusLag } from './checks.ts'
+import type { Moment } from './keys.ts'
+import { measuredCommands } from './measured.ts'
+import { Inspector } from './observer.ts'
+import { momentsOf } from './placeholders.ts'
+import { checksSchema, inSyncSchema, targetMistakes } from './schema.ts'
+import { trials } from './setup.ts'
+import {
+  presentShownPrimary,
+  sampledChecks,
+  shownPrimaryProbe,
+  shownPrimaryProbes,
+  statusNamesThePrimary,
+} from './shown-primary.ts'
+import { topics } from './topics.ts'
+import { inSyncChangeKind } from './change.ts'
+
+const checks = [nodesStayInSync, ...new Set(Object.values(checkByMoment)), statusNamesThePrimary]
+
+export const inspections: Feature = {
+  keys: { inSync: inSyncSchema.optional(), checks: checksSchema.optional() },
+  validate(target, wrong) {
+    for (const [path, message] of targetMistakes(target)) wrong(path, message)
+  },
+  capabilities: {
+    'in-sync': {
+      has: ({ inSync = {} }) => Object.keys(inSync).length > 0,
+      called: 'things that must be equal on all nodes (add `inSync`)',
+    },
+    'named-checks': checkedAt('before', 'after'),
+    'named-checks-during': checkedAt('during'),
+    'named-checks-no-quorum': checkedAt('no-quorum'),
+    'named-checks-primary': {
+      has: target => sampledChecks(target).length > 0,
+      called: 'check that names the primary (add one with `primary` to `checks`)',
+    },
+  },
+  topics,
+  trials,
+  commands: measuredCommands,
+  probes: shownPrimaryProbes,
+  presenters: { [shownPrimaryProbe]: presentShownPrimary },
+  observers: parts =>
+    (parts.access.target.inSync ?? parts.access.target.checks)
+      ? [new Inspector(parts, sharedStatus(parts.facts, parts.history.clock))]
+      : [],
+  faults: [inSyncChangeKind],
+  checks,
+  rules: {
+    ...ruleFor(
+      checks.map(({ name }) => name),
+      always,
+    ),
+    // It also judges any other scenario in which a node turns out to have no quorum.
+    [checkByMoment['no-quorum'].name]: facts => facts.failure === 'partition' || losesQuorum(facts),
+  },
+  limits: { viewsAgreeMs: statusLag },
+}
+
+function checkedAt(...moments: Moment[]): Capability<DescribedTarget> {
+  return {
+    has: ({ checks = {} }) => Object.values(checks).some(check => momentsOf(check).some(one => moments.includes(one))),
+    called: `GUI or CLI check with \`when: ${moments[0]}\` (add one to \`checks\`)`,
+  }
+}

@@ -1,0 +1,51 @@
+// Lists the commands of `inSync` and `checks` for calibration, each with the part of its output that a verdict uses.
+import { secretsOf } from '../../../access/secrets.ts'
+import type { TargetNode } from '../../../target/target.ts'
+import type { Ran } from '../on-nodes.ts'
+import type { RepeatedCommand } from '../sampler/commands.ts'
+import type { DescribedTarget } from '../target.ts'
+import type { NamedCheck } from './keys.ts'
+import { problemIn } from './named-check.ts'
+import type { Output } from './output.ts'
+import { momentsOf, usesPrimary, variablesAt, type Place } from './placeholders.ts'
+import { failureOf } from './read-command.ts'
+import { placesOf } from './sources.ts'
+import { linesOf } from './synced-lines.ts'
+
+/** A command that is meant only for a fault, or for another role, may not be harmless on a healthy node. */
+export function measuredCommands(target: DescribedTarget, primary: TargetNode | undefined): RepeatedCommand[] {
+  const { inSync = {}, checks = {}, nodes } = target
+  const secrets = secretsOf(target).filter(secret => secret !== '')
+  const redacted = (text: string): string => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+  const commandsOf = (
+    key: string,
+    source: NamedCheck,
+    answerIn: (output: Output, place: Place) => string,
+  ): RepeatedCommand[] => {
+    const { command = source.clientCommand, on, exitCode } = source
+    const isForRole = on === 'primary' || on === 'standbys' || usesPrimary(source)
+    if (command === undefined || (isForRole && !primary) || !momentsOf(source).includes('before')) return []
+    return placesOf(source, nodes, primary).map(place => ({
+      key,
+      command,
+      node: source.command === undefined ? undefined : place.node?.name,
+      env: variablesAt(place),
+      answerIn: ({ code, stdout, stderr }: Ran) =>
+        answerIn({ text: stdout, errors: stderr, ...failureOf(code, exitCode) }, place),
+      shown: 'confidential' in source && source.confidential ? () => '' : redacted,
+    }))
+  }
+  return [
+    ...Object.entries(inSync).flatMap(([name, item]) =>
+      commandsOf(`inSync.${name}`, item, (output, place) => {
+        const read = linesOf(item, output, { place, redacted })
+        return 'lines' in read ? read.lines.join('\n') : ''
+      }),
+    ),
+    ...Object.entries(checks).flatMap(([name, check]) =>
+      commandsOf(`checks.${name}`, check, (output, place) =>
+        String(problemIn(check, output, { place, nodes, shown: '' }) === undefined),
+      ),
+    ),
+  ]
+}

@@ -1,0 +1,110 @@
+// Reads one of the user's `checks` on its nodes, and says whether it holds.
+import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
+import { listed } from '../../../checks/analysis/say.ts'
+import { note } from '../../../scenario/steps/notes.ts'
+import type { TargetNode } from '../../../target/target.ts'
+import type { PollResult } from '../../../time/eventually.ts'
+import type { NamedCheck } from './keys.ts'
+import { OnlyTimeouts, picturedNow, type Output } from './output.ts'
+import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
+import { placeName, placesOf, readEach, type Sources } from './sources.ts'
+import { affirms, hasWords, nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+import { displayed } from '../../../text/displayed-text.ts'
+import { nothingChecked, whyEmptyProof } from './empty-proof.ts'
+
+/** The nodes that can be asked. */
+export interface Reach {
+  /** no fault affects them */
+  intact: TargetNode[]
+  /** a fault affects them, but they run and may still be the primary */
+  impaired: TargetNode[]
+}
+
+export function expectationOf({ command, clientCommand, exitCode = 0, expect, absent, primary }: NamedCheck): string {
+  const hasExitCode = (command ?? clientCommand) !== undefined && exitCode !== 'any'
+  const parts = [
+    ...(expect ?? []).map(quoted),
+    ...(absent ?? []).map(words => `no ${quoted(words)}`),
+    ...(primary === undefined ? [] : ['the name of the primary']),
+    ...(hasExitCode ? [`exit code ${exitCode}`] : []),
+  ]
+  return parts.length > 0 ? listed(parts) : 'a good answer'
+}
+
+/** Undefined if the check refers to the primary, and there is not exactly one. */
+export async function placesFor(
+  check: NamedCheck,
+  { intact, impaired }: Reach,
+  sources: Sources,
+  signal: AbortSignal,
+): Promise<Place[] | undefined> {
+  if (!refersToPrimary(check)) return placesOf(check, intact)
+  const primary = await sources.primaryAmong([intact, impaired], signal)
+  return primary && placesOf(check, check.on === 'primary' ? [primary] : intact, primary)
+}
+
+/** Notes each output as evidence. */
+export async function lookAtCheck(
+  name: string,
+  check: NamedCheck,
+  { reach, sources }: { reach: Reach; sources: Sources },
+  signal: AbortSignal,
+): Promise<PollResult<undefined>> {
+  const places = await placesFor(check, reach, sources, signal)
+  if (!places?.length) {
+    const observed = places ? 'there is no node to ask' : 'not exactly one node is primary (`isPrimary`)'
+    return { value: undefined, satisfied: false, observed }
+  }
+  const results = await readEach(check, places, async place => {
+    const output = await sources.read(`checks.${name}`, check, place, signal)
+    const shown = asEvidence(sources.redacted(displayed(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
+    const problem = problemIn(check, output, { place, shown, nodes: sources.target.nodes })
+    const picture = problem === undefined ? output.picture : await picturedNow(output.picture)
+    return { where: placeName(check, place), place, output, shown, problem, picture }
+  })
+  const wrong = results.filter(({ problem }) => problem !== undefined)
+  // A step keeps only its last notes.
+  for (const { where, shown, picture } of [...results.filter(result => !wrong.includes(result)), ...wrong])
+    if (shown !== '' || picture)
+      note(where, { title: `${name}: ${where}`, text: () => shown, ...(picture && { picture }) })
+  const byProblem = Map.groupBy(wrong, ({ problem }) => problem)
+  const observed =
+    wrong.length > 0
+      ? Array.from(byProblem, ([problem, all]) => `${listed(all.map(({ where }) => where))} ${problem}`).join('; ')
+      : `as expected on ${listed(results.map(({ where }) => where))}`
+  if (wrong.length > 0 && wrong.every(({ output }) => output.timedOut)) throw new OnlyTimeouts(observed)
+  for (const { where, place, output, shown } of wrong.length > 0 ? [] : results) {
+    const { nodes } = sources.target
+    const holdsOn = (text: string): boolean => problemIn(check, { text }, { place, shown, nodes }) === undefined
+    const why = whyEmptyProof(check, output, { place, nodes, holdsOn, needsAll: check.absent !== undefined })
+    if (why !== undefined) throw nothingChecked(`checks.${name}`, sources.redacted(`${where} ${why}`), shown)
+  }
+  const primary = places[0]?.primary
+  return {
+    value: undefined,
+    satisfied: wrong.length === 0,
+    observed: `${withoutSecrets(sources.redacted(observed))}${primary ? `, while ${primary.name} is primary` : ''}`,
+  }
+}
+
+/** Completes the sentence `node-1 …`; undefined if the output is as expected. `shown` has no secrets. */
+export function problemIn(
+  { expect = [], absent = [], primary: pattern }: NamedCheck,
+  { text: printed, errors = '', styled = '', failure }: Output,
+  { place, shown, nodes }: { place: Place; shown: string; nodes: readonly TargetNode[] },
+): string | undefined {
+  const near = (words: string): string => (shown === '' ? 'nothing' : quoted(nearestLine(shown, words)))
+  if (failure !== undefined) return shown === '' ? failure : `${failure}: ${quoted(shown)}`
+  const text = `${printed}\n${errors}`
+  const spellings = [text, styled, withFullNames(text, nodes)]
+  const missing = expect.map(words => filledIn(words, place)).find(words => !spellings.some(one => affirms(one, words)))
+  if (missing !== undefined) return `did not show ${quoted(missing)}, but ${near(missing)}`
+  // A command that prints nothing lacks every text.
+  if (absent.length > 0 && displayed(text).trim() === '') return 'showed nothing'
+  const present = absent.map(words => filledIn(words, place)).find(words => spellings.some(one => hasWords(one, words)))
+  if (present !== undefined) return `showed ${near(present)}`
+  if (pattern === undefined) return undefined
+  const named = primaryIn(text, pattern, nodes)
+  if (named === undefined) return `named no primary, but showed ${near(pattern)}`
+  return named === place.primary?.name ? undefined : `named ${named} as primary`
+}

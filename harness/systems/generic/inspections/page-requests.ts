@@ -1,0 +1,86 @@
+// Follows the requests that a page makes itself, because what it shows without their answers is incomplete.
+import type { Page, Request, Response } from 'playwright-core'
+import { dropped } from '../../../access/browser/tab.ts'
+
+export class PageRequests implements Disposable {
+  readonly #page: Page
+  readonly #accepted: number[]
+  readonly #open = new Set<Request>()
+  /** by path, the last request if it went wrong */
+  readonly #failed = new Map<string, { request: Request; how: string }>()
+  #dropped: Error | undefined
+
+  constructor(page: Page, acceptStatus: number[] = []) {
+    this.#page = page
+    this.#accepted = acceptStatus
+    page.on('request', this.#onRequest).on('response', this.#onResponse).on('requestfailed', this.#onFailure)
+  }
+
+  /** The paths of the frames and data that have no answer yet. */
+  get pending(): string[] {
+    return Array.from(this.#open, pathOf)
+  }
+
+  /** How a request for data failed, if one did. */
+  get missingData(): string | undefined {
+    const failed = [...this.#failed.values()].find(({ request }) => !request.isNavigationRequest())
+    return failed && `lacks data, because ${pathOf(failed.request)} ${failed.how}`
+  }
+
+  /** How a visible frame failed, if one did. */
+  async brokenFrame(): Promise<string | undefined> {
+    for (const { request, how } of this.#failed.values()) {
+      if (!request.isNavigationRequest()) continue
+      const isVisible = await request
+        .frame()
+        .frameElement()
+        .then(element => element.isVisible())
+        .catch(() => false)
+      if (isVisible) return `has a frame, ${pathOf(request)}, that ${how}`
+    }
+    return undefined
+  }
+
+  /** Chromium drops a page's own requests too when a container starts. */
+  throwIfDropped(): void {
+    if (this.#dropped) throw this.#dropped
+  }
+
+  [Symbol.dispose](): void {
+    this.#page.off('request', this.#onRequest).off('response', this.#onResponse).off('requestfailed', this.#onFailure)
+  }
+
+  readonly #onRequest = (request: Request): void => {
+    if (request.isNavigationRequest() && request.frame() === this.#page.mainFrame()) {
+      this.#open.clear()
+      this.#failed.clear()
+    } else if (['document', 'fetch', 'xhr'].includes(request.resourceType())) {
+      // A vendor's news or statistics are often out of a lab's reach.
+      if (URL.parse(request.url())?.hostname === URL.parse(this.#page.url())?.hostname) this.#open.add(request)
+    }
+  }
+
+  readonly #onResponse = (response: Response): void => {
+    const [request, status] = [response.request(), response.status()]
+    // A page may ask for data to find out whether it is logged in, or whether a feature exists.
+    const isGood = status < (request.isNavigationRequest() ? 400 : 500) || this.#accepted.includes(status)
+    this.#end(request, isGood ? undefined : `answered ${status}`)
+  }
+
+  readonly #onFailure = (request: Request): void => {
+    const error = new Error(request.failure()?.errorText)
+    if (dropped(error)) this.#dropped = error
+    this.#end(request, error.message.includes('ERR_ABORTED') ? undefined : 'gave no answer')
+  }
+
+  #end(request: Request, how: string | undefined): void {
+    if (!this.#open.delete(request)) return
+    if (how === undefined) this.#failed.delete(pathOf(request))
+    else this.#failed.set(pathOf(request), { request, how })
+  }
+}
+
+/** Without parameters, which may hold a session's token. */
+function pathOf(request: Request): string {
+  return new URL(request.url()).pathname.replace(/;.*/, '')
+}

@@ -1,0 +1,53 @@
+// The node and the primary that a command, a URL or an expected text may refer to.
+import { addressOf, type TargetNode } from '../../../target/target.ts'
+import { eachNode, namesItsNode } from '../endpoint.ts'
+import { inUrl } from '../probed-endpoints.ts'
+import type { Moment, NamedCheck, Source } from './keys.ts'
+
+/** Where and when a source is read. */
+export interface Place {
+  /** absent if the source is read once for the whole cluster */
+  node?: TargetNode | undefined
+  primary?: TargetNode | undefined
+}
+
+export const placeholderNames = ['HAYWIRE_NODE', 'HAYWIRE_ADDRESS', 'HAYWIRE_PRIMARY', 'HAYWIRE_PRIMARY_ADDRESS']
+
+export function variablesAt({ node, primary }: Place): Record<string, string> {
+  return {
+    ...(node && { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) }),
+    ...(primary && { HAYWIRE_PRIMARY: primary.name, HAYWIRE_PRIMARY_ADDRESS: addressOf(primary) }),
+  }
+}
+
+/** Replaces `$HAYWIRE_PRIMARY` and the like, as a shell does in a command. */
+export function filledIn(text: string, place: Place, written = (value: string): string => value): string {
+  const variables = variablesAt(place)
+  return text.replaceAll(/\$(?:\{(HAYWIRE_\w+)\}|(HAYWIRE_\w+))/g, (all, braced?: string, bare?: string) => {
+    const value = variables[braced ?? bare ?? '']
+    return value === undefined ? all : written(value)
+  })
+}
+
+export function urlAt(url: string, place: Place): string {
+  return filledIn(url.replace(eachNode, '$1$${HAYWIRE_ADDRESS}'), place, inUrl)
+}
+
+export function isOnEachNode({ command, clientCommand, url, page }: Source): boolean {
+  const where = clientCommand ?? url ?? page ?? ''
+  return command !== undefined || eachNode.test(where) || namesItsNode(where)
+}
+
+/** Whether it has a placeholder for the primary. */
+export function usesPrimary({ command, clientCommand, url, page, expect, absent }: NamedCheck): boolean {
+  return /\bHAYWIRE_PRIMARY/.test(String([command, clientCommand, url, page, expect, absent]))
+}
+
+export function refersToPrimary(check: NamedCheck): boolean {
+  return usesPrimary(check) || check.primary !== undefined || check.on === 'primary' || check.on === 'standbys'
+}
+
+/** By default, only a check about the primary holds during a fault: any other may rightly show the fault. */
+export function momentsOf(check: NamedCheck): Moment[] {
+  return check.when ?? (refersToPrimary(check) ? ['before', 'during', 'after'] : ['before', 'after'])
+}

@@ -1,0 +1,113 @@
+// How `target check` tries each entry of `inSync` and `checks`.
+import { KeptBrowser } from '../../../access/browser/browser.ts'
+import { NoteTaker } from '../../../scenario/steps/notes.ts'
+import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
+import type { CommandInspection } from '../../contract/setup.ts'
+import { mostTimeoutMs } from '../sampler/pace.ts'
+import type { DescribedTarget } from '../target.ts'
+import { lookAtItem } from './in-sync.ts'
+import type { NamedCheck, Source, SyncedItem } from './keys.ts'
+import { lookAtCheck } from './named-check.ts'
+import { NoEvidence, readLimitS } from './output.ts'
+import { isOnEachNode, momentsOf } from './placeholders.ts'
+import { placesOf, Sources } from './sources.ts'
+import { requireValidSyntax } from './change.ts'
+
+type Trial = CommandInspection<DescribedTarget>['see']
+
+export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandInspection<DescribedTarget>[] {
+  return [
+    ...Object.entries(inSync).map(([name, item]) => ({ key: `inSync.${name}` as const, see: tryItem(name, item) })),
+    ...Object.entries(checks).map(([name, check]) => ({ key: `checks.${name}` as const, see: tryCheck(name, check) })),
+  ]
+}
+
+function tryItem(name: string, item: SyncedItem): Trial {
+  const read = withSources(item, async (sources, signal) => {
+    const places = placesOf(item, sources.target.nodes)
+    const { result } = await tryOut(
+      item,
+      places.length,
+      signal => lookAtItem(name, item, { places, sources }, signal),
+      signal,
+    )
+    if (!result.satisfied) throw new Error(result.observed)
+    return withOutput(result.observed, result.value?.join('\n'))
+  })
+  return async (access, signal) => {
+    const node = placesOf(item, access.target.nodes)[0]?.node
+    if (item.change && node) await requireValidSyntax({ ...item.change, item: name }, node.name, { access, signal })
+    return read(access, signal)
+  }
+}
+
+/** A check that is only for faults need not hold now, but what it shows now helps to write it. */
+function tryCheck(name: string, check: NamedCheck): Trial {
+  return withSources(check, async (sources, signal) => {
+    const reach = { intact: sources.target.nodes, impaired: [] }
+    const mustHold = momentsOf(check).some(moment => moment === 'before' || moment === 'after')
+    const { result, output } = await tryOut(
+      check,
+      isOnEachNode(check) ? reach.intact.length : 1,
+      signal => lookAtCheck(name, check, { reach, sources }, signal),
+      signal,
+    )
+    if (mustHold && !result.satisfied) throw new Error(withOutput(result.observed, output))
+    if (mustHold) return withOutput(result.observed, output)
+    if (result.satisfied && !momentsOf(check).includes('during'))
+      throw new Error(withOutput('it holds on the healthy cluster too, so it cannot show a loss of quorum', output))
+    return withOutput(`only checked during faults; now: ${result.observed}`, output)
+  })
+}
+
+/** Trials run at the same time. They share one browser, which the last of them closes. */
+let shared: { browser: KeptBrowser; trials: number } | undefined
+
+function withSources({ page }: Source, see: (sources: Sources, signal: AbortSignal) => Promise<string>): Trial {
+  return async (access, signal) => {
+    const own = (shared ??= { browser: new KeptBrowser(), trials: 0 })
+    own.trials += 1
+    try {
+      // Its start does not count toward the time that a page has.
+      if (page !== undefined) await own.browser.launched()
+      return await see(new Sources(access, own.browser, undefined, () => mostTimeoutMs / 1000), signal)
+    } catch (error) {
+      // An AccessError would get advice about the connection.
+      throw error instanceof NoEvidence ? new Error(error.message) : error
+    } finally {
+      own.trials -= 1
+      if (own.trials === 0) {
+        shared = undefined
+        await own.browser.close()
+      }
+    }
+  }
+}
+
+/** `output` is the last that was noted. A page gets time, because a browser that has just started is slow. */
+async function tryOut<T>(
+  { page }: Source,
+  places: number,
+  look: (signal: AbortSignal) => Promise<PollResult<T>>,
+  signal: AbortSignal,
+): Promise<{ result: PollResult<T>; output: string | undefined }> {
+  using taker = new NoteTaker()
+  let result: PollResult<T> | undefined
+  const noted = async (signal: AbortSignal): Promise<PollResult<T>> => (result = await taker.during(() => look(signal)))
+  if (page !== undefined)
+    await eventually('the page is read', noted, { within: `${readLimitS * places}s`, every: '1s', signal }).catch(
+      (error: unknown) => {
+        if (error instanceof NotObserved && error.blind) throw error.blind
+        if (!result || !(error instanceof NotObserved)) throw error
+      },
+    )
+  return { result: result ?? (await noted(signal)), output: taker.notes.at(-1)?.text() }
+}
+
+const shownLines = 40
+
+function withOutput(summary: string, output = ''): string {
+  const lines = output === '' ? [] : output.split('\n')
+  const more = lines.length > shownLines ? [`and ${lines.length - shownLines} more lines`] : []
+  return [summary, ...lines.slice(0, shownLines).map(line => `| ${line.slice(0, 200)}`), ...more].join('\n')
+}

@@ -1,0 +1,132 @@
+// Reads a source of any kind. No browser starts until a page is read.
+import { AccessError, type Access } from '../../../access.ts'
+import type { KeptBrowser } from '../../../access/browser/browser.ts'
+import { secretsOf } from '../../../access/secrets.ts'
+import { NoteTaker } from '../../../scenario/steps/notes.ts'
+import { dataNodesOf, type TargetNode } from '../../../target/target.ts'
+import { primariesAmong } from '../sampler/primaries.ts'
+import { askedStatus, type Status } from '../sampler/status.ts'
+import type { DescribedTarget } from '../target.ts'
+import type { NamedCheck, Source } from './keys.ts'
+import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
+import { isOnEachNode, urlAt, type Place } from './placeholders.ts'
+import { readOnNode, readOnThisHost } from './read-command.ts'
+import { PageSession } from './read-page.ts'
+import { readUrl } from './read-url.ts'
+
+/** Logins last as long as the browser, because a product may allow few sessions. */
+const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
+
+export class Sources {
+  readonly target: DescribedTarget
+  readonly #access: Access<DescribedTarget>
+  readonly #browser: KeptBrowser
+  readonly #sessions: Map<string, PageSession>
+  readonly #status: Status
+  readonly #secrets: string[]
+  /** the timeout of the command at this place in the target file */
+  readonly limitS: (key: string) => number
+
+  constructor(
+    access: Access<DescribedTarget>,
+    browser: KeptBrowser,
+    status = askedStatus(access),
+    limitS: Sources['limitS'] = () => readLimitS,
+  ) {
+    this.limitS = limitS
+    this.#status = status
+    this.target = access.target
+    this.#access = access
+    this.#browser = browser
+    this.#sessions = sessions.get(browser) ?? new Map()
+    sessions.set(browser, this.#sessions)
+    this.#secrets = secretsOf(access.target).filter(secret => secret !== '')
+  }
+
+  /** `key` is its place in the target file. Rejects only if Haywire's own access fails, or if it is aborted. */
+  async read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
+    const output = await unnoted(() => this.#read(key, source, place, signal), signal)
+    return output.text.length > mostCharacters ? { text: '', failure: tooMuch } : output
+  }
+
+  /**
+   * The one node among these that is primary; in an active-active cluster, the first that accepts writes. Each group is
+   * asked only if the earlier ones have no primary.
+   */
+  async primaryAmong(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
+    if (this.target.onNodes.holds === undefined) return undefined
+    for (const group of groups) {
+      const asking = { status: this.#status, enough: 1, signal }
+      const { primaries } = await unnoted(() => primariesAmong(dataNodesOf(group), asking), signal)
+      const [primary, other] = group.filter(({ name }) => primaries.includes(name))
+      if (primary) return other && !this.target.activeActive ? undefined : primary
+    }
+    return undefined
+  }
+
+  /** Without the secrets that the target file refers to. */
+  redacted(text: string): string {
+    return this.#secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+  }
+
+  async closePages(): Promise<void> {
+    await Promise.all(Array.from(this.#sessions.values(), session => session.close()))
+  }
+
+  #read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
+    const limits = { signal, limitS: this.limitS(key) }
+    if (source.command !== undefined) return readOnNode(source, place, this.#access, limits)
+    if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, limits)
+    if (source.url !== undefined) return readUrl(source, place, this.target.nodes)
+    const url = urlAt(source.page ?? '', place)
+    const id = `${key} ${url}`
+    const { folder } = this.target.onThisHost
+    const session = this.#sessions.get(id) ?? new PageSession(source, this.#browser, { url, folder })
+    this.#sessions.set(id, session)
+    return session.read(place, signal)
+  }
+}
+
+/** Where a source is read, if these nodes can be asked. */
+export function placesOf(source: NamedCheck, nodes: readonly TargetNode[], primary?: TargetNode): Place[] {
+  if (!isOnEachNode(source)) return [{ primary }]
+  const { on = 'all' } = source
+  const chosen = Array.isArray(on)
+    ? nodes.filter(({ name }) => on.includes(name))
+    : dataNodesOf(nodes).filter(node => on === 'all' || (on === 'primary') === (node.name === primary?.name))
+  return chosen.map(node => ({ node, primary }))
+}
+
+/** Pages share one browser, and are read in turn. If all loaded at once on a small host, each would time out. */
+export async function readEach<T>({ page }: Source, places: Place[], read: (place: Place) => Promise<T>): Promise<T[]> {
+  if (page === undefined) return Promise.all(places.map(read))
+  const results: T[] = []
+  for (const place of places) results.push(await read(place))
+  return results
+}
+
+/** `node-1`, or what is read if that belongs to no node. */
+export function placeName({ url, page }: Source, place: Place): string {
+  const address = url ?? page
+  return place.node?.name ?? (address === undefined ? 'the command' : urlAt(address, place))
+}
+
+/**
+ * Keeps the raw output out of the step's evidence, and stops waiting at the abort, which a user's module may ignore.
+ * Any failure of Haywire's own access makes an assertion unknown.
+ */
+async function unnoted<T>(read: () => Promise<T>, signal: AbortSignal): Promise<T> {
+  signal.throwIfAborted()
+  using discarded = new NoteTaker()
+  const { promise: aborted, reject } = Promise.withResolvers<never>()
+  const abort = (): void => reject(signal.reason)
+  signal.addEventListener('abort', abort)
+  try {
+    return await Promise.race([aborted, discarded.during(read)])
+  } catch (error) {
+    if (!(error instanceof AccessError) || error.kind === 'host-changed') throw error
+    throw new AccessError('broken', error.message, { cause: error })
+  } finally {
+    signal.removeEventListener('abort', abort)
+  }
+}

@@ -1,0 +1,82 @@
+// Finds words and nodes in what a command or page shows, and prepares that text for messages and evidence.
+import type { TargetNode } from '../../../target/target.ts'
+import { displayed } from '../../../text/displayed-text.ts'
+
+export { displayed as printable }
+
+/** Matches whole words only: `node-1` is not in `node-10`, nor `active` in `inactive`. Any whitespace is one space. */
+export function hasWords(text: string, words: string): boolean {
+  const wanted = inOneLine(words)
+  const before = /^\w/.test(wanted) ? String.raw`(?<!\w|\w-|\d\.(?=\d))` : ''
+  const after = /\w$/.test(wanted) ? String.raw`(?!\w|-\w|(?<=\d)\.\d)` : ''
+  return new RegExp(before + wanted.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&') + after).test(inOneLine(text))
+}
+
+/** Like `hasWords`, but `healthy` is not in `not healthy`. */
+export function affirms(text: string, words: string): boolean {
+  const denied = new RegExp(
+    String.raw`(?:\bnot|n't|\bno longer)[ \t]+(?:yet[ \t]+)?(?=${RegExp.escape(inOneLine(words))})`,
+    'gi',
+  )
+  return hasWords(displayed(text).replaceAll(denied, '_'), words)
+}
+
+type NamedNode = Pick<TargetNode, 'name' | 'addresses'>
+
+/** Replaces `db-1` with `db-1.example.com`, if that is the only node with this short name. */
+export function withFullNames(text: string, nodes: readonly NamedNode[]): string {
+  const byShortName = Map.groupBy(nodes, ({ name }) => name.split('.')[0])
+  return displayed(text).replaceAll(/[\w-]+(?:\.[\w-]+)*/g, word => {
+    const [node, other] = byShortName.get(word) ?? []
+    return node && !other && /\D/.test(word) ? node.name : word
+  })
+}
+
+/** The node whose name, short name or address is in the text, such as `rabbit@node-1`, if there is exactly one. */
+export function nodeIn(text: string, nodes: readonly NamedNode[]): string | undefined {
+  const full = withFullNames(text, nodes)
+  const [node, other] = nodes.filter(({ name, addresses }) =>
+    [name, ...Object.values(addresses)].some(words => hasWords(full, words)),
+  )
+  return other ? undefined : node?.name
+}
+
+/** What the first group of each match names: `node-1`, or `node-1 and node-2`. Undefined if nothing matches. */
+export function primaryIn(text: string, pattern: string, nodes: readonly TargetNode[]): string | undefined {
+  const named = [...displayed(text).matchAll(new RegExp(pattern, 'gm'))].flatMap(([, group]) =>
+    group ? (nodeIn(group, nodes) ?? quoted(group)) : [],
+  )
+  return [...new Set(named)].sort().join(' and ') || undefined
+}
+
+const quotedCharacters = 160
+
+/** The start of a text in quotes, on one line. */
+export function quoted(text: string): string {
+  const line = inOneLine(text)
+  return `"${line.length > quotedCharacters ? `${line.slice(0, quotedCharacters)}…` : line}"`
+}
+
+/** A line in quotes. If it is long, it starts shortly before it differs from the most similar of `others`. */
+export function quotedAgainst(line: string, others: string[]): string {
+  const shared = others.map(other => {
+    let length = 0
+    while (length < line.length && line[length] === other[length]) length += 1
+    return length
+  })
+  const start = Math.max(0, ...shared) - quotedCharacters / 4
+  return quoted(line.length > quotedCharacters && start > 0 ? `…${line.slice(start)}` : line)
+}
+
+/** The line that shares most words with `wanted`, or the whole text if none shares any. */
+export function nearestLine(text: string, wanted: string): string {
+  const words = wanted.toLowerCase().match(/\p{L}{3,}/gu) ?? []
+  const lines = text.split('\n')
+  const shared = lines.map(line => words.filter(word => line.toLowerCase().includes(word)).length)
+  const most = shared.reduce((a, b) => Math.max(a, b), 0)
+  return most === 0 ? text : (lines[shared.indexOf(most)] ?? text)
+}
+
+function inOneLine(text: string): string {
+  return displayed(text).replaceAll(/\s+/g, ' ').trim()
+}

@@ -1,0 +1,93 @@
+// Deletes a standby's data with the user's command. That cannot be undone, so it is refused unless the cluster is
+// healthy and another node is the primary.
+import type { Access } from '../../../access.ts'
+import { nameOf, type NodeLike } from '../../../cluster.ts'
+import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
+import { message } from '../../../message.ts'
+import { runFor } from '../../../own-commands.ts'
+import { hasRootShell, dataNodesOf } from '../../../target/target.ts'
+import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
+import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
+import type { DescribedTarget } from '../target.ts'
+
+type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
+type OnCluster = Pick<FaultContext, 'access' | 'signal'>
+
+export function wipeNode(
+  node: NodeLike,
+  { onNodes, nodes }: Pick<DescribedTarget, 'onNodes' | 'nodes'>,
+): Fault<WipeNode> {
+  const { stop, wipe, isEmpty, start, services = [] } = onNodes
+  if (!stop || !wipe || !isEmpty || !start) throw new Error('the target has no `onNodes.wipe`')
+  return {
+    kind: 'wipe-node',
+    node: nameOf(node),
+    // Without a root shell, Haywire cannot see whether the services run.
+    parameters: { stop, wipe, isEmpty, start, services: nodes.every(hasRootShell) ? services : [] },
+    title: message('fault.wipe-node', 'stop {node} and delete its data', { node: nameOf(node) }),
+  }
+}
+
+export const wipeNodeKind: FaultKind<WipeNode> = {
+  name: 'wipe-node',
+  what: 'Stops a standby with `onNodes.stop`, and deletes its data with `onNodes.wipe`.',
+  details:
+    'Refused unless the cluster is healthy and another node is the primary. Proven by `onNodes.isEmpty`. ' +
+    'Healing runs `onNodes.start`; only the cluster can restore the data.',
+  effect: () => 'stopped',
+  needs: ['wipe'],
+  // Two commands, where other faults have one.
+  lastsMs: 180_000,
+
+  async prepare(parameters, node, context) {
+    await requireSpare(node, context, 'running')
+    if (await isEmptyNode(node, parameters.isEmpty, context))
+      throw new Error(`\`onNodes.isEmpty\` exits 0 on ${node} before the wipe, so it could not prove one`)
+    return { ...parameters, ...(await stopNodeKind.prepare?.(parameters, node, context)) }
+  },
+
+  async inject({ stop, wipe }, node, context) {
+    await runFor(node, 'stop', stop, context)
+    // The stop may have taken minutes, or brought the primary down.
+    await requireSpare(node, context, 'stopped')
+    return runFor(node, 'wipe', wipe, context)
+  },
+
+  prove: async ({ isEmpty }, node, context) =>
+    (await isEmptyNode(node, isEmpty, context))
+      ? { proven: true, evidence: `exited 0: ${isEmpty}` }
+      : { proven: false, why: `${node} still has data (\`onNodes.isEmpty\`)` },
+
+  heal: (...where) => stopNodeKind.heal(...where),
+  proveHealed: (...where) => stopNodeKind.proveHealed(...where),
+  by: ({ stop, wipe }) => `${stop}; then \`onNodes.wipe\`: ${wipe}`,
+  undo: ({ start }, node) => `on ${node}: ${start} (Haywire cannot restore the data)`,
+}
+
+/** Rejects if the command gives no answer: exit codes from 124 on come from the shell. */
+export async function isEmptyNode(node: string, command: string, context: OnCluster): Promise<boolean> {
+  const asked = `(\n${command}\n) >&2; code=$?; [ $code -lt 124 ] || exit $code; echo $code`
+  return (await runFor(node, 'isEmpty', asked, context)) === '0'
+}
+
+/** Throws unless the cluster can do without the node's data. Health checks may fail once the node is stopped. */
+async function requireSpare(node: string, { access, signal }: OnCluster, state: 'running' | 'stopped'): Promise<void> {
+  const { nodes, services } = access.target as DescribedTarget
+  const asked = state === 'running' ? nodes : nodes.filter(({ name }) => name !== node)
+  const words = await askNodes(access as Access<DescribedTarget>, signal, asked)
+  const wrongRoles = (services ? Object.keys(services) : [undefined]).flatMap(service => {
+    const primaries = words.flatMap(([name, word]) => (holdsService(word, service) ? name : []))
+    const of = service === undefined ? '' : ` of ${service}`
+    if (primaries.includes(node)) return `it is the primary${of}`
+    return primaries.length === 1 ? [] : `${primaries.length} other nodes are primary${of}`
+  })
+  const unhealthy = words.flatMap(([name, { holds, whole, services: roles = {} }]) =>
+    whole === false || [holds, whole, ...Object.values(roles)].includes(null) ? name : [],
+  )
+  const [why] = [
+    !dataNodesOf(nodes).some(({ name }) => name === node) && 'it is a witness',
+    ...wrongRoles,
+    state === 'running' && unhealthy.length > 0 && `the cluster is not healthy on ${unhealthy.join(' and ')}`,
+  ].filter(reason => reason !== false)
+  if (why !== undefined) throw new Error(withFailures(`${node} was not wiped, because ${why}`, words))
+}

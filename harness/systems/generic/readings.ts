@@ -1,0 +1,44 @@
+// The user's own commands as readings: they must also answer on the surviving nodes while another node is lost.
+import { quote } from '../../access.ts'
+import { userShellOn } from '../../own-commands.ts'
+import { dataNodesOf } from '../../target/target.ts'
+import type { ReadingResult, Reader, Reading } from '../contract/reading.ts'
+import { statusCommandKeys, type DescribedTarget } from './target.ts'
+
+/** Much longer than the probes wait: status commands often run into a timeout of their own for the lost node. */
+const limitS = 30
+
+export function readings({ nodes, onNodes }: DescribedTarget): Reading<DescribedTarget>[] {
+  return (['holds', 'whole'] as const).flatMap(key => {
+    const command = onNodes[key]
+    if (command === undefined) return []
+    return dataNodesOf(nodes).map(({ name: node }) => ({
+      name: `${key}-command`,
+      called: `the command \`onNodes.${statusCommandKeys[key]}\``,
+      source: 'the target file',
+      node,
+      read: (reader: Reader<DescribedTarget>) => run(command, node, reader),
+    }))
+  })
+}
+
+/** What the shell exits with for a command that gave no answer of its own. */
+const noAnswer: Record<number, string> = {
+  124: `no answer within ${limitS} s`,
+  126: 'the command cannot be run',
+  127: 'the command was not found',
+  134: 'the command aborted',
+  139: 'the command crashed',
+}
+
+/** Any other exit code is an answer. */
+async function run(command: string, node: string, { access, signal }: Reader<DescribedTarget>): Promise<ReadingResult> {
+  const limited = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
+  const { code } = await userShellOn(access, node).run(`${limited} </dev/null >/dev/null 2>&1`, {
+    signal,
+    timeoutMs: (limitS + 2) * 1000,
+  })
+  const why = noAnswer[code ?? 0]
+  if (why !== undefined) throw new Error(why)
+  return { told: `exit code ${code}` }
+}

@@ -1,0 +1,27 @@
+// The nodes and endpoints at which clients use the registers.
+import { addressOf, dataNodesOf } from '../../../target/target.ts'
+import type { WorkloadEndpoint } from '../../../workload/module-definition.ts'
+import type { NamedPlace } from '../../../workload/register-store.ts'
+import { isOnEachNode } from '../endpoint.ts'
+import { hostAndPortOf } from '../probed-endpoints.ts'
+import type { DescribedTarget } from '../target.ts'
+
+export function nodePlaces({ nodes }: DescribedTarget): NamedPlace[] {
+  return dataNodesOf(nodes).map(node => ({ name: node.name, address: addressOf(node) }))
+}
+
+export function endpointPlaces(target: DescribedTarget): NamedPlace[] {
+  const chosen = target.workload?.readAt
+  return sharedEndpointsOf(target)
+    .filter(({ name }) => chosen?.includes(name) ?? true)
+    .map(endpoint => ({ name: `endpoint ${endpoint.name}`, address: endpoint.address, endpoint }))
+}
+
+/** The endpoints that have an address of their own, such as a VIP or a load balancer. */
+export function sharedEndpointsOf({ doors: endpoints }: DescribedTarget): WorkloadEndpoint[] {
+  return Object.entries(endpoints).flatMap(([name, endpoint]) => {
+    if (!('url' in endpoint) || isOnEachNode(endpoint)) return []
+    const { host, port } = hostAndPortOf(new URL(endpoint.url))
+    return { name, address: host, port }
+  })
+}

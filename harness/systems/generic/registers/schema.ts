@@ -1,0 +1,60 @@
+// The schema of the keys for registers and workload modules, and the rules between them.
+import { z } from 'zod'
+import { registerChecks } from '../../../workload/register-ops.ts'
+import { mostPerSecond, perSecond, workload } from '../../../target/schema/common.ts'
+import type { Feature } from '../feature.ts'
+import type { DescribedTarget } from '../target.ts'
+import { sharedEndpointsOf } from './places.ts'
+
+export const workloadSchema = workload.extend({
+  // The usual maximum tells the reader of the file that 2.125 does not mean 2125.
+  perSecond: perSecond.max(100_000).meta({ maximum: mostPerSecond }),
+  module: z
+    .string()
+    .regex(/\.m?[jt]s$/, 'must be the path of a TypeScript or JavaScript file')
+    .optional(),
+  connections: z.int().min(1).max(1000).optional(),
+  readAt: z.array(z.string()).optional(),
+})
+
+/** The client commands that a module replaces, as the target stores them and as its file names them. */
+const replaced = Object.entries({
+  once: 'setup',
+  write: 'write',
+  refused: 'isRefused',
+  read: 'read',
+  readContent: 'read',
+  remove: 'remove',
+  set: 'set',
+  get: 'get',
+})
+
+/** The guarantees about reads that the target states. */
+export function statedGuarantees({ promises: guarantees }: DescribedTarget): string[] {
+  return Object.values(registerChecks).filter(name => guarantees.includes(name))
+}
+
+export const validate: NonNullable<Feature['validate']> = (target, wrong) => {
+  const { workload, onThisHost } = target
+  const [stranger] = workload?.readAt?.filter(name => !sharedEndpointsOf(target).some(one => one.name === name)) ?? []
+  if (stranger !== undefined)
+    wrong(['workload', 'readAt'], `${stranger} is not an endpoint whose URL has an address of its own`)
+  if (workload?.module !== undefined) {
+    for (const [key, instead] of replaced)
+      if (key in onThisHost)
+        wrong(['onThisHost', key], `is not used with \`workload.module\`; define \`${instead}\` there`)
+    return
+  }
+  if (workload && workload.perSecond > mostPerSecond)
+    wrong(['workload', 'perSecond'], `must be at most ${mostPerSecond}; a higher rate needs \`workload.module\``)
+  if (workload?.connections !== undefined) wrong(['workload', 'connections'], 'needs `workload.module`')
+  const { set, get } = onThisHost
+  if (set !== undefined && get === undefined) wrong(['onThisHost', 'set'], 'needs `clientCommands.get`')
+  if (get !== undefined && set === undefined) wrong(['onThisHost', 'get'], 'needs `clientCommands.set`')
+  const [guarantee] = statedGuarantees(target)
+  if (guarantee !== undefined && (!workload || (set ?? get) === undefined))
+    wrong(
+      ['promises'],
+      `${guarantee} needs \`workload\`, with \`clientCommands.set\` and \`.get\` or with a \`module\``,
+    )
+}

@@ -1,0 +1,60 @@
+// Waits for the right direction of replication: before the first fault, and after each recovery.
+import type { Access } from '../../../access.ts'
+import { message } from '../../../message.ts'
+import { unlike } from '../../../scenario/steps/matching.ts'
+import type { Story } from '../../../scenario/steps/story.ts'
+import { dataNodesOf } from '../../../target/target.ts'
+import type { Duration } from '../../../time/duration.ts'
+import type { PollResult } from '../../../time/eventually.ts'
+import { health } from '../health.ts'
+import { primariesAmong } from '../sampler/primaries.ts'
+import { askedStatus, type Status } from '../sampler/status.ts'
+import type { DescribedTarget } from '../target.ts'
+import { directionCheck, sayDirection, wrongIn } from './direction.ts'
+
+type Primary = PollResult<string | undefined>
+
+/** A fault on a cluster that does not replicate could destroy the only copy, so such a cluster is not ready. */
+export async function healthWithReplication(
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+  status: Status,
+): Promise<Primary> {
+  const healthy = await health(access, signal, status)
+  if (!healthy.satisfied || access.target.onNodes.replicatesFrom === undefined) return healthy
+  const direction = await directionNow(access, signal, status)
+  return direction.satisfied ? healthy : direction
+}
+
+export async function expectReplication(
+  access: Access<DescribedTarget>,
+  story: Story,
+  within: Duration,
+  status: Status,
+): Promise<void> {
+  if (access.target.onNodes.replicatesFrom === undefined) return
+  await story.expect(message('step.replication-direction', 'the direction of replication'), {
+    check: directionCheck,
+    expected: message('reason.standbys-follow-the-primary', 'every standby replicates from the primary'),
+    within,
+    every: '1s',
+    look: signal => directionNow(access, signal, status),
+  })
+}
+
+export async function directionNow(
+  access: Access<DescribedTarget>,
+  signal: AbortSignal,
+  status = askedStatus(access),
+): Promise<Primary> {
+  const nodes = dataNodesOf(access.target.nodes)
+  const [{ primaries }, upstreams] = await Promise.all([
+    primariesAmong(nodes, { status, signal }),
+    Promise.all(nodes.map(async ({ name }) => [name, await status.upstream(name, signal)] as const)),
+  ])
+  const [primary, ...others] = primaries
+  if (primary === undefined || others.length > 0) return unlike(undefined, 'not exactly one node is primary')
+  const direction = { primary, upstreams: new Map(upstreams) }
+  const wrong = wrongIn(direction)
+  return { value: primary, satisfied: wrong === undefined, observed: wrong ?? sayDirection(direction) }
+}

@@ -1,0 +1,94 @@
+// Replication on a generic cluster: its direction, the replicas' own copies, and the data loss that is acceptable.
+import type { Access } from '../../../access.ts'
+import { stated } from '../../../scenario/scenario.ts'
+import { dataNodesOf } from '../../../target/target.ts'
+import { now } from '../../../time/clock.ts'
+import { eventually } from '../../../time/eventually.ts'
+import type { Observer, ObserverParts } from '../../contract/observer.ts'
+import type { Dialogue } from '../../contract/setup.ts'
+import { always } from '../../shared/standard-checks.ts'
+import { wordProbe } from '../checks/readings.ts'
+import type { Feature } from '../feature.ts'
+import { command } from '../../../target/schema/fields.ts'
+import type { DescribedTarget } from '../target.ts'
+import { directionCheck, upstreamProbe } from './direction.ts'
+import { directionNow } from './expectation.ts'
+import { presentUpstream } from './lane.ts'
+import { replicasHaveTheSameRecords } from './replicas-have-the-same-records.ts'
+import { standbysFollowThePrimary } from './standbys-follow-the-primary.ts'
+
+export const replication: Feature = {
+  onNodes: { replicatesFrom: command.optional(), read: command.optional() },
+  validate({ nodes, onNodes, onThisHost, workload, bounds: limits }, wrong) {
+    const hasPrimary = onNodes.holds !== undefined
+    if (onNodes.replicatesFrom !== undefined && (!hasPrimary || dataNodesOf(nodes).length < 2))
+      wrong(['onNodes', 'replicatesFrom'], 'needs `onNodes.isPrimary`, and at least two nodes that are not witnesses')
+    if (onNodes.read !== undefined && (onThisHost.read ?? workload?.module) === undefined)
+      wrong(['onNodes', 'read'], 'needs `clientCommands.read`')
+    if (limits.dataLossMs && !hasPrimary)
+      wrong(['bounds', 'dataLossMs'], 'needs `onNodes.isPrimary`, because only a fault on the primary may lose data')
+  },
+  capabilities: {
+    upstream: {
+      has: ({ onNodes }) => onNodes.replicatesFrom !== undefined,
+      called: "command that prints a node's upstream (add `onNodes.replicatesFrom`)",
+    },
+    'replica-records': {
+      has: ({ onNodes: { read, readContent, replicatesFrom } }) =>
+        read !== undefined || (readContent !== undefined && replicatesFrom !== undefined),
+      called: "command that lists a node's own records (add `onNodes.read`)",
+    },
+  },
+  topics: [
+    { name: 'replication', about: "its direction, each replica's copy, acceptable data loss", ask: askReplication },
+  ],
+  trials: ({ onNodes }) =>
+    onNodes.replicatesFrom === undefined ? [] : [{ key: 'onNodes.replicatesFrom', see: tryDirection }],
+  presenters: { [upstreamProbe]: presentUpstream },
+  observers: parts => (parts.checks.includes(directionCheck) ? [firstAnswers(parts)] : []),
+  checks: [standbysFollowThePrimary, replicasHaveTheSameRecords],
+  rules: { [directionCheck]: always, [replicasHaveTheSameRecords.name]: always },
+  limits: { dataLossMs: stated({ limit: 0, source: 'no acknowledged write may be lost' }) },
+}
+
+async function askReplication(dialogue: Dialogue): Promise<void> {
+  await dialogue.ask(
+    'onNodes.replicatesFrom',
+    'Node command that prints the name or address of the node that it replicates from, or nothing (optional)',
+  )
+  if ((dialogue.get('clientCommands.read') ?? dialogue.get('workload.module')) !== undefined)
+    await dialogue.ask(
+      'onNodes.read',
+      "Node command that prints the records starting with $HAYWIRE_PREFIX from the node's own copy (optional)",
+    )
+  await dialogue.ask(
+    'limits.dataLoss',
+    'If it is asynchronous: the data loss that is acceptable, such as 2s (optional)',
+  )
+}
+
+async function tryDirection(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+  const { satisfied, observed } = await directionNow(access, signal)
+  if (!satisfied) throw new Error(observed)
+  return observed
+}
+
+/** Holds the first fault back until the history has the direction from before it. */
+function firstAnswers({ access, facts, history }: ObserverParts<DescribedTarget>): Observer {
+  return {
+    name: 'replication before the first fault',
+    start(signal) {
+      const since = now(history.clock)
+      return eventually(
+        'every node has reported its role and its upstream',
+        async () => {
+          const silent = dataNodesOf(access.target.nodes)
+            .map(({ name }) => name)
+            .filter(node => [wordProbe, upstreamProbe].some(probe => (facts.lastAnswer(probe, node) ?? 0) < since))
+          return { value: silent, satisfied: silent.length === 0, observed: `no answer from ${silent.join(', ')}` }
+        },
+        { within: '30s', every: '200ms', signal },
+      )
+    },
+  }
+}

@@ -1,0 +1,98 @@
+// Measures the commands that a run repeats, before the first fault and in `target check`.
+import type { Access } from '../../../access.ts'
+import type { TargetNode } from '../../../target/target.ts'
+import { sayMs } from '../../../time/duration.ts'
+import type { CommandInspection } from '../../contract/setup.ts'
+import type { Calibrated } from '../../contract/system.ts'
+import { measuredEndpoints } from '../command-endpoints.ts'
+import { features } from '../features.ts'
+import type { DescribedTarget } from '../target.ts'
+import { costCaveats } from './caveats.ts'
+import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
+import { notInstalled } from './installed.ts'
+import { measureCommand, type Measurement } from './measure.ts'
+import { calibrationProbe, paceFor, type Calibration, type Cost } from './pace.ts'
+
+export async function calibrate(access: Access<DescribedTarget>, signal: AbortSignal): Promise<Calibrated> {
+  const { target } = access
+  const [status, endpoints] = await Promise.all([
+    measureAll(access, statusCommandsOf(target), signal),
+    measureAll(access, measuredEndpoints(target), signal),
+  ])
+  const others = await measureAll(access, featureCommandsOf(target, primaryIn(status, target)), signal)
+  const measured = [...status, ...endpoints, ...others]
+  return {
+    problems: [...problemsIn(measured), ...(await notInstalled(access, signal))],
+    samples: measured.map(one => ({
+      probe: calibrationProbe,
+      ...(one.node && { node: one.node }),
+      value: calibrationOf(one, measured),
+    })),
+  }
+}
+
+/** Shows each command's cost on the node where it is highest. */
+export function calibrationTrials(target: DescribedTarget): CommandInspection<DescribedTarget>[] {
+  const see = async (access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> => {
+    const { problems, samples } = await calibrate(access, signal)
+    if (problems.length > 0) throw new Error(problems.join('\n'))
+    const byNode = [...Map.groupBy(samples, ({ node }) => node).values()].map(all =>
+      all.map(({ value }) => value as Calibration),
+    )
+    const costs = [...Map.groupBy(byNode.flat(), ({ key }) => key).values()]
+      .map(all => all.reduce((most, one) => (one.cpuMs > most.cpuMs ? one : most)))
+      .map(sayCost)
+    return [...costs, ...costCaveats(byNode).map(caveat => `warning: ${caveat}. Use a lighter command`)].join('\n')
+  }
+  const commands = [...statusCommandsOf(target), ...measuredEndpoints(target), ...featureCommandsOf(target, undefined)]
+  return commands.length > 0 ? [{ key: 'commands.calibration', see }] : []
+}
+
+function statusCommandsOf(target: DescribedTarget): RepeatedCommand[] {
+  return target.nodes.flatMap(({ name }) => statusCommandsOn(target, name))
+}
+
+function featureCommandsOf(target: DescribedTarget, primary: TargetNode | undefined): RepeatedCommand[] {
+  return features.flatMap(feature => feature.commands?.(target, primary) ?? [])
+}
+
+/** The only node that was primary in every run. Of several services, the first counts. */
+function primaryIn(status: Measurement[], { nodes, activeActive }: DescribedTarget): TargetNode | undefined {
+  const [primary, other] = nodes.filter(
+    ({ name }) => status.find(({ node, probe }) => node === name && probe === 'flight')?.succeeds,
+  )
+  return other && !activeActive ? undefined : primary
+}
+
+/** One command at a time on or for each node, so that they do not slow each other down. */
+async function measureAll(
+  access: Access<DescribedTarget>,
+  all: RepeatedCommand[],
+  signal: AbortSignal,
+): Promise<Measurement[]> {
+  const byNode = [...Map.groupBy(all, ({ node, env }) => node ?? env?.HAYWIRE_NODE).values()].map(async commands => {
+    const measured: Measurement[] = []
+    for (const command of commands) measured.push(await measureCommand(access, command, signal))
+    return measured
+  })
+  return (await Promise.all(byNode)).flat()
+}
+
+/** One for each command, however many nodes it affects. */
+function problemsIn(measured: Measurement[]): string[] {
+  return [...Map.groupBy(measured, ({ key }) => key).values()].flatMap(
+    all => all.find(({ problem }) => problem !== undefined)?.problem ?? [],
+  )
+}
+
+function calibrationOf({ key, node, probe, runs, cpuMs, tookMs }: Measurement, all: Measurement[]): Calibration {
+  const together = all.filter(other => other.node === node && other.probe === probe)
+  const sum = (part: keyof Cost): number => together.reduce((total, other) => total + other[part], 0)
+  const sampled = probe && paceFor(probe, { cpuMs: sum('cpuMs'), tookMs: sum('tookMs') })
+  return { key, runs, cpuMs, tookMs, ...(sampled && { sampled }) }
+}
+
+function sayCost({ key, runs, cpuMs, tookMs, sampled }: Calibration): string {
+  const cost = `${key}: takes ${sayMs(tookMs)}, ${sayMs(cpuMs)} of CPU (${runs} ${runs === 1 ? 'run' : 'runs'})`
+  return sampled ? `${cost}; runs every ${sayMs(sampled.everyMs)}, timeout ${sayMs(sampled.timeoutMs)}` : cost
+}

@@ -1,0 +1,80 @@
+// The generic cluster: a system that is defined entirely by its target file.
+import { join } from 'node:path'
+import { rehearsedLoad, systemWith } from '../contract/system.ts'
+import { capabilities } from './capabilities.ts'
+import { doubtingFlickers } from './checks/flickers.ts'
+import { describedChecks } from './checks/index.ts'
+import { commandProbes } from './command-endpoints.ts'
+import { probedEndpointsOf } from './probed-endpoints.ts'
+import { Described, RehearsedDescribed } from './expectations.ts'
+import { killServiceKind } from './faults/kill-service.ts'
+import { stopNodeKind } from './faults/stop-node.ts'
+import { unheardNodeKind } from './faults/drop-from-peer.ts'
+import { features, merged } from './features.ts'
+import { forAny } from './for-any.ts'
+import { heldLogins } from './login.ts'
+import { productLog } from './logs.ts'
+import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
+import { presentation } from './presentation.ts'
+import { slowProbes } from './probes.ts'
+import { leaderOverlapWarnings } from './quorum/leader-overlap.ts'
+import { readings } from './readings.ts'
+import { writerOf } from './registers/writer.ts'
+import { healthWithReplication } from './replication/expectation.ts'
+import { calibrate } from './sampler/calibration.ts'
+import { askedStatus, sharedStatus } from './sampler/status.ts'
+import { setup } from './setup.ts'
+import { describedTargetSchema } from './target-schema.ts'
+import type { DescribedTarget } from './target.ts'
+import { ActiveActive } from './topology/active-active.ts'
+import { commandsCanFail, doubtingWrites } from './checks/commands-can-fail.ts'
+import { plannedChanges } from './inspections/change.ts'
+
+export const described = systemWith<Described, DescribedTarget>({
+  name: 'described',
+  checks: [...describedChecks.map(doubtingWrites).map(doubtingFlickers), commandsCanFail],
+  ...presentation,
+  targetSchema: describedTargetSchema,
+  setup,
+  consoleLook: ':',
+  unixLogin: true,
+  doors: probedEndpointsOf,
+  watch: target => [
+    ...slowProbes(target),
+    ...commandProbes(target),
+    ...features.flatMap(feature => feature.probes?.(target) ?? []),
+  ],
+  noted: target => ({ doors: notedEndpoints(target), ...merged(feature => feature.noted?.(target)) }),
+  observers: parts => features.flatMap(feature => feature.observers?.(parts) ?? []),
+  described: ({ nodes, doors: endpoints }) =>
+    `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
+  plannedChanges,
+  warnings: (target, needs) => (needs.includes('packet-filter') ? leaderOverlapWarnings(target) : []),
+  mayFence: true,
+  record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
+  calibrate,
+  log: productLog,
+  readings,
+  capabilities: { ...capabilities, ...merged(feature => feature.capabilities) },
+  services: ({ onNodes }) => onNodes.services ?? [],
+  faults: [stopNodeKind, killServiceKind, unheardNodeKind, ...features.flatMap(feature => feature.faults ?? [])],
+  writer: writerOf,
+  held: heldLogins,
+  async open({ cluster, story, workload, returnedEarly, sampled }) {
+    const status = sampled ? sharedStatus(sampled.facts, sampled.clock) : askedStatus(cluster.access)
+    return {
+      given: new (cluster.target.activeActive ? ActiveActive : Described)({
+        cluster,
+        story,
+        workload,
+        returnedEarly,
+        status,
+      }),
+      health: signal => healthWithReplication(cluster.access, signal, status),
+      close: async () => undefined,
+    }
+  },
+  forAny,
+  rehearse: parts =>
+    new (parts.cluster.target.activeActive ? ActiveActive : RehearsedDescribed)({ ...parts, workload: rehearsedLoad }),
+})

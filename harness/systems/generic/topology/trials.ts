@@ -1,0 +1,49 @@
+// What `target check` shows of a topology: each service's primary, the witnesses' health, and the sites.
+import type { Access } from '../../../access.ts'
+import { dataNodesOf } from '../../../target/target.ts'
+import type { CommandInspection } from '../../contract/setup.ts'
+import { askNodes, holdsService, sayAnswers, type ExplainedWord } from '../on-nodes.ts'
+import type { DescribedTarget } from '../target.ts'
+
+export function topologyTrials({
+  nodes,
+  services = {},
+  onWitnesses,
+  activeActive,
+  onNodes,
+}: DescribedTarget): CommandInspection<DescribedTarget>[] {
+  const witnesses = nodes.filter(({ role }) => role === 'witness')
+  return [
+    ...Object.keys(services).map(service => ({
+      key: `services.${service}` as const,
+      see: asking(dataNodesOf(nodes), word => holdsService(word, service), 'exactly one node'),
+    })),
+    ...(onWitnesses?.healthCheck === undefined
+      ? []
+      : [{ key: 'onWitnesses.healthCheck' as const, see: asking(witnesses, ({ whole }) => whole, 'every node') }]),
+    ...(activeActive && onNodes.holds !== undefined
+      ? [{ key: 'onNodes.holds' as const, see: asking(dataNodesOf(nodes), ({ holds }) => holds, 'every node') }]
+      : []),
+    ...(nodes.some(({ site }) => site !== undefined)
+      ? [{ key: 'nodes.site' as const, see: () => Promise.resolve(saySites(nodes)) }]
+      : []),
+  ]
+}
+
+function saySites(nodes: DescribedTarget['nodes']): string {
+  const lines = [...Map.groupBy(nodes, ({ site }) => site)].map(([site, members]) => {
+    const names = members.map(({ name }) => name).join(', ')
+    if (site === undefined) return `no site: ${names}; scenarios about sites need one for every node`
+    return `${site}: ${names}; ${2 * members.length < nodes.length ? 'a' : 'no'} majority remains without it`
+  })
+  return lines.join('\n')
+}
+
+function asking(
+  nodes: DescribedTarget['nodes'],
+  answerIn: (word: ExplainedWord) => boolean | null | undefined,
+  right: Parameters<typeof sayAnswers>[2],
+): CommandInspection<DescribedTarget>['see'] {
+  return async (access: Access<DescribedTarget>, signal) =>
+    sayAnswers(await askNodes(access, signal, nodes), answerIn, right)
+}

@@ -1,0 +1,28 @@
+// Asks whether a cluster is healthy outside a scenario, for `target check` and `haywire heal`.
+import type { Access } from '../../access.ts'
+import type { KeptBrowser } from '../../access/browser/browser.ts'
+import { Cluster } from '../../cluster.ts'
+import { RehearsedStory } from '../../scenario/steps/dry-run.ts'
+import type { Opened, System } from '../contract/system.ts'
+
+/** The same test as before a run's first fault. It cannot change the cluster. */
+export async function openHealth(
+  system: Pick<System, 'open'>,
+  { access, browser }: { access: Access; browser: KeptBrowser },
+): Promise<Pick<Opened<unknown>, 'health'> & AsyncDisposable> {
+  const never = (): Promise<never> => Promise.reject(new Error('a health check must not change the cluster'))
+  const nothing = (): undefined => undefined
+  const opened = await system.open({
+    cluster: new Cluster(access.target, access, { inject: never }),
+    story: new RehearsedStory('look', nothing),
+    browser,
+    workload: { acknowledgedOnce: never, unlisted: never },
+    alsoWrite: never,
+    unique: 'look',
+    activeAtFirst: nothing,
+    willMake: nothing,
+    willDestroy: nothing,
+    destroyed: nothing,
+  })
+  return { health: signal => opened.health(signal), [Symbol.asyncDispose]: () => opened.close() }
+}

@@ -1,0 +1,340 @@
+// Drives SSM's web application in a browser, as an administrator would at the VIP.
+import type { Page, Request } from 'playwright-core'
+import type { KeptBrowser } from '../../../access/browser/browser.ts'
+import { PageReader } from '../../../access/browser/page-reader.ts'
+import { readSecret } from '../../../access/secrets.ts'
+import type { Seen, TextPattern } from '../../../access/browser/page-query.ts'
+import { NoPage, pageLimitMs, Tab, type Cookies } from '../../../access/browser/tab.ts'
+import { eventually, NotObserved } from '../../../time/eventually.ts'
+import { limited } from '../../../time/deadline.ts'
+import type { SsmTarget } from '../target.ts'
+import { AccountsPage, type Account } from './pages/accounts.ts'
+import { highAvailability, readHaPage, type HaPage } from './pages/high-availability.ts'
+import { networkInterface, readNetworkPage, type NetworkPage } from './pages/network.ts'
+import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } from '../labels.ts'
+import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
+import { loginComplaint, productTrial, type PasswordTrial } from '../../../access/password-trial.ts'
+
+/** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
+export type Way = readonly TextPattern[]
+
+/** The documented start page (Cisco, LIC225306), used if the target's URL has no path. */
+const workspaceUrl = '/admin/#/mainview'
+
+/** Password hashing is deliberately slow, and a busy server handles logins one at a time. */
+const logInWithin = '10s'
+/** An open page counts as current this long after its last response. The application polls every few seconds. */
+const freshMs = 4000
+
+export class SsmGui {
+  readonly #target: SsmTarget
+  readonly #tab: Tab
+  readonly #browser: KeptBrowser
+  readonly #words: SsmWording
+  /** Whether we are logged in. */
+  #isIn = false
+  /** The open window, when its application last got a response, and since when it has been waiting for one. */
+  #shown: { way: string; answeredAt: number; waitingSince?: number | undefined } | undefined
+
+  /** A wrong password is never sent again: the product may lock the account. */
+  #refused: string | undefined
+  /** Consecutive logins that returned to the password prompt with no error message. */
+  #unexplained = 0
+  /** The status of the response to the last POST. */
+  #sentStatus = 0
+
+  readonly #timeoutFactor: number
+
+  constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
+    this.#timeoutFactor = timeoutFactor
+    this.#target = target
+    this.#browser = browser
+    this.#words = wordingFor(target)
+    this.#tab = new Tab(browser)
+  }
+
+  /** The labels of this target's pages. */
+  get words(): SsmWording {
+    return this.#words
+  }
+
+  haPage(signal: AbortSignal): Promise<HaPage> {
+    return this.read(highAvailability, readHaPage, signal)
+  }
+
+  /**
+   * A cheaper `haPage` for polling: reads the open window if the server still answers its requests. Rejects with NoPage
+   * if a request has been pending for longer than the page timeout.
+   */
+  async glanceAtHaPage(signal: AbortSignal): Promise<HaPage> {
+    const shown = this.#shown
+    if (shown?.way !== String(highAvailability)) return this.haPage(signal)
+    if (shown.waitingSince !== undefined) {
+      const leftMs = Math.max(0, shown.waitingSince + pageLimitMs - performance.now())
+      await eventually(
+        'the application gets a response',
+        async () => ({ value: shown, satisfied: shown.waitingSince === undefined, observed: 'still waiting' }),
+        { within: `${leftMs}ms`, signal },
+      ).catch((cause: unknown) => {
+        signal.throwIfAborted()
+        this.#shown = undefined
+        throw new NoPage('timeout', { cause })
+      })
+    }
+    if (performance.now() - shown.answeredAt > freshMs) return this.haPage(signal)
+    const page = await this.#tab.attempt(
+      async () => readHaPage(await this.#reader(await this.#tab.page()).look(signal), this.#words),
+      signal,
+    )
+    return page ?? this.haPage(signal)
+  }
+
+  /** Logs in with a fresh session and reads the admin workspace. Rejects with NoPage if no login is required. */
+  async logInAnew(signal: AbortSignal): Promise<WorkspacePage> {
+    await this.#leave(signal)
+    return this.#tab.attempt(async () => {
+      await this.#tab.forget()
+      const reader = await this.#load(signal)
+      if ((await this.#atEndpoint(reader, signal)) === 'open')
+        throw new NoPage('the product shows its pages without a login')
+      await this.#logIn(reader, signal)
+      return reader.until('the workspace', seen => readWorkspace(seen, this.#words), signal)
+    }, signal)
+  }
+
+  /** Whether an unknown user gets past the login page. */
+  async letsStrangersIn(signal: AbortSignal): Promise<boolean> {
+    await this.#leave(signal)
+    return this.#tab.attempt(async () => {
+      await this.#tab.forget()
+      const reader = await this.#load(signal)
+      await reader.fill(this.#label('username'), 'haywire-nobody', signal)
+      await reader.fill(this.#label('password'), 'haywire', signal)
+      await reader.send(this.#label('logIn'), signal, { answeredWithin: logInWithin })
+      const endpoint = await this.#atEndpoint(reader, signal)
+      await this.#tab.forget()
+      return endpoint === 'open'
+    }, signal)
+  }
+
+  /** Logs in and out again, and returns the ended session's cookies. */
+  async logInAndOut(signal: AbortSignal): Promise<Cookies> {
+    await this.#leave(signal)
+    return this.#tab.attempt(async () => {
+      await this.#tab.forget()
+      const reader = await this.#load(signal)
+      await this.#logIn(reader, signal)
+      const cookies = await this.#tab.keepCookies()
+      await reader.press(this.#label('logOut'), signal)
+      await reader.until('the login page', seen => seen.field(this.#label('password')), signal)
+      this.#isIn = false
+      await this.#tab.forget()
+      return cookies
+    }, signal)
+  }
+
+  /** Whether a browser with these cookies is asked to log in. */
+  async asksToLogIn(cookies: Cookies, signal: AbortSignal): Promise<boolean> {
+    await this.#leave(signal)
+    return this.#tab.attempt(async () => {
+      await this.#tab.forget(cookies)
+      const endpoint = await this.#atEndpoint(await this.#load(signal), signal)
+      await this.#tab.forget()
+      return endpoint === 'closed'
+    }, signal)
+  }
+
+  workspace(signal: AbortSignal): Promise<WorkspacePage> {
+    return this.read([], readWorkspace, signal)
+  }
+
+  network(signal: AbortSignal): Promise<NetworkPage> {
+    return this.read(networkInterface, readNetworkPage, signal)
+  }
+
+  /** Finds the account with exactly this name through the page's search; undefined if it is not listed. */
+  findAccount(name: string, signal: AbortSignal): Promise<Account | undefined> {
+    return this.#accounts([], (page, signal) => page.find(name, signal), signal)
+  }
+
+  /** The names of the accounts that start with this prefix. */
+  accountsCalled(prefix: string, signal: AbortSignal): Promise<string[]> {
+    return this.#accounts(
+      [],
+      async (page, signal) =>
+        (await page.search(prefix, signal)).flatMap(({ name }) => (name.startsWith(prefix) ? [name] : [])),
+      signal,
+    )
+  }
+
+  /** Requests an account and approves it. Rejects with NoPage if the product refuses. */
+  async createAccount(account: { name: string; virtualAccount: string }, signal: AbortSignal): Promise<void> {
+    const { newAccount, accountRequests } = words
+    await withContext(
+      'the New Account form',
+      this.#accounts([newAccount.is], (page, signal) => page.request(account, signal), signal),
+    )
+    await withContext(
+      'the approval menu',
+      this.#accounts([accountRequests.is], (page, signal) => page.approve(account.name, signal), signal),
+    )
+  }
+
+  /** Rejects with NoPage if the product refuses. */
+  deleteAccount(name: string, signal: AbortSignal): Promise<void> {
+    return this.#accounts([], (page, signal) => page.remove(name, signal), signal)
+  }
+
+  #accounts<T>(
+    way: Way,
+    act: (page: AccountsPage, signal: AbortSignal) => Promise<T>,
+    signal: AbortSignal,
+  ): Promise<T> {
+    return this.on(
+      [words.accounts.is, ...way],
+      (reader, signal) => act(new AccountsPage(reader, this.#words), signal),
+      signal,
+    )
+  }
+
+  /**
+   * Opens a window of the workspace and acts in it. Reloads the application first, because an open page keeps showing
+   * data from a server that is gone. Rejects with NoPage if the product refuses.
+   */
+  on<T>(way: Way, act: (reader: PageReader, signal: AbortSignal) => Promise<T>, signal: AbortSignal): Promise<T> {
+    this.#shown = undefined
+    return this.#tab.attempt(async () => {
+      const reader = await this.#load(signal)
+      if ((await this.#atEndpoint(reader, signal)) === 'closed') {
+        await this.#logIn(reader, signal)
+        await this.#tab.keepCookies()
+      }
+      for (const words of way) await reader.press(labelled(words, this.#words), signal)
+      const done = await act(reader, signal)
+      this.#shown = { way: String(way), answeredAt: performance.now() }
+      return done
+    }, signal)
+  }
+
+  /** Opens a window and waits until `find` returns a value. */
+  read<T>(way: Way, find: (seen: Seen, words: SsmWording) => T | undefined, signal: AbortSignal): Promise<T> {
+    return this.on(
+      way,
+      (reader, signal) =>
+        reader.until(`the window ${String(way.at(-1) ?? 'of the workspace')}`, seen => find(seen, this.#words), signal),
+      signal,
+    )
+  }
+
+  /** Ends the session and closes its pages. The browser stays open. */
+  async close(): Promise<void> {
+    await this.#leave()
+    await this.#tab.close()
+  }
+
+  readonly #farewell = (): Promise<void> => this.#leave()
+
+  /** Logs out, if the product answers and offers a way to. */
+  async #leave(signal?: AbortSignal): Promise<void> {
+    if (!this.#isIn) return
+    this.#isIn = false
+    this.#browser.farewells.delete(this.#farewell)
+    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
+    await this.#tab
+      .attempt(async () => {
+        const reader = await this.#load(limit.signal)
+        if ((await this.#atEndpoint(reader, limit.signal)) === 'open')
+          await reader.press(this.#label('logOut'), limit.signal)
+      }, limit.signal)
+      .catch(() => undefined)
+  }
+
+  async #load(signal: AbortSignal): Promise<PageReader> {
+    const page = await this.#tab.page()
+    const url = new URL(this.#target.gui.url)
+    await this.#tab.goTo(page, url.pathname === '/' ? new URL(workspaceUrl, url).href : url.href, signal)
+    return this.#reader(page)
+  }
+
+  #reader(page: Page): PageReader {
+    const asks = (request: Request): boolean => ['xhr', 'fetch'].includes(request.resourceType())
+    for (const event of ['request', 'response', 'requestfailed'] as const) page.removeAllListeners(event)
+    page.on('request', request => {
+      if (this.#shown && asks(request)) this.#shown.waitingSince ??= performance.now()
+    })
+    page.on('response', response => {
+      if (response.request().method() === 'POST') this.#sentStatus = response.status()
+      if (!this.#shown || !asks(response.request())) return
+      this.#shown.waitingSince = undefined
+      if (response.ok()) this.#shown.answeredAt = performance.now()
+    })
+    page.on('requestfailed', request => {
+      if (this.#shown && asks(request)) this.#shown.waitingSince = undefined
+    })
+    return new PageReader(page, { within: `${pageLimitMs * this.#timeoutFactor}ms` })
+  }
+
+  async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
+    if (this.#refused !== undefined) throw new NoPage(this.#refused)
+    const { gui } = this.#target
+    using trial = await productTrial(this.#target, { ...gui, at: 'GUI', place: gui.url }, signal)
+    if (trial.refusal !== undefined) throw new NoPage(trial.refusal)
+    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
+    await reader.fill(this.#label('username'), gui.username, limit.signal)
+    await reader.fill(this.#label('password'), readSecret(gui.password), limit.signal)
+    await reader.send(this.#label('logIn'), limit.signal, { answeredWithin: logInWithin })
+    // A 5xx page says nothing about the password.
+    const complaintIn = (seen: Seen): string =>
+      this.#sentStatus < 500 && seen.field(this.#label('password')) ? seen.told('alert').join(' ') : ''
+    try {
+      const complaint = await reader.until(
+        'the workspace after login',
+        seen => (isWorkspace(seen, this.#words) ? '' : complaintIn(seen) || undefined),
+        limit.signal,
+      )
+      if (complaint !== '') this.#refuse(complaint, trial)
+    } catch (error) {
+      // On a busy host, either timeout may fire first.
+      const isLate = error instanceof NotObserved || limit.expired
+      using deadline = limited(pageLimitMs * this.#timeoutFactor, signal)
+      const seen = isLate ? await reader.look(deadline.signal).catch(() => undefined) : undefined
+      if (!seen?.field(this.#label('password')) || this.#sentStatus >= 500) throw error
+      const isRejection = this.#sentStatus === 401 || seen.phrases.some(({ text }) => loginComplaint.test(text))
+      if (trial.isFirst && isRejection) this.#refuse('the username or the password is wrong', trial)
+      // A server that failed at that moment leaves the same page, so blame the password only the second time.
+      this.#unexplained += 1
+      if (this.#unexplained > 1) this.#refuse('it asks for the password again', trial)
+      throw error
+    }
+    trial.accepted()
+    this.#unexplained = 0
+    this.#isIn = true
+    this.#browser.farewells.add(this.#farewell)
+  }
+
+  /** `closed` if the login page is shown, `open` if the workspace is. */
+  #atEndpoint(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
+    return reader.until(
+      'the login page or the workspace',
+      seen => (seen.field(this.#label('password')) ? 'closed' : isWorkspace(seen, this.#words) ? 'open' : undefined),
+      signal,
+    )
+  }
+
+  #label(word: SsmWord): TextPattern {
+    return anyOf(this.#words[word])
+  }
+
+  #refuse(why: string, trial: PasswordTrial): never {
+    this.#refused = `the product refuses the login of ${this.#target.gui.username}: ${why}`
+    trial.rejected(this.#refused)
+    throw new NoPage(this.#refused)
+  }
+}
+
+/** Adds the action's name to a NoPage error. */
+async function withContext<T>(what: string, done: Promise<T>): Promise<T> {
+  return done.catch((error: unknown) => {
+    throw error instanceof NoPage ? new NoPage(`${what}: ${error.message}`, { cause: error }) : error
+  })
+}

@@ -1,0 +1,184 @@
+// Reads the platform's web UI in a browser. Elements are found by their visible text, not by their position.
+import type { KeptBrowser } from '../../../access/browser/browser.ts'
+import { brisk } from '../../../access/http/exchange.ts'
+import { PageReader } from '../../../access/browser/page-reader.ts'
+import { readSecret } from '../../../access/secrets.ts'
+import type { Seen } from '../../../access/browser/page-query.ts'
+import { NoPage, Tab } from '../../../access/browser/tab.ts'
+import { isWrongLogIn, ZstackApi } from './api.ts'
+import { nodeAt } from './console.ts'
+import { hostsPage, leadsTo, open } from './menu.ts'
+import { statesIn, statusesIn, wordIn, type Host } from './hosts.ts'
+import type { ZstackTarget } from '../target.ts'
+import { anyOf, wordingFor, type ZstackWording } from '../labels.ts'
+import { productTrial } from '../../../access/password-trial.ts'
+
+/**
+ * Logins are rate-limited, because each uses one of the account's 500 sessions for two hours, and a web UI may demand
+ * one on every visit.
+ */
+const logInsAtOnce = 20
+const logInEveryMs = 90_000
+const logIns = { left: logInsAtOnce, since: 0 }
+
+export class ZstackGui {
+  readonly wording: ZstackWording
+  readonly #target: ZstackTarget
+  readonly #tab: Tab
+  /** Never resend a wrong password: the platform would demand a verification code. */
+  #refused: string | undefined
+  /** Consecutive logins that the page refused although the API accepted them. */
+  #unexplained = 0
+
+  constructor(target: ZstackTarget, browser: KeptBrowser) {
+    this.wording = wordingFor(target)
+    this.#target = target
+    this.#tab = new Tab(browser)
+  }
+
+  async hosts(signal: AbortSignal): Promise<Host[]> {
+    return this.visit(async reader => {
+      const rows = (seen: Seen) => seen.rows(this.#columns)?.filter(({ address }) => address !== '')
+      if ((await this.#inside(reader, signal)) !== 'hosts') await open(reader, hostsPage(this.wording), signal)
+      const found = await reader.until('the hosts', seen => (rows(seen)?.length ? rows(seen) : undefined), signal)
+      return found.map(row => this.#host(row))
+    }, signal)
+  }
+
+  /** Finds the headings of the host table's columns from the values in them. */
+  async hostColumns(signal: AbortSignal): Promise<Record<string, string>> {
+    const states = Object.values(statesIn(this.wording))
+    const statuses = Object.values(statusesIn(this.wording))
+    const says = (words: RegExp[]) => (cell: string) => words.some(word => word.test(cell))
+    const fits: Record<string, (cell: string) => boolean> = {
+      hostAddress: cell => nodeAt(this.#target, cell.trim()) !== undefined,
+      stateColumn: says(states),
+      statusColumn: says(statuses),
+    }
+    return this.visit(async reader => {
+      await open(reader, hostsPage(this.wording), signal)
+      const table = await reader.until(
+        'a table',
+        seen => {
+          const heads = seen.phrases.filter(({ role, text }) => role === 'columnheader' && text !== '')
+          const rows = seen.rows(Object.fromEntries(heads.map(({ text }) => [text, text])))
+          return rows?.length ? { heads: heads.map(({ text }) => text), rows } : undefined
+        },
+        signal,
+      )
+      return Object.fromEntries(
+        Object.entries(fits).flatMap(([word, fit]) => {
+          const head = table.heads.find(head => table.rows.every(row => fit(row[head] ?? '')))
+          return head === undefined ? [] : [[word, head]]
+        }),
+      )
+    }, signal)
+  }
+
+  /**
+   * Logs in if necessary and runs `work`. Reloads the page every time, because an open page keeps showing data from a
+   * VM that has since stopped.
+   */
+  visit<T>(work: (reader: PageReader) => Promise<T>, signal: AbortSignal): Promise<T> {
+    return this.#tab.attempt(async () => {
+      const page = await this.#tab.page()
+      await this.#tab.goTo(page, new URL('/', this.#target.managementVm.ui).href, signal)
+      const reader = new PageReader(page, { within: this.#target.twin ? '10s' : '30s' })
+      if ((await this.#loginState(reader, signal)) === 'logged out') await this.#logIn(reader, signal)
+      return work(reader)
+    }, signal)
+  }
+
+  /** Keeps the login, but leaves the page, which would go on polling the platform. */
+  async leave(signal: AbortSignal): Promise<void> {
+    await this.#tab.attempt(async () => (await this.#tab.page()).goto('about:blank', { signal }), signal)
+  }
+
+  async close(): Promise<void> {
+    await this.#tab.close()
+  }
+
+  #loginState(reader: PageReader, signal: AbortSignal): Promise<'logged out' | 'logged in'> {
+    return reader.until(
+      'the login form or the menu',
+      seen =>
+        seen.field(anyOf(this.wording.password))
+          ? 'logged out'
+          : leadsTo(hostsPage(this.wording), seen)
+            ? 'logged in'
+            : undefined,
+      signal,
+    )
+  }
+
+  async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
+    if (this.#refused !== undefined) throw new NoPage(this.#refused)
+    await this.#requireRightPassword(signal)
+    if (!mayLogIn())
+      throw new NoPage("the web UI demands a login on every visit, which would use up the account's sessions")
+    const { managementVm } = this.#target
+    const { account, password, logIn } = this.wording
+    await reader.fill(anyOf(account), managementVm.username, signal)
+    await reader.fill(anyOf(password), readSecret(managementVm.password), signal)
+    await reader.press(anyOf(logIn), signal)
+    const inside = await reader.until(
+      'the menu, or a login error',
+      seen => (leadsTo(hostsPage(this.wording), seen) ? true : seen.phrases.find(({ role }) => role === 'alert')?.text),
+      signal,
+    )
+    if (inside === true) {
+      this.#unexplained = 0
+      return
+    }
+    const refused = `the web UI refuses the login: ${inside}`
+    // A refused login uses no session.
+    logIns.left += 1
+    // The page may be up before the platform behind it. Treat the password as wrong only if the API rejects it too, or
+    // if the page twice refuses a login that the API accepts.
+    const api = new ZstackApi(this.#target)
+    const isWrong = await api.logIn(brisk, signal).then(() => (this.#unexplained += 1) > 1, isWrongLogIn)
+    await api.close()
+    if (isWrong) this.#refused = refused
+    throw new NoPage(refused)
+  }
+
+  /** Only the API says whether the password is the reason for a refusal, so it gets an unproven one first. */
+  async #requireRightPassword(signal: AbortSignal): Promise<void> {
+    const { managementVm } = this.#target
+    using trial = await productTrial(this.#target, { ...managementVm, at: 'GUI', place: managementVm.ui }, signal)
+    if (!trial.isFirst) return
+    await using api = new ZstackApi(this.#target)
+    await api.logIn(brisk, signal).then(trial.accepted, (error: unknown) => {
+      if (isWrongLogIn(error)) throw new NoPage(`the platform refuses the login: ${error.message}`)
+    })
+  }
+
+  #inside(reader: PageReader, signal: AbortSignal): Promise<'hosts' | 'menu'> {
+    return reader.until(
+      'the menu',
+      seen => (seen.rows(this.#columns) ? 'hosts' : leadsTo(hostsPage(this.wording), seen) ? 'menu' : undefined),
+      signal,
+    )
+  }
+
+  get #columns() {
+    const { hostAddress, stateColumn, statusColumn } = this.wording
+    return { address: anyOf(hostAddress), enabled: anyOf(stateColumn), ready: anyOf(statusColumn) }
+  }
+
+  #host({ address, enabled, ready }: Record<'address' | 'enabled' | 'ready', string>): Host {
+    const state = wordIn(statesIn(this.wording), enabled)
+    const status = wordIn(statusesIn(this.wording), ready)
+    if (!state || !status) throw new NoPage(`the host ${address} is shown as ${JSON.stringify([enabled, ready])}`)
+    return { node: nodeAt(this.#target, address) ?? address, state, status }
+  }
+}
+
+/** The rate limit, shared by all browser tabs of this process. */
+function mayLogIn(now = performance.now()): boolean {
+  const earned = Math.floor((now - logIns.since) / logInEveryMs)
+  if (earned > 0) Object.assign(logIns, { left: Math.min(logInsAtOnce, logIns.left + earned), since: now })
+  if (logIns.left === 0) return false
+  logIns.left -= 1
+  return true
+}

@@ -1,0 +1,86 @@
+// Imports a changed cluster configuration with zsha, and restores the original one when healed.
+import { nameOf, type NodeLike } from '../../../cluster.ts'
+import type { Duration } from '../../../time/duration.ts'
+import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { proofOf } from '../../../faults/on-node.ts'
+import { message } from '../../../message.ts'
+import { eventually } from '../../../time/eventually.ts'
+import { firstAnswer } from '../../contract/configuration.ts'
+import { digestOf, importing, shownBy, type ClusterConfiguration } from '../access/cluster-configuration.ts'
+
+const shownWithin = '20s'
+
+type Configured = { change: ClusterConfiguration; before?: ClusterConfiguration }
+
+/**
+ * Imports the current configuration with `change` applied. Healing restores the original. Pass an empty `change` to get
+ * only the restore, for a scenario that imports configurations itself.
+ */
+export function configured(node: NodeLike, change: ClusterConfiguration): Fault<Configured> {
+  const fields = Object.keys(change).join(' and ')
+  return {
+    kind: 'configured',
+    node: nameOf(node),
+    parameters: { change },
+    title: fields
+      ? message('step.zsha-import-config-with-another', 'zsha import-config with a changed {field} on {node}', {
+          field: fields,
+          node,
+        })
+      : message(
+          'step.zsha-import-config-with-what-there',
+          'zsha import-config with the current configuration on {node}',
+          { node },
+        ),
+  }
+}
+
+export const configuredKind: FaultKind<Configured> = {
+  name: 'configured',
+  what: 'Imports a changed configuration (zsha import-config). Healing restores the original.',
+  details: 'A management VM that started in the meantime keeps the changed configuration.',
+  effect: () => 'unharmed',
+  needs: ['console'],
+
+  async prepare({ change }, node, { access, signal }) {
+    return { change, before: await shownBy(access, node, signal) }
+  },
+
+  inject: ({ change, before }, node, { access, signal }) => importing(access, node, { ...before, ...change }, signal),
+
+  prove: ({ change, before }, _node, context) => isShown({ ...before, ...change }, context),
+  inForce: ({ change, before }, _node, context) => isShown({ ...before, ...change }, context, '10s'),
+
+  async heal({ before }, _node, { access, signal }) {
+    // Use any node, because the original one may be down by now.
+    if (before) await firstAnswer(access.target, node => importing(access, node, before, signal), signal)
+  },
+
+  proveHealed: ({ before }, _node, context) =>
+    before ? isShown(before, context) : Promise.resolve({ proven: true, evidence: 'nothing was imported' }),
+
+  undo: (_parameters, node) =>
+    `on ${node}: zsha export-config, correct the file, zsha import-config /tmp/current.config.json`,
+}
+
+/** One node is enough to prove the fault. Whether all nodes show the configuration is a check on the product. */
+function isShown(
+  expected: ClusterConfiguration,
+  { access, signal }: FaultContext,
+  within: Duration = shownWithin,
+): Promise<Proof> {
+  return proofOf(
+    eventually(
+      'a node shows the configuration',
+      async () => {
+        const shown = await Promise.allSettled(access.target.nodes.map(({ name }) => shownBy(access, name, signal)))
+        const found = shown.findIndex(
+          each => each.status === 'fulfilled' && digestOf(each.value) === digestOf(expected),
+        )
+        const node = access.target.nodes[found]?.name
+        return { value: node, satisfied: found >= 0, observed: node ? `${node} shows it` : 'no node shows it' }
+      },
+      { within, every: '500ms', signal },
+    ),
+  )
+}

@@ -1,0 +1,263 @@
+// A target says where a cluster is and how to reach it. Its fields are stored in run folders, so some keep older names
+// than the keys of a target file.
+import type { LimitValues } from '../history/history.ts'
+
+/** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
+export type SecretRef = `env:${string}` | `file:${string}`
+
+/** A host as OpenSSH's client takes it. What is absent comes from the user's SSH configuration. */
+export interface OpenSshHost {
+  host: string
+  port?: number
+  user?: string
+  /** the jump hosts, as for `ssh -J` */
+  jump?: string
+  /** the SSH configuration, as for `ssh -F` */
+  config?: string
+}
+
+/** How OpenSSH's client reaches a host, according to `ssh -G`. */
+export interface SshRoute {
+  hostName: string
+  /** the jump host next to it */
+  jumpHost?: OpenSshHost
+  /** it is reached by a ProxyCommand that names no jump host */
+  proxied?: true
+}
+
+export interface SshAccess extends OpenSshHost {
+  port: number
+  user: string
+  /** `ssh-ed25519 AAAA…`; a node with a different key is refused. Default: the key in known_hosts */
+  hostKey?: string
+  /** present if OpenSSH's client logs in, in place of the built-in one */
+  openSsh?: SshRoute
+  privateKey?: SecretRef
+  /** the private key's passphrase */
+  passphrase?: SecretRef
+  /** use the SSH agent at SSH_AUTH_SOCK, which must keep running until the run ends */
+  agent?: true
+  password?: SecretRef
+}
+
+/** A root shell: a login as root, or, with `sudo`, as a user who may use sudo. */
+export interface RootAccess extends SshAccess {
+  sudo?: true
+  /** default: the login's password, if sudo asks for one */
+  sudoPassword?: SecretRef
+}
+
+/** A node that is a container, once Haywire has attached to it. */
+export interface ContainerAccess {
+  /** the engine's socket */
+  socket: string
+  /** the container's full id; names and addresses may pass to other containers */
+  id: string
+  /** the main network comes first */
+  networks: ContainerNetwork[]
+  /** the image of Haywire's sidecars, and the id that labels them */
+  image: string
+  attachment: string
+  /** present if Haywire has made disks for its `dataDirectories` */
+  disks?: ContainerDisk[]
+}
+
+export interface ContainerDisk {
+  directory: string
+  /** the engine's volume that mounts the disk */
+  volume: string
+}
+
+export interface ContainerNetwork {
+  name: string
+  address: string
+  gateway: string
+  /** the container asks for this address; otherwise the engine chooses one at each start */
+  fixed: boolean
+}
+
+export interface TargetNode {
+  name: string
+  /** a witness votes, but never serves and has no data */
+  role?: 'witness'
+  /** nodes with the same site can be lost or partitioned together */
+  site?: string
+  /** by network name, such as `public` or `heartbeat` */
+  addresses: Record<string, string>
+  /** the file gives no address, so the node's name stands in for it until a run has discovered it */
+  discoverAddress?: true
+  /** the product's console; absent for a container */
+  ssh?: SshAccess
+  /** as the target file names it, until Haywire has attached to it. Its sidecar is its console and its root shell */
+  container?: { name: string } | { service: string } | ContainerAccess
+  /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */
+  console: { entry?: string; prompt: string }
+  /** a root shell; without one, scenarios that need it are skipped */
+  root?: RootAccess
+}
+
+export type SshNode = TargetNode & { ssh: SshAccess }
+
+/** A driver from `harness/access/power/`, with its settings. */
+export interface PowerDriver {
+  driver: string
+  [setting: string]: unknown
+}
+
+/** The user's commands that control a node's switch port. Each gets HAYWIRE_NODE and HAYWIRE_NETWORK. */
+export interface NetworkDriver {
+  driver: 'commands'
+  /** prints `up` or `cut` */
+  status: string
+  cut: string
+  mend: string
+  /** their working directory */
+  folder?: string
+}
+
+/** A user's command for one node. A string runs on the node, as root if possible; `here` runs on this host. */
+export type OwnCommand = string | { here: string; folder: string }
+
+/** The user's commands for a rolling upgrade. */
+export interface OwnUpgrade {
+  /** installs the new version, and exits 0 when it is done */
+  command: OwnCommand
+  /** prints the node's version */
+  version: OwnCommand
+  /** restores the previous version, and exits 0 when it is done */
+  back?: OwnCommand
+  /** there is no rollback, so the nodes keep the new version */
+  forGood?: true
+}
+
+/** An upgrade package that the product installs through its own web UI or CLI. */
+export interface SoftwarePackage {
+  /** where the product gets it; usually a path on this host */
+  file: string
+  version: string
+}
+
+/** Commands that skew one service's wall clock. Each runs as root on the service's node. */
+export interface ServiceClock {
+  /** shifts the clock by HAYWIRE_OFFSET_S seconds, such as `+600` or `-600` */
+  set: string
+  /** resets the clock; must also work if it was never shifted */
+  unset: string
+  /** prints the service's own time in seconds since 1970, or nothing if the service is not running */
+  show: string
+}
+
+/** Faults that would harm a node or lock Haywire out of it. */
+export interface Hazard {
+  /** ids of fault kinds */
+  faults: string[]
+  why: string
+}
+
+/** The fields that every target has. Each system adds its own in `harness/systems/<system>/target.ts`. */
+export interface Target {
+  name: string
+  system: string
+  /** true for a twin, which Haywire may break freely; a real cluster needs `--yes NAME` */
+  twin: boolean
+  /** true for a simulator of the product: it is tested like a real cluster, but reports say what it is */
+  simulator?: boolean
+  nodes: TargetNode[]
+  /** the absolute path of the compose file whose services are the nodes */
+  compose?: string
+  /** `blastRadius`: how much may be broken at once; unrestricted if absent */
+  mayLose?: 'one node' | 'the service'
+  /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
+  client?: { ssh: RootAccess; address: string }
+  power?: PowerDriver
+  /** the nodes that the file's `power` does not cover; if there are any, `power` is dropped */
+  unswitched?: string[]
+  /** partitions the network from outside, if the nodes' own firewalls cannot */
+  network?: NetworkDriver
+  /**
+   * the data file system that Haywire may fill and break; it must not be the root file system. `path` is a directory
+   * on it that `user` can write to
+   */
+  databaseDisk?: { path: string; user: string; /** a larger one is not filled */ largestGiB: number }
+  /** the directories that get a disk of their own in containers; a run drops the key if they have not got one */
+  dataDirectories?: string[]
+  /** the services whose clocks can be skewed, by name */
+  clocks?: Record<string, ServiceClock>
+  /** prints the product's version on a node, for the acceptance report */
+  versionCommand?: string
+  /** a regular expression for the firewall rules that may change during a scenario */
+  ignoreFirewallRules?: string
+  /** by the id of a check, why it does not apply to this cluster */
+  notApplicable?: Record<string, string>
+  upgrade?: OwnUpgrade | SoftwarePackage
+  capabilities: {
+    /** the nodes can be partitioned with nft; otherwise iptables is used, if allowed */
+    nft: boolean
+    iptables: boolean
+    /** Haywire may run a flight recorder on the nodes */
+    recorder: boolean
+    /** Haywire may query the nodes' databases */
+    sql: boolean
+    /** scenarios may crash a kernel or step a clock, even if they are not named */
+    kernel?: boolean
+  }
+  /** detected when a run starts: a node has no usable Python */
+  python?: false
+  /** a node has no systemd that can limit the resources of its services */
+  quotas?: false
+  /** whether each node has its own memory; a container shares that of its host */
+  ownMemory?: boolean
+  /** detected when a run starts: every node's kernel can add latency and packet loss */
+  netem?: true
+  /** detected when a run starts: nft is allowed and filters IP packets, but has no egress hook */
+  basicNft?: true
+  /** detected when a run starts: scenarios with these faults are skipped */
+  hazards?: Hazard[]
+  bounds: LimitValues
+  /** `labels`: the texts that differ on this cluster from the product's documentation */
+  words?: Record<string, string>
+  /** `notChecked`: the readings that fail even on the healthy cluster, each with the reason; no check uses them */
+  unwatched?: Record<string, string>
+  /**
+   * allows Haywire to write test data, whose names start with `prefix`. `remove` deletes the data after each
+   * scenario; `keep` leaves it
+   */
+  workload?: { prefix: string; perSecond: number; cleanUp: 'keep' | 'remove' }
+}
+
+/** A node's main address: the one on the public network, or else its first. */
+export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string {
+  return addresses.public ?? Object.values(addresses)[0] ?? ''
+}
+
+export function hasRootShell({ root, container }: Pick<TargetNode, 'root' | 'container'>): boolean {
+  return root !== undefined || container !== undefined
+}
+
+/** Whether the nodes are a user's containers, which have sidecars instead of SSH. */
+export function hasContainers({ nodes }: Pick<Target, 'nodes'>): boolean {
+  return nodes.some(({ container }) => container !== undefined)
+}
+
+export function attachedContainerOf({ container }: Pick<TargetNode, 'container'>): ContainerAccess | undefined {
+  return container && 'id' in container ? container : undefined
+}
+
+/** The directories whose unsynced writes Haywire itself drops at a power loss. Real machines need no such help. */
+export function dataDirectoriesOf({ dataDirectories = [], power }: Target): string[] {
+  return power?.driver === 'engine' ? dataDirectories : []
+}
+
+/** The disk that may be filled: the target's `databaseDisk`, or else that of its first data directory. */
+export function databaseDiskOf(target: Target): Target['databaseDisk'] {
+  const [path] = dataDirectoriesOf(target)
+  return target.databaseDisk ?? (path === undefined ? undefined : { path, user: 'root', largestGiB: dataDiskGiB })
+}
+
+/** The size of a data directory's disk. Its file is sparse, so only what is written takes space on the host. */
+export const dataDiskGiB = 4
+
+/** The nodes that have data and may serve: all except the witnesses. */
+export function dataNodesOf<Node extends { role?: 'witness' | undefined }>(nodes: readonly Node[]): Node[] {
+  return nodes.filter(({ role }) => role !== 'witness')
+}

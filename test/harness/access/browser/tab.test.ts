@@ -1,0 +1,130 @@
+// A page that does not load is blamed on the product, unless the browser itself failed.
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { expect, test } from 'vitest'
+import { AccessError } from '../../../../harness/access.ts'
+import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
+import { NoPage, shownAt, Tab } from '../../../../harness/access/browser/tab.ts'
+
+const signal = new AbortController().signal
+
+/** A browser whose page is there, until it is killed. */
+function browser(): { kept: KeptBrowser; kill(): void } {
+  let alive = true
+  const page = { isClosed: () => !alive }
+  const context = {
+    addInitScript: async () => undefined,
+    addCookies: async () => undefined,
+    newPage: async () => page,
+    close: async () => undefined,
+    browser: () => ({ isConnected: () => alive }),
+  }
+  return {
+    kept: { launched: async () => ({ newContext: async () => context }) } as unknown as KeptBrowser,
+    kill: () => {
+      alive = false
+    },
+  }
+}
+
+test('the error names the page, unless the browser died', async () => {
+  await expect(shownAt('https://10.1.0.12', Promise.reject(new NoPage('refused')))).rejects.toThrow(
+    /^https:\/\/10\.1\.0\.12: refused$/,
+  )
+  const died = new AccessError('broken', 'the browser died')
+  await expect(shownAt('https://10.1.0.12', Promise.reject(died))).rejects.toBe(died)
+})
+
+test("a page that is refused is the product's", async () => {
+  const tab = new Tab(browser().kept)
+  await expect(
+    tab.attempt(async () => {
+      await tab.page()
+      throw new Error('page.goto: net::ERR_CONNECTION_REFUSED at https://10.1.0.12')
+    }, signal),
+  ).rejects.toMatchObject({ name: 'NoPage', message: 'refused' })
+})
+
+test('a page that goes with its browser says nothing of the product', async () => {
+  const { kept, kill } = browser()
+  const tab = new Tab(kept)
+  await expect(
+    tab.attempt(async () => {
+      await tab.page()
+      kill()
+      throw new Error('page.goto: Target page, context or browser has been closed')
+    }, signal),
+  ).rejects.toMatchObject({ name: 'AccessError', kind: 'broken' })
+})
+
+test('nor does one whose renderer crashed', async () => {
+  const tab = new Tab(browser().kept)
+  await expect(
+    tab.attempt(async () => {
+      await tab.page()
+      throw new Error('page.goto: Page crashed')
+    }, signal),
+  ).rejects.toMatchObject({ name: 'AccessError', kind: 'broken' })
+})
+
+test('nor does a browser that cannot even open a page', async () => {
+  const tab = new Tab({
+    launched: async () => {
+      throw new Error('browserType.launch: Target page, context or browser has been closed')
+    },
+  } as unknown as KeptBrowser)
+  await expect(tab.attempt(() => tab.page(), signal)).rejects.toMatchObject({ name: 'AccessError', kind: 'broken' })
+})
+
+test('nor does one that drops what is under way, because the host got or lost an interface', async () => {
+  const tab = new Tab(browser().kept)
+  await expect(
+    tab.attempt(async () => {
+      await tab.page()
+      throw new Error('net::ERR_NETWORK_CHANGED')
+    }, signal),
+  ).rejects.toMatchObject({ name: 'AccessError', kind: 'host-changed' })
+})
+
+test.skipIf(findBrowser() === undefined)(
+  'a page is kept from refreshing itself, which could replace the next page',
+  async () => {
+    const asked: string[] = []
+    const server = createServer(({ url = '' }, response) => {
+      asked.push(url)
+      if (url === '/picture')
+        setTimeout(
+          () =>
+            response
+              .setHeader('content-type', 'image/svg+xml')
+              .end('<svg xmlns="http://www.w3.org/2000/svg" width="7" height="7"/>'),
+          300,
+        )
+      else
+        response
+          .setHeader('content-type', 'text/html')
+          .end('<meta http-equiv="refresh" content="1"><img src="/picture">')
+    }).listen(0, '127.0.0.1')
+    const kept = new KeptBrowser()
+    const tab = new Tab(kept)
+    try {
+      await once(server, 'listening')
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+      const page = await tab.page()
+      await tab.goTo(page, `${url}/kept`, signal)
+      // A second page, opened later, that is allowed to refresh.
+      await (await (await kept.launched()).newPage()).goto(`${url}/free`)
+      await expect.poll(() => asked.filter(path => path === '/free').length, { timeout: 30_000 }).toBeGreaterThan(2)
+      expect(asked.filter(path => path === '/kept')).toHaveLength(1)
+      expect(
+        await page.locator('img').evaluate(picture => (picture as HTMLImageElement).naturalWidth),
+        'its picture came nevertheless',
+      ).toBe(7)
+    } finally {
+      await kept.close()
+      server.close()
+    }
+  },
+  60_000,
+)

@@ -1,0 +1,64 @@
+// Each tolerance of the checks on who is primary: a run just inside it passes and says so, and one just outside it does not.
+import { expect, test } from 'vitest'
+import type { HistoryEvent } from '../../../../harness/history/history.ts'
+import { sample, sampleSeries } from '../literal.ts'
+import { nodes, until, verdictOn, within, type Period, type Primaries } from '../primaries.ts'
+
+/** n1 is primary until then, and n2 from 14 s on. */
+const overlap = (to: number, limits = { stepDownMs: 2000 }): Primaries => ({
+  limits,
+  primary: { n1: [[0, to]], n2: [[14, until]] },
+})
+const thawed = (to: number): Primaries => ({
+  ...overlap(to),
+  limits: { letGoMs: 2000 },
+  faults: [['frozen', 'n1', 10, 50]],
+  silent: { n1: [10, 50] },
+})
+const silentAfter = (effect: 'stopped' | 'frozen' | 'off', to: number): Primaries => ({
+  faults: [[effect, 'n1', 10, 50]],
+  silent: { n1: [10, to] },
+})
+
+/** What each node says of its health every 2 s. */
+const health = (unhealthy: Period): HistoryEvent[] =>
+  nodes.flatMap(node =>
+    sampleSeries(0, until, 2000, seconds =>
+      sample(seconds, 'word', { whole: !within(seconds, unhealthy) }, { node, tookMs: 50 }),
+    ),
+  )
+const secondFault = (at: number, more: Primaries = {}): Primaries => ({
+  faults: [
+    ['cut-off', 'n1', 10, 20],
+    ['cut-off', 'n2', at, 50],
+  ],
+  more: health([10, 52]),
+  ...more,
+})
+const overlapping = (convergenceMs: number): Primaries =>
+  secondFault(40, { limits: { convergenceMs }, begin: { faultsMayOverlap: true } })
+
+const splitBrain = 'one-holder-at-a-time'
+const converges = 'cluster-converges'
+
+// A tolerance for missing samples ends in `unknown`: beyond it nothing was seen, so nothing can fail.
+test.each<[tolerance: string, check: string, inside: Primaries, outside: Primaries, verdict: string]>([
+  ['deposed-leader', splitBrain, overlap(16), overlap(16.5), 'fail'],
+  ['deposed-leader', 'gives-up-before-takeover', overlap(16), overlap(16.5), 'fail'],
+  ['thawed-primary', splitBrain, thawed(51.9), thawed(52.5), 'fail'],
+  ['silent-faulted-node', splitBrain, silentAfter('stopped', 69.5), silentAfter('stopped', 70.5), 'unknown'],
+  ['silent-faulted-node', splitBrain, silentAfter('frozen', 64.5), silentAfter('frozen', 65.5), 'unknown'],
+  ['silent-faulted-node', splitBrain, silentAfter('off', 89.5), silentAfter('off', 90.5), 'unknown'],
+  ['fault-before-recovery', converges, secondFault(24.9), secondFault(25.1), 'unknown'],
+  ['fault-before-recovery', converges, overlapping(20_500), overlapping(17_500), 'fail'],
+])('%s in %s', (tolerance, check, inside, outside, verdict) => {
+  expect(verdictOn(check, inside)).toMatchObject({ verdict: 'pass', tolerances: expect.arrayContaining([tolerance]) })
+  expect(verdictOn(check, outside).verdict).toBe(verdict)
+})
+
+test('a gap beyond the resolution of a flight record is missing evidence', () => {
+  expect([29.5, 30.5].map(to => verdictOn(splitBrain, { silent: { n3: [20, to] } }).verdict)).toEqual([
+    'pass',
+    'unknown',
+  ])
+})

@@ -1,0 +1,61 @@
+// The edges of the tolerances for SIP endpoints and calls. expc02 is without power from 20 to 40 s.
+import { expect, test } from 'vitest'
+import { scenariosOf, type Check, type Verdict } from '../../../../harness/check.ts'
+import type { HistoryEvent } from '../../../../harness/history/history.ts'
+import { endpointsStayRegistered } from '../../../../harness/systems/expressway/checks/endpoints-are-served.ts'
+import { runningCallsGoOn } from '../../../../harness/systems/expressway/checks/no-dropped-calls.ts'
+import { sample, sampleSeries } from '../literal.ts'
+import { applied } from '../operations.ts'
+import { frame, inOrder } from '../small-clusters.ts'
+
+const nodes = ['expc01', 'expc02']
+const until = 120
+
+/** `ofSecond`: what the probe of expc02 sees by the time in seconds, if not the `usual`. */
+function judge(check: Check, probe: string, usual: object, ofSecond: (seconds: number) => object | false): Verdict {
+  const faults = [{ fault: 'power-off', effect: 'off' as const, node: 'expc02', from: 20, to: 40 }]
+  const samples = nodes.flatMap((node): HistoryEvent[] =>
+    sampleSeries(1, until, 500, seconds =>
+      sample(seconds, probe, (node === 'expc02' && ofSecond(seconds)) || usual, { node }),
+    ),
+  )
+  const limits = { endpointsMs: 15_000 }
+  const [view] = scenariosOf(inOrder([...frame({ nodes, faults, until, promises: [], bounds: limits }), ...samples]))
+  if (!view) throw new Error('a history without a scenario')
+  return check.judge(view)
+}
+
+const unregistered = (from: number, to: number): Verdict =>
+  judge(endpointsStayRegistered, 'registration', { at: 'expc01' }, seconds => seconds >= from && seconds < to && {})
+
+test('an endpoint may lose one attempt without a fault', () => {
+  expect(applied(unregistered(80, 87.5))).toEqual(['pass', 'one-failed-sip-attempt'])
+  expect(unregistered(80, 88)).toMatchObject({
+    verdict: 'fail',
+    missedLimits: [{ byMs: 500, from: 80_000, to: 88_000 }],
+  })
+})
+
+test('an endpoint that is served late has missed a limit; one that is never served again is simply broken', () => {
+  expect(applied(unregistered(21, 36))).toEqual(['pass'])
+  expect(unregistered(21, 37).missedLimits).toEqual([{ byMs: 1000, from: 21_000, to: 37_000 }])
+  expect(unregistered(100, until)).toEqual({ verdict: 'fail', why: expect.any(String), at: [100_000] })
+})
+
+test.each([
+  [runningCallsGoOn, 'long-call', { state: 'goes on' }, { state: 'over', by: '481' }],
+  [endpointsStayRegistered, 'registration', { at: 'expc02' }, { at: 'expc02', forgottenBy: 'expc02' }],
+])('a peer may drop what it held only until it has recovered: %#', (check, probe, usual, dropped) => {
+  const at = (then: number) => applied(judge(check, probe, usual, seconds => seconds === then && dropped))
+  expect(at(30)).toEqual(['pass'])
+  expect(at(40.5)).toEqual(['pass'])
+  expect(at(50)).toEqual(['fail'])
+})
+
+test('after the recovery, an endpoint may not lose an attempt three times in a minute', () => {
+  const failsAt = (...times: number[]): string[] =>
+    applied(judge(endpointsStayRegistered, 'registration', { at: 'expc01' }, seconds => times.includes(seconds) && {}))
+  expect(failsAt(57, 90, 117.5)).toEqual(['pass', 'one-failed-sip-attempt'])
+  expect(failsAt(36, 37, 38)).toEqual(['pass', 'one-failed-sip-attempt'])
+  expect(failsAt(57, 90, 116)[0]).toBe('fail')
+})

@@ -1,0 +1,91 @@
+// A kill hits the service that was named and nothing else, and `target check` says beforehand what that is.
+import { describe, expect, test } from 'vitest'
+import type { Access } from '../../../../harness/access.ts'
+import { killProcess, killProcessKind } from '../../../../harness/faults/process/kill-process.ts'
+import { breakDns, nameServerKind } from '../../../../harness/faults/network/break-dns.ts'
+import { findProcessScript } from '../../../../harness/faults/own-program.ts'
+import { pauseProcess, pauseProcessKind } from '../../../../harness/faults/process/pause-process.ts'
+import { runsAs } from '../../../../harness/faults/process/processes.ts'
+import { setup } from '../../../../harness/systems/generic/setup.ts'
+import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import { memoryTarget } from '../../../memory-cluster.ts'
+import { runFiles } from '../../../run-files.ts'
+import { untilEnd } from '../../../until-end.ts'
+import { inject, noSandbox, sandbox, type Sandbox } from '../sandbox.ts'
+
+const node = 'primary-node'
+const inContainer = 'unshare --pid --fork'
+const running = (name: string): string => `grep -s '(${name}) S' /proc/[0-9]*/stat | wc -l`
+
+function describedNode(...services: string[]): Promise<Sandbox> {
+  const described = { doors: {}, onNodes: { services }, onThisHost: {}, promises: [] }
+  return sandbox({ ...memoryTarget, nodes: memoryTarget.nodes.slice(0, 1), ...described })
+}
+
+async function targetCheck({ access }: Sandbox): Promise<string | undefined> {
+  const described = access as Access as Access<DescribedTarget>
+  const sample = setup.looks?.(described.target).find(({ key }) => key === 'onNodes.services')
+  return sample?.see(described, untilEnd())
+}
+
+describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, () => {
+  test('are left alone if some of that name run in a container', async () => {
+    const machine = await describedNode('web')
+    await machine.start('web')
+    await machine.start('web', inContainer)
+    const refusal =
+      /processes called web run in 2 PID namespaces of primary-node, so some may belong to unrelated containers: \d+ in pid:\[\d+\]; \d+ in pid:\[\d+\]\. Name the systemd unit or scope instead/
+    await expect(inject(machine.access, killProcessKind, killProcess(node, 'web'))).rejects.toThrow(refusal)
+    await expect(inject(machine.access, pauseProcessKind, pauseProcess(node, 'web'))).rejects.toThrow(refusal)
+    await expect(targetCheck(machine)).rejects.toThrow(refusal)
+    expect(await machine.sh(running('web'))).toBe('2')
+  })
+
+  test('are killed if all run in one container, and the healing says that they stay dead', async () => {
+    const machine = await describedNode('web')
+    await machine.start('web', inContainer)
+    expect(await targetCheck(machine)).toMatch(
+      /^web: PID \d+ \(not restarted after a kill without `onNodes.start`\) on primary-node$/,
+    )
+    const files = runFiles()
+    await (await inject(machine.access, killProcessKind, killProcess(node, 'web'), files)).heal()
+    expect(await machine.sh(running('web'))).toBe('0')
+    expect(files.faults().at(-1)?.detail).toBe(
+      'web on primary-node is not running, and Haywire has not started it: that is left to the cluster',
+    )
+  })
+
+  test('are refused by `target check` if one is PID 1, which still counts as running', async () => {
+    const machine = await describedNode('init')
+    await expect(targetCheck(machine)).rejects.toThrow(
+      'init on primary-node is PID 1, which cannot be killed or paused from inside the node',
+    )
+    expect(await runsAs({ names: ['init'] }, node, { access: machine.access, signal: untilEnd() })).toBe('process')
+  })
+
+  test('are refused by `target check` if there are none', async () => {
+    await expect(targetCheck(await describedNode('web'))).rejects.toThrow('web has no processes on any node')
+  })
+
+  test('do not include our own programs', async () => {
+    const { access, sh } = await sandbox()
+    await using wrong = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    const ours = await sh(findProcessScript(wrong.id))
+    await sh(`python3 -c 'import time; time.sleep(600)' >/dev/null 2>&1 &`)
+    await expect.poll(() => sh(running('python3')), { timeout: 30_000 }).toBe('2')
+    await (await inject(access, killProcessKind, killProcess(node, 'python3'))).heal()
+    expect(await sh(`${running('python3')}; ${findProcessScript(wrong.id)}`)).toBe(`1\n${ours}`)
+  })
+})
+
+describe.skipIf(noSandbox)(`a program of ours on a node without pgrep and pkill${noSandbox}`, () => {
+  test('is found, and ended by the healing', async () => {
+    const { access, sh, remove } = await sandbox()
+    await remove('pgrep', 'pkill')
+    const lease = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    const pid = await sh(findProcessScript(lease.id))
+    expect(await sh(`cat /proc/${pid}/cmdline`)).toContain(`/run/haywire-${lease.id}.py`)
+    await lease.heal()
+    expect(await sh(`cat /proc/${pid}/cmdline 2>/dev/null; :`)).toBe('')
+  })
+})

@@ -1,0 +1,95 @@
+// A command that succeeds where it must fail makes the verdict unknown, and the cluster is not blamed for it.
+import { expect, test } from 'vitest'
+import type { HistoryEvent } from '../../../../../harness/history/history.ts'
+import { judgeScenario } from '../../../../../harness/systems/checks.ts'
+import { commandsCanFail } from '../../../../../harness/systems/generic/checks/commands-can-fail.ts'
+import { records } from '../../../../../harness/systems/generic/writes.ts'
+import { fault, heal, sample, sampleSeries } from '../../../checks/literal.ts'
+import { off, viewOf, write } from '../quorum/minority.ts'
+
+const statuses = (value: (node: string, seconds: number) => object): HistoryEvent[] =>
+  ['n1', 'n2'].flatMap(node =>
+    sampleSeries(0, 60, 2000, seconds => sample(seconds, 'word', value(node, seconds), { node })),
+  )
+
+function verdictOn(events: HistoryEvent[][], check = commandsCanFail.name): string | undefined {
+  const found = judgeScenario(viewOf(events, { size: 2 })).find(one => one.check === check)
+  return found && `${found.verdict}: ${found.why}`
+}
+
+const stopped = (whole: (node: string) => boolean | null): HistoryEvent[][] => [
+  fault(10, 'n1', 'stop-node', 'n1'),
+  heal(40, 'n1', 'stop-node', 'n1'),
+  statuses((node, seconds) => ({ whole: seconds < 10 || seconds > 40 || whole(node) })),
+]
+
+test('a health check that is always true has checked nothing', () => {
+  expect(verdictOn(stopped(() => true))).toMatch(/^unknown: `healthCheck` has checked nothing: .* while n1 was stopped/)
+})
+
+test.each([
+  ['fails on the stopped node', (node: string) => node !== 'n1', []],
+  ['hangs on the stopped node', (node: string) => node !== 'n1' || null, []],
+  [
+    'fails only on the other node',
+    (node: string) => node === 'n1',
+    ['`healthCheck` passes on a stopped node, so it does not test the node that it runs on'],
+  ],
+])('a health check that %s counts', (_, whole, caveats) => {
+  const events = stopped(whole)
+  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats }])
+})
+
+test.each([
+  ['is always true', () => true, [expect.stringMatching(/^`healthCheck` was not shown able to fail: it never did/)]],
+  ['fails while the node boots', (seconds: number) => seconds !== 42, []],
+])('after a power loss, a health check that %s keeps the pass', (_, whole, caveats) => {
+  const events = [off('n1', 10, 40), statuses((node, seconds) => ({ whole: node !== 'n1' || whole(seconds) }))]
+  expect([verdictOn(events), commandsCanFail.measure?.(viewOf(events))]).toEqual([undefined, { caveats }])
+})
+
+test.each([
+  [50, 'it passed while the endpoint db of n1 was down'],
+  [40, 'it never did'],
+])('the note on a node that listens again at %d s says that %s', (listens, words) => {
+  const connections = sampleSeries(0, 60, 1000, seconds => ({
+    type: 'sample',
+    t: seconds * 1000,
+    probe: 'db-tcp',
+    node: 'n1',
+    from: 'harness',
+    tookMs: 1,
+    ...(seconds < 10 || seconds >= listens ? { value: { connected: true } } : { error: 'refused' }),
+  }))
+  const events = [off('n1', 10, 40), statuses(() => ({ whole: true })), connections]
+  const view = viewOf(events, { doors: [{ name: 'db', node: 'n1' }] })
+  expect(commandsCanFail.measure?.(view)).toEqual({ caveats: [expect.stringContaining(words)] })
+})
+
+const writes = [1, 14, 16].flatMap(sent => write(sent, sent + 1, 'ok'))
+const listing = (...value: string[]): HistoryEvent[] => [
+  { t: 70_000, type: 'op', id: 1, client: 'reader', node: 'clients', f: records.read, phase: 'ok', value },
+]
+const loss = 'no-acknowledged-record-lost'
+
+test('writes that succeed with all nodes off are not lost data', () => {
+  const events = [off('n1', 10, 40), off('n2', 10, 40), writes, listing('r-1')]
+  for (const check of [commandsCanFail.name, loss])
+    expect(verdictOn(events, check)).toMatch(/^unknown: `write` has checked nothing: .* while all nodes were down/)
+})
+
+const failover = [
+  off('n1', 10, 40),
+  writes,
+  statuses((node, seconds) => ({ holds: node === 'n1' ? seconds < 10 : seconds > 25 })),
+]
+
+test('a write that never fails, even without a primary, counts only if its records are found', () => {
+  expect(verdictOn(failover)).toMatch(/^unknown: `write` has checked nothing: .* while no node was primary/)
+  expect(verdictOn([...failover, listing('r-1', 'r-14', 'r-16')])).toBeUndefined()
+  expect(verdictOn([...failover, write(11, 12, 'fail')])).toBeUndefined()
+})
+
+test('lost records still fail if a running node could have acknowledged them', () => {
+  expect(verdictOn([...failover, listing('r-1')], loss)).toMatch(/^fail: .*`write` never failed/)
+})

@@ -1,0 +1,69 @@
+// An address of a generic cluster may move, but not disappear or be on two nodes.
+import { expect, test } from 'vitest'
+import { nothingLeftBehind } from '../../../../../harness/checks/recovery/no-leaked-state.ts'
+import { leakedState } from '../../../../../harness/systems/generic/checks/leaked-state.ts'
+import { fault, heal, sample, viewOf } from '../../../checks/literal.ts'
+import { primary } from '../../../checks/story.ts'
+
+const rest = { ours: [], nft: null, enabledUnits: [], files: [], clockOffsetMs: 0, power: 'on', stoppedProcesses: [] }
+const snapshots = (seconds, at, withVip) =>
+  [primary, 'n2'].map(node =>
+    sample(seconds, 'residue', { at, ...rest, addresses: withVip.includes(node) ? ['10.0.0.9'] : [] }, { node }),
+  )
+
+test.each([
+  [['n2'], undefined, 'pass'],
+  [['n2'], 'interrupted', 'pass'],
+  [[], undefined, 'fail'],
+  [[], 'interrupted', 'unknown'],
+  [[primary, 'n2'], 'interrupted', 'fail'],
+])("the primary's VIP is on %j after a scenario with the error %s: %s", (withVip, error, verdict) => {
+  const events = [
+    snapshots(1, 'before', [primary]),
+    fault(10, 'ha-stop'),
+    heal(20, 'ha-stop'),
+    snapshots(30, 'after', withVip),
+  ]
+  const end = { t: 31_000, type: 'scenario', phase: 'end', scenario: 'any/literal', error }
+  expect(nothingLeftBehind(leakedState).judge({ ...viewOf({}, ...events), run: undefined, end })).toMatchObject({
+    verdict,
+  })
+})
+
+const route = 'default via 10.0.0.254 dev eth0 src 10.0.0.9'
+const rule = 'ip nat chain out: snat to 10.0.0.9'
+const ownRoute = (host: number): string => route.replace(/9$/, String(host))
+
+test.each([
+  ['a route moves', 'routes', [[route], []], [[], [route.replace('eth0', 'ens3')]], 'pass'],
+  ['the source of a route moves', 'routes', [[route], [ownRoute(2)]], [[ownRoute(1)], [route]], 'pass'],
+  [
+    'its route gets the gateway of another site',
+    'routes',
+    [[route], []],
+    [[], [`${route.replace('0.254', '1.254')} metric 5`]],
+    'pass',
+  ],
+  ['a route changes its gateway', 'routes', [[route], []], [[route.replace('254', '253')], []], 'fail'],
+  ['a route also stays behind', 'routes', [[route], []], [[route], [route]], 'fail'],
+  ['a route is lost', 'routes', [[route], []], [[], []], 'fail'],
+  ['a route changes its device', 'routes', [[route], []], [[route.replace('eth0', 'eth1')], []], 'fail'],
+  ['a rule moves', 'firewall', [[rule], []], [[], [rule]], 'pass'],
+  ['a rule also stays behind', 'firewall', [[rule], []], [[rule], [rule]], 'fail'],
+  ['a rule is added twice', 'firewall', [[rule], []], [[], [rule, rule]], 'fail'],
+  ['rules change their order', 'firewall', [[rule, 'drop'], []], [['drop', rule], []], 'fail'],
+])('the VIP moves, and %s', (_what, field, before, after, verdict) => {
+  const state = (seconds: number, at: string, lines: string[][], holder: string) =>
+    [primary, 'n2'].map((node, index) => {
+      const addresses = [`10.0.0.${index + 1}/24`, ...(node === holder ? ['10.0.0.9/24'] : [])]
+      const nft = field === 'firewall' ? String(lines[index]) : null
+      return sample(seconds, 'residue', { at, ...rest, addresses, nft, [field]: lines[index] }, { node })
+    })
+  const events = [
+    state(1, 'before', before, primary),
+    fault(10, 'ha-stop'),
+    heal(20, 'ha-stop'),
+    state(30, 'after', after, 'n2'),
+  ]
+  expect(nothingLeftBehind(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
+})

@@ -1,0 +1,24 @@
+// Which doors count as closed: a node that was cut off may close its own, as long as another one of its kind answers.
+import { once } from 'node:events'
+import { createServer, type AddressInfo } from 'node:net'
+import { expect, onTestFinished, test } from 'vitest'
+import { closedEndpoints, closedEverywhere } from '../../../../harness/systems/generic/health.ts'
+import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+
+test('clients are served where one of the nodes answers', async () => {
+  const server = createServer(socket => socket.on('error', () => undefined).end('hello')).listen(0, '127.0.0.1')
+  onTestFinished(() => void server.close())
+  await once(server, 'listening')
+  const { port } = server.address() as AddressInfo
+  const open = { name: 'open', addresses: { public: '127.0.0.1' } }
+  const closed = { name: 'closed', addresses: { public: '127.0.0.2' } }
+  const target = {
+    nodes: [open, closed],
+    doors: { service: { url: `tcp://NODE:${port}`, serves: [] } },
+  } as unknown as DescribedTarget
+  expect(await closedEndpoints(target)).toEqual([
+    expect.stringContaining('the endpoint service of closed gives no answer'),
+  ])
+  expect(await closedEverywhere(target, [open, closed])).toEqual([])
+  expect(await closedEverywhere(target, [closed])).toEqual([expect.stringContaining('service of closed')])
+})
