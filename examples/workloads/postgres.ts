@@ -1,4 +1,4 @@
-// A workload module for PostgreSQL. It fits clusters/patroni; docs/workload-modules.md says how to use it.
+// A workload module for PostgreSQL. It fits clusters/patroni; docs/guides/workloads.md says how to use it.
 import { defineWorkload, type WorkloadNode } from 'haywire'
 import pg from 'pg'
 

@@ -61,7 +61,7 @@ export async function newFromCompose(
       : ''
   const offer = dataDirectories === undefined ? await offerDisks(attached.target) : ''
   const keys = textOf({ ...head, ...answers.content })
-  const text = `# Each key is explained in docs/containers.md.\n${advice}${keys}${offer}`
+  const text = `# Each key is explained in docs/clusters/containers.md.\n${advice}${keys}${offer}`
   const target = { ...read(text), nodes: attached.target.nodes, power: attached.target.power }
   say('\nTesting the new target file:')
   await untilFormed(target, { withinMs: 15_000, signal })

@@ -39,7 +39,7 @@ describe.skipIf(noPostgres)('haywire fleet (needs PostgreSQL on this machine)', 
     return jobs.map(({ batch: _, ...job }) => job).toSorted((a, b) => a.name.localeCompare(b.name))
   }
 
-  /** As `docs/generic-clusters.md` has one. */
+  /** As `docs/clusters/your-cluster.md` has one. */
   function labFile(name: string): string {
     const path = join(temporaryFolder(), 'lab.yaml')
     const node = (name: string, host: string) => ({

@@ -73,7 +73,7 @@ test('the examples import only entry points and each other', () => {
 })
 
 test('all TypeScript in the manual is a part of an example', () => {
-  const page = readFileSync('docs/writing-scenarios.md', 'utf8')
+  const page = readFileSync('docs/guides/extending.md', 'utf8')
   const blocks = Array.from(page.matchAll(/^```ts[^\n]*\n(.*?)^```/gms), ([, code = '']) => code)
   expect(blocks).not.toEqual([])
   expect(blocks.filter(code => !sources.some(({ text }) => text.includes(code)))).toEqual([])

@@ -124,7 +124,7 @@ async function servedAt() {
   return undefined
 }
 
-/** The file that a user would write with docs/real-clusters.md at hand. */
+/** The file that a user would write with docs/clusters/your-cluster.md at hand. */
 function targetFile(address: string) {
   const login = (host: string, machine: string, secret: string) => {
     const key = readFileSync(`${folder}/${machine}/disk/etc/ssh/ssh_host_ed25519_key.pub`, 'utf8').trim()
