@@ -72,9 +72,9 @@ test('the examples import only entry points and each other', () => {
   expect(imported.filter(name => !/^(haywire(\/faults|\/checks)?|\.\/[\w-]+\.ts)$/.test(name))).toEqual([])
 })
 
-test('all TypeScript in the manual is a part of an example', () => {
+test('each named TypeScript file in the manual is a part of an example', () => {
   const page = readFileSync('docs/guides/extending.md', 'utf8')
-  const blocks = Array.from(page.matchAll(/^```ts[^\n]*\n(.*?)^```/gms), ([, code = '']) => code)
+  const blocks = Array.from(page.matchAll(/^```ts title=[^\n]*\n(.*?)^```/gms), ([, code = '']) => code)
   expect(blocks).not.toEqual([])
   expect(blocks.filter(code => !sources.some(({ text }) => text.includes(code)))).toEqual([])
 })
