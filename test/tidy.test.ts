@@ -61,8 +61,8 @@ const mayImport: Record<string, string[]> = {
     'harness/faults',
     'harness/probes',
   ],
-  'harness/api': library,
-  // Only the forwarding of released paths leads here.
+  // The entry points still export the deprecated builders.
+  'harness/api': ['harness/compat', ...library],
   'harness/compat': library,
   'app/compat': ['app/run', ...library],
   'harness/custom': ['harness core', 'harness/faults', 'harness/systems'],

@@ -75,6 +75,7 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   // A body that runs commands on the nodes cannot finish a dry run, and may still work in a real one.
   if (failed)
     return failed.error instanceof ClusterUsedInDryRun ? [] : [`its dry run failed: ${messageOf(failed.error)}`]
+  if (disruption === 'procedure') return []
   return [
     ...wrongDefaults(disruption, faults, target),
     ...Object.entries(assertedOnlyBy)
@@ -178,6 +179,6 @@ function sharedNames(checks: NonNullable<ScenarioOptions['checks']>): string[] {
   return [...new Set(names.filter((name, index) => names.indexOf(name) !== index))]
 }
 
-function isObject(value: unknown): boolean {
+export function isObject(value: unknown): boolean {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }

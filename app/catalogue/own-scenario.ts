@@ -4,12 +4,13 @@ import { existsSync } from 'node:fs'
 import { basename, extname, isAbsolute, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
-import { befallings } from '../../harness/scenario/released-names.ts'
+import { befallings } from '../../harness/compat/released-names.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import './import-hook.ts'
 import { mistakesInOptions, mistakesOn, unknownAmong } from './mistakes.ts'
-import { idOf, isDefinition, isPlainForAny, perSystem, type Exported } from './per-system.ts'
+import { idOf, isDefinition, isForProduct, isPlainForAny, perSystem, type Exported } from './per-system.ts'
+import { mistakesForProduct, optionsNeedingSystem } from './product-mistakes.ts'
 
 /** Undefined if there is no such file. Throws ExitError 2 if the file has no valid scenario. */
 export async function ownScenario(path: string): Promise<(Scenario & { file: string })[] | undefined> {
@@ -35,11 +36,15 @@ export async function requireSound(target: Target, scenarios: (Scenario & { file
 }
 
 function mistakesIn(scenario: Exported, name: string): string[] {
+  if (isForProduct(scenario)) return mistakesForProduct(scenario)
   const id = idOf(scenario, name)
   const folder = isDefinition(scenario) || isPlainForAny(scenario) ? 'any' : scenario.system
   if (id !== `${folder}/${name}`)
     return [`its default export must be a scenario with the id ${folder ?? 'SYSTEM'}/${name}, but is ${id ?? 'none'}`]
-  if (isDefinition(scenario)) return mistakesInOptions(scenario)
+  if (isDefinition(scenario)) {
+    const misplaced = optionsNeedingSystem(scenario)
+    return misplaced.length > 0 ? misplaced : mistakesInOptions(scenario)
+  }
   return isPlainForAny(scenario) ? unknownAmong('befalls', [scenario.befalls], befallings) : []
 }
 

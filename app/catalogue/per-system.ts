@@ -1,24 +1,30 @@
-// A scenario for any cluster becomes one scenario for each system that it runs on, all with the same id.
+// What a scenario file exports becomes one scenario for each system that it runs on, all with the same id.
 import { genericScenario } from '../../harness/compat/generic-scenario.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
 import { systems } from '../../harness/systems/index.ts'
 import { portableOf } from '../../harness/scenario/portable-scenario.ts'
-import { definitionOf, type AnyScenario } from '../../harness/scenario/released-names.ts'
+import { definitionOf, withReleasedNames, type AnyScenario } from '../../harness/compat/released-names.ts'
+import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
+import { forProduct } from './for-product.ts'
 import { withStrictCalls } from './strict-context.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */
 const upgradeTimeout = '720min'
 
 /** What the file of a scenario exports. */
-export type Exported = Scenario | ScenarioDefinition | AnyScenario
+export type Exported = Scenario | ScenarioDefinition | ProductDefinition | AnyScenario
 
 export function isForAny({ id }: Pick<Scenario, 'id'>): boolean {
   return String(id).startsWith('any/')
 }
 
-export function isDefinition(exported: Exported): exported is ScenarioDefinition {
+export function isDefinition(exported: Exported): exported is ScenarioDefinition | ProductDefinition {
   return 'options' in exported
+}
+
+export function isForProduct(exported: Exported): exported is ProductDefinition {
+  return isDefinition(exported) && (exported.options as Partial<ProductOptions> | undefined)?.system !== undefined
 }
 
 /** A plain object for any cluster, as earlier releases had them. */
@@ -28,6 +34,7 @@ export function isPlainForAny(exported: Exported): exported is AnyScenario {
 
 /** `name` is that of its file, without the extension. */
 export function idOf(exported: Exported, name: string): string {
+  if (isForProduct(exported)) return `${exported.options.system}/${name}`
   return isDefinition(exported) ? (exported.options?.id ?? `any/${name}`) : exported.id
 }
 
@@ -35,24 +42,38 @@ export function idOf(exported: Exported, name: string): string {
 export function perSystem(exported: Exported, name: string): Scenario[] {
   if (isPlainForAny(exported)) return scenariosOf(definitionOf(exported), name)
   if (!isDefinition(exported)) return [exported.system === 'described' ? genericScenario(exported) : exported]
-  const { disruption = {} } = exported.options
-  return scenariosOf(withStrictCalls(exported), name).map(scenario => ({ ...scenario, disruption }))
+  if (isForProduct(exported)) {
+    const scenario = forProduct(exported, name)
+    return scenario ? [finished(scenario, exported.options)] : []
+  }
+  const { options, body } = withStrictCalls(exported)
+  const { disruption = {} } = options
+  return scenariosOf({ options, body: t => body(withReleasedNames(t)) }, name).map(scenario => ({
+    ...scenario,
+    disruption,
+  }))
 }
 
 function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
-  const { checks = [], systems: only } = definition.options
+  const { systems: only } = definition.options
   const portable = portableOf(definition, `any/${name}`)
-  const overlaps = portable.facts.failure === 'overlapping'
-  const customChecks = checks.filter(check => typeof check !== 'string')
   return Object.values(systems)
     .filter(system => only?.some(listed => listed === system.name) ?? true)
     .flatMap(system => system.forAny(portable) ?? [])
-    .map(scenario => ({
-      ...scenario,
-      // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
-      promises: [...new Set(scenario.promises)].filter(check => !overlaps || check !== 'cluster-converges'),
-      ...(overlaps && { faultsMayOverlap: true }),
-      ...(portable.needs.includes('upgrade') && { limit: upgradeTimeout }),
-      ...(customChecks.length > 0 && { customChecks }),
-    }))
+    .map(scenario => finished(scenario, definition.options))
+}
+
+/** Applies the options that mean the same on every system. */
+function finished(scenario: Scenario, options: Omit<ProductOptions, 'system'>): Scenario {
+  const { checks = [], disruption = {}, needs = [], timeout = upgradeTimeout } = options
+  const overlaps = disruption !== 'procedure' && disruption.failure === 'overlapping'
+  const customChecks = checks.filter(check => typeof check !== 'string')
+  return {
+    ...scenario,
+    // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
+    promises: [...new Set(scenario.promises)].filter(check => !overlaps || check !== 'cluster-converges'),
+    ...(overlaps && { faultsMayOverlap: true }),
+    ...(needs.includes('upgrade') && { limit: timeout }),
+    ...(customChecks.length > 0 && { customChecks }),
+  }
 }

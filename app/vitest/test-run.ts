@@ -1,7 +1,7 @@
 // A run whose only scenario is conducted in this process, so that its body can be the code of a test.
 import { randomInt } from 'node:crypto'
 import { quote } from '../../harness/access.ts'
-import { scenario, type ScenarioOptions } from '../../harness/scenario/define.ts'
+import type { ScenarioDefinition, ScenarioOptions } from '../../harness/scenario/define.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import type { ScenarioContext } from '../../harness/scenario/context.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
@@ -42,10 +42,13 @@ interface TestOptions {
 export async function startTestRun(target: OpenTarget, options: TestOptions): Promise<TestRun> {
   const begun = Promise.withResolvers<ScenarioContext>()
   const body = Promise.withResolvers<void>()
-  const definition = scenario(options.scenario, t => {
-    begun.resolve(t)
-    return body.promise
-  })
+  const definition: ScenarioDefinition = {
+    options: options.scenario,
+    body(t) {
+      begun.resolve(t)
+      return body.promise
+    },
+  }
   const mistakes = mistakesInOptions(definition)
   if (mistakes.length > 0) throw new Error(mistakes.join('\n'))
   const found = perSystem(definition, 'test').find(({ system }) => system === target.system)

@@ -1,4 +1,4 @@
-// The entry point `haywire`: what a scenario for any cluster is written with.
+// The entry point `haywire`: what every scenario is written with.
 export type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
 export { defineCheck, type CheckDefinition } from '../custom/define-check.ts'
 export { defineFault, type FaultDefinition } from '../custom/define-fault.ts'
@@ -9,7 +9,9 @@ export { listed, message, nested } from '../message.ts'
 export type { Need } from '../target/needs.ts'
 export type { Story } from '../scenario/steps/story.ts'
 export { repeatFailure } from '../systems/shared/repeat-failure.ts'
-export { othersThan, scenario, type ScenarioDefinition, type ScenarioOptions } from '../scenario/define.ts'
+export { othersThan, type ScenarioDefinition, type ScenarioOptions } from '../scenario/define.ts'
+export { scenario, type ProductContext, type Products } from './scenario.ts'
+export type { ProductDefinition, ProductOptions } from '../scenario/product-scenario.ts'
 export { loseThePrimary } from '../systems/shared/lose-the-primary.ts'
 export type { ScenarioContext } from '../scenario/context.ts'
 export {

@@ -25,8 +25,8 @@ export {
   writesAfterHang,
   writeStall,
 } from '../systems/ssm/limits.ts'
-export { componentFailure } from '../systems/ssm/component-failure.ts'
-export { partitionsOfTheActive } from '../systems/ssm/partitions-of-the-active.ts'
+export { componentFailure } from '../compat/scenarios/ssm-component-failure.ts'
+export { partitionsOfTheActive } from '../compat/scenarios/ssm-partitions-of-the-active.ts'
 export {
   deploy,
   deployedFromTo,
@@ -39,15 +39,15 @@ export { cardTaken, databaseKilled, diskIsFull, diskIsReadOnly, guardGivesUp } f
 export { centralBehaviour } from '../systems/ssm/faults/central-behaviour.ts'
 export { haStop } from '../systems/ssm/faults/ha-stop.ts'
 export { productRegistration } from '../systems/ssm/faults/product-registration.ts'
-export { inTurn } from '../systems/ssm/in-turn.ts'
+export { inTurn } from '../compat/scenarios/ssm-in-turn.ts'
 export type { Inventory } from '../systems/ssm/expectations/licensing/inventory.ts'
 export { usageOf } from '../systems/ssm/expectations/licensing/shown.ts'
 export type { Synchronized } from '../systems/ssm/expectations/licensing/synchronizations.ts'
 export { pacemakerDaemons } from '../systems/ssm/pacemaker-daemons.ts'
 export type { HaStatus } from '../systems/ssm/parse/ha-status.ts'
 export { documentedInformation } from '../systems/ssm/readings.ts'
-export { failOverAndBack } from '../systems/ssm/round-trip.ts'
-export { ssmScenario, underLoad } from '../systems/ssm/scenario.ts'
+export { failOverAndBack } from '../systems/ssm/steps/fail-over-and-back.ts'
+export { ssmScenario, underLoad } from '../compat/scenarios/ssm.ts'
 export {
   isolatedPage,
   degradedPage,
@@ -63,6 +63,10 @@ export {
   stopped,
 } from '../systems/ssm/expectations/shown.ts'
 export { query } from '../systems/ssm/access/sql.ts'
-export { staleStandby } from '../systems/ssm/stale-standby.ts'
-export { standbyScenario } from '../systems/ssm/standby-scenario.ts'
+export { staleStandby } from '../compat/scenarios/ssm-stale-standby.ts'
+export { standbyScenario } from '../compat/scenarios/ssm-standby.ts'
 export { takesOver } from '../systems/ssm/expectations/takes-over.ts'
+export { failComponent } from '../systems/ssm/steps/fail-component.ts'
+export { failOverInTurn } from '../systems/ssm/steps/fail-over-in-turn.ts'
+export { partitionTheActive } from '../systems/ssm/steps/partition-the-active.ts'
+export { loseActiveWithStaleStandby } from '../systems/ssm/steps/lose-active-with-stale-standby.ts'

@@ -31,7 +31,7 @@ export {
 } from '../systems/zstack/expectations/business-vms.ts'
 export { expectBonds } from '../systems/zstack/expectations/bonds.ts'
 export type { ClusterConfiguration } from '../systems/zstack/access/cluster-configuration.ts'
-export { componentFailure } from '../systems/zstack/component-failure.ts'
+export { componentFailure } from '../compat/scenarios/zstack-component-failure.ts'
 export { expectPeersReached } from '../systems/zstack/expectations/connections.ts'
 export { addressedAs } from '../systems/zstack/access/console.ts'
 export { expectStillDeleted, makeAndDelete } from '../systems/zstack/expectations/deleted-zone.ts'
@@ -46,7 +46,7 @@ export { spareBridge, spareBridgeName } from '../systems/zstack/faults/spare-bri
 export { virshDestroy } from '../systems/zstack/faults/virsh-destroy.ts'
 export { vmPassword } from '../systems/zstack/faults/vm-password.ts'
 export { zshaStop } from '../systems/zstack/faults/zsha-stop.ts'
-export { hostIsolation } from '../systems/zstack/host-isolation.ts'
+export { hostIsolation } from '../compat/scenarios/zstack-host-isolation.ts'
 export {
   expectNoSuite,
   expectOneVersion,
@@ -68,7 +68,7 @@ export { parseUninstall } from '../systems/zstack/parse/install.ts'
 export { parseCheck, parseReset, parseVersion, parseWritten } from '../systems/zstack/parse/sayings.ts'
 export { parseStatus } from '../systems/zstack/parse/status.ts'
 export { agentRead, consulUnitRead, daemonRead, hostsAgent } from '../systems/zstack/readings.ts'
-export { plainScenario, servedOtherwise, zstackScenario } from '../systems/zstack/scenario.ts'
+export { plainScenario, servedOtherwise, zstackScenario } from '../compat/scenarios/zstack.ts'
 export { expectServedFrom, vmAddresses, type VmAddresses } from '../systems/zstack/expectations/subnets.ts'
 export {
   currentConfiguration,
@@ -84,3 +84,5 @@ export {
   installer,
   withNameServer,
 } from '../systems/zstack/expectations/zsha.ts'
+export { failComponent } from '../systems/zstack/steps/fail-component.ts'
+export { isolateHost } from '../systems/zstack/steps/isolate-host.ts'

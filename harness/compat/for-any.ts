@@ -3,7 +3,7 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { systems } from '../systems/index.ts'
 import type { SystemName } from '../target/system-name.ts'
 import { portableOf } from '../scenario/portable-scenario.ts'
-import { definitionOf, type AnyScenario } from '../scenario/released-names.ts'
+import { definitionOf, type AnyScenario } from './released-names.ts'
 
 type ForAny = (released: AnyScenario) => Scenario | undefined
 

@@ -1,7 +1,7 @@
 // Gives a released scenario with `system: 'described'` the members that it knew, such as `holder()`.
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Described } from '../systems/generic/expectations.ts'
-import { withReleasedNames } from '../scenario/released-names.ts'
+import { withReleasedNames } from './released-names.ts'
 import { contextOf } from '../scenario/context.ts'
 
 export function genericScenario(scenario: Scenario): Scenario {

@@ -28,23 +28,6 @@ export interface ScenarioDefinition {
   body(t: ScenarioContext): Promise<void>
 }
 
-/**
- * Defines a scenario that runs on any cluster. Haywire first calls `body` for a dry run, in which nothing is injected
- * or awaited. If the body has side effects of its own, skip them while `t.dryRun` is true.
- *
- * @example
- * export default scenario({ title: 'A standby takes over', needs: ['power'] }, async t => {
- *   const primary = await t.primary()
- *   await using fault = await t.cluster.inject(powerOff(primary))
- *   await t.expectServed(othersThan(primary, t.cluster))
- *   await fault.heal()
- *   await t.expectHealthy()
- * })
- */
-export function scenario(options: ScenarioOptions, body: ScenarioDefinition['body']): ScenarioDefinition {
-  return { options, body }
-}
-
 /** All nodes except this one, witnesses last. Throws if it is not a node of the cluster, or if there is no other. */
 export function othersThan(node: ClusterNode, cluster: Pick<Cluster, 'nodes'>): [ClusterNode, ...ClusterNode[]] {
   // A scenario file is run without a type check, so the arguments may be anything.

@@ -2,7 +2,6 @@
 import { withDefaults, type DisruptionFacts } from './disruption.ts'
 import type { Scenario } from './scenario.ts'
 import type { ScenarioDefinition } from './define.ts'
-import { withReleasedNames } from './released-names.ts'
 import { contextOf, type ClusterDriver } from './context.ts'
 
 /** A definition with its defaults filled in, from which each system makes a scenario of its own. */
@@ -22,10 +21,7 @@ export function portableOf(definition: ScenarioDefinition, id: PortableScenario[
     needs,
     facts: withDefaults(disruption),
     checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
-    body: driver =>
-      definition.body(
-        withReleasedNames({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) }),
-      ),
+    body: driver => definition.body({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) }),
   }
 }
 

@@ -102,7 +102,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   /** It is skipped on a target without these. The workload and recorders run only if it needs or uses them. */
   needs: Need[]
   /** as `scenario()` was given it, without defaults */
-  disruption?: Disruption
+  disruption?: Disruption | 'procedure'
   /** log lines that are expected in this scenario, in addition to the system's list */
   expectedLines?: ExpectedLine[]
   /** state that it changes on purpose and does not restore */

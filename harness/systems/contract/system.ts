@@ -23,6 +23,7 @@ import type { Target } from '../../target/target.ts'
 import type { Presentation } from '../../presentation.ts'
 import type { Writer } from '../../workload/workload.ts'
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
+import type { OwnScenarios } from '../../scenario/product-scenario.ts'
 import type { Capability } from './capability.ts'
 import type { Configuration } from './configuration.ts'
 import type { Observer, ObserverParts } from './observer.ts'
@@ -166,6 +167,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   held?(target: T, access: Access<T>): Held[]
   /** machines around the cluster that are not its nodes, by name */
   machines(target: T): Record<string, Peripheral>
+  /** absent unless scenarios can be written for this system only, with `system` */
+  ownScenarios?: OwnScenarios<Given>
   /** Opens what a scenario works with. */
   open(parts: Parts<T>): Promise<Opened<Given>>
   /** Makes a scenario for any cluster one of this product's; undefined if its disruption cannot happen there. */

@@ -1,7 +1,6 @@
-// Builds Expressway scenarios, with the checks and limits that each kind gets by default.
+// The checks and limits that scenarios get on Expressway: always, under a fault, and with a workload.
 import type { Scenario } from '../../scenario/scenario.ts'
 import { checksOnRecords } from '../shared/record-checks.ts'
-import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
 import {
   alarms,
   convergence,
@@ -17,98 +16,69 @@ import type { Expressway } from './expectations/expectations.ts'
 
 export type ExpresswayScenario = Scenario<(expressway: Expressway) => Promise<void>>
 
-type Definition = OptionsFor<Omit<ExpresswayScenario, 'id' | 'system' | 'body'>>
+/** The checks of what clients keep open across a fault. */
+export const heldChecks = ['calls-go-on-or-are-released']
 
-/**
- * Builds a scenario that has only its own checks, plus those for leaked state, unintended changes and fatal log lines.
- */
-export function plainScenario(
-  id: `expressway/${string}` | `any/${string}`,
-  options: Definition,
-  body: ExpresswayScenario['body'],
-): ExpresswayScenario {
-  const definition = fieldsOf(options)
+/** Adds the checks for leaked state, unintended changes and fatal log lines. */
+export function withBasicChecks(scenario: ExpresswayScenario): ExpresswayScenario {
   return {
-    id,
-    system: 'expressway',
-    ...definition,
+    ...scenario,
     promises: [
-      ...definition.promises,
+      ...scenario.promises,
       'nothing-left-behind',
-      ...(definition.destroys ? [] : ['shows-the-same-as-before']),
+      ...(scenario.destroys ? [] : ['shows-the-same-as-before']),
       'logs-tell-no-bad-news',
     ],
-    bounds: { hostLateMs: hostLate, ...definition.bounds },
-    body,
+    bounds: { hostLateMs: hostLate, ...scenario.bounds },
   }
 }
 
-interface Administered extends Definition {
-  /** The fault stops gatekeepers from looking up each other's registrations, so calls between peers may fail. */
-  cutsCalls?: true
+/** Also adds the checks and limits that apply under any fault. */
+export function withFaultChecks(scenario: ExpresswayScenario): ExpresswayScenario {
+  return withBasicChecks({
+    ...scenario,
+    promises: [
+      'alarms-as-documented',
+      'configuration-follows-the-primary',
+      'outage-shorter-than-bound',
+      'recovery-interrupts-nobody',
+      'no-read-refused-in-service',
+      'endpoints-are-served',
+      'running-calls-go-on',
+      'views-agree',
+      'one-cluster-configuration',
+      'cluster-converges',
+      'every-fault-proven-and-healed',
+      ...scenario.promises,
+    ],
+    bounds: {
+      alarmsMs: alarms,
+      copyMs: copy,
+      endpointsMs: sipReregistration,
+      outageMs: outage,
+      recoveryGapMs: recoveryGap,
+      readGapMs: readGap,
+      viewsAgreeMs: viewsAgree,
+      convergenceMs: convergence,
+      ...scenario.bounds,
+    },
+  })
 }
 
-/** Builds a scenario with the checks and limits that apply under any fault, but without a workload. */
-export function administeredScenario(
-  id: `expressway/${string}` | `any/${string}`,
-  options: Administered,
-  body: ExpresswayScenario['body'],
-): ExpresswayScenario {
-  const { cutsCalls, promises: checks, bounds: limits, ...definition } = fieldsOf(options)
-  return plainScenario(
-    id,
-    {
-      ...definition,
-      checks: [
-        'alarms-as-documented',
-        'configuration-follows-the-primary',
-        'outage-shorter-than-bound',
-        'recovery-interrupts-nobody',
-        'no-read-refused-in-service',
-        cutsCalls ? 'endpoints-stay-registered' : 'endpoints-are-served',
-        'running-calls-go-on',
-        'views-agree',
-        'one-cluster-configuration',
-        'cluster-converges',
-        'every-fault-proven-and-healed',
-        ...checks,
-      ],
-      limits: {
-        alarmsMs: alarms,
-        copyMs: copy,
-        endpointsMs: sipReregistration,
-        outageMs: outage,
-        recoveryGapMs: recoveryGap,
-        readGapMs: readGap,
-        viewsAgreeMs: viewsAgree,
-        convergenceMs: convergence,
-        ...limits,
-      },
-    },
-    body,
-  )
+/** Also adds a workload that keeps changing the primary's configuration, and its checks. */
+export function withDefaultChecks(scenario: ExpresswayScenario): ExpresswayScenario {
+  return withFaultChecks({
+    ...scenario,
+    promises: [...workloadChecks(scenario), ...scenario.promises],
+    needs: ['workload', ...scenario.needs],
+  })
 }
 
-/** Builds an `administeredScenario` with a workload that keeps changing the primary's configuration. */
-export function expresswayScenario(
-  id: `expressway/${string}` | `any/${string}`,
-  options: Administered,
-  body: ExpresswayScenario['body'],
-): ExpresswayScenario {
-  const { promises: checks, ...definition } = fieldsOf(options)
-  return administeredScenario(
-    id,
-    {
-      ...definition,
-      checks: [
-        'alarms-come-once',
-        'joined-peers-keep-up',
-        'no-acknowledged-setting-lost',
-        ...checksOnRecords(definition, ['calls-go-on-or-are-released']),
-        ...checks,
-      ],
-      needs: ['workload', ...definition.needs],
-    },
-    body,
-  )
+export function workloadChecks(scenario: Pick<Scenario, 'destroys'>): string[] {
+  return [
+    'alarms-come-once',
+    'joined-peers-keep-up',
+    'no-acknowledged-setting-lost',
+    ...checksOnRecords(scenario, heldChecks),
+  ]
 }

@@ -27,6 +27,7 @@ import { PeerPages } from './access/pages.ts'
 import { closeReadings, mayDiffer, readings } from './readings.ts'
 import { slowProbes } from './probes/index.ts'
 import { forAny } from './for-any.ts'
+import { ownScenarios } from './own-scenarios.ts'
 import { setup } from './setup.ts'
 import { expresswayTargetSchema } from './target-schema.ts'
 import type { ExpresswayTarget } from './target.ts'
@@ -90,6 +91,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
     }
   },
   forAny,
+  ownScenarios,
   recoveryWatch,
   rehearse: ({ cluster, story }) => new RehearsedExpressway(cluster, story),
 })

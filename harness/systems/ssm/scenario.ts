@@ -1,12 +1,14 @@
-// Defines a scenario for SSM On-Prem.
+// The checks and limits that every scenario gets on SSM On-Prem.
 import { checksOnRecords } from '../shared/record-checks.ts'
-import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
 import type { ScenarioLimit, Scenario } from '../../scenario/scenario.ts'
 import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './limits.ts'
 import { changedByLicensing } from './readings.ts'
 import type { Ssm } from './expectations/expectations.ts'
 
 export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
+
+/** The checks of what clients keep open across a fault. */
+export const heldChecks = ['login-works-or-ends']
 
 /** The checks that apply to every fault on a cluster under load. */
 export const underLoad = [
@@ -32,35 +34,27 @@ const usual: Record<string, Record<string, ScenarioLimit>> = {
 
 const licensingNeeds = new Set(['surroundings', 'local-account', 'licences-in-use', 'product-instance', 'cisco-login'])
 
-/** Defines an SSM scenario, adding the checks that all of them have and their default limits. */
-export function ssmScenario(
-  id: `ssm/${string}` | `any/${string}`,
-  options: OptionsFor<Omit<SsmScenario, 'id' | 'system' | 'body'>>,
-  body: SsmScenario['body'],
-): SsmScenario {
-  const definition = fieldsOf(options)
-  const { promises: checks, bounds: limits, onlyWith } = definition
+/** Adds the checks that all SSM scenarios have, and the default limits of its checks. */
+export function withDefaultChecks(scenario: SsmScenario): SsmScenario {
+  const { promises: checks, bounds: limits, onlyWith } = scenario
   // These checks need a fault, and a scenario with `onlyWith` may inject none.
   const interrupts = limits.outageMs !== undefined && onlyWith === undefined
-  const licenses = [...definition.needs, ...(definition.uses ?? [])].some(need => licensingNeeds.has(need))
+  const licenses = [...scenario.needs, ...(scenario.uses ?? [])].some(need => licensingNeeds.has(need))
   return {
-    id,
-    system: 'ssm',
-    ...definition,
-    ...(licenses && { changes: [...(definition.changes ?? []), changedByLicensing] }),
+    ...scenario,
+    ...(licenses && { changes: [...(scenario.changes ?? []), changedByLicensing] }),
     promises: [
       ...checks,
       ...(interrupts ? ['recovery-interrupts-nobody'] : []),
       ...(interrupts || limits.readGapMs !== undefined ? ['no-read-refused-in-service'] : []),
-      ...(definition.destroys ? [] : ['shows-the-same-as-before']),
+      ...(scenario.destroys ? [] : ['shows-the-same-as-before']),
       'logs-tell-no-bad-news',
-      ...(checks.includes('no-acknowledged-account-lost') ? checksOnRecords(definition, ['login-works-or-ends']) : []),
+      ...(checks.includes('no-acknowledged-account-lost') ? checksOnRecords(scenario, heldChecks) : []),
     ],
     bounds: {
       ...(interrupts ? { recoveryGapMs: recoveryGap } : {}),
       ...Object.assign({}, ...checks.map(check => usual[check])),
       ...limits,
     },
-    body,
   }
 }

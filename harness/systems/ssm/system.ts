@@ -29,6 +29,7 @@ import { slowProbes } from './probes/index.ts'
 import { mayDiffer, readings } from './readings.ts'
 import { nodeState } from './node-state.ts'
 import { forAny } from './for-any.ts'
+import { ownScenarios } from './own-scenarios.ts'
 import { setup } from './setup.ts'
 import { SsmEnvironment } from './access/products.ts'
 import { SsmRest } from './access/rest.ts'
@@ -124,6 +125,7 @@ export const ssm = systemWith<Ssm, SsmTarget>({
     }
   },
   forAny,
+  ownScenarios,
   recoveryWatch,
   rehearse: ({ cluster, story }) =>
     new RehearsedSsm({ cluster: new SsmCluster(cluster.target, cluster.access, cluster), story }),

@@ -1,9 +1,6 @@
 // Adapts the `any/` scenarios to ZStack. The primary is the node that runs the management VM.
-import { message } from '../../message.ts'
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum, type DisruptionFacts } from '../../scenario/disruption.ts'
-import { withOwnUpgrades } from '../shared/rolling-upgrade.ts'
-import type { ChecksAndLimits } from '../../scenario/released-names.ts'
 import {
   hasSurvivors,
   never,
@@ -16,7 +13,8 @@ import {
 } from '../shared/standard-checks.ts'
 import { afterLinkFlaps, letGo, outageWithoutMajority, recoveryGap } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
-import { zstackScenario, type ZstackScenario } from './scenario.ts'
+import { withDefaultChecks, type ZstackScenario } from './scenario.ts'
+import { driverOf } from './driver.ts'
 
 const differences: Rules = {
   ...survivorsOfNodeLossOnly,
@@ -33,7 +31,7 @@ const differences: Rules = {
 }
 
 /** The limits that differ from those of a failover. */
-function limitsFor(facts: DisruptionFacts): ChecksAndLimits['limits'] {
+function limitsFor(facts: DisruptionFacts): ZstackScenario['bounds'] {
   if (facts.failure === 'blips') return { outageMs: afterLinkFlaps }
   if (primaryStays(facts)) return { outageMs: recoveryGap }
   if (facts.failure === 'overlapping') return { outageMs: outageWithoutMajority, letGoMs: letGo }
@@ -45,26 +43,15 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
   if (facts.failure === 'disk-full') return undefined
   // A frozen node resumes with its copy of the VM, until it fences itself.
   const limits = { ...limitsFor(facts), ...(needs.includes('freezer') && { letGoMs: letGo }) }
-  const judged = { checks: [...standardChecks(facts, zstackChecks, differences), ...checks], limits }
-  return zstackScenario(id, { title, needs, ...judged, limit: '10min' }, zstack => {
-    const { cluster, story, timeouts } = zstack
-    return body(
-      withOwnUpgrades({
-        cluster,
-        story,
-        detectionTime: timeouts.told,
-        primary: () => zstack.primary(),
-        async expectServed(by) {
-          const [asked] = by
-          if (asked) await zstack.expectRuns({ among: by, by: asked })
-          await zstack.expectAcknowledged(message('step.zones-acknowledged', 'the VM accepts new zones'))
-        },
-        expectPrimaryStays: primary => zstack.expectStaysOn(primary, { for: timeouts.takenOver }),
-        async expectHealthy() {
-          await zstack.expectSteady({ within: timeouts.hosts })
-          await zstack.expectHostsConnected({ within: timeouts.hosts })
-        },
-      }),
-    )
+  return withDefaultChecks({
+    id,
+    system: 'zstack',
+    title,
+    needs,
+    covers: [],
+    promises: [...standardChecks(facts, zstackChecks, differences), ...checks],
+    bounds: limits,
+    limit: '10min',
+    body: zstack => body(driverOf(zstack)),
   })
 }

@@ -33,6 +33,7 @@ import { slowProbes } from './probes/index.ts'
 import { mayDiffer, readings } from './readings.ts'
 import { nodeState } from './node-state.ts'
 import { forAny } from './for-any.ts'
+import { ownScenarios } from './own-scenarios.ts'
 import { setup } from './setup.ts'
 import { zstackTargetSchema } from './target-schema.ts'
 import type { ZstackTarget } from './target.ts'
@@ -137,6 +138,7 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     }
   },
   forAny,
+  ownScenarios,
   recoveryWatch,
   rehearse: parts =>
     new DryRunZstack({

@@ -4,7 +4,7 @@ import { dryRun } from '../../../app/catalogue/dry-run.ts'
 import { perSystem } from '../../../app/catalogue/per-system.ts'
 import { withStrictCalls } from '../../../app/catalogue/strict-context.ts'
 import { powerOff } from '../../../harness/faults/node/power-off.ts'
-import { scenario } from '../../../harness/scenario/define.ts'
+import { scenario } from '../../../harness/api/index.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 
 async function stagesOf(body): Promise<string[]> {

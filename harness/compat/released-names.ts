@@ -1,7 +1,7 @@
 // Keeps scenarios working that use the names of earlier releases.
-import type { ScenarioLimit, Scenario } from './scenario.ts'
-import type { ScenarioDefinition, ScenarioOptions } from './define.ts'
-import type { ScenarioContext, Upgrades } from './context.ts'
+import type { ScenarioLimit, Scenario } from '../scenario/scenario.ts'
+import type { ScenarioDefinition, ScenarioOptions } from '../scenario/define.ts'
+import type { ScenarioContext, Upgrades } from '../scenario/context.ts'
 
 /** How a product's scenario names its own checks and limits. */
 export interface ChecksAndLimits {
@@ -78,7 +78,11 @@ export interface AnyCluster extends ScenarioContext {
 export type AnyServices = AnyCluster
 export type AnyUpgrades = AnyCluster
 
-/** A scenario for any cluster as a plain object. */
+/**
+ * A scenario for any cluster as a plain object.
+ *
+ * @deprecated Use `scenario()`.
+ */
 export interface AnyScenario extends Pick<Scenario, 'title' | 'needs'> {
   id: `any/${string}`
   befalls: Befalling
@@ -89,7 +93,7 @@ export function definitionOf(released: AnyScenario): ScenarioDefinition {
   const { id, title, needs, befalls } = released
   return {
     options: { id, title, needs, ...phrases[befalls] },
-    body: (any: AnyCluster) => released.body(any),
+    body: t => released.body(withReleasedNames(t)),
   }
 }
 

@@ -1,14 +1,18 @@
-// The shared scenario for faults on the standby or between the servers: clients may notice only a pause in writes.
+// The released builder `standbyScenario()`, for faults on the standby or between the servers.
 import type { ClusterNode } from '../../cluster.ts'
-import { fieldsOf, type OptionsFor } from '../../scenario/released-names.ts'
-import { readGap, writeStall } from './limits.ts'
-import type { Ssm } from './expectations/expectations.ts'
-import { ssmScenario, underLoad, type SsmScenario } from './scenario.ts'
+import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import { readGap, writeStall } from '../../systems/ssm/limits.ts'
+import type { Ssm } from '../../systems/ssm/expectations/expectations.ts'
+import { ssmScenario, underLoad, type SsmScenario } from './ssm.ts'
 
 type Definition = Pick<SsmScenario, 'title' | 'limit' | 'needs'> &
   Partial<Omit<SsmScenario, 'id' | 'system' | 'covers' | 'body'>>
 
-/** Defines a scenario in which the active server must keep serving. Its body receives both servers. */
+/**
+ * Defines a scenario in which the active server must keep serving. Its body receives both servers.
+ *
+ * @deprecated Use `scenario()` with `system`, and `disruption: { affects: 'standby' }`.
+ */
 export function standbyScenario(
   id: `ssm/${string}`,
   options: OptionsFor<Definition>,

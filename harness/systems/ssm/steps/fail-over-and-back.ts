@@ -1,8 +1,8 @@
 // The frame of Cisco's demonstrations: HA is stopped and started on the active server, and then on the other.
-import type { ClusterNode } from '../../cluster.ts'
-import type { Ssm } from './expectations/expectations.ts'
-import { haStop } from './faults/ha-stop.ts'
-import { degradedPage, masterOf, normalPage, slaveOf } from './expectations/shown.ts'
+import type { ClusterNode } from '../../../cluster.ts'
+import type { Ssm } from '../expectations/expectations.ts'
+import { haStop } from '../faults/ha-stop.ts'
+import { degradedPage, masterOf, normalPage, slaveOf } from '../expectations/shown.ts'
 
 export interface RoundTrip {
   /** runs while the second server serves and the first is stopped */

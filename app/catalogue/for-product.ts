@@ -1,0 +1,60 @@
+// Turns a `scenario()` for one product into a scenario: the standard for its disruption, with its differences.
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { contextOf, type ScenarioContext } from '../../harness/scenario/context.ts'
+import { portableOf } from '../../harness/scenario/portable-scenario.ts'
+import type { ProductDefinition } from '../../harness/scenario/product-scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import { systemOf } from '../../harness/systems/index.ts'
+import { repeats } from '../../harness/workload/repeats.ts'
+import { withStrictCalls } from './strict-context.ts'
+
+/** `name` is that of its file, without the extension. Undefined if its disruption cannot happen on the product. */
+export function forProduct({ options, body }: ProductDefinition, name: string): Scenario | undefined {
+  const { disruption = {}, checks = [], without = [], waived = {}, workload = true, ...others } = options
+  const { needs = [], covers = [], limits = {}, timeout, expectedLines, ...fields } = others
+  const system = systemOf(options)
+  const { ownScenarios: own } = system
+  const general = withStrictCalls({
+    options: { title: options.title, needs, ...(disruption !== 'procedure' && { disruption }) },
+    body: t => body(withSteadyStage(t)),
+  })
+  const portable = portableOf(general, `any/${name}`)
+  const standard = disruption === 'procedure' ? undefined : system.forAny(portable)
+  if (!own || (!standard && disruption !== 'procedure')) return undefined
+
+  const stored = (id: string): string => system.checks.find(check => displayId('check', check.name) === id)?.name ?? id
+  const inapplicable = [
+    ...(options.destroys ? ['shows-the-same-as-before', repeats.check, ...own.heldChecks] : []),
+    ...(workload ? [] : (own.workloadChecks ?? [])),
+  ]
+  const isKept = (check: string): boolean => !without.map(stored).includes(check)
+  const waivers = Object.entries({ ...standard?.waived, ...waived }).map(([id, why]) => [stored(id), why] as const)
+  const lines = expectedLines ?? standard?.expectedLines ?? []
+  const scenario = own.complete(
+    {
+      ...(standard?.destroys && { destroys: standard.destroys }),
+      ...fields,
+      id: `${system.name}/${name}`,
+      disruption,
+      needs,
+      covers,
+      promises: [
+        ...(standard?.promises ?? []).filter(check => !inapplicable.includes(check)),
+        ...checks.map(check => (typeof check === 'string' ? stored(check) : check.name)),
+      ].filter(isKept),
+      ...(waivers.length > 0 && { waived: Object.fromEntries(waivers) }),
+      ...(lines.length > 0 && { expectedLines: lines }),
+      bounds: limits,
+      limit: timeout ?? own.timeout,
+      body: given => general.body({ ...contextOf(own.driverOf(given, portable.facts)), [system.name]: given }),
+    },
+    standard,
+    { workload },
+  )
+  return { ...scenario, promises: scenario.promises.filter(isKept) }
+}
+
+/** No fault starts the stage `steady`, so a scenario may state it and leave the others automatic. */
+function withSteadyStage(t: ScenarioContext): ScenarioContext {
+  return { ...t, stage: stage => (stage === 'steady' ? t.story : t).stage(stage) }
+}

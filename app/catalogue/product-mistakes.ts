@@ -1,0 +1,111 @@
+// Finds the mistakes in the options that only a scenario for one product has.
+import { displayId } from '../../harness/history/stored-ids.ts'
+import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
+import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
+import { systemOf, systems } from '../../harness/systems/index.ts'
+import { limitNames } from '../../harness/target/limit-names.ts'
+import { milliseconds, type Duration } from '../../harness/time/duration.ts'
+import { forProduct } from './for-product.ts'
+import { isObject, mistakesInOptions, unknownAmong } from './mistakes.ts'
+
+type Shape = [fits: (value: unknown) => boolean, wanted: string]
+
+const common = ['system', 'title', 'needs', 'disruption', 'checks'] as const
+const list: Shape = [Array.isArray, 'a list, in square brackets']
+const flag: Shape = [value => typeof value === 'boolean', 'true or false']
+
+const shapes: Record<Exclude<keyof ProductOptions, (typeof common)[number]>, Shape> = {
+  waived: [eachValue(isText), "an object with a reason for each check, such as { 'no-log-errors': 'the reason' }"],
+  without: list,
+  limits: [eachValue(isLimit), "an object such as { outageMs: { limit: 30_000, source: 'our SLA' } }"],
+  timeout: [isDuration, "a duration, such as '10min'"],
+  uses: list,
+  workload: flag,
+  covers: list,
+  expectedLines: list,
+  changes: list,
+  destroys: [value => value === 'for a while' || value === 'for good', "'for a while' or 'for good'"],
+  long: flag,
+  smoke: flag,
+  onlyWith: [isText, 'an option of `haywire run`'],
+}
+
+/** The options of the deprecated builders that have another name here. */
+const renamed = new Map([
+  ['limit', 'timeout'],
+  ['bounds', 'limits'],
+  ['promises', 'checks'],
+])
+
+const products = Object.keys(systems).filter(name => systems[name]?.ownScenarios)
+
+/** A scenario file is run without a type check, so its options may be anything. */
+export function mistakesForProduct({ options, body }: ProductDefinition): string[] {
+  const { system, title, needs, checks, disruption } = options
+  if (!products.includes(system))
+    return [`\`system\` must be one of: ${products.join(', ')}. For any other cluster, leave it out.`]
+  const stated: Record<string, unknown> = { ...options }
+  const malformed = [
+    ...Object.keys(options).flatMap(key =>
+      renamed.has(key)
+        ? `the option \`${key}\` is called \`${renamed.get(key)}\` in scenario().`
+        : unknownAmong('option', [key], [...common, ...Object.keys(shapes)]),
+    ),
+    ...mistakesInOptions({
+      options: { title, needs, checks, ...(disruption !== 'procedure' && { disruption }) },
+      body,
+    }),
+    ...Object.entries(shapes)
+      .filter(([key, [fits]]) => stated[key] !== undefined && !fits(stated[key]))
+      .map(([key, [, wanted]]) => `\`${key}\` must be ${wanted}.`),
+  ]
+  return malformed.length > 0 ? malformed : ineffective({ options, body })
+}
+
+/** A message for each option that a scenario for any cluster cannot have. */
+export function optionsNeedingSystem({ options }: ScenarioDefinition): string[] {
+  return Object.keys(options ?? {})
+    .filter(key => Object.hasOwn(shapes, key))
+    .map(key => `\`${key}\` is only for a scenario with a \`system\` (${products.join(', ')}).`)
+}
+
+/** Options that are well formed, but would silently do nothing. */
+function ineffective({ options, body }: ProductDefinition): string[] {
+  const { system, waived = {}, without = [], limits = {}, workload, disruption, checks = [] } = options
+  const full = forProduct({ options: { ...options, without: [] }, body }, 'unnamed')
+  if (!full) return [`its \`disruption\` cannot happen on ${system}.`]
+  const plain = (ids: string[]): string[] => [...new Set(ids.map(id => displayId('check', id)))]
+  return [
+    ...unknownAmong('check in `waived`', plain(Object.keys(waived)), plain(full.promises)),
+    ...unknownAmong('check in `without`', plain(without), plain(full.promises)),
+    // A custom check may read a limit of its own.
+    ...(checks.every(isText) ? unknownAmong('limit', Object.keys(limits), [...limitNames.keys()]) : []),
+    ...(workload === false && !systemOf(options).ownScenarios?.workloadChecks
+      ? [`\`workload: false\` is not supported on ${system}. Use \`disruption: 'procedure'\`.`]
+      : []),
+    ...(disruption === 'procedure' && checks.length === 0
+      ? ['a procedure has no standard checks. List those that its assertions count toward in `checks`.']
+      : []),
+  ]
+}
+
+function eachValue(fits: Shape[0]): Shape[0] {
+  return value => isObject(value) && Object.values(value as object).every(fits)
+}
+
+function isText(value: unknown): boolean {
+  return typeof value === 'string' && value.trim() !== ''
+}
+
+function isLimit(value: unknown): boolean {
+  const { limit, source } = Object(value) as Record<string, unknown>
+  return typeof limit === 'number' && limit >= 0 && isText(source)
+}
+
+function isDuration(value: unknown): boolean {
+  try {
+    return milliseconds(value as Duration) > 0
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,47 @@
+// The released builders of ZStack scenarios.
+import { withDefaultChecks, type ZstackScenario } from '../../systems/zstack/scenario.ts'
+import { fieldsOf, type OptionsFor } from '../released-names.ts'
+
+export type { ZstackScenario }
+
+type Fields = Omit<ZstackScenario, 'id' | 'system' | 'body'>
+
+/**
+ * Extra checks for scenarios in which only faults interrupt the management VM, and no zsha command stops or starts it.
+ *
+ * @deprecated A scenario's `disruption` selects them.
+ */
+export const servedOtherwise = [
+  'one-start-for-each-fault',
+  'no-read-refused-in-service',
+  'no-write-refused-in-service',
+  'what-runs-answers',
+  'console-answers-in-time',
+]
+
+/**
+ * Defines a ZStack scenario without default checks or limits.
+ *
+ * @deprecated Use `scenario()` with `system`.
+ */
+export function plainScenario(
+  id: `zstack/${string}` | `any/${string}`,
+  options: OptionsFor<Fields>,
+  body: ZstackScenario['body'],
+): ZstackScenario {
+  return { id, system: 'zstack', ...fieldsOf(options), body }
+}
+
+/**
+ * Defines a ZStack scenario that runs under a write workload.
+ *
+ * @deprecated Use `scenario()` with `system`.
+ */
+export function zstackScenario(
+  id: `zstack/${string}` | `any/${string}`,
+  options: OptionsFor<Pick<Fields, 'title' | 'limit'> & Partial<Fields>>,
+  body: ZstackScenario['body'],
+): ZstackScenario {
+  const { covers = [], needs = [] } = options
+  return withDefaultChecks(plainScenario(id, { ...options, covers, needs }, body))
+}

@@ -1,0 +1,48 @@
+// The steps in which a subordinate is upgraded before the primary. Their system keys then differ, and replication
+// fails until one of Cisco's remedies is applied.
+import type { ClusterNode } from '../../../cluster.ts'
+import { message } from '../../../message.ts'
+import { expectGreen } from '../expectations/clustering-shown.ts'
+import { ownAlarms, type Expressway } from '../expectations/expectations.ts'
+import { upgrade } from '../expectations/upgrade.ts'
+
+/** The options of `upgradeInWrongOrder()`. */
+export interface Remedy {
+  /** the requirement that describes the remedy */
+  row: string
+  remedy: (expressway: Expressway, primary: ClusterNode) => Promise<unknown>
+}
+
+/** Upgrades a subordinate peer before the primary, and then applies a remedy. */
+export async function upgradeInWrongOrder(expressway: Expressway, { row, remedy }: Remedy): Promise<void> {
+  const { cluster, console, story, timeouts } = expressway
+  const { primary, lastPeer: peer } = await expressway.roles()
+
+  const before = await expressway.change(primary, 'before-the-upgrade')
+  await expressway.expectToHave(peer, before)
+
+  story.stage('fault')
+  await upgrade(expressway, peer)
+  await upgrade(expressway, primary)
+  story.stage('observe')
+  await expressway.expectAlarms(peer, ['20011', '40055'], { besides: ['20012'], rows: ['EXP-59', row] })
+  await expressway.expectAlarms(primary, [], { by: ownAlarms, rows: [row] })
+  await story.expect(message('step.what-alarm-asks', 'what the alarm of {node} asks for', { node: peer }), {
+    check: 'console-as-documented',
+    expected: 'a manual synchronization',
+    rows: ['EXP-59'],
+    look: async signal => {
+      const said = await console.enter(peer, 'xStatus Alarm', signal)
+      const satisfied = /manual synchronization of configuration is required/i.test(said)
+      return { value: said, satisfied, observed: satisfied ? 'a manual synchronization' : said.trim() }
+    },
+  })
+  const change = await expressway.change(primary, 'in-conflict')
+
+  story.stage('heal')
+  await remedy(expressway, primary)
+  story.stage('settle')
+  await expressway.expectToHave(cluster.nodes, [before, change], { rows: [row], within: timeouts.repaired })
+  await expressway.expectAlarms(cluster.nodes, [], { rows: [row] })
+  await expectGreen(expressway, cluster.nodes, { rows: [row] })
+}

@@ -1,0 +1,27 @@
+// How the usual `t` of a scenario queries and asserts on SSM On-Prem.
+import { message } from '../../message.ts'
+import type { ClusterDriver } from '../../scenario/context.ts'
+import type { Ssm } from './expectations/expectations.ts'
+import { withOwnUpgrades } from '../shared/rolling-upgrade.ts'
+
+export function driverOf(ssm: Ssm): ClusterDriver {
+  const { cluster, story, timeouts } = ssm
+  return withOwnUpgrades({
+    cluster,
+    story,
+    detectionTime: timeouts.alone,
+    primary: () => ssm.active(),
+    async expectServed(by) {
+      await ssm.expectVipServedByOneOf([...by], { within: timeouts.takeover })
+      await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {
+        within: timeouts.service,
+      })
+    },
+    expectPrimaryStays: primary => ssm.expectVipServedBy(primary, { for: timeouts.alone }),
+    async expectHealthy() {
+      await ssm.expectSteady({ within: timeouts.recovery })
+      const active = await ssm.active()
+      await ssm.expectFollows(cluster.otherThan(active), active)
+    },
+  })
+}
