@@ -1,0 +1,103 @@
+// Steps that read each server's role from `ha_status`.
+import type { ClusterNode } from '../../../cluster.ts'
+import { message } from '../../../message.ts'
+import { commandOn } from '../../../scenario/titles.ts'
+import { say, shows, type Partially } from '../../../scenario/steps/matching.ts'
+import type { HaStatus, Lag } from '../parse/ha-status.ts'
+import type { ExpectOptions } from '../../shared/expectations.ts'
+import type { SsmParts } from './parts.ts'
+
+export async function activeServer(ssm: SsmParts): Promise<ClusterNode> {
+  const roles = await Promise.all(
+    ssm.cluster.nodes.map(async node => ({
+      node,
+      role: (await ssm.console.haStatus(node, ssm.story.signal)).status.replication?.role,
+    })),
+  )
+  const masters = roles.filter(({ role }) => role === 'master')
+  const [only, ...more] = masters
+  if (!only || more.length > 0)
+    throw new Error(
+      'expected exactly one replication master; ' +
+        roles.map(({ node, role }) => `${node} says ${role ?? 'that HA is not enabled'}`).join(', '),
+    )
+  return only.node
+}
+
+export async function expectStatus(
+  ssm: SsmParts,
+  node: ClusterNode,
+  expected: Partially<HaStatus>,
+  wait: ExpectOptions = {},
+): Promise<HaStatus | undefined> {
+  return ssm.story.expect(commandOn('ha_status', node), {
+    check: 'console-as-documented',
+    expected: say(expected),
+    every: '500ms',
+    ...wait,
+    look: async signal => {
+      const { status } = await ssm.console.haStatus(node, signal)
+      return shows(withPlainLags(status), expected)
+    },
+  })
+}
+
+export function statusNow(ssm: SsmParts, node: ClusterNode): Promise<HaStatus | undefined> {
+  return ssm.story.step(commandOn('ha_status', node), async () => {
+    if (ssm.story.dryRun) return undefined
+    return (await ssm.console.haStatus(node, ssm.story.signal).catch(() => undefined))?.status
+  })
+}
+
+export async function expectMasterDespite(
+  ssm: SsmParts,
+  survivor: ClusterNode,
+  early: HaStatus | undefined,
+): Promise<void> {
+  await ssm.story.expect(
+    message('step.master-despite', '{node} is master, despite failed actions or an outdated role line', {
+      node: survivor,
+    }),
+    {
+      check: 'console-as-documented',
+      expected: 'replication master',
+      rows: ['SSM-16', ...(early || ssm.story.dryRun ? ['SSM-17'] : [])],
+      look: async signal => {
+        const { replication, failedActions } = (await ssm.console.haStatus(survivor, signal)).status
+        const failed = [...(early?.failedActions ?? []), ...failedActions].map(
+          ({ operation, node, reason }) => `${operation} on ${node} (${reason})`,
+        )
+        return {
+          value: replication,
+          satisfied: replication?.role === 'master',
+          observed:
+            `role ${replication?.role ?? 'none'}; right after the stop: ${early?.replication?.role ?? 'not read'}; ` +
+            `failed actions: ${[...new Set(failed)].join(', ') || 'none'}`,
+        }
+      },
+    },
+  )
+}
+
+/**
+ * Normalizes lags. Some releases report them as durations, empty while idle. An empty lag or one below a second
+ * corresponds to 0 bytes in other releases.
+ */
+function withPlainLags(status: HaStatus): HaStatus {
+  const plain = (lag: Lag): Lag => (lag === null || (typeof lag === 'string' && lag.startsWith('00:00:00')) ? 0 : lag)
+  const { replication } = status
+  return replication === null
+    ? status
+    : {
+        ...status,
+        replication: {
+          ...replication,
+          toStandby: replication.toStandby.map(standby => ({
+            ...standby,
+            writeLag: plain(standby.writeLag),
+            flushLag: plain(standby.flushLag),
+            replayLag: plain(standby.replayLag),
+          })),
+        },
+      }
+}
