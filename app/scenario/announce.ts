@@ -1,5 +1,5 @@
 // Records which checks and limits apply to a scenario on this target, and which checks cannot be judged there.
-import { showsTheSameAsBefore } from '../../harness/checks/recovery/same-output-after-recovery.ts'
+import { sameOutputAfterRecovery } from '../../harness/checks/recovery/same-output-after-recovery.ts'
 import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
 import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario/scenario.ts'
@@ -42,7 +42,7 @@ export function announce(
     bounds,
     boundSources,
     logs: { badNews, expected: [...expected, ...(scenario.expectedLines ?? [])] },
-    ...(checks.includes(showsTheSameAsBefore.name)
+    ...(checks.includes(sameOutputAfterRecovery.name)
       ? { mayDiffer: mayDifferIn(scenario, system, target, uniqueOf(context)) }
       : {}),
     ...(unseen.size > 0 ? { unseen: [...unseen].map(([check, why]) => ({ check, why })) } : {}),

@@ -3,7 +3,7 @@
 import { scenariosOf } from '../../harness/check.ts'
 import { listsAreCurrent } from '../../harness/checks/data/lists-are-current.ts'
 import { serviceClockIsRight } from '../../harness/checks/recovery/service-clock-is-right.ts'
-import { showsTheSameAsBefore } from '../../harness/checks/recovery/same-output-after-recovery.ts'
+import { sameOutputAfterRecovery } from '../../harness/checks/recovery/same-output-after-recovery.ts'
 import { survivorsAnswer } from '../../harness/checks/availability/survivors-answer.ts'
 import type { Facts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
@@ -75,7 +75,7 @@ export function participantsIn(around: Around): Participant[] {
   const { target } = session.context
   const { log, record } = session.system
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
-  const compares = around.promises.includes(showsTheSameAsBefore.name)
+  const compares = around.promises.includes(sameOutputAfterRecovery.name)
   return [
     ...(compares ? [snapshotsAfter(snapshots, { testData: false })] : []),
     configuration(around),
@@ -217,7 +217,7 @@ function survivors({
 }: Around): Participant {
   const { system, context } = session
   const readWithout = new Set<string>()
-  const readsTable = checks.includes(showsTheSameAsBefore.name) && !context.without.includes(survivorsAnswer.name)
+  const readsTable = checks.includes(sameOutputAfterRecovery.name) && !context.without.includes(survivorsAnswer.name)
   return {
     begins: '',
     ends: '',

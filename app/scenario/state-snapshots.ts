@@ -1,6 +1,6 @@
 // Reads a system's table in each phase of a scenario and writes it to the history. A bad entry is read again.
 import { differencesIn, idOf, type StateSnapshot } from '../../harness/checks/analysis/snapshots.ts'
-import { sameWithin, showsTheSameAsBefore } from '../../harness/checks/recovery/same-output-after-recovery.ts'
+import { sameWithin, sameOutputAfterRecovery } from '../../harness/checks/recovery/same-output-after-recovery.ts'
 import { survivorProbe } from '../../harness/checks/availability/survivors-answer.ts'
 import type { HistoryWriter, MayDiffer } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
@@ -204,7 +204,7 @@ export function noteUnreadable({ id }: Scenario, { context, history }: Session, 
     const unwatched = own.length > 0 ? own.find(({ facts }) => !facts)?.unread : context.target.unwatched?.[name]
     if (unwatched === undefined) continue
     const title = message('step.not-checked', '{step} (not checked)', { step: nested(called) })
-    const check = showsTheSameAsBefore.name
+    const check = sameOutputAfterRecovery.name
     history.append({ type: 'step', step: `${id}#read-${name}`, phase: 'end', stage: 'steady', title, check, unwatched })
   }
 }

@@ -1,7 +1,7 @@
 // SSM's checks as the first release exported them, when SSM was the only system.
 import type { Check } from '../check.ts'
 import { targetNodes } from '../checks/analysis/evidence.ts'
-import { nothingAcknowledgedLost } from '../checks/data/no-data-loss.ts'
+import { noDataLoss } from '../checks/data/no-data-loss.ts'
 import { ssmChecks } from '../systems/ssm/checks/index.ts'
 import type { Making } from './telling.ts'
 
@@ -15,7 +15,7 @@ export const noAcknowledgedRegistrationLost: Check = named('no-acknowledged-regi
 export const oneActiveAtATime: Check = named('one-active-at-a-time')
 
 export function nothingMadeLost(name: string, statement: string, { make, read, thing }: Making): Check {
-  return nothingAcknowledgedLost({
+  return noDataLoss({
     name,
     statement,
     writes: { create: make, read, thing, clients: `${thing}s` },

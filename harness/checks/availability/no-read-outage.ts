@@ -32,7 +32,7 @@ export interface PageFacts {
 const noPage = /^(timeout|refused|unreachable|reset|http .*)$/
 
 /** `door` names the endpoints in the statement: `the VIP`. The endpoint of a faulted node is not judged. */
-export function readsSeeNoGap({
+export function noReadOutage({
   door: endpoint,
   doors: endpoints,
   page,

@@ -19,7 +19,7 @@ import { isOnFaultedNode, whileOthersServe } from '../tolerances/faulted-node.ts
 import { faultedNode, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. With `writes`, a write stall is an interruption too. */
-export function recoveryInterruptsNobody({
+export function noRecoveryOutage({
   door: endpoint,
   doors: endpoints,
   writes,

@@ -10,7 +10,7 @@ import { probeStreams, registerStreams } from '../analysis/streams.ts'
 import { linkFlaps, lostPacket, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. */
-export function noReadRefusedInService({
+export function noSporadicReadErrors({
   door: endpoint,
   doors: endpoints,
 }: {

@@ -17,7 +17,7 @@ export interface WritersFacts {
   doors: EndpointAnalysis
 }
 
-export function noWriteRefusedInService({ statement, allWrites, doors: endpoints }: WritersFacts): Check {
+export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }: WritersFacts): Check {
   return {
     name: 'no-write-refused-in-service',
     title: 'No failed writes outside an outage',

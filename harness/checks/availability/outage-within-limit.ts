@@ -26,7 +26,7 @@ import { refusalIn } from '../analysis/refusals.ts'
 import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
 import { gapsIn } from '../analysis/watch.ts'
 
-export function outageShorterThanLimit({
+export function outageWithinLimit({
   name = 'outage-shorter-than-bound',
   limit = 'outageMs',
   title = 'Outage duration',

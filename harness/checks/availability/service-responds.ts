@@ -18,7 +18,7 @@ export interface RunningFacts {
   answered(view: ScenarioView): { t: number; end: number; ok: boolean }[]
 }
 
-export function whatRunsAnswers({ statement, what, door: endpoint, told, answered }: RunningFacts): Check {
+export function serviceResponds({ statement, what, door: endpoint, told, answered }: RunningFacts): Check {
   return {
     name: 'what-runs-answers',
     title: 'Running service responds',

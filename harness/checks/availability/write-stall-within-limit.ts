@@ -32,7 +32,7 @@ export interface StallFacts {
   }
 }
 
-export function writesStallShorterThanLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): Check {
+export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): Check {
   const { thing } = writes
   return {
     name: 'writes-stall-shorter-than-bound',

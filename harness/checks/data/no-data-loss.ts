@@ -38,7 +38,7 @@ export interface LossFacts {
   lossWindows?: LossWindows
 }
 
-export function nothingAcknowledgedLost({
+export function noDataLoss({
   name,
   title = 'No data loss',
   statement,

@@ -26,7 +26,7 @@ export interface LettingGoFacts {
   mayBeDeposed?: true
 }
 
-export function givesUpBeforeTakeover({
+export function demotionBeforeTakeover({
   statement,
   holders: primariesIn,
   writes,

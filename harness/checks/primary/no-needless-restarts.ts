@@ -17,7 +17,7 @@ export interface StartsFacts {
   primaries?: (view: ScenarioView) => RoleHistory
 }
 
-export function oneStartForEachFault({ statement, what, answers, primaries }: StartsFacts): Check {
+export function noNeedlessRestarts({ statement, what, answers, primaries }: StartsFacts): Check {
   return {
     name: 'one-start-for-each-fault',
     title: 'No needless restarts',

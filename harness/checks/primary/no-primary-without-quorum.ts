@@ -24,7 +24,7 @@ export interface MinorityFacts {
   writes?: Writes
 }
 
-export function minorityHoldsNothing(facts: MinorityFacts): Check {
+export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
   const { statement, what } = facts
   return {
     name: 'minority-holds-nothing',

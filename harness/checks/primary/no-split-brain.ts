@@ -72,7 +72,7 @@ const overlapHint =
   '. The overlap was brief. If the former primary cannot commit without a majority, as in Raft, ' +
   '`limits.leaderOverlap` allows for it'
 
-export function onePrimaryAtATime(facts: PrimaryFacts): PrimaryCheck {
+export function noSplitBrain(facts: PrimaryFacts): PrimaryCheck {
   const { name, title = 'No split brain', statement, holder: primary, door: endpoint } = facts
   return {
     name,

@@ -36,7 +36,7 @@ const resourceVariation: Tolerance = {
  * For a scenario that uses `repeatFailure()`. It compares each of the last third of the rounds with each of the first
  * third, so that a single slow round is not a trend.
  */
-export function lastFailoverIsLikeTheFirst({ doors: endpoints }: { doors: EndpointAnalysis }): Check {
+export function noFailoverDegradation({ doors: endpoints }: { doors: EndpointAnalysis }): Check {
   return {
     name: 'last-failover-is-like-the-first',
     title: 'Repeated failovers do not degrade',

@@ -29,7 +29,7 @@ export interface Section<T = unknown> {
   problem(was: T, is: T): string | undefined
 }
 
-export function nothingLeftBehind(facts: LeakedStateFacts): Check {
+export function noLeakedState(facts: LeakedStateFacts): Check {
   return {
     name: 'nothing-left-behind',
     title: 'No leaked state',

@@ -31,7 +31,7 @@ const kernelErrors: Tolerance = {
   reason: 'Most servers log some errors about their hardware at every boot.',
 }
 
-export const noFatalLogLines: Check = {
+export const noLogErrors: Check = {
   name: 'logs-tell-no-bad-news',
   title: 'No unexpected errors in logs',
   statement: 'The product logs no fatal line, and no error that is not listed as expected.',

@@ -40,7 +40,7 @@ const readAgain: Tolerance = {
   reason: 'Alarms clear and settings are copied only when the product checks again, which some do every two minutes.',
 }
 
-export const showsTheSameAsBefore: Check = {
+export const sameOutputAfterRecovery: Check = {
   name: 'shows-the-same-as-before',
   title: 'Same output after recovery',
   statement:

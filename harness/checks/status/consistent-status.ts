@@ -47,7 +47,7 @@ export interface ViewsFacts {
   missing(view: ScenarioView, limit: AppliedLimit): Finding[]
 }
 
-export function viewsAgree({
+export function consistentStatus({
   name = 'views-agree',
   title = 'Consistent status',
   statement,

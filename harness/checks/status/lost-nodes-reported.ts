@@ -32,7 +32,7 @@ interface Account {
   looks: Sample[]
 }
 
-export function lostNodesAreTold({ statement, bound: limit = 'toldMs', summary, tellers }: TellersFacts): Check {
+export function lostNodesReported({ statement, bound: limit = 'toldMs', summary, tellers }: TellersFacts): Check {
   return {
     name: 'lost-nodes-are-told',
     title: 'Lost nodes are reported',

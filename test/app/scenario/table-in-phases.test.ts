@@ -3,7 +3,7 @@ import { expect, test, vi } from 'vitest'
 import type { ReadingFound } from '../../../app/scenario/readings.ts'
 import { StateSnapshots, type Degraded } from '../../../app/scenario/state-snapshots.ts'
 import { afterFailover, unreadFaults } from '../../../app/scenario/survivors.ts'
-import { showsTheSameAsBefore } from '../../../harness/checks/recovery/same-output-after-recovery.ts'
+import { sameOutputAfterRecovery } from '../../../harness/checks/recovery/same-output-after-recovery.ts'
 import { survivorsAnswer } from '../../../harness/checks/availability/survivors-answer.ts'
 import { readHistory, type HistoryEvent } from '../../../harness/history/history.ts'
 import { notDescribed } from '../../../scripts/validate-history.ts'
@@ -44,7 +44,7 @@ async function verdictIn(phase: Degraded | 'recovered', shown: Shown, { times = 
   const events = readHistory(`${folder}/history.jsonl`)
   expect(notDescribed(events)).toEqual([])
   const view = begun(viewOf({ toldMs: 15_000 }, fault(10, 'loss', 'power-off'), events), { mayDiffer })
-  return (phase === 'recovered' ? showsTheSameAsBefore : survivorsAnswer).judge(view).verdict
+  return (phase === 'recovered' ? sameOutputAfterRecovery : survivorsAnswer).judge(view).verdict
 }
 
 test.each<[string, Shown]>([

@@ -4,17 +4,17 @@ import { scenariosOf, type Check } from '../../../harness/check.ts'
 import { clusterConverges } from '../../../harness/checks/recovery/cluster-converges.ts'
 import { everyFaultProvenAndHealed } from '../../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
-import { noFatalLogLines } from '../../../harness/checks/recovery/no-log-errors.ts'
-import { noReadRefusedInService } from '../../../harness/checks/availability/no-sporadic-read-errors.ts'
-import { nothingAcknowledgedLost } from '../../../harness/checks/data/no-data-loss.ts'
-import { nothingLeftBehind, sameList } from '../../../harness/checks/recovery/no-leaked-state.ts'
-import { outageShorterThanLimit } from '../../../harness/checks/availability/outage-within-limit.ts'
+import { noLogErrors } from '../../../harness/checks/recovery/no-log-errors.ts'
+import { noSporadicReadErrors } from '../../../harness/checks/availability/no-sporadic-read-errors.ts'
+import { noDataLoss } from '../../../harness/checks/data/no-data-loss.ts'
+import { noLeakedState, sameList } from '../../../harness/checks/recovery/no-leaked-state.ts'
+import { outageWithinLimit } from '../../../harness/checks/availability/outage-within-limit.ts'
 import { analyzeEndpoints } from '../../../harness/checks/analysis/availability.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../harness/checks/analysis/evidence.ts'
 import { outOfReach } from '../../../harness/checks/analysis/watch.ts'
-import { readsSeeNoGap } from '../../../harness/checks/availability/no-read-outage.ts'
-import { recoveryInterruptsNobody } from '../../../harness/checks/availability/no-recovery-outage.ts'
-import { unspoken, viewOf, viewsAgree } from '../../../harness/checks/status/consistent-status.ts'
+import { noReadOutage } from '../../../harness/checks/availability/no-read-outage.ts'
+import { noRecoveryOutage } from '../../../harness/checks/availability/no-recovery-outage.ts'
+import { unspoken, viewOf, consistentStatus } from '../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { cutApart, peer, peerLost, tellPeers, type PeerStory } from './peers.ts'
 
@@ -31,17 +31,17 @@ const surfaces = view => [
 ]
 
 const checks: Check[] = [
-  nothingAcknowledgedLost({
+  noDataLoss({
     name: 'no-acknowledged-setting-lost',
     statement,
     writes: { create: 'set', read: 'get', thing: 'setting' },
     readers: nodesOf,
   }),
-  outageShorterThanLimit({ statement, doors: endpoints }),
-  recoveryInterruptsNobody({ door: 'a peer', doors: endpoints }),
-  noReadRefusedInService({ door: 'a peer', doors: endpoints }),
-  readsSeeNoGap({ door: 'the other peers', doors: endpoints }),
-  viewsAgree({
+  outageWithinLimit({ statement, doors: endpoints }),
+  noRecoveryOutage({ door: 'a peer', doors: endpoints }),
+  noSporadicReadErrors({ door: 'a peer', doors: endpoints }),
+  noReadOutage({ door: 'the other peers', doors: endpoints }),
+  consistentStatus({
     statement,
     agreed: 'page and console of each peer agree on who is active',
     applies: () => true,
@@ -73,8 +73,8 @@ const checks: Check[] = [
     }),
   }),
   everyFaultProvenAndHealed,
-  nothingLeftBehind({ statement, sections: { peers: sameList('peers') } }),
-  noFatalLogLines,
+  noLeakedState({ statement, sections: { peers: sameList('peers') } }),
+  noLogErrors,
 ]
 
 const judge = (history: HistoryEvent[]) => scenariosOf(history).flatMap(view => judgeBy(checks, view))

@@ -1,13 +1,13 @@
 // A literal history of many failovers, judged by last-failover-is-like-the-first.
 import { expect } from 'vitest'
 import { judgeBy } from '../../../harness/checks/judge.ts'
-import { lastFailoverIsLikeTheFirst } from '../../../harness/checks/recovery/no-failover-degradation.ts'
+import { noFailoverDegradation } from '../../../harness/checks/recovery/no-failover-degradation.ts'
 import { analyzeEndpoints } from '../../../harness/checks/analysis/availability.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { notDescribed } from '../../../scripts/validate-history.ts'
 import { answers, fault, heal, sample, sampleSeries, interruption, viewOf } from './literal.ts'
 
-const check = lastFailoverIsLikeTheFirst({
+const check = noFailoverDegradation({
   doors: analyzeEndpoints(() => [{ name: 'vip', called: 'the VIP', http: 'https' }]),
 })
 

@@ -5,30 +5,30 @@ import { scenariosOf, type Check } from '../../../harness/check.ts'
 import { clusterConverges } from '../../../harness/checks/recovery/cluster-converges.ts'
 import { consoleAnswersInTime } from '../../../harness/checks/availability/console-answers-in-time.ts'
 import { everyFaultProvenAndHealed } from '../../../harness/checks/recovery/every-fault-proven-and-healed.ts'
-import { givesUpBeforeTakeover } from '../../../harness/checks/primary/demotion-before-takeover.ts'
+import { demotionBeforeTakeover } from '../../../harness/checks/primary/demotion-before-takeover.ts'
 import { judgeBy } from '../../../harness/checks/judge.ts'
 import { loadHighEnough } from '../../../harness/checks/availability/load-high-enough.ts'
-import { noFatalLogLines } from '../../../harness/checks/recovery/no-log-errors.ts'
-import { lostNodesAreTold } from '../../../harness/checks/status/lost-nodes-reported.ts'
-import { minorityHoldsNothing } from '../../../harness/checks/primary/no-primary-without-quorum.ts'
+import { noLogErrors } from '../../../harness/checks/recovery/no-log-errors.ts'
+import { lostNodesReported } from '../../../harness/checks/status/lost-nodes-reported.ts'
+import { noPrimaryWithoutQuorum } from '../../../harness/checks/primary/no-primary-without-quorum.ts'
 import { noAutomaticFailback } from '../../../harness/checks/primary/no-automatic-failback.ts'
-import { noReadRefusedInService } from '../../../harness/checks/availability/no-sporadic-read-errors.ts'
-import { noWriteRefusedInService } from '../../../harness/checks/availability/no-sporadic-write-errors.ts'
-import { nothingAcknowledgedLost } from '../../../harness/checks/data/no-data-loss.ts'
-import { nothingLeftBehind, sameList } from '../../../harness/checks/recovery/no-leaked-state.ts'
-import { onePrimaryAtATime } from '../../../harness/checks/primary/no-split-brain.ts'
-import { oneStartForEachFault } from '../../../harness/checks/primary/no-needless-restarts.ts'
-import { outageShorterThanLimit } from '../../../harness/checks/availability/outage-within-limit.ts'
+import { noSporadicReadErrors } from '../../../harness/checks/availability/no-sporadic-read-errors.ts'
+import { noSporadicWriteErrors } from '../../../harness/checks/availability/no-sporadic-write-errors.ts'
+import { noDataLoss } from '../../../harness/checks/data/no-data-loss.ts'
+import { noLeakedState, sameList } from '../../../harness/checks/recovery/no-leaked-state.ts'
+import { noSplitBrain } from '../../../harness/checks/primary/no-split-brain.ts'
+import { noNeedlessRestarts } from '../../../harness/checks/primary/no-needless-restarts.ts'
+import { outageWithinLimit } from '../../../harness/checks/availability/outage-within-limit.ts'
 import { analyzeEndpoints, outages } from '../../../harness/checks/analysis/availability.ts'
 import { readAnswer } from '../../../harness/checks/analysis/answers.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../harness/checks/analysis/evidence.ts'
 import { withoutMajority } from '../../../harness/checks/analysis/majority.ts'
 import { heldBy, recordsOf } from '../../../harness/checks/analysis/roles.ts'
 import { outOfReach, recordGapMs } from '../../../harness/checks/analysis/watch.ts'
-import { recoveryInterruptsNobody } from '../../../harness/checks/availability/no-recovery-outage.ts'
-import { unspoken, viewOf, viewsAgree } from '../../../harness/checks/status/consistent-status.ts'
-import { whatRunsAnswers } from '../../../harness/checks/availability/service-responds.ts'
-import { writesStallShorterThanLimit } from '../../../harness/checks/availability/write-stall-within-limit.ts'
+import { noRecoveryOutage } from '../../../harness/checks/availability/no-recovery-outage.ts'
+import { unspoken, viewOf, consistentStatus } from '../../../harness/checks/status/consistent-status.ts'
+import { serviceResponds } from '../../../harness/checks/availability/service-responds.ts'
+import { writeStallWithinLimit } from '../../../harness/checks/availability/write-stall-within-limit.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { hang, isolation, node, powerLoss, tellVm, twoNodesLost, vm, type VmStory } from './virtual-machine.ts'
 
@@ -53,7 +53,7 @@ const consoleGapMs = 15_000
 const statement = ''
 
 const checks: Check[] = [
-  onePrimaryAtATime({
+  noSplitBrain({
     name: 'one-management-vm-at-a-time',
     statement,
     holder: 'running management VM',
@@ -70,17 +70,17 @@ const checks: Check[] = [
       },
     ],
   }),
-  nothingAcknowledgedLost({ name: 'no-acknowledged-zone-lost', statement, writes, readers: () => ['api'] }),
-  outageShorterThanLimit({ statement, doors: endpoints }),
-  recoveryInterruptsNobody({ door: 'the management VM', doors: endpoints }),
-  noReadRefusedInService({ door: 'the management VM', doors: endpoints }),
-  writesStallShorterThanLimit({
+  noDataLoss({ name: 'no-acknowledged-zone-lost', statement, writes, readers: () => ['api'] }),
+  outageWithinLimit({ statement, doors: endpoints }),
+  noRecoveryOutage({ door: 'the management VM', doors: endpoints }),
+  noSporadicReadErrors({ door: 'the management VM', doors: endpoints }),
+  writeStallWithinLimit({
     statement,
     writes,
     nobodyMayServe: view => ({ surely: withoutMajority(view).flatMap(({ faults }) => faults), inDoubt: [] }),
   }),
-  noWriteRefusedInService({ statement, allWrites: [writes], doors: endpoints }),
-  viewsAgree({
+  noSporadicWriteErrors({ statement, allWrites: [writes], doors: endpoints }),
+  consistentStatus({
     statement,
     agreed: 'consoles and records agree on who runs the VM',
     applies: () => true,
@@ -102,7 +102,7 @@ const checks: Check[] = [
         unspoken(view, `the console of ${name}`, readings, consoleGapMs, outOfReach(view, name, readings)),
       ),
   }),
-  givesUpBeforeTakeover({ statement, holders: running, writes, hurtIsDeaf: true }),
+  demotionBeforeTakeover({ statement, holders: running, writes, hurtIsDeaf: true }),
   noAutomaticFailback({
     statement,
     holder: 'node of the management VM',
@@ -135,14 +135,14 @@ const checks: Check[] = [
       }
     },
   }),
-  minorityHoldsNothing({ statement, what: 'the VM', holders: running }),
-  oneStartForEachFault({
+  noPrimaryWithoutQuorum({ statement, what: 'the VM', holders: running }),
+  noNeedlessRestarts({
     statement,
     what: 'the VM',
     answers: view =>
       answers(view).readings.flatMap(({ t, value }) => (value?.server ? [{ t, who: value.server }] : [])),
   }),
-  whatRunsAnswers({
+  serviceResponds({
     statement,
     what: 'the VM',
     door: 'the API',
@@ -166,7 +166,7 @@ const checks: Check[] = [
         excused: outOfReach(view, name, readings),
       })),
   }),
-  lostNodesAreTold({
+  lostNodesReported({
     statement,
     tellers: view =>
       consoles(view).map(({ name, readings }) => ({
@@ -176,8 +176,8 @@ const checks: Check[] = [
       })),
   }),
   everyFaultProvenAndHealed,
-  nothingLeftBehind({ statement, sections: { keys: sameList('keys in consul') } }),
-  noFatalLogLines,
+  noLeakedState({ statement, sections: { keys: sameList('keys in consul') } }),
+  noLogErrors,
   loadHighEnough({ statement, writes, doors: endpoints }),
 ]
 

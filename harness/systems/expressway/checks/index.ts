@@ -5,32 +5,32 @@ import { clusterConverges } from '../../../checks/recovery/cluster-converges.ts'
 import { consoleAsDocumented } from '../../../checks/status/console-as-documented.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/recovery/every-fault-proven-and-healed.ts'
 import { guiAsDocumented } from '../../../checks/status/gui-as-documented.ts'
-import { lastFailoverIsLikeTheFirst } from '../../../checks/recovery/no-failover-degradation.ts'
-import { noFatalLogLines } from '../../../checks/recovery/no-log-errors.ts'
-import { lostNodesAreTold } from '../../../checks/status/lost-nodes-reported.ts'
+import { noFailoverDegradation } from '../../../checks/recovery/no-failover-degradation.ts'
+import { noLogErrors } from '../../../checks/recovery/no-log-errors.ts'
+import { lostNodesReported } from '../../../checks/status/lost-nodes-reported.ts'
 import { serviceClockIsRight } from '../../../checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../checks/availability/survivors-answer.ts'
-import { noReadRefusedInService } from '../../../checks/availability/no-sporadic-read-errors.ts'
+import { noSporadicReadErrors } from '../../../checks/availability/no-sporadic-read-errors.ts'
 import { noWriteFails } from '../../../checks/availability/no-write-fails.ts'
-import { nothingAcknowledgedLost } from '../../../checks/data/no-data-loss.ts'
-import { nothingLeftBehind } from '../../../checks/recovery/no-leaked-state.ts'
-import { outageShorterThanLimit } from '../../../checks/availability/outage-within-limit.ts'
+import { noDataLoss } from '../../../checks/data/no-data-loss.ts'
+import { noLeakedState } from '../../../checks/recovery/no-leaked-state.ts'
+import { outageWithinLimit } from '../../../checks/availability/outage-within-limit.ts'
 import { analyzeEndpoints } from '../../../checks/analysis/availability.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import { outOfReach } from '../../../checks/analysis/watch.ts'
-import { readsSeeNoGap } from '../../../checks/availability/no-read-outage.ts'
-import { recoveryInterruptsNobody } from '../../../checks/availability/no-recovery-outage.ts'
-import { showsTheSameAsBefore } from '../../../checks/recovery/same-output-after-recovery.ts'
-import { unspoken, viewOf, viewsAgree } from '../../../checks/status/consistent-status.ts'
+import { noReadOutage } from '../../../checks/availability/no-read-outage.ts'
+import { noRecoveryOutage } from '../../../checks/availability/no-recovery-outage.ts'
+import { sameOutputAfterRecovery } from '../../../checks/recovery/same-output-after-recovery.ts'
+import { unspoken, viewOf, consistentStatus } from '../../../checks/status/consistent-status.ts'
 import { settings } from '../workload/writes.ts'
-import { alarmsComeOnce } from './no-spurious-alarms.ts'
+import { noSpuriousAlarms } from './no-spurious-alarms.ts'
 import { endpointsAreServed, endpointsStayRegistered } from './endpoints-are-served.ts'
 import { withHalfLink } from './half-link.ts'
 import { health } from './health.ts'
 import { joinedPeersKeepUp } from './joined-peers-keep-up.ts'
-import { runningCallsGoOn } from './no-dropped-calls.ts'
+import { noDroppedCalls } from './no-dropped-calls.ts'
 import { unlessOfTwoVersions } from './two-versions.ts'
 import { complaintOf, gapMs, lossesShownBy, lostBy, pagesOf, surfacesOf } from './readings.ts'
 import { recordChecks } from './records.ts'
@@ -56,13 +56,13 @@ export const expresswayChecks: Check[] = [
     statement:
       'Changes on the primary reach every peer within a replication cycle; changes on other peers are overwritten.',
   }),
-  alarmsComeOnce,
+  noSpuriousAlarms,
   withHalfLink(joinedPeersKeepUp),
   endpointsAreServed,
   endpointsStayRegistered,
-  runningCallsGoOn,
+  noDroppedCalls,
   unlessOfTwoVersions(
-    nothingAcknowledgedLost({
+    noDataLoss({
       name: 'no-acknowledged-setting-lost',
       statement:
         'Every setting that the primary acknowledged ends up on every peer exactly once, and no refused setting does.',
@@ -71,16 +71,16 @@ export const expresswayChecks: Check[] = [
     }),
   ),
   noWriteFails(settings),
-  outageShorterThanLimit({
+  outageWithinLimit({
     statement: 'A peer that was down answers TCP and HTTPS again within the limit.',
     doors: endpoints,
   }),
-  lastFailoverIsLikeTheFirst({ doors: endpoints }),
-  recoveryInterruptsNobody({ door: endpoint, doors: endpoints }),
-  noReadRefusedInService({ door: endpoint, doors: endpoints }),
-  readsSeeNoGap({ door: 'the other peers', doors: endpoints }),
+  noFailoverDegradation({ doors: endpoints }),
+  noRecoveryOutage({ door: endpoint, doors: endpoints }),
+  noSporadicReadErrors({ door: endpoint, doors: endpoints }),
+  noReadOutage({ door: 'the other peers', doors: endpoints }),
   withHalfLink({
-    ...viewsAgree({
+    ...consistentStatus({
       statement: 'A peer’s console and web UI never disagree about its connected peers for longer than the limit.',
       agreed: 'the console and web UI of each peer agree on its connected peers',
       applies: view => ['console', 'page'].every(probe => evidenceOf(view).samples.has(probe)),
@@ -102,7 +102,7 @@ export const expresswayChecks: Check[] = [
     needs: ['peers-by-console', 'clustering-page', 'alarms-by-page'],
   }),
   {
-    ...viewsAgree({
+    ...consistentStatus({
       name: 'one-cluster-configuration',
       title: 'No configuration drift',
       // A change on one peer takes a replication cycle to reach the others.
@@ -133,15 +133,15 @@ export const expresswayChecks: Check[] = [
   },
   clusterConverges(health),
   ...recordChecks,
-  { ...lostNodesAreTold(lostPeer), needs: ['peers-by-console'] },
+  { ...lostNodesReported(lostPeer), needs: ['peers-by-console'] },
   survivorsAnswer,
   serviceClockIsRight,
   everyFaultProvenAndHealed,
-  showsTheSameAsBefore,
-  nothingLeftBehind({
+  sameOutputAfterRecovery,
+  noLeakedState({
     statement:
       'Each peer’s firewall, addresses, routes, clocks, power and processes are as before, and Haywire left nothing.',
     sections: {},
   }),
-  noFatalLogLines,
+  noLogErrors,
 ]

@@ -6,7 +6,7 @@ import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import { isUntouched } from './untouched.ts'
 
-export const runningCallsGoOn: Check = {
+export const noDroppedCalls: Check = {
   name: 'running-calls-go-on',
   title: 'No dropped calls',
   statement: 'A call is not dropped while its peer has no fault, whatever happens to the other peers.',

@@ -7,7 +7,7 @@ import { atTime } from '../../../checks/analysis/say.ts'
 import { clusterAlarms } from '../peers.ts'
 import { consolesOf, type PeerSurface } from './readings.ts'
 
-export const alarmsComeOnce: Check = {
+export const noSpuriousAlarms: Check = {
   name: 'alarms-come-once',
   title: 'No spurious alarms',
   statement: 'No cluster alarm is raised before the first fault, or raised again without a new fault or heal.',

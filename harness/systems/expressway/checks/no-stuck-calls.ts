@@ -27,7 +27,7 @@ const unheardHangUp: Tolerance = {
   reason: 'A partitioned peer learns that the call is over only from its session timer, 30 minutes by default.',
 }
 
-export const callsGoOnOrAreReleased: Check = {
+export const noStuckCalls: Check = {
   name: 'calls-go-on-or-are-released',
   title: 'No stuck calls',
   statement: 'A call from before the first fault continues or ends, and its peer no longer lists it once it has ended.',

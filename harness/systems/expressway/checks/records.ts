@@ -4,11 +4,11 @@ import { contentIsIntact } from '../../../checks/data/content-is-intact.ts'
 import { failedWritesWorkWhenRepeated } from '../../../checks/availability/failed-writes-work-when-repeated.ts'
 import { nodesOf } from '../../../checks/analysis/evidence.ts'
 import { settings } from '../workload/writes.ts'
-import { callsGoOnOrAreReleased } from './no-stuck-calls.ts'
+import { noStuckCalls } from './no-stuck-calls.ts'
 import { unlessOfTwoVersions } from './two-versions.ts'
 
 export const recordChecks: Check[] = [
   unlessOfTwoVersions(contentIsIntact({ writes: settings, readers: nodesOf })),
   failedWritesWorkWhenRepeated(settings),
-  callsGoOnOrAreReleased,
+  noStuckCalls,
 ]

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../../../access.ts'
 import type { Held } from '../../../workload/held.ts'
 import { eventually, NotObserved } from '../../../time/eventually.ts'
-import { callName, callsGoOnOrAreReleased, type CallFate } from '../checks/no-stuck-calls.ts'
+import { callName, noStuckCalls, type CallFate } from '../checks/no-stuck-calls.ts'
 import { ExpresswayConsole, Refused } from '../access/console.ts'
 import { LongCall } from './long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
@@ -21,7 +21,7 @@ export function heldCalls(target: ExpresswayTarget, access: Pick<Access, 'consol
 
 class HeldCall implements Held {
   readonly name = callName
-  readonly checks = [callsGoOnOrAreReleased.name]
+  readonly checks = [noStuckCalls.name]
   readonly node: string
   readonly #call: LongCall
   readonly #console: ExpresswayConsole

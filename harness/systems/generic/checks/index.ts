@@ -2,32 +2,32 @@
 import type { Check } from '../../../check.ts'
 import { clusterConverges } from '../../../checks/recovery/cluster-converges.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/recovery/every-fault-proven-and-healed.ts'
-import { givesUpBeforeTakeover } from '../../../checks/primary/demotion-before-takeover.ts'
+import { demotionBeforeTakeover } from '../../../checks/primary/demotion-before-takeover.ts'
 import { loadHighEnough } from '../../../checks/availability/load-high-enough.ts'
-import { noFatalLogLines } from '../../../checks/recovery/no-log-errors.ts'
-import { minorityHoldsNothing } from '../../../checks/primary/no-primary-without-quorum.ts'
+import { noLogErrors } from '../../../checks/recovery/no-log-errors.ts'
+import { noPrimaryWithoutQuorum } from '../../../checks/primary/no-primary-without-quorum.ts'
 import { noAutomaticFailback } from '../../../checks/primary/no-automatic-failback.ts'
-import { lastFailoverIsLikeTheFirst } from '../../../checks/recovery/no-failover-degradation.ts'
+import { noFailoverDegradation } from '../../../checks/recovery/no-failover-degradation.ts'
 import { listsAreCurrent } from '../../../checks/data/lists-are-current.ts'
-import { lostNodesAreTold } from '../../../checks/status/lost-nodes-reported.ts'
+import { lostNodesReported } from '../../../checks/status/lost-nodes-reported.ts'
 import { serviceClockIsRight } from '../../../checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../checks/availability/survivors-answer.ts'
-import { noReadRefusedInService } from '../../../checks/availability/no-sporadic-read-errors.ts'
+import { noSporadicReadErrors } from '../../../checks/availability/no-sporadic-read-errors.ts'
 import { noWriteFails } from '../../../checks/availability/no-write-fails.ts'
-import { noWriteRefusedInService } from '../../../checks/availability/no-sporadic-write-errors.ts'
-import { nothingAcknowledgedLost } from '../../../checks/data/no-data-loss.ts'
-import { nothingLeftBehind } from '../../../checks/recovery/no-leaked-state.ts'
-import { onePrimaryAtATime } from '../../../checks/primary/no-split-brain.ts'
-import { oneStartForEachFault } from '../../../checks/primary/no-needless-restarts.ts'
-import { outageShorterThanLimit } from '../../../checks/availability/outage-within-limit.ts'
-import { readsSeeNoGap } from '../../../checks/availability/no-read-outage.ts'
+import { noSporadicWriteErrors } from '../../../checks/availability/no-sporadic-write-errors.ts'
+import { noDataLoss } from '../../../checks/data/no-data-loss.ts'
+import { noLeakedState } from '../../../checks/recovery/no-leaked-state.ts'
+import { noSplitBrain } from '../../../checks/primary/no-split-brain.ts'
+import { noNeedlessRestarts } from '../../../checks/primary/no-needless-restarts.ts'
+import { outageWithinLimit } from '../../../checks/availability/outage-within-limit.ts'
+import { noReadOutage } from '../../../checks/availability/no-read-outage.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import { probesAt } from '../../../checks/analysis/surfaces.ts'
-import { recoveryInterruptsNobody } from '../../../checks/availability/no-recovery-outage.ts'
-import { writesStallShorterThanLimit } from '../../../checks/availability/write-stall-within-limit.ts'
+import { noRecoveryOutage } from '../../../checks/availability/no-recovery-outage.ts'
+import { writeStallWithinLimit } from '../../../checks/availability/write-stall-within-limit.ts'
 import { features } from '../features.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
 import { unlessMajorityRemained } from '../quorum/majority-remained.ts'
@@ -48,7 +48,7 @@ const service = 'the service'
 
 export const describedChecks: Check[] = [
   ofThePrimary(
-    onePrimaryAtATime({
+    noSplitBrain({
       name: 'one-holder-at-a-time',
       statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
       holder: 'primary node',
@@ -62,7 +62,7 @@ export const describedChecks: Check[] = [
   ),
   ofThePrimary(
     {
-      ...givesUpBeforeTakeover({
+      ...demotionBeforeTakeover({
         statement: 'A partitioned primary steps down before another node takes over.',
         holders: primaries,
         writes: records,
@@ -76,7 +76,7 @@ export const describedChecks: Check[] = [
     'holder',
     forEachService(
       unlessMajorityRemained(
-        minorityHoldsNothing({
+        noPrimaryWithoutQuorum({
           statement: 'A node without a majority steps down within the limit, and does not become primary.',
           what: service,
           holders: primaries,
@@ -121,7 +121,7 @@ export const describedChecks: Check[] = [
   ),
   needing(
     'read-back',
-    nothingAcknowledgedLost({
+    noDataLoss({
       name: 'no-acknowledged-record-lost',
       statement: 'Every acknowledged record exists at the end, and no rejected record does.',
       writes: records,
@@ -131,14 +131,14 @@ export const describedChecks: Check[] = [
       lossWindows: lossWindowsOf,
     }),
   ),
-  outageShorterThanLimit({
+  outageWithinLimit({
     statement: 'Every endpoint answers again within the outage limit.',
     doors: endpoints,
     writes: records,
   }),
-  recoveryInterruptsNobody({ door: endpoint, doors: endpoints, writes: records }),
-  forEachService(readsSeeNoGap({ door: 'the endpoints', doors: endpoints }), { except: 'hit' }),
-  writesStallShorterThanLimit({
+  noRecoveryOutage({ door: endpoint, doors: endpoints, writes: records }),
+  forEachService(noReadOutage({ door: 'the endpoints', doors: endpoints }), { except: 'hit' }),
+  writeStallWithinLimit({
     statement: 'Writes never stall for longer than the limit.',
     writes: records,
     endpoints,
@@ -147,9 +147,9 @@ export const describedChecks: Check[] = [
       inDoubt: [],
     }),
   }),
-  noReadRefusedInService({ door: endpoint, doors: endpoints }),
+  noSporadicReadErrors({ door: endpoint, doors: endpoints }),
   noWriteFails(records, endpoints),
-  noWriteRefusedInService({
+  noSporadicWriteErrors({
     statement: 'Outside an outage, writes fail no more often than before, except on a faulted node, and stay fast.',
     allWrites: [records],
     doors: endpoints,
@@ -158,7 +158,7 @@ export const describedChecks: Check[] = [
     ...needing(
       'answerer',
       forEachService(
-        oneStartForEachFault({
+        noNeedlessRestarts({
           statement: 'The service restarts at most once for each fault.',
           what: service,
           answers: answerers,
@@ -171,14 +171,14 @@ export const describedChecks: Check[] = [
   needing('whole', clusterConverges(health)),
   ...recordChecks,
   ...features.flatMap(feature => feature.checks ?? []),
-  needing('whole', lostNodesAreTold(lostNode), 'cluster-health'),
+  needing('whole', lostNodesReported(lostNode), 'cluster-health'),
   needing('workload', listsAreCurrent, 'read-back'),
   survivorsAnswer,
   serviceClockIsRight,
-  lastFailoverIsLikeTheFirst({ doors: endpoints }),
+  noFailoverDegradation({ doors: endpoints }),
   everyFaultProvenAndHealed,
-  nothingLeftBehind(leakedState),
-  needing('logs', noFatalLogLines),
+  noLeakedState(leakedState),
+  needing('logs', noLogErrors),
   loadHighEnough({
     statement: 'Writes reach the required rate while no fault is active, and the test host is not overloaded.',
     writes: records,

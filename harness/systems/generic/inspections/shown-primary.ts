@@ -14,7 +14,7 @@ import { faultsAndFencingsOf } from '../../../checks/analysis/fencings.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import { missingFrom, without, type TimeWindow } from '../../../checks/analysis/watch.ts'
-import { viewOf, viewsAgree, within, type View } from '../../../checks/status/consistent-status.ts'
+import { viewOf, consistentStatus, within, type View } from '../../../checks/status/consistent-status.ts'
 import type { SampleEvent } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
 import type { Lane } from '../../../presentation.ts'
@@ -98,7 +98,7 @@ export function presentShownPrimary({ node, value }: SampleEvent): Lane {
 }
 
 export const statusNamesThePrimary: Check = {
-  ...viewsAgree({
+  ...consistentStatus({
     statement: 'GUI, CLI and network agree on which node is primary, except for a lag up to the limit.',
     agreed: 'GUI, CLI and network agree on which node is primary',
     applies: view => evidenceOf(view).samples.has(shownPrimaryProbe),

@@ -3,30 +3,30 @@ import type { Check, ScenarioView } from '../../../check.ts'
 import { commandsReturnWhenDone } from '../../../checks/status/commands-return-when-done.ts'
 import { consoleAsDocumented } from '../../../checks/status/console-as-documented.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/recovery/every-fault-proven-and-healed.ts'
-import { givesUpBeforeTakeover } from '../../../checks/primary/demotion-before-takeover.ts'
+import { demotionBeforeTakeover } from '../../../checks/primary/demotion-before-takeover.ts'
 import { guiAsDocumented } from '../../../checks/status/gui-as-documented.ts'
 import { loadHighEnough } from '../../../checks/availability/load-high-enough.ts'
-import { lastFailoverIsLikeTheFirst } from '../../../checks/recovery/no-failover-degradation.ts'
-import { noFatalLogLines } from '../../../checks/recovery/no-log-errors.ts'
+import { noFailoverDegradation } from '../../../checks/recovery/no-failover-degradation.ts'
+import { noLogErrors } from '../../../checks/recovery/no-log-errors.ts'
 import { noAutomaticFailback } from '../../../checks/primary/no-automatic-failback.ts'
-import { lostNodesAreTold } from '../../../checks/status/lost-nodes-reported.ts'
+import { lostNodesReported } from '../../../checks/status/lost-nodes-reported.ts'
 import { serviceClockIsRight } from '../../../checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../checks/availability/survivors-answer.ts'
-import { noReadRefusedInService } from '../../../checks/availability/no-sporadic-read-errors.ts'
+import { noSporadicReadErrors } from '../../../checks/availability/no-sporadic-read-errors.ts'
 import { noWriteFails } from '../../../checks/availability/no-write-fails.ts'
-import { noWriteRefusedInService } from '../../../checks/availability/no-sporadic-write-errors.ts'
-import { nothingAcknowledgedLost } from '../../../checks/data/no-data-loss.ts'
-import { nothingLeftBehind } from '../../../checks/recovery/no-leaked-state.ts'
-import { onePrimaryAtATime } from '../../../checks/primary/no-split-brain.ts'
-import { outageShorterThanLimit } from '../../../checks/availability/outage-within-limit.ts'
+import { noSporadicWriteErrors } from '../../../checks/availability/no-sporadic-write-errors.ts'
+import { noDataLoss } from '../../../checks/data/no-data-loss.ts'
+import { noLeakedState } from '../../../checks/recovery/no-leaked-state.ts'
+import { noSplitBrain } from '../../../checks/primary/no-split-brain.ts'
+import { outageWithinLimit } from '../../../checks/availability/outage-within-limit.ts'
 import { lacks, targetNodes } from '../../../checks/analysis/evidence.ts'
 import { recordGapMs } from '../../../checks/analysis/watch.ts'
 import { assertedCheck } from '../../../checks/analysis/steps.ts'
-import { readsSeeNoGap } from '../../../checks/availability/no-read-outage.ts'
-import { recoveryInterruptsNobody } from '../../../checks/availability/no-recovery-outage.ts'
-import { showsTheSameAsBefore } from '../../../checks/recovery/same-output-after-recovery.ts'
-import { viewsAgree } from '../../../checks/status/consistent-status.ts'
-import { writesStallShorterThanLimit } from '../../../checks/availability/write-stall-within-limit.ts'
+import { noReadOutage } from '../../../checks/availability/no-read-outage.ts'
+import { noRecoveryOutage } from '../../../checks/availability/no-recovery-outage.ts'
+import { sameOutputAfterRecovery } from '../../../checks/recovery/same-output-after-recovery.ts'
+import { consistentStatus } from '../../../checks/status/consistent-status.ts'
+import { writeStallWithinLimit } from '../../../checks/availability/write-stall-within-limit.ts'
 import { accounts, registrations } from '../workload/writes.ts'
 import { activeServer } from './active-server.ts'
 import { vip } from './endpoints.ts'
@@ -50,8 +50,8 @@ const readers = (view: ScenarioView): string[] => [
 ]
 
 export const ssmChecks: Check[] = [
-  onePrimaryAtATime(activeServer),
-  nothingAcknowledgedLost({
+  noSplitBrain(activeServer),
+  noDataLoss({
     name: 'no-acknowledged-account-lost',
     statement:
       'At the end, every acknowledged account exists exactly once, through the VIP and on every server. No refused ' +
@@ -59,7 +59,7 @@ export const ssmChecks: Check[] = [
     writes: accounts,
     readers,
   }),
-  nothingAcknowledgedLost({
+  noDataLoss({
     name: 'no-acknowledged-registration-lost',
     title: 'No lost registrations',
     statement:
@@ -68,14 +68,14 @@ export const ssmChecks: Check[] = [
     writes: registrations,
     readers,
   }),
-  outageShorterThanLimit({
+  outageWithinLimit({
     statement: 'The VIP answers TCP and HTTPS again within the limit, from every probe location.',
     doors: vip,
     writes: accounts,
   }),
-  recoveryInterruptsNobody({ door: endpoint, doors: vip, writes: accounts }),
-  noReadRefusedInService({ door: endpoint, doors: vip }),
-  writesStallShorterThanLimit({
+  noRecoveryOutage({ door: endpoint, doors: vip, writes: accounts }),
+  noSporadicReadErrors({ door: endpoint, doors: vip }),
+  writeStallWithinLimit({
     statement:
       'While clients are writing and a server that may serve is up, the time between acknowledged accounts never ' +
       'exceeds the limit.',
@@ -88,19 +88,19 @@ export const ssmChecks: Check[] = [
     },
   }),
   noWriteFails(accounts),
-  noWriteRefusedInService({
+  noSporadicWriteErrors({
     statement: 'While accounts or registrations are being acknowledged continuously, none is refused or aborted.',
     allWrites: [accounts, registrations],
     doors: vip,
   }),
-  readsSeeNoGap({
+  noReadOutage({
     door: endpoint,
     doors: vip,
     page: { probe: 'gui', called: 'High Availability Status', read: readHaPage },
   }),
   replicationRunsFromActiveToStandby,
-  viewsAgree(views),
-  givesUpBeforeTakeover({
+  consistentStatus(views),
+  demotionBeforeTakeover({
     statement:
       'The old active server releases the VIP and stops accepting writes before the new one takes the VIP, accepts ' +
       'writes or acknowledges any.',
@@ -130,15 +130,15 @@ export const ssmChecks: Check[] = [
     },
   }),
   clusterIsHealthy,
-  lastFailoverIsLikeTheFirst({ doors: vip }),
+  noFailoverDegradation({ doors: vip }),
   ...recordChecks,
-  lostNodesAreTold(lostServer),
+  lostNodesReported(lostServer),
   survivorsAnswer,
   serviceClockIsRight,
   everyFaultProvenAndHealed,
-  showsTheSameAsBefore,
-  nothingLeftBehind(leakedState),
-  noFatalLogLines,
+  sameOutputAfterRecovery,
+  noLeakedState(leakedState),
+  noLogErrors,
   loadHighEnough({
     statement:
       'Accounts are acknowledged at the required rate in fault-free periods, and the test host is not overloaded.',

@@ -1,6 +1,6 @@
 // Checks that business VMs follow their HA level and never run twice, using the API and the hosts' processes.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import { onePrimaryAtATime, type Claimed } from '../../../checks/primary/no-split-brain.ts'
+import { noSplitBrain, type Claimed } from '../../../checks/primary/no-split-brain.ts'
 import { evidenceOf, isRecord, memoized, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { sinceFault, wasHit } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts'
@@ -98,7 +98,7 @@ function movedBy(view: ScenarioView, { uuid, node, since }: { uuid: string; node
 
 const applies = (view: ScenarioView): boolean => evidenceOf(view).samples.has('platform')
 
-const runOnce = onePrimaryAtATime({
+const runOnce = noSplitBrain({
   name: 'business-vms-run-once',
   title: 'No VM runs twice',
   statement: 'No business VM ever has a running process on two hosts at once.',
@@ -126,7 +126,7 @@ export const businessVmsRunOnce: Check = {
   needs: ['business-vms', 'recorder'],
 }
 
-export const businessVmsLeftAlone: Check = {
+export const businessVmsAreLeftAlone: Check = {
   name: 'business-vms-are-left-alone',
   title: 'Unaffected VMs keep running',
   statement:

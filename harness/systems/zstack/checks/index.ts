@@ -4,31 +4,31 @@ import { clusterConverges } from '../../../checks/recovery/cluster-converges.ts'
 import { consoleAnswersInTime } from '../../../checks/availability/console-answers-in-time.ts'
 import { consoleAsDocumented } from '../../../checks/status/console-as-documented.ts'
 import { everyFaultProvenAndHealed } from '../../../checks/recovery/every-fault-proven-and-healed.ts'
-import { givesUpBeforeTakeover } from '../../../checks/primary/demotion-before-takeover.ts'
+import { demotionBeforeTakeover } from '../../../checks/primary/demotion-before-takeover.ts'
 import { guiAsDocumented } from '../../../checks/status/gui-as-documented.ts'
 import { loadHighEnough } from '../../../checks/availability/load-high-enough.ts'
-import { lastFailoverIsLikeTheFirst } from '../../../checks/recovery/no-failover-degradation.ts'
-import { noFatalLogLines } from '../../../checks/recovery/no-log-errors.ts'
-import { lostNodesAreTold } from '../../../checks/status/lost-nodes-reported.ts'
-import { minorityHoldsNothing } from '../../../checks/primary/no-primary-without-quorum.ts'
+import { noFailoverDegradation } from '../../../checks/recovery/no-failover-degradation.ts'
+import { noLogErrors } from '../../../checks/recovery/no-log-errors.ts'
+import { lostNodesReported } from '../../../checks/status/lost-nodes-reported.ts'
+import { noPrimaryWithoutQuorum } from '../../../checks/primary/no-primary-without-quorum.ts'
 import { noAutomaticFailback } from '../../../checks/primary/no-automatic-failback.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import { serviceClockIsRight } from '../../../checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../checks/availability/survivors-answer.ts'
-import { noReadRefusedInService } from '../../../checks/availability/no-sporadic-read-errors.ts'
-import { noWriteRefusedInService } from '../../../checks/availability/no-sporadic-write-errors.ts'
-import { nothingAcknowledgedLost } from '../../../checks/data/no-data-loss.ts'
-import { nothingLeftBehind, sameList } from '../../../checks/recovery/no-leaked-state.ts'
-import { onePrimaryAtATime } from '../../../checks/primary/no-split-brain.ts'
-import { oneStartForEachFault } from '../../../checks/primary/no-needless-restarts.ts'
-import { outageShorterThanLimit } from '../../../checks/availability/outage-within-limit.ts'
-import { recoveryInterruptsNobody } from '../../../checks/availability/no-recovery-outage.ts'
-import { showsTheSameAsBefore } from '../../../checks/recovery/same-output-after-recovery.ts'
-import { viewsAgree } from '../../../checks/status/consistent-status.ts'
-import { whatRunsAnswers } from '../../../checks/availability/service-responds.ts'
-import { writesStallShorterThanLimit } from '../../../checks/availability/write-stall-within-limit.ts'
+import { noSporadicReadErrors } from '../../../checks/availability/no-sporadic-read-errors.ts'
+import { noSporadicWriteErrors } from '../../../checks/availability/no-sporadic-write-errors.ts'
+import { noDataLoss } from '../../../checks/data/no-data-loss.ts'
+import { noLeakedState, sameList } from '../../../checks/recovery/no-leaked-state.ts'
+import { noSplitBrain } from '../../../checks/primary/no-split-brain.ts'
+import { noNeedlessRestarts } from '../../../checks/primary/no-needless-restarts.ts'
+import { outageWithinLimit } from '../../../checks/availability/outage-within-limit.ts'
+import { noRecoveryOutage } from '../../../checks/availability/no-recovery-outage.ts'
+import { sameOutputAfterRecovery } from '../../../checks/recovery/same-output-after-recovery.ts'
+import { consistentStatus } from '../../../checks/status/consistent-status.ts'
+import { serviceResponds } from '../../../checks/availability/service-responds.ts'
+import { writeStallWithinLimit } from '../../../checks/availability/write-stall-within-limit.ts'
 import { zones } from '../workload/writes.ts'
-import { businessVmsByTheirLevel, businessVmsLeftAlone, businessVmsRunOnce } from './business-vms.ts'
+import { businessVmsByTheirLevel, businessVmsAreLeftAlone, businessVmsRunOnce } from './business-vms.ts'
 import { closed, managementVm } from './endpoints.ts'
 import { oneConfiguration } from './configuration.ts'
 import { oneManagementVm } from './one-vm.ts'
@@ -41,31 +41,31 @@ import { health } from './health.ts'
 const endpoint = "the management VM's address"
 
 export const zstackChecks: Check[] = [
-  onePrimaryAtATime(oneManagementVm),
-  minorityHoldsNothing({
+  noSplitBrain(oneManagementVm),
+  noPrimaryWithoutQuorum({
     statement: 'When quorum is lost, the management VM stops within the limit and does not run on any node.',
     what: 'the management VM',
     holders: vmPrimaries,
   }),
-  givesUpBeforeTakeover({
+  demotionBeforeTakeover({
     statement:
       'A node that cannot renew the lock stops its copy of the management VM within the limit, and before another node starts one.',
     holders: vmPrimaries,
     writes: zones,
     hurtIsDeaf: true,
   }),
-  nothingAcknowledgedLost({
+  noDataLoss({
     name: 'no-acknowledged-zone-lost',
     statement: 'At the end, every acknowledged zone exists exactly once, and no refused zone exists.',
     writes: zones,
     readers: () => ['api'],
   }),
-  outageShorterThanLimit({
+  outageWithinLimit({
     statement: 'The API and the web UI respond again within the limit, counted from when the cluster has quorum.',
     doors: managementVm,
     writes: zones,
   }),
-  outageShorterThanLimit({
+  outageWithinLimit({
     name: 'planned-work-interrupts-nobody',
     title: 'No outage during maintenance',
     limit: 'plannedGapMs',
@@ -73,22 +73,22 @@ export const zstackChecks: Check[] = [
       'During migrations of the management VM and host maintenance, no outage of the API or the web UI exceeds the limit.',
     doors: managementVm,
   }),
-  recoveryInterruptsNobody({ door: endpoint, doors: managementVm, writes: zones }),
-  writesStallShorterThanLimit({
+  noRecoveryOutage({ door: endpoint, doors: managementVm, writes: zones }),
+  writeStallWithinLimit({
     statement:
       'While the cluster has quorum and clients are creating zones, the time between acknowledged zones never exceeds the limit.',
     writes: zones,
     endpoints: managementVm,
     nobodyMayServe: view => ({ surely: closed(view), inDoubt: [] }),
   }),
-  noReadRefusedInService({ door: endpoint, doors: managementVm }),
-  noWriteRefusedInService({
+  noSporadicReadErrors({ door: endpoint, doors: managementVm }),
+  noSporadicWriteErrors({
     statement: 'While the platform is acknowledging zones, it refuses no request to create one.',
     allWrites: [zones],
     doors: managementVm,
   }),
   {
-    ...oneStartForEachFault({
+    ...noNeedlessRestarts({
       statement: 'The management VM restarts at most once per fault.',
       what: 'the management VM',
       answers: startsThatAnswered,
@@ -100,12 +100,12 @@ export const zstackChecks: Check[] = [
   },
   businessVmsRunOnce,
   businessVmsByTheirLevel,
-  businessVmsLeftAlone,
-  viewsAgree(views),
-  whatRunsAnswers(running),
+  businessVmsAreLeftAlone,
+  consistentStatus(views),
+  serviceResponds(running),
   consoleAnswersInTime(consoles),
-  lostNodesAreTold(tellers),
-  { ...viewsAgree(oneConfiguration), needs: ['zsha-configuration'] },
+  lostNodesReported(tellers),
+  { ...consistentStatus(oneConfiguration), needs: ['zsha-configuration'] },
   noAutomaticFailback({
     statement:
       'The management VM moves only off a node that an injected fault hit, once per fault, and never fails back when that node returns.',
@@ -121,14 +121,14 @@ export const zstackChecks: Check[] = [
   survivorsAnswer,
   serviceClockIsRight,
   everyFaultProvenAndHealed,
-  showsTheSameAsBefore,
-  lastFailoverIsLikeTheFirst({ doors: managementVm }),
-  nothingLeftBehind({
+  sameOutputAfterRecovery,
+  noFailoverDegradation({ doors: managementVm }),
+  noLeakedState({
     statement:
       "Each node's firewall, addresses, boot services, clock, power, processes, configuration and folder contents are unchanged, and Haywire left nothing behind.",
     sections: { configuration: sameList('the configuration') },
   }),
-  { ...noFatalLogLines, needs: [...(noFatalLogLines.needs ?? []), 'ha-logs'] },
+  { ...noLogErrors, needs: [...(noLogErrors.needs ?? []), 'ha-logs'] },
   loadHighEnough({
     statement:
       'Zones are acknowledged at the required rate while no fault is active, and the test host is not too overloaded to measure.',

@@ -1,7 +1,7 @@
 // What was held across a fault: a login, a call, the disks of a VM.
 import { describe, expect, test } from 'vitest'
 import { loginSurvives, loginWorksOrEnds } from '../../../../harness/checks/availability/login-survives-or-ends.ts'
-import { callsGoOnOrAreReleased } from '../../../../harness/systems/expressway/checks/no-stuck-calls.ts'
+import { noStuckCalls } from '../../../../harness/systems/expressway/checks/no-stuck-calls.ts'
 import { businessVmsKeepTheirDisks } from '../../../../harness/systems/zstack/checks/vm-disks.ts'
 import { viewOf } from '../literal.ts'
 import { held, judge, said } from '../operations.ts'
@@ -48,14 +48,12 @@ describe('a call', () => {
     ],
     [undefined, 'unknown: the call through e1 was not checked again after the recovery'],
   ])('%j', (fate, verdict) => {
-    expect(said(judge(callsGoOnOrAreReleased, held('call', { listed: true }, fate, 'e1')))).toBe(verdict)
+    expect(said(judge(noStuckCalls, held('call', { listed: true }, fate, 'e1')))).toBe(verdict)
   })
 
   test('is not checked if no console names a running call', () => {
     const view = viewOf({}, held('call', { listed: false }, { listed: false }, 'e1'))
-    expect(callsGoOnOrAreReleased.unwatched?.(view)).toBe(
-      'before any fault, `xStatus Calls` did not list the call in progress',
-    )
+    expect(noStuckCalls.unwatched?.(view)).toBe('before any fault, `xStatus Calls` did not list the call in progress')
   })
 })
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { ScenarioView } from '../../../../harness/check.ts'
 import { timelineOf } from '../../../../harness/checks/analysis/phases.ts'
-import { viewsAgree } from '../../../../harness/checks/status/consistent-status.ts'
+import { consistentStatus } from '../../../../harness/checks/status/consistent-status.ts'
 import { judgeScenario } from '../../../../harness/systems/checks.ts'
 import { rebooted } from '../../systems/generic/fencing/fenced.ts'
 import { hit } from '../../systems/generic/replication/replicated.ts'
@@ -107,6 +107,6 @@ test.each<[Period, string]>([
     })),
   }))
   const questions = () => [{ what: 'the primary', views }]
-  const check = viewsAgree({ statement: '', agreed: '', applies: () => true, questions, missing: () => [] })
+  const check = consistentStatus({ statement: '', agreed: '', applies: () => true, questions, missing: () => [] })
   expect(check.judge(story([rejoins])).verdict).toBe(verdict)
 })

@@ -1,6 +1,6 @@
 // Without a stated limit for lag, a view that agrees in the end passes, and one that never does is unknown.
 import { expect, test } from 'vitest'
-import { viewsAgree } from '../../../../harness/checks/status/consistent-status.ts'
+import { consistentStatus } from '../../../../harness/checks/status/consistent-status.ts'
 import { limitsFor } from '../../../../harness/scenario/scenario.ts'
 import { sample, viewOf } from '../literal.ts'
 
@@ -13,7 +13,7 @@ const { bounds: limits, boundSources } = limitsFor(
 function judged(from: number, sources = boundSources) {
   const says = (change: number) =>
     Array.from({ length: 100 }, (_, index) => index * 5000).map(t => ({ t, end: t, says: t < change ? 'a' : 'b' }))
-  const check = viewsAgree({
+  const check = consistentStatus({
     statement: '',
     agreed: 'they agree',
     applies: () => true,

@@ -1,6 +1,6 @@
 // Without a stated limit for demotion, a primary that never steps down without a majority fails.
 import { expect, test } from 'vitest'
-import { minorityHoldsNothing } from '../../../../harness/checks/primary/no-primary-without-quorum.ts'
+import { noPrimaryWithoutQuorum } from '../../../../harness/checks/primary/no-primary-without-quorum.ts'
 import { nobodyStates } from '../../../../harness/scenario/scenario.ts'
 import { fault, heal, sample, viewOf } from '../literal.ts'
 
@@ -8,7 +8,7 @@ const minute = Array.from({ length: 600 }, (_, index) => index * 100)
 
 /** One of two nodes is cut off from 10 s to 50 s, and the other has what it holds until then. */
 function judged(until: number, source = nobodyStates) {
-  const check = minorityHoldsNothing({
+  const check = noPrimaryWithoutQuorum({
     statement: '',
     what: 'the service',
     holders: () => ({

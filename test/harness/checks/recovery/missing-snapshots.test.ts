@@ -1,12 +1,12 @@
 // If a node's snapshot is missing, `nothing-left-behind` gives the cause that the history has.
 import { expect, test } from 'vitest'
 import type { ScenarioView } from '../../../../harness/check.ts'
-import { nothingLeftBehind } from '../../../../harness/checks/recovery/no-leaked-state.ts'
+import { noLeakedState } from '../../../../harness/checks/recovery/no-leaked-state.ts'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { fault, heal, sample, viewOf } from '../literal.ts'
 import { primary } from '../story.ts'
 
-const check = nothingLeftBehind({ statement: '', sections: {} })
+const check = noLeakedState({ statement: '', sections: {} })
 const taken = (seconds: number, at: string): HistoryEvent => sample(seconds, 'residue', { at }, { node: primary })
 const failed = (seconds: number, error: string): HistoryEvent => ({
   t: seconds * 1000,

@@ -1,6 +1,6 @@
 // A change that no other check covers shows on one of the product's pages or commands after the faults.
 import { expect, test } from 'vitest'
-import { showsTheSameAsBefore } from '../../../../harness/checks/recovery/same-output-after-recovery.ts'
+import { sameOutputAfterRecovery } from '../../../../harness/checks/recovery/same-output-after-recovery.ts'
 import type { HistoryEvent, MayDiffer } from '../../../../harness/history/history.ts'
 import { notDescribed } from '../../../../scripts/validate-history.ts'
 import { fault, heal, sample, viewOf } from '../literal.ts'
@@ -43,7 +43,7 @@ function judge(after: Facts | string, { before = healthy, other = {} as Facts } 
   expect(notDescribed(JSON.parse(JSON.stringify(events)) as unknown[])).toEqual([])
   const view = viewOf({}, ...events)
   const begin = { t: 0, type: 'scenario', phase: 'begin', scenario: 'any/literal', mayDiffer } as const
-  return showsTheSameAsBefore.judge({ ...view, begin })
+  return sameOutputAfterRecovery.judge({ ...view, begin })
 }
 
 test.each([
@@ -133,8 +133,8 @@ test('what could not be read before is not held against the cluster', () => {
       before.map((facts, index) => snapshot(1, 'before', nodes[index]!, facts)),
       nodes.map(node => snapshot(20, 'after', node, healthy)),
     )
-  expect(showsTheSameAsBefore.judge(view('no such page', healthy)).verdict).toBe('pass')
-  expect(showsTheSameAsBefore.unwatched?.({ ...view('no such page', 'no such page'), run: undefined })).toBe(
+  expect(sameOutputAfterRecovery.judge(view('no such page', healthy)).verdict).toBe('pass')
+  expect(sameOutputAfterRecovery.unwatched?.({ ...view('no such page', 'no such page'), run: undefined })).toBe(
     'no page or command could be read before the first fault',
   )
 })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { HistoryEvent, StepEvent } from '../../../../harness/history/history.ts'
 import {
   businessVmsByTheirLevel,
-  businessVmsLeftAlone,
+  businessVmsAreLeftAlone,
   businessVmsRunOnce,
 } from '../../../../harness/systems/zstack/checks/business-vms.ts'
 import { lost, steady, told, type World } from '../../systems/zstack/two-hosts.ts'
@@ -55,7 +55,8 @@ test('a VM that runs again late has missed a limit; one that never does is simpl
 })
 
 test('a VM may end 30 s after its host was healed', () => {
-  const ends = (seconds: number) => applied(businessVmsLeftAlone.judge(told([steady, [seconds, { web: undefined }]])))
+  const ends = (seconds: number) =>
+    applied(businessVmsAreLeftAlone.judge(told([steady, [seconds, { web: undefined }]])))
   expect(ends(90)).toEqual(['pass', 'vm-ends-after-heal'])
   expect(ends(90.5)).toEqual(['fail'])
 })
@@ -63,7 +64,7 @@ test('a VM may end 30 s after its host was healed', () => {
 test('a VM may end within 5 s of having no other host', () => {
   const ends = (seconds: number) =>
     applied(
-      businessVmsLeftAlone.judge(
+      businessVmsAreLeftAlone.judge(
         told([
           [0, { web: 'secondary-node', hosts: 'Maintenance' }],
           [21, { hosts: 'Enabled' }],

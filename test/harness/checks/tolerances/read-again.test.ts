@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest'
 import { StateSnapshots } from '../../../../app/scenario/state-snapshots.ts'
 import { scenariosOf } from '../../../../harness/check.ts'
-import { showsTheSameAsBefore } from '../../../../harness/checks/recovery/same-output-after-recovery.ts'
+import { sameOutputAfterRecovery } from '../../../../harness/checks/recovery/same-output-after-recovery.ts'
 import { readHistory } from '../../../../harness/history/history.ts'
 import { runFiles } from '../../../run-files.ts'
 import { timeStandsStill, untilEnd } from '../../../until-end.ts'
@@ -31,5 +31,5 @@ test.each([
   await vi.advanceTimersByTimeAsync(70_000)
   await after
   const views = scenariosOf(readHistory(`${folder}/history.jsonl`))
-  expect(views.map(view => outcome(showsTheSameAsBefore.judge(view)))).toEqual([expected])
+  expect(views.map(view => outcome(sameOutputAfterRecovery.judge(view)))).toEqual([expected])
 })

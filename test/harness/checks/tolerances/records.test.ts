@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { loginSurvives } from '../../../../harness/checks/availability/login-survives-or-ends.ts'
 import { describedChecks } from '../../../../harness/systems/generic/checks/index.ts'
-import { callsGoOnOrAreReleased } from '../../../../harness/systems/expressway/checks/no-stuck-calls.ts'
+import { noStuckCalls } from '../../../../harness/systems/expressway/checks/no-stuck-calls.ts'
 import { ssmChecks } from '../../../../harness/systems/ssm/checks/index.ts'
 import { fault } from '../literal.ts'
 import { applied, checkOf, create, held, judge, readBack, readRepeated, repeat, write } from '../operations.ts'
@@ -63,7 +63,7 @@ test('a peer may list a call whose end it has not heard of, unless it has restar
   const verdict = (confirmed: boolean, kind: string) =>
     applied(
       judge(
-        callsGoOnOrAreReleased,
+        noStuckCalls,
         held('call', { listed: true }, { wentOn: false, confirmed, listed: true }, 'e1'),
         fault(10, kind, kind, 'e1'),
       ),

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { scenariosOf, type Check, type Verdict } from '../../../../harness/check.ts'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { endpointsStayRegistered } from '../../../../harness/systems/expressway/checks/endpoints-are-served.ts'
-import { runningCallsGoOn } from '../../../../harness/systems/expressway/checks/no-dropped-calls.ts'
+import { noDroppedCalls } from '../../../../harness/systems/expressway/checks/no-dropped-calls.ts'
 import { sample, sampleSeries } from '../literal.ts'
 import { applied } from '../operations.ts'
 import { frame, inOrder } from '../small-clusters.ts'
@@ -43,7 +43,7 @@ test('an endpoint that is served late has missed a limit; one that is never serv
 })
 
 test.each([
-  [runningCallsGoOn, 'long-call', { state: 'goes on' }, { state: 'over', by: '481' }],
+  [noDroppedCalls, 'long-call', { state: 'goes on' }, { state: 'over', by: '481' }],
   [endpointsStayRegistered, 'registration', { at: 'expc02' }, { at: 'expc02', forgottenBy: 'expc02' }],
 ])('a peer may drop what it held only until it has recovered: %#', (check, probe, usual, dropped) => {
   const at = (then: number) => applied(judge(check, probe, usual, seconds => seconds === then && dropped))

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Check } from '../../../../harness/check.ts'
 import { judgeBy } from '../../../../harness/checks/judge.ts'
-import { noFatalLogLines } from '../../../../harness/checks/recovery/no-log-errors.ts'
-import { nothingLeftBehind } from '../../../../harness/checks/recovery/no-leaked-state.ts'
-import { showsTheSameAsBefore } from '../../../../harness/checks/recovery/same-output-after-recovery.ts'
-import { viewsAgree } from '../../../../harness/checks/status/consistent-status.ts'
+import { noLogErrors } from '../../../../harness/checks/recovery/no-log-errors.ts'
+import { noLeakedState } from '../../../../harness/checks/recovery/no-leaked-state.ts'
+import { sameOutputAfterRecovery } from '../../../../harness/checks/recovery/same-output-after-recovery.ts'
+import { consistentStatus } from '../../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent, SampleEvent } from '../../../../harness/history/history.ts'
 import { nobodyStates } from '../../../../harness/scenario/scenario.ts'
 import { acks, fault, heal, sample, viewOf } from '../literal.ts'
@@ -25,7 +25,7 @@ describe('views-agree', () => {
     })),
   })
   const check = (page: (t: number) => string | null): Check =>
-    viewsAgree({
+    consistentStatus({
       statement: '',
       agreed: '',
       applies: () => true,
@@ -56,7 +56,7 @@ describe('shows-the-same-as-before', () => {
   const snapshot = (seconds: number, at: string, more: object) =>
     sample(seconds, 'face', { at, reading: 'page', ...more })
   const judged = (time: string) =>
-    showsTheSameAsBefore.judge(
+    sameOutputAfterRecovery.judge(
       begun(
         viewOf({}, snapshot(1, 'before', { facts: { time: '14:02 CET' } }), snapshot(30, 'after', { facts: { time } })),
         {
@@ -72,12 +72,12 @@ describe('shows-the-same-as-before', () => {
 
   test('a twin of which nothing could be read at first is unknown', () => {
     const view = viewOf({}, snapshot(1, 'before', { unread: 'http 500' }))
-    expect(judgeBy([showsTheSameAsBefore], view).map(outcome)).toEqual([['unknown']])
+    expect(judgeBy([sameOutputAfterRecovery], view).map(outcome)).toEqual([['unknown']])
   })
 })
 
 describe('nothing-left-behind', () => {
-  const check = nothingLeftBehind({ statement: '', sections: {}, moves: { addresses: () => [vip], unsaid: '' } })
+  const check = noLeakedState({ statement: '', sections: {}, moves: { addresses: () => [vip], unsaid: '' } })
   const audit = (at: 'before' | 'after', t: number, fields: object): HistoryEvent[] => {
     const sample = nodeState(primary, at, t) as SampleEvent
     return [{ ...sample, value: { ...(sample.value as object), ...fields } }, nodeState(secondary, at, t)]
@@ -153,6 +153,6 @@ describe('logs-tell-no-bad-news', () => {
     ['the same in a history without the usual rate', log({ lines: 5000, dropped: 90_000 }), ['unknown']],
   ])('%s', (_, sample, expected, events = []) => {
     const view = viewOf({}, loss, events, logs(primary, sample), logs(secondary, {}))
-    expect(outcome(noFatalLogLines.judge(begun(view, { logs: lists })))).toEqual(expected)
+    expect(outcome(noLogErrors.judge(begun(view, { logs: lists })))).toEqual(expected)
   })
 })

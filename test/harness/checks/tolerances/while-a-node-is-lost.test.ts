@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import type { Check, ScenarioView } from '../../../../harness/check.ts'
 import { judgeBy } from '../../../../harness/checks/judge.ts'
 import { listsAreCurrent } from '../../../../harness/checks/data/lists-are-current.ts'
-import { lostNodesAreTold } from '../../../../harness/checks/status/lost-nodes-reported.ts'
+import { lostNodesReported } from '../../../../harness/checks/status/lost-nodes-reported.ts'
 import { readingsOf } from '../../../../harness/checks/analysis/evidence.ts'
 import { serviceClockIsRight } from '../../../../harness/checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../../harness/checks/availability/survivors-answer.ts'
@@ -125,7 +125,7 @@ describe('service-clock-is-right', () => {
 
 describe('lost-nodes-are-told', () => {
   const check = (summary?: true) =>
-    lostNodesAreTold({
+    lostNodesReported({
       statement: '',
       ...(summary && { summary }),
       tellers: view => [

@@ -1,6 +1,6 @@
 // An address of a generic cluster may move, but not disappear or be on two nodes.
 import { expect, test } from 'vitest'
-import { nothingLeftBehind } from '../../../../../harness/checks/recovery/no-leaked-state.ts'
+import { noLeakedState } from '../../../../../harness/checks/recovery/no-leaked-state.ts'
 import { leakedState } from '../../../../../harness/systems/generic/checks/leaked-state.ts'
 import { fault, heal, sample, viewOf } from '../../../checks/literal.ts'
 import { primary } from '../../../checks/story.ts'
@@ -25,7 +25,7 @@ test.each([
     snapshots(30, 'after', withVip),
   ]
   const end = { t: 31_000, type: 'scenario', phase: 'end', scenario: 'any/literal', error }
-  expect(nothingLeftBehind(leakedState).judge({ ...viewOf({}, ...events), run: undefined, end })).toMatchObject({
+  expect(noLeakedState(leakedState).judge({ ...viewOf({}, ...events), run: undefined, end })).toMatchObject({
     verdict,
   })
 })
@@ -65,5 +65,5 @@ test.each([
     heal(20, 'ha-stop'),
     state(30, 'after', after, 'n2'),
   ]
-  expect(nothingLeftBehind(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
+  expect(noLeakedState(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
 })

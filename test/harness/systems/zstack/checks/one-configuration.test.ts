@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../../../harness/check.ts'
 import { judgeBy } from '../../../../../harness/checks/judge.ts'
-import { viewsAgree } from '../../../../../harness/checks/status/consistent-status.ts'
+import { consistentStatus } from '../../../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
 import { oneConfiguration } from '../../../../../harness/systems/zstack/checks/configuration.ts'
 import { every, frame, inOrder } from '../../../checks/small-clusters.ts'
@@ -24,7 +24,7 @@ function judged(lagS: number, shown = true): unknown {
     ),
   ])
   return scenariosOf(history).flatMap(view =>
-    judgeBy([viewsAgree(oneConfiguration)], view).map(({ verdict, why }) => `${verdict}: ${why}`),
+    judgeBy([consistentStatus(oneConfiguration)], view).map(({ verdict, why }) => `${verdict}: ${why}`),
   )
 }
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../../../harness/check.ts'
 import { judgeBy } from '../../../../../harness/checks/judge.ts'
-import { viewsAgree } from '../../../../../harness/checks/status/consistent-status.ts'
+import { consistentStatus } from '../../../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
 import { views } from '../../../../../harness/systems/zstack/checks/views.ts'
 import { every, frame, inOrder } from '../../../checks/small-clusters.ts'
@@ -32,7 +32,7 @@ function judged(disconnectedUntilS: number): unknown {
     ...every(10_000, until, t => sample(t, 'web-ui', { hosts: hosts(t) })),
   ])
   return scenariosOf(history).flatMap(view =>
-    judgeBy([viewsAgree(views)], view).map(({ verdict, why }) => `${verdict}: ${why}`),
+    judgeBy([consistentStatus(views)], view).map(({ verdict, why }) => `${verdict}: ${why}`),
   )
 }
 

@@ -1,9 +1,9 @@
 // The checks on business VMs and their HA levels, on histories of two hosts and two VMs.
 import { expect, test } from 'vitest'
-import { viewsAgree } from '../../../../../harness/checks/status/consistent-status.ts'
+import { consistentStatus } from '../../../../../harness/checks/status/consistent-status.ts'
 import {
   businessVmsByTheirLevel,
-  businessVmsLeftAlone,
+  businessVmsAreLeftAlone,
   businessVmsRunOnce,
   questionsOnVms,
   startedByHand,
@@ -69,7 +69,7 @@ test('the platform and the hosts agree on where a VM runs', () => {
     questions: questionsOnVms,
   }
   const judge = (lies: boolean) =>
-    viewsAgree(facts).judge(told([steady, [30, { web: undefined, ...(lies ? { said: 'primary-node' } : {}) }]]))
+    consistentStatus(facts).judge(told([steady, [30, { web: undefined, ...(lies ? { said: 'primary-node' } : {}) }]]))
   expect(judge(false)).toMatchObject({ verdict: 'pass' })
   expect(judge(true)).toMatchObject({
     verdict: 'fail',
@@ -124,11 +124,11 @@ test.each<[string, World, 'pass' | 'fail']>([
     [0, { web: 'secondary-node' }],
     [29.5, world],
   ]
-  const judged = businessVmsLeftAlone.judge(told([from, to, [30, { web: undefined }]]))
+  const judged = businessVmsAreLeftAlone.judge(told([from, to, [30, { web: undefined }]]))
   expect(judged).toMatchObject({ verdict })
   if (verdict === 'fail') expect(judged.why).toContain('expected web to keep running, because no fault hit its host')
 })
 
 test('a VM may stop when its host is lost', () => {
-  expect(businessVmsLeftAlone.judge(told([steady, lost]))).toMatchObject({ verdict: 'pass' })
+  expect(businessVmsAreLeftAlone.judge(told([steady, lost]))).toMatchObject({ verdict: 'pass' })
 })
