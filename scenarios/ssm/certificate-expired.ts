@@ -1,28 +1,30 @@
 // The certificate that SSM presents to products expires: new products cannot register, registered ones report why, and
 // a synchronization renews it.
-import { centralBehaviour, hostLate, ssmScenario } from 'haywire/ssm'
+import { scenario } from 'haywire'
+import { centralBehaviour, hostLate } from 'haywire/ssm'
 
 const expired = /certificate verify failed.*certificate has expired/i
 /** Just long enough to register a product. */
 const shortLived = { is: 'short-lived', seconds: 20 } as const
 
-export default ssmScenario(
-  'ssm/certificate-expired',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Product certificate expires: products cannot connect; a synchronization fixes it without re-registration',
-    covers: [],
+    needs: ['accounts', 'surroundings'],
+    disruption: 'procedure',
     checks: ['accounts-as-documented', 'licensing-as-documented', 'licences-add-up', 'every-fault-proven-and-healed'],
     limits: { hostLateMs: hostLate },
-    limit: '6min',
+    timeout: '6min',
     long: true,
-    needs: ['accounts', 'surroundings'],
   },
-  async ssm => {
-    const { cluster, story, licensing } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const { licensing } = ssm
     const account = `EXPIRED ${ssm.unique}`
     const [registered, late] = [licensing.product('annanr-39'), licensing.product('pi37')]
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.createAccount({ name: account, virtualAccount: 'Default' })
     await ssm.expectAccount(account, 'Active')
     const token = await licensing.newToken(account, `products of ${ssm.unique}`)
@@ -30,7 +32,7 @@ export default ssmScenario(
     await licensing.synchronize(account)
     const usual = await licensing.expectSynchronized(account, { within: ssm.timeouts.page })
     for (const product of [registered, late]) await licensing.deregister(product)
-    story.stage('fault')
+    t.stage('fault')
     await using life = await cluster.inject(centralBehaviour(shortLived))
     const asked = performance.now()
     await licensing.synchronize(account)
@@ -40,17 +42,17 @@ export default ssmScenario(
       throw new Error(`the registration took longer than the certificate's lifetime of ${shortLived.seconds} s`)
     await licensing.expectProduct(registered, { status: 'REGISTERED' })
 
-    story.stage('observe')
+    t.stage('observe')
     await licensing.expectReport(registered, expired, { within: '30s' })
     await licensing.expectNotRegistered(late, await licensing.register(late, token), { why: expired })
     // The licences stay in use, because the product never deregistered.
     await licensing.expectAddingUp(account, [registered])
 
-    story.stage('heal')
+    t.stage('heal')
     await life.heal()
     await licensing.synchronize(account)
     await licensing.expectSynchronized(account, { after: before, within: ssm.timeouts.page })
-    story.stage('settle')
+    t.stage('settle')
     await licensing.expectReport(registered, /^Report sent, contact /)
     await licensing.register(late, token)
     await licensing.expectProduct(late, { status: 'REGISTERED' })

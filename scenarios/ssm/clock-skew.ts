@@ -1,25 +1,29 @@
 // The wall clocks of the cluster's services jump by 10 minutes in both directions: no timer may depend on the time of
 // day.
-import { listed, message } from 'haywire'
+import { listed, message, scenario } from 'haywire'
 import { clockOffset } from 'haywire/faults'
-import { masterOf, normalPage, standbyScenario } from 'haywire/ssm'
+import { masterOf, normalPage } from 'haywire/ssm'
 
 // Cisco does not document this case. A wrong time server or a resumed virtual machine can shift a clock by minutes. We
 // expect no failover, no lost login session and no waiting for the peer's clock. Ten minutes is about a hundred times
 // the cluster's timers.
-export default standbyScenario(
-  'ssm/clock-skew',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Clocks jump 10 minutes forward and back on each server: no failover, no failed request',
-    long: true,
-    checks: ['no-write-fails', 'views-agree'],
-    limit: '6min',
     needs: ['workload', 'recorder', 'root-shell', 'clocks'],
+    disruption: { failure: 'degraded', affects: 'all', primary: 'stays' },
+    checks: ['no-write-fails'],
+    without: ['no-sporadic-write-errors'],
+    timeout: '6min',
+    long: true,
   },
-  async (ssm, { active, standby }) => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const active = await ssm.active()
+    const standby = cluster.otherThan(active)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(active, masterOf(standby))
     await ssm.expectPage(normalPage(cluster, active))
 
@@ -28,10 +32,10 @@ export default standbyScenario(
       [standby, ['ssm-guard']],
     ] as const) {
       for (const by of [{ ahead: '10min' }, { behind: '10min' }] as const) {
-        story.stage('fault')
+        t.stage('fault')
         const offsets = []
         for (const service of services) offsets.push(await cluster.inject(clockOffset(node, service, by)))
-        story.stage('observe')
+        t.stage('observe')
         // Longer than T2 (the takeover timer), so any failover or step-down would have happened by now.
         await ssm.expectVipServedBy(active, { for: '10s' })
         await ssm.expectStatus(active, masterOf(standby))
@@ -44,10 +48,10 @@ export default standbyScenario(
           ),
           { within: ssm.timeouts.writing },
         )
-        story.stage('heal')
+        t.stage('heal')
         // Healing makes each clock jump again, in the opposite direction.
         for (const offset of offsets) await offset.heal()
-        story.stage('settle')
+        t.stage('settle')
         await ssm.expectVipServedBy(active, { for: '10s' })
         await ssm.expectSteady({ within: ssm.timeouts.rejoin })
         await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })

@@ -1,6 +1,6 @@
 // Deploys a cluster as Cisco documents it, from a server with accounts and a fresh installation: generate keys,
 // provision the standby, deploy. Any other order is refused.
-import type { ClusterNode } from 'haywire'
+import { scenario, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   cardTaken,
@@ -9,12 +9,11 @@ import {
   generateKeys,
   haStop,
   hostLate,
-  reinstallSecond,
   masterOf,
   normalPage,
   notEnabled,
   provision,
-  ssmScenario,
+  reinstallSecond,
 } from 'haywire/ssm'
 
 const commands = [
@@ -27,35 +26,36 @@ const commands = [
   'ha_teardown',
 ]
 
-export default ssmScenario(
-  'ssm/deploy',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Cluster deployed from a stand-alone and a new server: only the documented order works, accounts are kept',
-    destroys: 'for a while',
-    covers: ['SSM-01', 'SSM-52'],
+    needs: ['accounts', 'reinstall'],
+    disruption: 'procedure',
     checks: [
       'console-as-documented',
       'gui-as-documented',
       'accounts-as-documented',
       'every-fault-proven-and-healed',
-      'nothing-left-behind',
+      'no-leaked-state',
     ],
     limits: { hostLateMs: hostLate },
-    limit: '13min',
-    needs: ['accounts', 'reinstall'],
     expectedLines: cardTaken,
+    covers: ['SSM-01', 'SSM-52'],
+    timeout: '13min',
+    destroys: 'for a while',
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     const { first, second } = deployedFromTo(ssm)
     const [account, later] = [`KEPT ${ssm.unique}`, `LATER ${ssm.unique}`]
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.createAccount({ name: account, virtualAccount: 'TEST123' })
     await ssm.expectAccount(account, 'Active')
     for (const node of [first, second]) await ssm.expectCompletions(node, 'ha_', commands, { rows: ['SSM-01'] })
 
-    story.stage('observe')
+    t.stage('observe')
     await ssm.tearDown(second, [])
     await ssm.tearDown(first, [])
     await ssm.expectSaid(
@@ -116,25 +116,25 @@ export default ssmScenario(
     await handOver(first, second)
 
     // The cluster also survives a reboot: everything it needs starts at boot.
-    story.stage('fault')
+    t.stage('fault')
     await using loss = await cluster.inject(powerOff(first))
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectFollows(first, second)
     // Again, wait until the standby is eligible for promotion.
     await ssm.expectVipServedBy(second, { for: '4s' })
     await handOver(second, first)
 
     async function handOver(from: ClusterNode, to: ClusterNode): Promise<void> {
-      story.stage('fault')
+      t.stage('fault')
       await using stopped = await cluster.inject(haStop(from))
-      story.stage('observe')
+      t.stage('observe')
       await ssm.expectVipServedBy(to, { within: ssm.timeouts.handover })
       for (const name of [account, later]) await ssm.expectAccount(name, 'Active', { within: ssm.timeouts.page })
-      story.stage('heal')
+      t.stage('heal')
       await stopped.heal()
-      story.stage('settle')
+      t.stage('settle')
       await ssm.expectStatus(to, masterOf(from), { within: ssm.timeouts.rejoin })
     }
   },

@@ -1,6 +1,6 @@
 // Cisco's own demonstration: HA is stopped and started on one server, then on the other. The service fails over and
 // back with no data loss.
-import type { ClusterNode } from 'haywire'
+import { scenario, type ClusterNode } from 'haywire'
 import {
   degradedPage,
   documentedInformation as systemInformation,
@@ -9,12 +9,9 @@ import {
   masterCaughtUp,
   normalPage,
   pcsdOf,
-  plannedOutage,
   replayLocation,
   slaveOf,
-  ssmScenario,
   stopped,
-  underLoad,
   writeStall,
   type HaStatus,
   type Partially,
@@ -37,11 +34,13 @@ const stopTranscript = /Stopping Cluster \(pacemaker\)\.\.\.\s+Stopping Cluster 
 /** Newer releases print a single line, which does not show the order. */
 const startTranscript = /Starting Cluster(?: \(corosync\)\.\.\.\s+Starting Cluster \(pacemaker\))?\.\.\.\s*$/
 
-export default ssmScenario(
-  'ssm/failover-and-failback',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Failover and failback by stopping and starting HA: no data loss',
-    smoke: true,
+    disruption: { failure: 'graceful-stop' },
+    checks: ['accounts-as-documented', 'vip-announced-after-takeover', 'commands-return-when-done'],
+    limits: { writeStallMs: writeStall },
     covers: [
       'SSM-02',
       'SSM-03',
@@ -71,28 +70,15 @@ export default ssmScenario(
       'SSM-30',
       'SSM-31',
     ],
-    checks: [
-      ...underLoad,
-      'accounts-as-documented',
-      'outage-shorter-than-bound',
-      'views-agree',
-      'no-automatic-failback',
-      'vip-announced-after-takeover',
-      'cluster-converges',
-      'commands-return-when-done',
-      'no-write-refused-in-service',
-    ],
-    limits: { outageMs: plannedOutage, writeStallMs: writeStall },
-    limit: '8min',
-    needs: [],
-    uses: ['workload', 'recorder'],
+    timeout: '8min',
+    smoke: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     const first = await ssm.active()
     const second = cluster.otherThan(first)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(first, masterCaughtUp(second), { within: ssm.timeouts.page, rows: ['SSM-08', 'SSM-10'] })
     await ssm.expectStatus(second, slaveOf(first), { rows: ['SSM-09'] })
     await ssm.expectPage(
@@ -105,7 +91,7 @@ export default ssmScenario(
     const deletedAlone = `DELETED ALONE ${ssm.unique}`
     if (ssm.mayMakeAccounts) await ssm.createAccount({ name: deletedAlone, virtualAccount: 'TEST123' })
 
-    story.stage('fault')
+    t.stage('fault')
     const failover = await cluster.inject(haStop(first))
     await ssm.expectSaid(first, 'ha_cluster_stop', failover.said, stopTranscript, ['SSM-11'])
     const early = await ssm.statusNow(second)
@@ -121,11 +107,11 @@ export default ssmScenario(
     // The first server must pick up this deletion when it rejoins.
     if (ssm.mayMakeAccounts) await ssm.deleteAccount(deletedAlone)
 
-    story.stage('heal')
+    t.stage('heal')
     await failover.heal()
     const tellsOrder = failover.saidAtHeal.includes('(pacemaker)')
     await ssm.expectSaid(first, 'ha_cluster_start', failover.saidAtHeal, startTranscript, tellsOrder ? ['SSM-20'] : [])
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectStatus(first, slaveOf(second), { within: ssm.timeouts.rejoin, rows: ['SSM-21'] })
     await ssm.expectStatus(second, withLocation(masterCaughtUp(first), replication?.replayLocation ?? replayLocation), {
       within: ssm.timeouts.rejoin,
@@ -136,7 +122,7 @@ export default ssmScenario(
       { within: ssm.timeouts.view, rows: ['SSM-04', 'SSM-23'] },
     )
 
-    story.stage('observe')
+    t.stage('observe')
     const [account, deleted] = [`TEST ${ssm.unique}`, `DELETED ${ssm.unique}`]
     if (ssm.mayMakeAccounts) {
       await ssm.createAccount({ name: account, virtualAccount: 'TEST123' })
@@ -159,7 +145,7 @@ export default ssmScenario(
     await ssm.expectLoggedOut(ended)
     const events = await ssm.events()
 
-    story.stage('fault')
+    t.stage('fault')
     const fallback = await cluster.inject(haStop(second))
     await ssm.expectSaid(second, 'ha_cluster_stop', fallback.said, stopTranscript, ['SSM-26'])
     await observeHandover(ssm, second, first, {
@@ -177,10 +163,10 @@ export default ssmScenario(
     await ssm.expectNoStrangers()
     await ssm.expectEvents(events)
 
-    story.stage('heal')
+    t.stage('heal')
     await fallback.heal()
     await ssm.expectSaid(second, 'ha_cluster_start', fallback.saidAtHeal, startTranscript, [])
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectStatus(first, withLocation(masterCaughtUp(second), replayLocation), {
       within: ssm.timeouts.rejoin,
       rows: ['SSM-30'],

@@ -1,37 +1,40 @@
 // HA is stopped on the active server while it waits for Cisco Software Central: the new active server does not report
 // that synchronization as done, and performs it on request.
-import { centralBehaviour, haStop, hostLate, masterOf, plannedOutage, ssmScenario } from 'haywire/ssm'
+import { scenario } from 'haywire'
+import { centralBehaviour, haStop, hostLate, masterOf, plannedOutage } from 'haywire/ssm'
 
 /** Delay until the schedule is due. The failover must be over by then. */
 const dueInMs = 20_000
 /** Longer than an HA stop takes to end the web application, and shorter than SSM's 20 s timeout for the answer. */
 const slow = { is: 'slow', seconds: 15 } as const
 
-export default ssmScenario(
-  'ssm/failover-during-synchronization',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Failover during a synchronization: account unchanged, manual and scheduled synchronizations still work',
-    covers: ['SSM-18'],
+    needs: ['accounts', 'surroundings'],
+    disruption: 'procedure',
     checks: [
       'console-as-documented',
       'gui-as-documented',
       'accounts-as-documented',
       'licensing-as-documented',
-      'outage-shorter-than-bound',
+      'outage-within-limit',
       'every-fault-proven-and-healed',
     ],
     limits: { outageMs: plannedOutage, hostLateMs: hostLate },
-    limit: '6min',
+    covers: ['SSM-18'],
+    timeout: '6min',
     long: true,
-    needs: ['accounts', 'surroundings'],
   },
-  async ssm => {
-    const { cluster, story, licensing } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const { licensing } = ssm
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const [account, scheduled, due] = [`INTERRUPTED ${ssm.unique}`, `SCHEDULED ${ssm.unique}`, `DUE ${ssm.unique}`]
 
-    story.stage('steady')
+    t.stage('steady')
     for (const name of [account, scheduled, due]) {
       await ssm.createAccount({ name, virtualAccount: 'TEST123' })
       await ssm.expectAccount(name, 'Active')
@@ -39,7 +42,7 @@ export default ssmScenario(
     await licensing.synchronize(account)
     const before = await licensing.expectSynchronized(account, { within: ssm.timeouts.page })
 
-    story.stage('fault')
+    t.stage('fault')
     await using late = await cluster.inject(centralBehaviour(slow))
     const later = new Date(Date.now() + dueInMs)
     await licensing.schedule(scheduled, 30, later)
@@ -58,7 +61,7 @@ export default ssmScenario(
       throw new Error(
         `HA stopped too late: the schedule was due after ${dueInMs / 1000} s, so the first server may have started it`,
       )
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
     // Watch for longer than Central takes to answer. The server that asked is gone, so the answer must have no effect.
     await licensing.expectSynchronization(
@@ -81,10 +84,10 @@ export default ssmScenario(
     await licensing.expectSynchronization(account, { alert: 'Synchronization In Progress' })
     await licensing.expectSynchronized(account, { after: before, within: ssm.timeouts.service, rows: ['SSM-18'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await late.heal()
     await failover.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin })
     // The rejoining server had this account, which was deleted while it was down.
     await ssm.expectAccount(due, 'not listed')

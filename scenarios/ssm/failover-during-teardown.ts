@@ -1,6 +1,6 @@
 // The active server is torn down first, against the documented order, and the standby takes over. That server then
 // loses power in the middle of its own teardown.
-import type { ClusterNode } from 'haywire'
+import { scenario, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   cardTaken,
@@ -8,39 +8,38 @@ import {
   deploy,
   generateKeys,
   hostLate,
-  reinstallSecond,
   masterAlone,
   normalPage,
   notEnabled,
-  ssmScenario,
+  reinstallSecond,
 } from 'haywire/ssm'
 
 // Cisco's document tears down the standby first, with no faults. We expect the same outcome here: one server serves,
 // each keeps its data, and an interrupted teardown can be repeated.
-export default ssmScenario(
-  'ssm/failover-during-teardown',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Failover and power loss during teardowns: no data loss, no server left half in a cluster',
-    destroys: 'for a while',
-    covers: [],
+    needs: ['accounts', 'reinstall', 'power'],
+    disruption: 'procedure',
     checks: ['console-as-documented', 'gui-as-documented', 'accounts-as-documented', 'every-fault-proven-and-healed'],
     limits: { hostLateMs: hostLate },
-    limit: '6min',
-    long: true,
-    needs: ['accounts', 'reinstall', 'power'],
     expectedLines: cardTaken,
+    timeout: '6min',
+    destroys: 'for a while',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const [before, between] = [`KNOWN TO BOTH ${ssm.unique}`, `KNOWN TO ONE ${ssm.unique}`]
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.createAccount({ name: before, virtualAccount: 'TEST123' })
     await ssm.expectAccount(before, 'Active')
 
-    story.stage('observe')
+    t.stage('observe')
     await Promise.all([ssm.tearDown(first, []), ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })])
     await ssm.expectVipServedBy(second, { for: '10s' })
     await ssm.expectStatus(second, masterAlone(first), { within: ssm.timeouts.handover })
@@ -52,15 +51,15 @@ export default ssmScenario(
     await ssm.expectAccount(between, 'Active')
     await ssm.expectAccount(between, 'not listed', { on: first })
 
-    story.stage('fault')
+    t.stage('fault')
     const loss = await ssm.tearDownCutOff(second, async () => {
       // Pacemaker has started to stop its resources, so most of the teardown is still to come.
       await ssm.expectVipUnserved('gui-as-documented', { within: ssm.timeouts.handover })
       return cluster.inject(powerOff(second), { atOnce: true })
     })
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.tearDown(second, [])
     await expectAlone(second)
     for (const account of [before, between]) await ssm.expectAccount(account, 'Active', { on: second })

@@ -1,38 +1,31 @@
 // Two failovers within a minute, the second by power loss, while one product keeps reporting and many others register:
 // nothing acknowledged is lost, and nothing is counted twice.
+import { scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { cardTaken, haStop, masterOf, ssmScenario, underLoad, unplannedOutage, writeOutage } from 'haywire/ssm'
+import { haStop, masterOf } from 'haywire/ssm'
 
 /** On top of the account workload. Enough to have registrations in flight at every moment of a failover. */
 const registrationsPerSecond = 4
 
-export default ssmScenario(
-  'ssm/failovers-while-products-report',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Planned and unplanned failover within a minute, as products report and register: each licence counted once',
-    covers: [],
+    needs: ['workload', 'recorder', 'surroundings', 'power'],
+    // The limit for a power loss applies to both failovers. Other scenarios test the stricter one for a switchover.
+    disruption: { failure: 'node-loss', checkSurvivors: false },
     checks: [
-      ...underLoad,
       'accounts-as-documented',
       'licensing-as-documented',
       'licences-add-up',
       'no-acknowledged-registration-lost',
-      'outage-shorter-than-bound',
-      'views-agree',
-      'no-automatic-failback',
-      'vip-announced-after-takeover',
-      'cluster-converges',
-      'no-write-refused-in-service',
     ],
-    // One limit for both failovers. Other scenarios apply the stricter limit for a planned one.
-    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
-    limit: '8min',
+    timeout: '8min',
     long: true,
-    needs: ['workload', 'recorder', 'surroundings', 'power'],
-    expectedLines: cardTaken,
   },
-  async ssm => {
-    const { cluster, story, licensing } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const { licensing } = ssm
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const [account, crowd] = [`REPORTING ${ssm.unique}`, `REGISTERING ${ssm.unique}`]
@@ -42,7 +35,7 @@ export default ssmScenario(
       licensing.product('cucm-pub-30'),
     ]
 
-    story.stage('steady')
+    t.stage('steady')
     for (const name of [account, crowd]) {
       await ssm.createAccount({ name, virtualAccount: 'Default' })
       await ssm.expectAccount(name, 'Active')
@@ -69,14 +62,14 @@ export default ssmScenario(
     await ssm.expectVipServedBy(first, { for: '3s' })
     await licensing.expectRegistering(registering, { within: ssm.timeouts.writing })
 
-    story.stage('fault')
+    t.stage('fault')
     // This registration may land before or during the outage. The background registrations cover all of it.
     const began = performance.now()
     const [failover] = await Promise.all([
       cluster.inject(haStop(first), { atOnce: true }),
       licensing.register(late, token),
     ])
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
     await licensing.expectEndpoint(second, { within: '5s' })
     await licensing.expectProduct(late, { status: 'REGISTERED' })
@@ -90,21 +83,21 @@ export default ssmScenario(
     await licensing.expectAddingUp(account, [reporting, late], { on: [second], within: ssm.timeouts.page })
     await licensing.expectRegistering(registering, { within: ssm.timeouts.writing })
 
-    story.stage('heal')
+    t.stage('heal')
     await failover.heal()
     await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin })
     await ssm.expectHealthy(second)
-    story.stage('fault')
+    t.stage('fault')
     if (performance.now() - began > 60_000)
       throw new Error('the host or the cluster was too slow to start the second failover within a minute of the first')
     const fallback = await cluster.inject(powerOff(second))
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipServedBy(first, { within: ssm.timeouts.takeover })
     await licensing.expectEndpoint(first, { within: '5s' })
     await licensing.expectReports(reporting, { within: ssm.timeouts.service })
-    story.stage('heal')
+    t.stage('heal')
     await fallback.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.rejoin })
     // A report carries the current usage, not the usage at registration.
     const [[licence, count] = ['', 0]] = Object.entries(reporting.licences)

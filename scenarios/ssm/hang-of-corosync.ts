@@ -1,11 +1,20 @@
 // Corosync hangs on the active server: the process exists but forwards no messages.
+import { scenario } from 'haywire'
 import { pauseProcess } from 'haywire/faults'
-import { componentFailure, unplannedOutage } from 'haywire/ssm'
+import { failComponent } from 'haywire/ssm'
 
-export default componentFailure('ssm/hang-of-corosync', {
-  title: 'Corosync hangs on the active server: one server serves, the cluster re-forms when Corosync resumes',
-  fault: active => pauseProcess(active, 'corosync'),
-  lasts: '30s',
-  outage: unplannedOutage,
-  viewsMayDiffer: true,
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Corosync hangs on the active server: one server serves, the cluster re-forms when Corosync resumes',
+    needs: ['workload', 'recorder', 'root-shell'],
+    disruption: { failure: 'degraded' },
+    checks: ['no-sporadic-write-errors'],
+    without: ['consistent-status'],
+    timeout: '5min',
+    long: true,
+  },
+  async t => {
+    await failComponent(t.ssm, { fault: active => pauseProcess(active, 'corosync'), lasts: '30s' })
+  },
+)

@@ -1,19 +1,18 @@
 // The heartbeat network fails in each possible way: packets dropped, packets rejected, one-way partition, link down,
 // card removed. The servers see different errors, but clients must see no difference.
-import { message, nested, type NodeLike } from 'haywire'
+import { message, nested, scenario, type NodeLike } from 'haywire'
 import { everyPartition, linkDown } from 'haywire/faults'
-import { isolatedPage, hasRoot, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
+import { hasRoot, isolatedPage, masterAlone, masterOf, normalPage } from 'haywire/ssm'
 
-export default standbyScenario(
-  'ssm/heartbeat-partitions',
+export default scenario(
   {
+    system: 'ssm',
     title:
       'Heartbeat network partitioned in each way: the active server keeps serving, the standby catches up afterwards',
-    long: true,
-    checks: ['views-agree', 'no-write-refused-in-service'],
-    limit: '10min',
     needs: ['firewall'],
-    uses: ['workload', 'recorder', 'network-cards'],
+    uses: ['network-cards'],
+    disruption: { failure: 'partition', affects: 'standby' },
+    checks: ['no-automatic-failback'],
     expectedLines: [
       {
         program: 'postgres',
@@ -23,9 +22,12 @@ export default standbyScenario(
           'returns, that connection arrives over it, and the active server correctly refuses it',
       },
     ],
+    long: true,
   },
-  async (ssm, { active, standby }) => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const active = await ssm.active()
+    const standby = cluster.otherThan(active)
     const cuts = {
       ...everyPartition(cluster, ['heartbeat']),
       // Disabling a switch port also takes the link down.
@@ -35,14 +37,12 @@ export default standbyScenario(
     }
 
     for (const [how, cutOf] of Object.entries(cuts)) {
-      story.stage('steady')
+      t.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
       await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
       await ssm.expectHealthy(active)
 
-      story.stage('fault')
       const cut = await cluster.inject(cutOf(standby))
-      story.stage('observe')
       await ssm.expectPage(isolatedPage(active, standby), { within: ssm.timeouts.view })
       await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
       await ssm.expectAcknowledged(
@@ -56,9 +56,7 @@ export default standbyScenario(
         },
       )
 
-      story.stage('heal')
       await cut.heal()
-      story.stage('settle')
       await ssm.expectFollows(standby, active)
     }
   },

@@ -1,12 +1,24 @@
 // All Pacemaker daemons are killed on the active server, which leaves its resources running unmanaged.
+import { scenario } from 'haywire'
 import { killProcess } from 'haywire/faults'
-import { componentFailure, guardGivesUp, pacemakerDaemons, unplannedOutage } from 'haywire/ssm'
+import { failComponent, guardGivesUp, pacemakerDaemons } from 'haywire/ssm'
 
-export default componentFailure('ssm/kill-of-pacemaker', {
-  title: 'Pacemaker killed on the active server: one server serves again, no data loss',
-  fault: active => killProcess(active, ...pacemakerDaemons),
-  lasts: '20s',
-  outage: unplannedOutage,
-  expectedLines: guardGivesUp,
-  selfHeals: true,
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Pacemaker killed on the active server: one server serves again, no data loss',
+    needs: ['workload', 'recorder', 'root-shell'],
+    disruption: { failure: 'degraded' },
+    checks: ['no-sporadic-write-errors'],
+    expectedLines: guardGivesUp,
+    timeout: '5min',
+    long: true,
+  },
+  async t => {
+    await failComponent(t.ssm, {
+      fault: active => killProcess(active, ...pacemakerDaemons),
+      lasts: '20s',
+      selfHeals: true,
+    })
+  },
+)

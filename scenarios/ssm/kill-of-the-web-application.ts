@@ -1,12 +1,25 @@
 // The web application is killed on the active server, and the cluster restarts it.
+import { scenario } from 'haywire'
 import { killProcess } from 'haywire/faults'
-import { componentFailure, webLoss } from 'haywire/ssm'
+import { failComponent, webLoss } from 'haywire/ssm'
 
-export default componentFailure('ssm/kill-of-the-web-application', {
-  title: 'Web application killed on the active server: it serves again within the limit',
-  fault: active => killProcess(active, 'ssm-web'),
-  lasts: '20s',
-  outage: webLoss,
-  selfHeals: true,
-  forgets: true,
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Web application killed on the active server: it serves again within the limit',
+    needs: ['workload', 'recorder', 'root-shell'],
+    disruption: { failure: 'degraded' },
+    checks: ['no-sporadic-write-errors'],
+    limits: { outageMs: webLoss },
+    timeout: '8min',
+    long: true,
+  },
+  async t => {
+    await failComponent(t.ssm, {
+      fault: active => killProcess(active, 'ssm-web'),
+      lasts: '20s',
+      selfHeals: true,
+      forgets: true,
+    })
+  },
+)

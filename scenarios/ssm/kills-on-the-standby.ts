@@ -1,36 +1,38 @@
 // Each part of the standby's cluster software is killed in turn: reads continue, and the cluster recovers by itself.
-import { message, nested } from 'haywire'
+import { message, nested, scenario } from 'haywire'
 import { killProcess } from 'haywire/faults'
-import { guardGivesUp, masterOf, normalPage, pacemakerDaemons, standbyScenario } from 'haywire/ssm'
+import { guardGivesUp, masterOf, normalPage, pacemakerDaemons } from 'haywire/ssm'
 
 // Cisco does not document this case (SSM-55). A standby without its cluster software looks fine until it fails to take
 // over. We expect the software to restart automatically, as it does on the active server.
-export default standbyScenario(
-  'ssm/kills-on-the-standby',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Corosync, Pacemaker or the guard killed on the standby: no read outage, the standby recovers by itself',
-    long: true,
-    checks: ['no-write-fails'],
-    limit: '8min',
     needs: ['workload', 'recorder', 'root-shell'],
+    disruption: { failure: 'degraded', affects: 'standby' },
+    checks: ['no-write-fails'],
+    without: ['no-sporadic-write-errors', 'consistent-status'],
     expectedLines: guardGivesUp,
+    timeout: '8min',
+    long: true,
   },
-  async (ssm, { active, standby }) => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const active = await ssm.active()
+    const standby = cluster.otherThan(active)
 
     for (const [what, processes] of Object.entries({
       corosync: ['corosync'],
       pacemaker: pacemakerDaemons,
       [message('step.guard', 'the guard')]: ['ssm-guard'],
     })) {
-      story.stage('steady')
+      t.stage('steady')
       await ssm.expectStatus(active, masterOf(standby))
       await ssm.expectPage(normalPage(cluster, active), { within: ssm.timeouts.view })
       await ssm.expectVipServedBy(active, { for: '3s' })
 
-      story.stage('fault')
       await using loss = await cluster.inject(killProcess(standby, ...processes))
-      story.stage('observe')
       await ssm.expectAcknowledged(
         message(
           'step.accounts-acknowledged-without-process-of-standby',
@@ -45,9 +47,7 @@ export default standbyScenario(
       await ssm.expectVipServedBy(active, { for: '5s' })
       await ssm.expectSteady({ within: ssm.timeouts.rejoin })
 
-      story.stage('heal')
       await loss.heal()
-      story.stage('settle')
       await ssm.expectFollows(standby, active)
       await ssm.expectNoGui(standby)
     }

@@ -1,47 +1,33 @@
 // A server without a standby loses its web application, then its database: it cannot fail over, so it must restart
 // them.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { killProcess } from 'haywire/faults'
-import {
-  databaseKilled,
-  databaseLoss,
-  haStop,
-  masterAlone,
-  masterOf,
-  ssmScenario,
-  underLoad,
-  writeOutage,
-} from 'haywire/ssm'
+import { databaseKilled, databaseLoss, haStop, masterAlone, masterOf } from 'haywire/ssm'
 
 // Cisco does not document this case (SSM-55). A cluster may fail over and avoid the failed server for a while. We
 // expect it not to do that to its only remaining server.
-export default ssmScenario(
-  'ssm/kills-while-alone',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Web application or database killed while the standby is down: service returns within the limit',
-    long: true,
-    covers: [],
-    checks: [
-      ...underLoad,
-      'outage-shorter-than-bound',
-      'no-automatic-failback',
-      'cluster-converges',
-      'no-write-refused-in-service',
-    ],
-    limits: { outageMs: databaseLoss, writeStallMs: writeOutage },
-    limit: '6min',
     needs: ['workload', 'recorder', 'root-shell'],
+    disruption: { failure: 'degraded', affects: 'several' },
+    checks: ['no-sporadic-write-errors'],
+    without: ['consistent-status'],
+    limits: { outageMs: databaseLoss },
     expectedLines: databaseKilled,
+    timeout: '6min',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster, story } = t
     const active = await ssm.active()
     const standby = cluster.otherThan(active)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(active, masterOf(standby))
     await ssm.expectVipServedBy(active, { for: '3s' })
-    story.stage('fault')
+    t.stage('fault')
     await using stopped = await cluster.inject(haStop(standby))
     await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.handover })
     await ssm.expectAcknowledged(
@@ -76,20 +62,20 @@ export default ssmScenario(
       },
     ]
     for (const { process, left, acknowledged } of kills) {
-      story.stage('fault')
+      t.stage('fault')
       await using loss = await cluster.inject(killProcess(active, process))
-      story.stage('observe')
+      t.stage('observe')
       // Longer than the monitor's interval. Until the monitor runs, requests may still succeed.
       await story.step(left, () => loss.hold('8s', story.signal))
       await ssm.expectVipServedBy(active, { within: ssm.timeouts.takeover })
       await ssm.expectAcknowledged(acknowledged, { within: ssm.timeouts.service })
-      story.stage('heal')
+      t.stage('heal')
       await loss.heal()
     }
 
-    story.stage('heal')
+    t.stage('heal')
     await stopped.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectFollows(standby, active)
     await ssm.expectNoGui(standby)
   },

@@ -1,34 +1,37 @@
 // Local accounts, product instances, licence counts and synchronization times are read before a failover, after it and
 // after the failback. On a real cluster it changes none of them.
-import { convergence, failOverAndBack, hostLate, plannedOutage, ssmScenario } from 'haywire/ssm'
+import { scenario } from 'haywire'
+import { failOverAndBack, hostLate, plannedOutage } from 'haywire/ssm'
 
-export default ssmScenario(
-  'ssm/licence-sync',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Licence sync: accounts, product instances and licence usage survive failover and failback',
-    covers: ['SSM-46'],
+    needs: ['licences-in-use'],
+    uses: ['recorder'],
+    disruption: 'procedure',
     checks: [
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',
       'standby-serves-no-gui',
       'licences-survive',
-      'outage-shorter-than-bound',
+      'outage-within-limit',
       'every-fault-proven-and-healed',
     ],
-    limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
-    limit: '8min',
-    needs: ['licences-in-use'],
-    uses: ['recorder'],
+    limits: { outageMs: plannedOutage, hostLateMs: hostLate },
+    covers: ['SSM-46'],
+    timeout: '8min',
   },
-  async ssm => {
-    const { cluster, story, licensing } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const { licensing } = ssm
     const first = await ssm.active()
     // A twin starts without accounts.
     const product = cluster.target.surroundings?.products[0]
     const account = product && `COMPARED ${ssm.unique}`
 
-    story.stage('steady')
+    t.stage('steady')
     if (product && account) {
       await ssm.createAccount({ name: account, virtualAccount: 'Default' })
       await licensing.setHostCommonName(cluster.vip)

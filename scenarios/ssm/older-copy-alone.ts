@@ -1,51 +1,48 @@
 // The standby is lost, the active server continues and is then lost too, and only the standby returns. Its database
 // lacks the writes acknowledged in between.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { cardTaken, masterAlone, masterOf, ssmScenario, underLoad, writeOutage } from 'haywire/ssm'
+import { masterAlone, masterOf, writeOutage } from 'haywire/ssm'
 
 // Accounts must not vanish silently, so we expect the stale server not to serve until its peer returns or an operator
 // forces it.
-export default ssmScenario(
-  'ssm/older-copy-alone',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Only the server with stale data returns: it does not serve',
-    long: true,
-    covers: [],
-    checks: [...underLoad, 'nothing-stale-promoted', 'no-write-refused-in-service'],
-    limits: { writeStallMs: writeOutage },
-    limit: '6min',
     needs: ['power'],
-    uses: ['workload', 'recorder'],
-    expectedLines: cardTaken,
+    disruption: { failure: 'node-loss', affects: 'all' },
+    checks: ['nothing-stale-promoted'],
+    without: ['outage-within-limit', 'no-recovery-outage', 'cluster-converges', 'no-sporadic-read-errors'],
+    limits: { writeStallMs: writeOutage },
+    timeout: '6min',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     const newer = await ssm.active()
     const older = cluster.otherThan(newer)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(newer, masterOf(older))
     await ssm.expectVipServedBy(newer, { for: '3s' })
 
-    story.stage('fault')
     await using first = await cluster.inject(powerOff(older))
-    story.stage('observe')
     await ssm.expectStatus(newer, masterAlone(older), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-without-standby', 'accounts are acknowledged without the standby'),
       { within: ssm.timeouts.writing },
     )
-    story.stage('fault')
+    t.stage('fault')
     await using second = await cluster.inject(powerOff(newer))
-    story.stage('heal')
+    t.stage('heal')
     await first.heal()
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipUnserved('nothing-stale-promoted', { for: ssm.timeouts.alone })
 
-    story.stage('heal')
+    t.stage('heal')
     await second.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectVipServedBy(newer, { within: ssm.timeouts.rejoin })
     await ssm.expectFollows(older, newer)
   },

@@ -1,27 +1,27 @@
 // Maintenance of one server: HA is stopped and restarted on the standby while the active server keeps serving.
-import { message } from 'haywire'
-import { degradedPage, haStop, masterAlone, masterOf, standbyScenario, stopped } from 'haywire/ssm'
+import { message, scenario } from 'haywire'
+import { degradedPage, haStop, masterAlone, masterOf, stopped } from 'haywire/ssm'
 
-export default standbyScenario(
-  'ssm/planned-stop-of-the-standby',
+export default scenario(
   {
+    system: 'ssm',
     title: 'HA stopped and restarted on the standby: no read outage, writes pause but none fails',
+    disruption: { failure: 'graceful-stop', affects: 'standby' },
+    checks: ['no-write-fails', 'commands-return-when-done'],
+    without: ['no-sporadic-write-errors'],
+    timeout: '5min',
     long: true,
-    checks: ['no-write-fails', 'views-agree', 'commands-return-when-done'],
-    limit: '5min',
-    needs: [],
-    uses: ['workload', 'recorder'],
   },
-  async (ssm, { active, standby }) => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const active = await ssm.active()
+    const standby = cluster.otherThan(active)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(active, masterOf(standby))
     await ssm.expectVipServedBy(active, { for: '3s' })
 
-    story.stage('fault')
     await using stop = await cluster.inject(haStop(standby))
-    story.stage('observe')
     await ssm.expectStatus(standby, stopped)
     await ssm.expectPage(degradedPage(cluster, active), { within: ssm.timeouts.view })
     await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
@@ -30,9 +30,7 @@ export default standbyScenario(
       { within: ssm.timeouts.writing },
     )
 
-    story.stage('heal')
     await stop.heal()
-    story.stage('settle')
     await ssm.expectFollows(standby, active)
     await ssm.expectNoGui(standby)
   },

@@ -1,11 +1,18 @@
 // The new active server loses power after a planned switchover, so the original one must take over again.
+import { scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { cardTaken, haStop, inTurn, unplannedOutage } from 'haywire/ssm'
+import { failOverInTurn, haStop } from 'haywire/ssm'
 
-export default inTurn('ssm/power-loss-after-a-switchover', {
-  title: 'Power loss after a switchover: the original active server takes over again',
-  faults: [haStop, powerOff],
-  outage: unplannedOutage,
-  needs: ['power'],
-  expectedLines: cardTaken,
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Power loss after a switchover: the original active server takes over again',
+    needs: ['power'],
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    without: ['vip-announced-after-takeover'],
+    long: true,
+  },
+  async t => {
+    await failOverInTurn(t.ssm, { faults: [haStop, powerOff] })
+  },
+)

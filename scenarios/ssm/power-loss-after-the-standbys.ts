@@ -1,53 +1,34 @@
 // The standby loses power and returns, then the active server loses power. The first failure must not block the
 // takeover, and replication must be synchronous again, or the last commits are lost.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import {
-  cardTaken,
-  masterBesideDead,
-  masterOf,
-  query,
-  ssmScenario,
-  underLoad,
-  unplannedOutage,
-  writeOutage,
-} from 'haywire/ssm'
+import { masterBesideDead, masterOf, query } from 'haywire/ssm'
 
 /** Writes 200 MB of write-ahead log without changing any table. */
 const muchLog =
   "select count(pg_logical_emit_message(false, 'haywire', repeat('x', 1000000))) from generate_series(1, 200)"
 
-export default ssmScenario(
-  'ssm/power-loss-after-the-standbys',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Standby loses power, later the active server: the standby takes over, no data loss',
-    long: true,
-    covers: [],
-    checks: [
-      ...underLoad,
-      'outage-shorter-than-bound',
-      'views-agree',
-      'no-automatic-failback',
-      'cluster-converges',
-      'no-write-refused-in-service',
-    ],
-    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
-    limit: '8min',
     needs: ['power'],
-    uses: ['workload', 'recorder'],
-    expectedLines: cardTaken,
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    without: ['vip-announced-after-takeover'],
+    timeout: '8min',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster, story } = t
     const active = await ssm.active()
     const standby = cluster.otherThan(active)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(active, masterOf(standby))
 
-    story.stage('fault')
+    t.stage('fault')
     await using first = await cluster.inject(powerOff(standby))
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectStatus(active, masterBesideDead(active, standby), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
       message(
@@ -73,13 +54,13 @@ export default ssmScenario(
           },
         },
       )
-    story.stage('heal')
+    t.stage('heal')
     await first.heal()
     await ssm.expectFollows(standby, active)
 
-    story.stage('fault')
+    t.stage('fault')
     await using second = await cluster.inject(powerOff(active))
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipServedBy(standby, { within: ssm.timeouts.takeover })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-server-come-back', 'accounts are acknowledged by the rejoined server'),
@@ -87,9 +68,9 @@ export default ssmScenario(
         within: ssm.timeouts.service,
       },
     )
-    story.stage('heal')
+    t.stage('heal')
     await second.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectFollows(active, standby)
     await ssm.expectNoGui(active)
   },

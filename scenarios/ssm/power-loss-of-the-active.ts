@@ -1,50 +1,25 @@
 // The active server loses power: the standby takes over within the limit, and the lost server rejoins as standby.
-import { message } from 'haywire'
-import { nodeLossChecks } from 'haywire/checks'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import {
-  cardTaken,
-  degradedPage,
-  haStop,
-  masterBesideDead,
-  masterOf,
-  normalPage,
-  ssmScenario,
-  takesOver,
-  underLoad,
-  unplannedOutage,
-  writeOutage,
-} from 'haywire/ssm'
+import { degradedPage, haStop, masterBesideDead, masterOf, normalPage, takesOver } from 'haywire/ssm'
 
 // Cisco's document does not cover unplanned failures (SSM-55). We expect the same outcome as after a planned stop.
-export default ssmScenario(
-  'ssm/power-loss-of-the-active',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Active server loses power: the standby takes over, the old active rejoins and can take over again',
-    covers: ['SSM-55'],
-    checks: [
-      ...underLoad,
-      ...nodeLossChecks,
-      'outage-shorter-than-bound',
-      'views-agree',
-      'no-automatic-failback',
-      'vip-announced-after-takeover',
-      'cluster-converges',
-      'no-write-refused-in-service',
-      'accounts-as-documented',
-    ],
-    limits: { outageMs: unplannedOutage, writeStallMs: writeOutage },
-    limit: '8min',
     needs: ['power'],
-    uses: ['workload', 'recorder'],
-    expectedLines: cardTaken,
+    disruption: { failure: 'node-loss' },
+    checks: ['accounts-as-documented'],
+    covers: ['SSM-55'],
+    timeout: '8min',
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     const lost = await ssm.active()
     const survivor = cluster.otherThan(lost)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(lost, masterOf(survivor))
     await ssm.expectPage(normalPage(cluster, lost))
     // The workload only creates accounts, and not through the GUI. Also test that the latest GUI changes survive
@@ -57,9 +32,7 @@ export default ssmScenario(
     }
     const events = await ssm.events()
 
-    story.stage('fault')
     await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
     await ssm.expectVipServedBy(survivor, { within: ssm.timeouts.takeover, rows: ['SSM-55'] })
     await ssm.expectAcknowledged(
       message('step.accounts-acknowledged-by-survivor-alone', 'accounts are acknowledged by the surviving server'),
@@ -76,9 +49,7 @@ export default ssmScenario(
     await ssm.expectPage(degradedPage(cluster, survivor), { within: ssm.timeouts.view, rows: ['SSM-55'] })
     await ssm.expectStatus(survivor, masterBesideDead(survivor, lost), { within: ssm.timeouts.page, rows: ['SSM-55'] })
 
-    story.stage('heal')
     await loss.heal()
-    story.stage('settle')
     await ssm.expectFollows(lost, survivor, { rows: ['SSM-55'] })
     await ssm.expectNoGui(lost, { rows: ['SSM-55'] })
 

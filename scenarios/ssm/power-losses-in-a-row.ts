@@ -1,11 +1,18 @@
 // Each server in turn loses power while it is active.
+import { scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { cardTaken, inTurn, unplannedOutage } from 'haywire/ssm'
+import { failOverInTurn } from 'haywire/ssm'
 
-export default inTurn('ssm/power-losses-in-a-row', {
-  title: 'Each server loses power in turn while active: the standby takes over each time',
-  faults: [powerOff, powerOff],
-  outage: unplannedOutage,
-  needs: ['power'],
-  expectedLines: cardTaken,
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Each server loses power in turn while active: the standby takes over each time',
+    needs: ['power'],
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    without: ['vip-announced-after-takeover'],
+    long: true,
+  },
+  async t => {
+    await failOverInTurn(t.ssm, { faults: [powerOff, powerOff] })
+  },
+)

@@ -1,15 +1,14 @@
 // Cisco's second demonstration: two products register through the VIP before the failover and two after it. Instances,
 // licences and last contacts are unchanged after the fallback. With the user's own product, the certificate stays as
 // it is, and that one product takes all the steps.
+import { scenario } from 'haywire'
 import { addIpv6Address } from 'haywire/faults'
 import {
-  convergence,
   failOverAndBack,
   hasRoot,
   hostLate,
   plannedOutage,
   productRegistration,
-  ssmScenario,
   usageOf,
   type Inventory,
   type Ssm,
@@ -42,10 +41,26 @@ const notice =
   /^Smart Software Licensing: The system is operating with an insufficient number of licenses\..* within \d+ days /
 const rows = { failover: ['SSM-43'], rejoin: ['SSM-44'], failback: ['SSM-45'] }
 
-export default ssmScenario(
-  'ssm/products',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Products register through the VIP before and after a failover: instances and licences survive the fallback',
+    needs: ['local-account', 'product-instance'],
+    uses: ['surroundings', 'root-shell', 'recorder'],
+    disruption: 'procedure',
+    checks: [
+      'cluster-converges',
+      'console-as-documented',
+      'gui-as-documented',
+      'standby-serves-no-gui',
+      'accounts-as-documented',
+      'licensing-as-documented',
+      'licences-add-up',
+      'licences-survive',
+      'outage-within-limit',
+      'every-fault-proven-and-healed',
+    ],
+    limits: { outageMs: plannedOutage, hostLateMs: hostLate },
     covers: [
       'SSM-06',
       'SSM-33',
@@ -63,25 +78,10 @@ export default ssmScenario(
       'SSM-45',
       'SSM-46',
     ],
-    checks: [
-      'cluster-converges',
-      'console-as-documented',
-      'gui-as-documented',
-      'standby-serves-no-gui',
-      'accounts-as-documented',
-      'licensing-as-documented',
-      'licences-add-up',
-      'licences-survive',
-      'outage-shorter-than-bound',
-      'every-fault-proven-and-healed',
-    ],
-    limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
-    limit: '10min',
-    needs: ['local-account', 'product-instance'],
-    uses: ['surroundings', 'root-shell', 'recorder'],
   },
-  async ssm => {
-    const { cluster, story, licensing } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const { licensing } = ssm
     if (cluster.target.licensing) return withOwnProduct(ssm)
     const first = await ssm.active()
     const second = cluster.otherThan(first)
@@ -102,7 +102,7 @@ export default ssmScenario(
       { name: 'cucm-pub-30', productType: 'UCL', lastContact: stamp, alerts: '' },
     ]
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.createAccount({ name: account, virtualAccount: 'Default' })
     await ssm.expectAccount(account, 'Active')
     const token = await licensing.newToken(account, `products of ${ssm.unique}`)
@@ -140,9 +140,9 @@ export default ssmScenario(
     )
     if (hasRoot(cluster.target)) {
       // With both IPv4 and IPv6, one address no longer identifies the host, so an FQDN is required.
-      story.stage('fault')
+      t.stage('fault')
       await using two = await cluster.inject(addIpv6Address(first))
-      story.stage('observe')
+      t.stage('observe')
       await licensing.expectCommonNameRefused(cluster.vip, /must be a fully qualified domain name, not an IP address/, {
         rows: ['SSM-34'],
       })
@@ -151,12 +151,12 @@ export default ssmScenario(
         { hostCommonName: fqdn, certificateCommonName: cluster.vip, synchronizationAsked: true },
         { rows: ['SSM-34'] },
       )
-      story.stage('heal')
+      t.stage('heal')
       await two.heal()
       await licensing.setHostCommonName(cluster.vip)
     }
 
-    story.stage('steady')
+    t.stage('steady')
     // The certificate is valid for that host name only, even if another name reaches the same server.
     await licensing.expectNotRegistered(
       annanr39,

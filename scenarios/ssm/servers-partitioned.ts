@@ -1,32 +1,32 @@
 // The servers are partitioned from each other only: both still reach the gateway and all clients, so each could assume
 // that its peer died.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { isolatedPage, masterAlone, masterOf, normalPage, standbyScenario } from 'haywire/ssm'
+import { isolatedPage, masterAlone, masterOf, normalPage } from 'haywire/ssm'
 
 // Cisco does not document this case. Without a tiebreaker it is the classic cause of split brain, with two databases
 // that cannot be merged. We expect the active server to keep serving and the standby not to attempt a takeover.
-export default standbyScenario(
-  'ssm/servers-partitioned',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Servers partitioned from each other: no split brain, no failover, only a pause in writes',
-    long: true,
-    checks: ['views-agree', 'no-write-refused-in-service', 'survivors-answer'],
-    limit: '5min',
     needs: ['packet-filter'],
-    uses: ['workload', 'recorder'],
+    disruption: { failure: 'partition', affects: 'standby' },
+    checks: ['no-automatic-failback', 'survivors-answer'],
+    timeout: '5min',
+    long: true,
   },
-  async (ssm, { active, standby }) => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const active = await ssm.active()
+    const standby = cluster.otherThan(active)
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(active, masterOf(standby))
     await ssm.expectPage(normalPage(cluster, active))
     await ssm.expectVipServedBy(active, { for: '3s' })
 
-    story.stage('fault')
     await using cut = await cluster.inject(isolate(active, { peers: [standby] }))
-    story.stage('observe')
     await ssm.expectPage(isolatedPage(active, standby), { within: ssm.timeouts.view })
     await ssm.expectStatus(active, masterAlone(standby), { within: ssm.timeouts.page })
     await ssm.expectAcknowledged(
@@ -37,9 +37,7 @@ export default standbyScenario(
     await ssm.expectVipServedBy(active, { for: '20s' })
     await ssm.expectNoGui(standby)
 
-    story.stage('heal')
     await cut.heal()
-    story.stage('settle')
     await ssm.expectFollows(standby, active)
   },
 )

@@ -1,10 +1,18 @@
 // Each server in turn is shut down gracefully, as for hardware maintenance, and powered on again.
+import { scenario } from 'haywire'
 import { shutDown } from 'haywire/faults'
-import { inTurn, unplannedOutage } from 'haywire/ssm'
+import { failOverInTurn, unplannedOutage } from 'haywire/ssm'
 
-export default inTurn('ssm/shutdowns-in-a-row', {
-  title: 'Each server shut down in turn: its peer takes over, and it rejoins as standby after booting',
-  faults: [shutDown, shutDown],
-  outage: unplannedOutage,
-  needs: ['power', 'root-shell'],
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Each server shut down in turn: its peer takes over, and it rejoins as standby after booting',
+    needs: ['power', 'root-shell'],
+    disruption: { failure: 'graceful-stop' },
+    limits: { outageMs: unplannedOutage },
+    long: true,
+  },
+  async t => {
+    await failOverInTurn(t.ssm, { faults: [shutDown, shutDown] })
+  },
+)

@@ -1,12 +1,26 @@
 // The standby is isolated, and the active server continues and then dies. When the standby reconnects, it has no peer
 // to tell it that it is stale.
+import { scenario } from 'haywire'
 import { isolate, powerOff } from 'haywire/faults'
-import { staleStandby } from 'haywire/ssm'
+import { loseActiveWithStaleStandby, writeStall } from 'haywire/ssm'
 
-export default staleStandby('ssm/stale-standby-back-alone', {
-  title: 'Isolated standby reconnects after the active server died: the stale standby is not promoted',
-  long: true,
-  cutOff: standby => isolate(standby),
-  lose: active => powerOff(active),
-  backAlone: true,
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Isolated standby reconnects after the active server died: the stale standby is not promoted',
+    needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
+    disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
+    checks: ['nothing-stale-promoted'],
+    without: ['outage-within-limit', 'no-recovery-outage', 'no-sporadic-read-errors'],
+    limits: { writeStallMs: writeStall },
+    timeout: '8min',
+    long: true,
+  },
+  async t => {
+    await loseActiveWithStaleStandby(t.ssm, {
+      cutOff: standby => isolate(standby),
+      lose: active => powerOff(active),
+      backAlone: true,
+    })
+  },
+)

@@ -1,38 +1,30 @@
 // The switch of both servers fails, first for the public network and then for all networks. Neither server can serve,
 // so a failover would not help.
-import { listed, message, type Duration } from 'haywire'
+import { listed, message, scenario, type Duration } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { guardGivesUp, hasFirewall, masterOf, normalPage, ssmScenario, switchAway, underLoad } from 'haywire/ssm'
+import { hasFirewall, masterOf, normalPage, switchAway } from 'haywire/ssm'
 
 // Cisco does not document this case. We expect the service to return with the network: neither server stays marked as
 // failed, and there is no failover while the heartbeat works. Only outbound packets are dropped, which stops all
 // traffic and lets each server prove its own fault. If switch ports are disabled instead, both directions are lost.
-export default ssmScenario(
-  'ssm/switch-outage',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Switch outage on the public network, then on all networks: service returns as soon as the network does',
-    long: true,
-    covers: [],
-    checks: [
-      ...underLoad,
-      'outage-shorter-than-bound',
-      'views-agree',
-      'no-automatic-failback',
-      'cluster-converges',
-      'no-write-refused-in-service',
-    ],
-    limits: { outageMs: switchAway, writeStallMs: switchAway },
-    limit: '6min',
     needs: ['firewall'],
-    uses: ['workload', 'recorder', 'sql'],
-    expectedLines: guardGivesUp,
+    uses: ['sql'],
+    disruption: { failure: 'partition', affects: 'all' },
+    checks: ['consistent-status', 'no-automatic-failback'],
+    limits: { outageMs: switchAway, writeStallMs: switchAway },
+    timeout: '6min',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster, story } = t
     const active = await ssm.active()
     const standby = cluster.otherThan(active)
     const bothLose = async (from: string[], lasts: Duration, meanwhile?: () => Promise<void>): Promise<void> => {
-      story.stage('fault')
+      t.stage('fault')
       const direction = hasFirewall(cluster.target) ? 'out' : 'both'
       const cuts = await Promise.all(cluster.nodes.map(node => cluster.inject(isolate(node, { from, direction }))))
       await story.step(
@@ -47,12 +39,12 @@ export default ssmScenario(
         () => Promise.all(cuts.map(cut => cut.hold(lasts, story.signal))),
       )
       await meanwhile?.()
-      story.stage('heal')
+      t.stage('heal')
       await Promise.all(cuts.map(cut => cut.heal()))
-      story.stage('settle')
+      t.stage('settle')
     }
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.expectStatus(active, masterOf(standby))
     await ssm.expectPage(normalPage(cluster, active))
     await ssm.expectVipServedBy(active, { for: '3s' })

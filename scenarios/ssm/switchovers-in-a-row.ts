@@ -1,9 +1,15 @@
 // HA is repeatedly stopped and started on the current active server, so the service moves back and forth.
-import { haStop, inTurn, plannedOutage } from 'haywire/ssm'
+import { scenario } from 'haywire'
+import { failOverInTurn, haStop } from 'haywire/ssm'
 
-export default inTurn('ssm/switchovers-in-a-row', {
-  title: 'Three switchovers in a row: each within the usual limit, no data loss',
-  faults: [haStop, haStop, haStop],
-  outage: plannedOutage,
-  needs: [],
-})
+export default scenario(
+  {
+    system: 'ssm',
+    title: 'Three switchovers in a row: each within the usual limit, no data loss',
+    disruption: { failure: 'graceful-stop' },
+    long: true,
+  },
+  async t => {
+    await failOverInTurn(t.ssm, { faults: [haStop, haStop, haStop] })
+  },
+)

@@ -1,40 +1,37 @@
 // An account synchronizes with Cisco Software Central manually and on schedule, on either server. If Central refuses or
 // is down, no success is reported and the rest of the service keeps working. With the user's own account,
 // only the manual synchronizations run: Haywire changes no schedule and cannot make Cisco fail.
+import { scenario } from 'haywire'
 import {
   centralBehaviour,
-  convergence,
   failOverAndBack,
   haStop,
   hostLate,
   masterOf,
   plannedOutage,
-  ssmScenario,
   type Ssm,
   type Synchronized,
 } from 'haywire/ssm'
 
 const failed = 'Synchronization Failed'
 
-export default ssmScenario(
-  'ssm/synchronization',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Synchronization with Cisco Software Central: works before and after a failover, no false success',
-    covers: ['SSM-07', 'SSM-18', 'SSM-32'],
+    needs: ['local-account', 'cisco-login'],
+    uses: ['surroundings'],
+    disruption: 'procedure',
     checks: [
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',
       'accounts-as-documented',
       'licensing-as-documented',
-      'outage-shorter-than-bound',
+      'outage-within-limit',
       'every-fault-proven-and-healed',
     ],
-    limits: { outageMs: plannedOutage, convergenceMs: convergence, hostLateMs: hostLate },
-    limit: '8min',
-    long: true,
-    needs: ['local-account', 'cisco-login'],
-    uses: ['surroundings'],
+    limits: { outageMs: plannedOutage, hostLateMs: hostLate },
     changes: [
       {
         fact: '^synchronization-page: ',
@@ -42,15 +39,19 @@ export default ssmScenario(
         why: 'the scenario synchronizes an account',
       },
     ],
+    covers: ['SSM-07', 'SSM-18', 'SSM-32'],
+    timeout: '8min',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story, licensing } = ssm
+  async t => {
+    const { ssm, cluster } = t
+    const { licensing } = ssm
     if (cluster.target.licensing) return withOwnAccount(ssm)
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const account = `SYNCHRONIZED ${ssm.unique}`
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.createAccount({ name: account, virtualAccount: 'TEST123' })
     await ssm.expectAccount(account, 'Active')
     await licensing.expectSynchronization(account, { last: '--', due: '--', alert: '' }, { rows: ['SSM-07'] })
@@ -67,10 +68,10 @@ export default ssmScenario(
     await licensing.expectSynchronized(account, { after: byHand, once: true })
 
     // The takeover must work while Cisco Software Central is down.
-    story.stage('fault')
+    t.stage('fault')
     await using away = await cluster.inject(centralBehaviour({ is: 'away' }))
     const failover = await cluster.inject(haStop(first))
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipServedBy(second, { within: ssm.timeouts.handover })
     await licensing.expectSchedule(account, 30, next, { within: ssm.timeouts.page })
     await licensing.expectSynchronization(
@@ -79,7 +80,7 @@ export default ssmScenario(
       { within: ssm.timeouts.page, rows: ['SSM-18'] },
     )
     await expectNothingClaimed(onSchedule)
-    story.stage('heal')
+    t.stage('heal')
     await away.heal()
     await licensing.synchronize(account)
     const afterwards = await licensing.expectSynchronized(account, {
@@ -88,12 +89,12 @@ export default ssmScenario(
       rows: ['SSM-18'],
     })
 
-    story.stage('fault')
+    t.stage('fault')
     await using refusal = await cluster.inject(centralBehaviour({ is: 'refuse' }))
-    story.stage('observe')
+    t.stage('observe')
     await expectNothingClaimed(afterwards)
     await ssm.expectVipServedBy(second, {})
-    story.stage('heal')
+    t.stage('heal')
     await refusal.heal()
     await licensing.synchronize(account)
     const again = await licensing.expectSynchronized(account, { after: afterwards, within: ssm.timeouts.page })
@@ -102,20 +103,20 @@ export default ssmScenario(
     await licensing.schedule(account, 7, sooner)
     const last = await licensing.expectSynchronized(account, { after: again, within: ssm.timeouts.page })
 
-    story.stage('heal')
+    t.stage('heal')
     await failover.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectStatus(second, masterOf(first), { within: ssm.timeouts.rejoin })
     await ssm.expectHealthy(second)
-    story.stage('fault')
+    t.stage('fault')
     await using fallback = await cluster.inject(haStop(second))
-    story.stage('observe')
+    t.stage('observe')
     await ssm.expectVipServedBy(first, { within: ssm.timeouts.handover })
     await licensing.expectSchedule(account, 7, sooner, { within: ssm.timeouts.page })
     await licensing.expectSynchronized(account, { after: again, once: true })
-    story.stage('heal')
+    t.stage('heal')
     await fallback.heal()
-    story.stage('settle')
+    t.stage('settle')
     await ssm.expectStatus(first, masterOf(second), { within: ssm.timeouts.rejoin })
     await licensing.expectSynchronization(
       account,

@@ -1,6 +1,6 @@
 // Tears down a cluster as Cisco documents it, the second server first. Each server keeps its data and serves on its own
 // address.
-import type { ClusterNode } from 'haywire'
+import { scenario, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   degradedPage,
@@ -10,7 +10,6 @@ import {
   normalPage,
   notEnabled,
   slaveOf,
-  ssmScenario,
   type Synchronized,
 } from 'haywire/ssm'
 
@@ -28,32 +27,32 @@ const tilesWithoutHa = [
   'Users',
 ]
 
-export default ssmScenario(
-  'ssm/teardown',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Teardown: each server becomes stand-alone and keeps its accounts, its peer is unaffected',
-    destroys: 'for good',
-    covers: ['SSM-47', 'SSM-48', 'SSM-49', 'SSM-50', 'SSM-51', 'SSM-53', 'SSM-54', 'SSM-56'],
+    uses: ['accounts', 'surroundings', 'power'],
+    disruption: 'procedure',
     checks: ['console-as-documented', 'gui-as-documented', 'accounts-as-documented', 'licensing-as-documented'],
     limits: { hostLateMs: hostLate },
-    limit: '9min',
-    needs: [],
-    uses: ['accounts', 'surroundings', 'power'],
+    covers: ['SSM-47', 'SSM-48', 'SSM-49', 'SSM-50', 'SSM-51', 'SSM-53', 'SSM-54', 'SSM-56'],
+    timeout: '9min',
+    destroys: 'for good',
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     const first = await ssm.active()
     const second = cluster.otherThan(first)
     const [before, between] = [`BEFORE ${ssm.unique}`, `BETWEEN ${ssm.unique}`]
 
-    story.stage('steady')
+    t.stage('steady')
     await ssm.createAccount({ name: before, virtualAccount: 'TEST123' })
     await ssm.expectAccount(before, 'Active')
     if (cluster.target.surroundings) await ssm.licensing.deregister(ssm.licensing.product(product))
     const synchronized = cluster.target.surroundings ? await synchronizedOnce() : undefined
     const [own] = cluster.target.licensing ? await ssm.licensing.inventory.read() : []
 
-    story.stage('observe')
+    t.stage('observe')
     for (const answer of ['no', 'YES', '']) await ssm.expectNoTeardown(second, answer, ['SSM-48'])
     await ssm.expectStatus(second, slaveOf(first), { rows: ['SSM-48'] })
     await ssm.expectStatus(first, masterOf(second), { rows: ['SSM-48'] })
@@ -150,11 +149,11 @@ export default ssmScenario(
 
     /** A server stays stand-alone after a reboot. */
     async function expectAloneAfterABoot(node: ClusterNode): Promise<void> {
-      story.stage('fault')
+      t.stage('fault')
       await using loss = await cluster.inject(powerOff(node))
-      story.stage('heal')
+      t.stage('heal')
       await loss.heal()
-      story.stage('settle')
+      t.stage('settle')
       await ssm.expectAccount(before, 'Active', { on: node, within: ssm.timeouts.service })
       await expectAlone(node, ['SSM-49'])
     }

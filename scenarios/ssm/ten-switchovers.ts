@@ -1,31 +1,27 @@
 // Ten switchovers back and forth reveal leaks that a single one hides.
-import { repeatFailure } from 'haywire'
-import { haStop, plannedOutage, ssmScenario, underLoad, writeStall } from 'haywire/ssm'
+import { repeatFailure, scenario } from 'haywire'
+import { haStop, writeStall } from 'haywire/ssm'
 
-export default ssmScenario(
-  'ssm/ten-switchovers',
+export default scenario(
   {
+    system: 'ssm',
     title: 'Ten switchovers: the last is as fast as the first, no leak of disk space, memory or processes',
-    long: true,
-    covers: [],
-    checks: [...underLoad, 'outage-shorter-than-bound', 'last-failover-is-like-the-first', 'cluster-converges'],
-    limits: { outageMs: plannedOutage, writeStallMs: writeStall },
-    limit: '15min',
     needs: ['root-shell'],
-    uses: ['workload', 'recorder'],
+    disruption: { failure: 'graceful-stop' },
+    checks: ['no-failover-degradation'],
+    without: ['no-automatic-failback', 'no-sporadic-write-errors', 'consistent-status'],
+    limits: { writeStallMs: writeStall },
+    timeout: '15min',
+    long: true,
   },
-  async ssm => {
-    const { cluster, story } = ssm
+  async t => {
+    const { ssm, cluster } = t
     let active = await ssm.active()
     await repeatFailure(10, ssm, async () => {
       const other = cluster.otherThan(active)
-      story.stage('fault')
       await using stop = await cluster.inject(haStop(active))
-      story.stage('observe')
       await ssm.expectVipServedBy(other, { within: ssm.timeouts.handover })
-      story.stage('heal')
       await stop.heal()
-      story.stage('settle')
       await ssm.expectHealthy(other)
       active = other
     })
