@@ -86,3 +86,4 @@ export {
 } from '../systems/zstack/expectations/zsha.ts'
 export { failComponent } from '../systems/zstack/steps/fail-component.ts'
 export { isolateHost } from '../systems/zstack/steps/isolate-host.ts'
+export { steadyServiceChecks } from '../systems/zstack/scenario.ts'

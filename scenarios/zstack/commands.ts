@@ -1,6 +1,6 @@
 // Tests what zsha prints and what it refuses on a healthy cluster, and that the nodes are set up as the manual says.
 // Injects no faults and changes nothing.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   currentConfiguration,
   diskGrowth,
@@ -15,7 +15,6 @@ import {
   parseUninstall,
   parseVersion,
   parseWritten,
-  plainScenario,
   plannedGap,
   shows,
   viewsAgree,
@@ -25,10 +24,25 @@ import {
 const subCommands =
   /install[^]*uninstall[^]*check-config[^]*config-sample[^]*export-config[^]*import-config[^]*migrate[^]*status[^]*status-conf[^]*stop[^]*start[^]*-h[^]*-v/
 
-export default plainScenario(
-  'zstack/commands',
+export default scenario(
   {
+    system: 'zstack',
     title: 'zsha commands on a healthy cluster: output as documented, unsafe input refused, nothing changed',
+    needs: ['workload'],
+    uses: ['recorder'],
+    disruption: 'procedure',
+    checks: [
+      'no-split-brain',
+      'no-maintenance-outage',
+      'no-data-loss',
+      'consistent-status',
+      'one-configuration',
+      'no-leaked-state',
+      'no-log-errors',
+      'console-as-documented',
+      'gui-as-documented',
+    ],
+    limits: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
     covers: [
       'ZST-01',
       'ZST-08',
@@ -56,29 +70,15 @@ export default plainScenario(
       'ZST-82',
       'ZST-87',
     ],
-    checks: [
-      'one-management-vm-at-a-time',
-      'planned-work-interrupts-nobody',
-      'no-acknowledged-zone-lost',
-      'views-agree',
-      'one-configuration',
-      'nothing-left-behind',
-      'logs-tell-no-bad-news',
-      'console-as-documented',
-      'gui-as-documented',
-    ],
-    limits: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
-    limit: '8min',
-    needs: ['workload'],
-    uses: ['recorder'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story } = zstack
+  async t => {
+    const { zstack, cluster, story } = t
     const primary = await zstack.primary()
     const [node] = zstack.othersThan(primary)
     const present = await currentConfiguration(zstack, node)
 
-    story.stage('steady')
+    t.stage('steady')
     await expectSaid(zstack, node, 'zsha -v', { parse: parseVersion, promised: { version: /^\d/ }, rows: ['ZST-32'] })
     await expectSaid(zstack, node, 'zsha -h', {
       parse: said => ({ help: said, resetsPassword: said.includes('reset-MNVM-password') }),
@@ -159,7 +159,7 @@ export default plainScenario(
         rows: ['ZST-28'],
       })
 
-    story.stage('observe')
+    t.stage('observe')
     const tooSmall = { 'three CPUs': { ...present, CPU: 3 }, 'seven GB': { ...present, MemorySizeInGB: 7 } }
     const refused = (command: string, files: Record<string, ClusterConfiguration>, rows: string[]) =>
       expectRefused(zstack, node, command, { files, rows })

@@ -1,32 +1,31 @@
 // The management VM's node loses the data network. Only business VMs use that network, so nothing should change.
+import { scenario } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { dataNetwork, recoveryGap, zstackScenario } from 'haywire/zstack'
+import { dataNetwork } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/data-network-lost',
+export default scenario(
   {
+    system: 'zstack',
     title: "Data network lost on the management VM's node: no failover, no node reported lost",
-    covers: ['ZST-70'],
-    checks: ['one-start-for-each-fault', 'what-runs-answers'],
-    limits: { outageMs: recoveryGap },
-    limit: '6min',
     needs: ['firewall', 'data-network'],
+    disruption: { failure: 'partition', primary: 'stays' },
+    covers: ['ZST-70'],
+    timeout: '6min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(primary)
 
-    story.stage('fault')
     await using loss = await cluster.inject(isolate(primary, { from: [dataNetwork] }))
-    story.stage('observe')
     await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows: ['ZST-70'] })
     await zstack.expectHealthy(primary, { rows: ['ZST-70'] })
     await zstack.expectHostsConnected({ rows: ['ZST-70'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
   },
 )

@@ -1,7 +1,19 @@
 // A host of business VMs is partitioned from all other machines.
-import { hostIsolation } from 'haywire/zstack'
+import { scenario } from 'haywire'
+import { isolateHost } from 'haywire/zstack'
 
-export default hostIsolation('zstack/isolation-of-a-host-of-vms', {
-  title: 'Host of business VMs isolated: it stops its VMs before its NeverStop VM restarts on another host',
-  covers: ['ZST-76'],
-})
+export default scenario(
+  {
+    system: 'zstack',
+    title: 'Host of business VMs isolated: it stops its VMs before its NeverStop VM restarts on another host',
+    needs: ['firewall', 'business-vms'],
+    disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
+    checks: ['business-vms-by-their-level'],
+    without: ['no-needless-restarts', 'service-responds'],
+    covers: ['ZST-76'],
+    timeout: '8min',
+  },
+  async t => {
+    await isolateHost(t.zstack, { rows: ['ZST-76'] })
+  },
+)

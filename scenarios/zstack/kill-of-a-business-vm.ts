@@ -1,41 +1,35 @@
 // Business VMs die on a healthy host. The platform must notice, and handle each VM according to its HA level.
+import { scenario } from 'haywire'
 import { killProcessWith } from 'haywire/faults'
-import {
-  byHand,
-  expectLevelTaken,
-  expectProcess,
-  expectVm,
-  startVmByHand,
-  vmsOn,
-  withDashes,
-  zstackScenario,
-} from 'haywire/zstack'
+import { byHand, expectLevelTaken, expectProcess, expectVm, startVmByHand, vmsOn, withDashes } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/kill-of-a-business-vm',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Business VMs killed: the NeverStop VM restarts, the VM with HA level None stays stopped',
-    checks: ['business-vms-by-their-level'],
-    limit: '8min',
     needs: ['root-shell', 'business-vms'],
+    disruption: { failure: 'degraded', affects: 'standby', primary: 'may-move' },
+    checks: ['business-vms-by-their-level'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [host] = zstack.othersThan(primary)
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(primary)
     const { neverStop, none } = await vmsOn(zstack, host)
     await expectLevelTaken(zstack, none)
 
-    story.stage('fault')
+    t.stage('fault')
     await using hands = await cluster.inject(byHand(cluster))
     for (const { uuid } of [neverStop, none]) {
       await using killed = await cluster.inject(killProcessWith(host, withDashes(uuid), 'qemu-system-x86_64|qemu-kvm'))
       await killed.heal()
     }
-    story.stage('observe')
+    t.stage('observe')
     await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })
     await expectProcess(zstack, neverStop)
     await expectVm(zstack, none, 'stays stopped', { for: timeouts.untouched })

@@ -1,41 +1,45 @@
 // A node without the management VM is shut down for maintenance. The VM stays, and the node returns to service.
+import { scenario } from 'haywire'
 import { shutDown } from 'haywire/faults'
-import { maintenance, zstackScenario } from 'haywire/zstack'
+import { maintenance, steadyServiceChecks } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/maintenance-of-another-node',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Node without the management VM shut down for maintenance: no outage, and the node rejoins',
-    covers: ['ZST-51', 'ZST-53'],
-    checks: ['planned-work-interrupts-nobody'],
-    limit: '8min',
     needs: ['power', 'root-shell'],
+    disruption: { failure: 'graceful-stop', affects: 'standby', primary: 'may-move' },
+    checks: ['no-maintenance-outage'],
+    without: steadyServiceChecks,
+    covers: ['ZST-51', 'ZST-53'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [maintained] = zstack.othersThan(primary)
     const services = zstack.othersThan(maintained).map(({ name }) => name)
 
-    story.stage('fault')
+    t.stage('fault')
     await using mode = await cluster.inject(maintenance(maintained))
     await zstack.expectHosts(
       { [maintained.name]: { state: 'Maintenance' } },
       { within: timeouts.shown, rows: ['ZST-51'] },
     )
     await using off = await cluster.inject(shutDown(maintained))
-    story.stage('observe')
+    t.stage('observe')
     await zstack.expectStatus(
       primary,
       { runsOn: [primary.name], services },
       { within: timeouts.hosts, rows: ['ZST-51'] },
     )
 
-    story.stage('heal')
+    t.stage('heal')
     await off.heal()
     await zstack.expectHealthy(primary, { by: maintained, within: timeouts.rejoined, rows: ['ZST-53'] })
     await mode.heal()
-    story.stage('settle')
+    t.stage('settle')
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-53'] })
   },
 )

@@ -1,27 +1,27 @@
 // The management VM's node loses the network that clients use. The VM must move to a node that they can reach.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { managementNetwork, zstackScenario } from 'haywire/zstack'
+import { managementNetwork } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/management-network-lost',
+export default scenario(
   {
+    system: 'zstack',
     title:
       "Management network lost on the management VM's node: the VM fails over, although no node has left the cluster",
-    checks: ['one-start-for-each-fault'],
-    limit: '8min',
     needs: ['firewall', 'storage-network'],
+    disruption: { failure: 'partition' },
+    without: ['demotion-before-takeover', 'service-responds'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const lost = await zstack.primary()
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(lost)
 
-    story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: [managementNetwork] }))
-    story.stage('observe')
     const primary = await zstack.expectMovedFrom(lost)
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-on-its-new-node', 'the VM accepts new zones on its new node'),
@@ -30,9 +30,7 @@ export default zstackScenario(
     await zstack.expectHealthy(primary, { by: lost, needs: ['packet-filter'] })
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts })
 
-    story.stage('heal')
     await loss.heal()
-    story.stage('settle')
     await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
     await zstack.expectHostsConnected({ within: timeouts.hosts })
   },

@@ -1,35 +1,34 @@
 // The platform cannot reach a healthy host that still has its storage. Its business VMs keep running, so no other host
 // may start them.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { expectPlatform, managementNetwork, vmsOn, zstackScenario } from 'haywire/zstack'
+import { expectPlatform, managementNetwork, vmsOn } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/management-network-of-a-host-lost',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Only the management network lost on a host: its business VMs keep running, and no other host starts them',
-    checks: ['business-vms-by-their-level'],
-    limit: '8min',
     needs: ['firewall', 'storage-network', 'business-vms'],
+    disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
+    checks: ['business-vms-by-their-level'],
+    without: ['no-needless-restarts', 'service-responds'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [lost] = zstack.othersThan(primary)
 
-    story.stage('steady')
+    t.stage('steady')
     const vms = Object.values(await vmsOn(zstack, lost))
 
-    story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: [managementNetwork] }))
-    story.stage('observe')
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts })
     // Wait long enough for the platform to start them elsewhere.
     await zstack.expectStaysOn(primary, { for: timeouts.untouched })
 
-    story.stage('heal')
     await loss.heal()
-    story.stage('settle')
     await zstack.expectHealthy(primary, { within: timeouts.rejoined })
     await zstack.expectHostsConnected({ within: timeouts.hosts })
     await expectPlatform(

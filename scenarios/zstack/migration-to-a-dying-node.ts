@@ -1,35 +1,38 @@
 // The destination node loses power during a live migration. The management VM must keep running on the source node.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { beginToMove, expectStays, zstackScenario } from 'haywire/zstack'
+import { beginToMove, expectStays, steadyServiceChecks } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/migration-to-a-dying-node',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Power loss on the destination during a live migration: the management VM stays and keeps serving',
-    covers: ['ZST-40'],
-    checks: ['planned-work-interrupts-nobody'],
-    limit: '6min',
     needs: ['power'],
+    disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
+    checks: ['no-maintenance-outage'],
+    without: steadyServiceChecks,
+    covers: ['ZST-40'],
+    timeout: '6min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [, dying] = zstack.othersThan(primary)
 
-    story.stage('fault')
+    t.stage('fault')
     const moving = await beginToMove(zstack, primary, dying)
     await using loss = await cluster.inject(powerOff(dying))
-    story.stage('observe')
+    t.stage('observe')
     await expectStays(zstack, primary, moving)
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-where-it', 'the VM accepts new zones on the same node'),
       { rows: ['ZST-40'] },
     )
 
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
-    story.stage('settle')
+    t.stage('settle')
     await zstack.expectHealthy(primary, { by: dying, within: timeouts.rejoined })
     await zstack.expectHostsConnected({ within: timeouts.hosts })
   },

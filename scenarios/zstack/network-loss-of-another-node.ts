@@ -1,28 +1,27 @@
 // A node without the management VM is isolated. The VM is unaffected, and the node is reported lost until it returns.
+import { scenario } from 'haywire'
 import { isolate } from 'haywire/faults'
-import { recoveryGap, vitalNetworks, zstackScenario } from 'haywire/zstack'
+import { vitalNetworks } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/network-loss-of-another-node',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Node without the management VM isolated: the VM stays and keeps serving, and the node rejoins',
-    covers: ['ZST-68'],
-    checks: ['one-start-for-each-fault', 'what-runs-answers'],
-    limits: { outageMs: recoveryGap },
-    limit: '8min',
     needs: ['firewall'],
+    disruption: { failure: 'partition', affects: 'standby' },
+    covers: ['ZST-68'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [lost] = zstack.othersThan(primary)
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(primary)
 
-    story.stage('fault')
     await using loss = await cluster.inject(isolate(lost, { from: vitalNetworks(lost) }))
-    story.stage('observe')
     const services = zstack.othersThan(lost).map(({ name }) => name)
     await zstack.expectStatus(
       primary,
@@ -32,9 +31,7 @@ export default zstackScenario(
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts, rows: ['ZST-68'] })
     await zstack.expectStaysOn(primary, { for: timeouts.takenOver, rows: ['ZST-68'] })
 
-    story.stage('heal')
     await loss.heal()
-    story.stage('settle')
     await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-68'] })
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-68'] })
   },

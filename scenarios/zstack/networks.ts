@@ -1,17 +1,19 @@
 // Verifies the networks of an installed cluster: every node reaches every other node with full-size frames.
-import { expectLacp, expectPeersReached, plainScenario } from 'haywire/zstack'
+import { scenario } from 'haywire'
+import { expectLacp, expectPeersReached } from 'haywire/zstack'
 
-export default plainScenario(
-  'zstack/networks',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Networks of a healthy cluster: every node reaches every other node on each network, at the configured MTU',
-    covers: ['ZST-02', 'ZST-05', 'ZST-06', 'ZST-07'],
-    checks: ['console-as-documented'],
-    limits: {},
-    limit: '5min',
     needs: ['root-shell'],
+    disruption: 'procedure',
+    checks: ['console-as-documented'],
+    covers: ['ZST-02', 'ZST-05', 'ZST-06', 'ZST-07'],
+    timeout: '5min',
   },
-  async zstack => {
+  async t => {
+    const { zstack } = t
     // First, because a switch without LACP would explain lost pings.
     await expectLacp(zstack)
     await expectPeersReached(zstack)

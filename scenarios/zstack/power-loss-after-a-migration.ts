@@ -1,6 +1,6 @@
 // The management VM is live-migrated to a node that also runs business VMs, and that node loses power. Writes made
 // since the migration must be in the VM's image, and the restarted platform must recover the business VMs.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   byHand,
@@ -11,28 +11,30 @@ import {
   moveVm,
   startVmByHand,
   vmsOn,
-  zstackScenario,
+  steadyServiceChecks,
 } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/power-loss-after-a-migration',
+export default scenario(
   {
+    system: 'zstack',
     title:
       "Power loss on the management VM's node after a live migration: no data loss, business VMs follow their HA level",
-    covers: ['ZST-36', 'ZST-66', 'ZST-76'],
-    checks: ['business-vms-by-their-level'],
-    limit: '10min',
     needs: ['power', 'business-vms'],
+    disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
+    checks: ['business-vms-by-their-level'],
+    without: steadyServiceChecks,
+    covers: ['ZST-36', 'ZST-66', 'ZST-76'],
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const first = await zstack.primary()
     const [lost] = zstack.othersThan(first)
 
-    story.stage('steady')
+    t.stage('steady')
     const { neverStop, none } = await vmsOn(zstack, lost)
 
-    story.stage('fault')
+    t.stage('fault')
     await using hands = await cluster.inject(byHand(cluster))
     await moveVm(zstack, first, { to: lost, by: 'address', rows: ['ZST-36'] })
     await zstack.expectAcknowledged(
@@ -40,7 +42,7 @@ export default zstackScenario(
     )
     const deleted = await makeAndDelete(zstack)
     await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
+    t.stage('observe')
     const primary = await zstack.expectMovedFrom(lost, { rows: ['ZST-66'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-started-anew', 'the restarted VM accepts new zones'),
@@ -49,9 +51,9 @@ export default zstackScenario(
     await expectStillDeleted(zstack, deleted)
     await expectRunsWithout(zstack, lost, neverStop, { rows: ['ZST-76'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
-    story.stage('settle')
+    t.stage('settle')
     await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined })
     await zstack.expectHostsConnected({ within: timeouts.hosts })
     await expectVm(zstack, none, 'stays stopped', { within: timeouts.hosts })

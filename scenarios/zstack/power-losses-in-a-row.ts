@@ -1,40 +1,37 @@
 // The management VM's node loses power, then so does the node that took over. The last node has no quorum and must not
 // run the VM. The two nodes come back one at a time.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { outageWithoutMajority, servedOtherwise, zstackScenario } from 'haywire/zstack'
+import { outageWithoutMajority } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/power-losses-in-a-row',
+export default scenario(
   {
+    system: 'zstack',
     title:
       'Two power losses in a row: failover, then no management VM without quorum, then one restart when a node returns',
-    long: true,
-    covers: ['ZST-01', 'ZST-66', 'ZST-72'],
-    checks: [...servedOtherwise, 'minority-holds-nothing', 'lost-nodes-are-told'],
-    limits: { outageMs: outageWithoutMajority },
-    limit: '10min',
     needs: ['power', 'three-nodes'],
+    disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
+    checks: ['no-primary-without-quorum', 'lost-nodes-reported'],
+    limits: { outageMs: outageWithoutMajority },
+    covers: ['ZST-01', 'ZST-66', 'ZST-72'],
+    long: true,
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster, story } = t
+    const { timeouts } = zstack
     const first = await zstack.primary()
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(first)
 
-    story.stage('fault')
     await using firstLoss = await cluster.inject(powerOff(first))
-    story.stage('observe')
     const second = await zstack.expectMovedFrom(first, { rows: ['ZST-66'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-after-first-loss', 'the VM accepts new zones after the first power loss'),
       { rows: ['ZST-01', 'ZST-66'] },
     )
 
-    story.stage('fault')
     await using secondLoss = await cluster.inject(powerOff(second))
-    story.stage('observe')
     const left = cluster.nodes.find(({ name }) => name !== first.name && name !== second.name)
     if (!left)
       throw new Error('this scenario needs a third node, but the cluster has only the two that were powered off')
@@ -43,9 +40,7 @@ export default zstackScenario(
 
     await firstLoss.hold(timeouts.told, story.signal)
 
-    story.stage('heal')
     await firstLoss.heal()
-    story.stage('observe')
     await zstack.expectAcknowledged(
       message(
         'step.zones-acknowledged-when-one-of-them-back',
@@ -55,9 +50,7 @@ export default zstackScenario(
     )
     const primary = await zstack.primary([left])
 
-    story.stage('heal')
     await secondLoss.heal()
-    story.stage('settle')
     await zstack.expectHealthy(primary, { by: second, within: timeouts.rejoined, rows: ['ZST-72'] })
     await zstack.expectStaysOn(primary, { for: timeouts.takenOver })
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-72'] })

@@ -1,27 +1,30 @@
 // zsha must refuse to migrate the management VM to an unknown machine, to a powered-off node or to its current node.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { addressedAs, expectMigrationRefused, zstackScenario } from 'haywire/zstack'
+import { addressedAs, expectMigrationRefused, steadyServiceChecks } from 'haywire/zstack'
 
 /** An address reserved for documentation (RFC 5737), so no machine has it. */
 const stranger = '192.0.2.99'
 
-export default zstackScenario(
-  'zstack/refused-migrations',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Migration to an unknown machine, a powered-off node or the current node: refused, the management VM stays',
-    covers: ['ZST-38', 'ZST-39', 'ZST-40'],
-    checks: ['planned-work-interrupts-nobody'],
-    limit: '6min',
     needs: ['power'],
+    disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
+    checks: ['no-maintenance-outage'],
+    without: steadyServiceChecks,
+    covers: ['ZST-38', 'ZST-39', 'ZST-40'],
+    timeout: '6min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster, story } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [, lost] = zstack.othersThan(primary)
     const named = async (node: string) => (await addressedAs(cluster.access, primary.name, node, story.signal)).name
 
-    story.stage('steady')
+    t.stage('steady')
     await expectMigrationRefused(zstack, primary, {
       target: () => named(primary.name),
       called: message('step.node-that-runs-it', "the VM's current node"),
@@ -34,17 +37,13 @@ export default zstackScenario(
       rows: ['ZST-39'],
     })
 
-    story.stage('fault')
     await using loss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
     await expectMigrationRefused(zstack, primary, {
       target: async () => (await addressedAs(cluster.access, primary.name, lost.name, story.signal)).address,
       called: message('step.node-that-off', 'a powered-off node'),
       rows: ['ZST-40'],
     })
-    story.stage('heal')
     await loss.heal()
-    story.stage('settle')
     await zstack.expectHostsConnected({ within: timeouts.hosts })
   },
 )

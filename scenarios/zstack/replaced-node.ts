@@ -1,5 +1,5 @@
 // A node loses its disk and is replaced by a newly installed machine, while the other nodes keep serving.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   convergence,
@@ -10,21 +10,20 @@ import {
   installationStall,
   moveVm,
   outage,
-  plainScenario,
   reconnect,
   replace,
   viewsAgree,
 } from 'haywire/zstack'
 
-export default plainScenario(
-  'zstack/replaced-node',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Node replaced after losing its disk: the newly installed machine joins and can run the management VM',
-    destroys: 'for a while',
-    covers: ['ZST-73'],
+    needs: ['workload', 'suite', 'power', 'reinstall'],
+    disruption: 'procedure',
     checks: [
-      'no-acknowledged-zone-lost',
-      'writes-stall-shorter-than-bound',
+      'no-data-loss',
+      'write-stall-within-limit',
       'cluster-converges',
       'one-configuration',
       'console-as-documented',
@@ -38,15 +37,17 @@ export default plainScenario(
       viewsAgreeMs: viewsAgree,
       hostLateMs: hostLate,
     },
-    limit: '14min',
-    needs: ['workload', 'suite', 'power', 'reinstall'],
+    covers: ['ZST-73'],
+    timeout: '14min',
+    destroys: 'for a while',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [lost, healthy] = zstack.othersThan(primary)
 
-    story.stage('observe')
+    t.stage('observe')
     await replace(zstack, lost, ['ZST-73'])
     await zstack.expectStatus(healthy, { runsOn: [primary.name] }, { rows: ['ZST-73'] })
     const configuration = await currentConfiguration(zstack, healthy)
@@ -57,9 +58,9 @@ export default plainScenario(
     await expectConfiguration(zstack, configuration, { within: timeouts.shown, rows: ['ZST-73'] })
 
     // With one of the old nodes down, quorum depends on the new node.
-    story.stage('fault')
+    t.stage('fault')
     await using loss = await cluster.inject(powerOff(primary))
-    story.stage('observe')
+    t.stage('observe')
     await zstack.expectMovedFrom(primary, { rows: ['ZST-73'] })
     await zstack.expectAcknowledged(
       message(
@@ -68,9 +69,9 @@ export default plainScenario(
       ),
       { rows: ['ZST-73'] },
     )
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
-    story.stage('settle')
+    t.stage('settle')
     await zstack.expectSteady({ within: timeouts.rejoined, rows: ['ZST-73'] })
     const last = await zstack.primary()
     if (last.name !== lost.name) await moveVm(zstack, last, { to: lost, by: 'address', rows: ['ZST-73'] })

@@ -1,5 +1,5 @@
 // All nodes need the same root password during the installation of the HA suite, but not afterwards.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   convergence,
   currentConfiguration,
@@ -9,25 +9,25 @@ import {
   installer,
   moveVm,
   nodePassword,
-  plainScenario,
   plannedGap,
   viewsAgree,
 } from 'haywire/zstack'
 
-export default plainScenario(
-  'zstack/root-passwords',
+export default scenario(
   {
+    system: 'zstack',
     title:
       'Root passwords differ between nodes: installing the HA suite is refused, an installed cluster keeps working',
-    destroys: 'for a while',
-    covers: ['ZST-26', 'ZST-84'],
+    needs: ['workload', 'suite', 'root-shell', 'key-login'],
+    uses: ['recorder'],
+    disruption: 'procedure',
     checks: [
-      'one-management-vm-at-a-time',
-      'planned-work-interrupts-nobody',
-      'no-acknowledged-zone-lost',
+      'no-split-brain',
+      'no-maintenance-outage',
+      'no-data-loss',
       'cluster-converges',
       'every-fault-proven-and-healed',
-      'nothing-left-behind',
+      'no-leaked-state',
       'console-as-documented',
     ],
     limits: {
@@ -37,20 +37,21 @@ export default plainScenario(
       diskGrowthMb: diskGrowth,
       hostLateMs: hostLate,
     },
-    limit: '6min',
-    needs: ['workload', 'suite', 'root-shell', 'key-login'],
-    uses: ['recorder'],
+    covers: ['ZST-26', 'ZST-84'],
+    timeout: '6min',
+    destroys: 'for a while',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [node, other] = zstack.othersThan(primary)
     const configuration = await currentConfiguration(zstack, node)
 
-    story.stage('fault')
+    t.stage('fault')
     await using changed = new AsyncDisposableStack()
     changed.use(await cluster.inject(nodePassword(other)))
-    story.stage('observe')
+    t.stage('observe')
     const { command, called } = installer(zstack)
     await expectRefused(zstack, node, command, {
       called,
@@ -59,10 +60,10 @@ export default plainScenario(
     })
     await zstack.expectHealthy(primary, { by: node, rows: ['ZST-26'] })
 
-    story.stage('fault')
+    t.stage('fault')
     for (const each of cluster.nodes.filter(({ name }) => name !== other.name))
       changed.use(await cluster.inject(nodePassword(each)))
-    story.stage('observe')
+    t.stage('observe')
     await moveVm(zstack, primary, { to: other, by: 'address', rows: ['ZST-84'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-moved-vm', 'the migrated VM accepts new zones'),
@@ -73,7 +74,7 @@ export default plainScenario(
     )
     await zstack.expectHealthy(other, { by: node, within: timeouts.shown, rows: ['ZST-84'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await changed.disposeAsync()
   },
 )

@@ -1,29 +1,31 @@
 // The shared volume's server restarts. All nodes are equally affected, and the management VM must store zones again as
 // soon as the volume is back.
-import { message } from 'haywire'
-import { sharedVolume, zstackScenario } from 'haywire/zstack'
+import { message, scenario } from 'haywire'
+import { sharedVolume } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/shared-volume-hangs-everywhere',
+export default scenario(
   {
+    system: 'zstack',
     title: 'Shared volume hangs on all nodes: the management VM accepts writes again as soon as the volume is back',
-    checks: ['one-start-for-each-fault'],
-    limit: '8min',
     needs: ['root-shell', 'nft'],
+    disruption: { failure: 'degraded', affects: 'all' },
+    checks: ['no-needless-restarts'],
+    timeout: '8min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster, story } = t
+    const { timeouts } = zstack
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(await zstack.primary())
 
-    story.stage('fault')
+    t.stage('fault')
     const failures = await Promise.all(cluster.nodes.map(node => cluster.inject(sharedVolume(node, 'hangs'))))
     await Promise.all(failures.map(failure => failure.hold('12s', story.signal)))
 
-    story.stage('heal')
+    t.stage('heal')
     await Promise.all(failures.map(failure => failure.heal()))
-    story.stage('settle')
+    t.stage('settle')
     await zstack.expectAcknowledged(message('step.zones-acknowledged-again', 'the VM accepts new zones again'))
     await zstack.expectSteady({ within: timeouts.rejoined })
     const primary = await zstack.primary()

@@ -1,6 +1,6 @@
 // The whole cluster is shut down for maintenance and restarted in the manual's order. A step that comes too early must
 // be refused.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { shutDown, stopService } from 'haywire/faults'
 import {
   byHand,
@@ -14,30 +14,33 @@ import {
   startVmByHand,
   vmOfEachLevel,
   zshaStop,
-  zstackScenario,
+  steadyServiceChecks,
 } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/shutdown-of-the-whole-cluster',
+export default scenario(
   {
+    system: 'zstack',
     title:
       'Cluster shut down and restarted in the documented order: the management VM returns, then business VMs by HA level',
-    covers: ['ZST-54', 'ZST-55', 'ZST-56', 'ZST-57', 'ZST-58', 'ZST-59', 'ZST-60', 'ZST-61', 'ZST-62', 'ZST-63'],
-    checks: ['minority-holds-nothing', 'business-vms-by-their-level'],
-    limits: { outageMs: outageWithoutMajority },
-    limit: '15min',
     needs: ['power', 'root-shell', 'business-vms'],
+    disruption: { failure: 'graceful-stop', affects: 'all' },
+    checks: ['no-primary-without-quorum', 'business-vms-by-their-level'],
+    without: steadyServiceChecks,
+    limits: { outageMs: outageWithoutMajority },
+    covers: ['ZST-54', 'ZST-55', 'ZST-56', 'ZST-57', 'ZST-58', 'ZST-59', 'ZST-60', 'ZST-61', 'ZST-62', 'ZST-63'],
+    timeout: '15min',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const { nodes } = cluster
     const first = await zstack.primary()
 
-    story.stage('steady')
+    t.stage('steady')
     const { neverStop, none } = await vmOfEachLevel(zstack)
     const both = (state: string) => ({ vms: { [neverStop.name]: { state }, [none.name]: { state } } })
 
-    story.stage('fault')
+    t.stage('fault')
     await using hands = await cluster.inject(byHand(cluster))
     await setHaSwitchByHand(zstack, false, { rows: ['ZST-54'] })
     await setHostsByHand(zstack, nodes, 'Maintenance', { rows: ['ZST-55'] })
@@ -57,28 +60,28 @@ export default zstackScenario(
     const losses = []
     for (const node of nodes) losses.push({ node, loss: off.use(await cluster.inject(shutDown(node))) })
 
-    story.stage('heal')
+    t.stage('heal')
     await losses.find(({ node }) => node === first)?.loss.heal()
-    story.stage('observe')
+    t.stage('observe')
     // Only on a twin: the manual gives the order, but does not say what happens in a different order.
     if (cluster.target.twin)
       await expectRefused(zstack, first, 'zsha start', {
         called: message('step.zsha-start-too-early', 'zsha start before the other nodes are up'),
         rows: ['ZST-58'],
       })
-    story.stage('heal')
+    t.stage('heal')
     await Promise.all(losses.map(({ loss }) => loss.heal()))
-    story.stage('observe')
+    t.stage('observe')
     await zstack.expectNowhere(first, { for: timeouts.takenOver, rows: ['ZST-57'] })
     const [other] = zstack.othersThan(first)
-    story.stage('fault')
+    t.stage('fault')
     // Only on a twin: on a real cluster, consul may not be a separate service, or may itself wait for `zsha start`.
     await using consul = cluster.target.twin
       ? await cluster.inject(stopService(other, 'consul', { untilStarted: true }))
       : undefined
-    story.stage('heal')
+    t.stage('heal')
     await stop.heal()
-    story.stage('observe')
+    t.stage('observe')
     await zstack.expectStatus(first, { alive: status.alive }, { within: timeouts.rejoined, rows: ['ZST-58'] })
     await consul?.heal()
     await zstack.expectAcknowledged(

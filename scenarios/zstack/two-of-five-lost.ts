@@ -1,28 +1,30 @@
 // A five-node cluster tolerates the loss of two nodes, because the other three keep quorum.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { zstackScenario } from 'haywire/zstack'
+import { steadyServiceChecks } from 'haywire/zstack'
 
-export default zstackScenario(
-  'zstack/two-of-five-lost',
+export default scenario(
   {
+    system: 'zstack',
     title: "Power loss on two of five nodes, including the management VM's node: the VM fails over",
-    covers: ['ZST-75'],
-    limit: '10min',
     needs: ['power', 'five-nodes'],
+    disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
+    without: steadyServiceChecks,
+    covers: ['ZST-75'],
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const lost = await zstack.primary()
     const [other, left] = zstack.othersThan(lost)
 
-    story.stage('steady')
+    t.stage('steady')
     await zstack.expectHealthy(lost, { by: left })
 
-    story.stage('fault')
+    t.stage('fault')
     await using firstLoss = await cluster.inject(powerOff(other))
     await using secondLoss = await cluster.inject(powerOff(lost))
-    story.stage('observe')
+    t.stage('observe')
     await zstack.expectAcknowledged(
       message(
         'step.zones-acknowledged-with-three-nodes-of-five',
@@ -32,10 +34,10 @@ export default zstackScenario(
     )
     const primary = await zstack.primary([left])
 
-    story.stage('heal')
+    t.stage('heal')
     await firstLoss.heal()
     await secondLoss.heal()
-    story.stage('settle')
+    t.stage('settle')
     await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-75'] })
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-75'] })
   },

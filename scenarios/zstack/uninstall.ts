@@ -1,4 +1,5 @@
 // `zsha uninstall` removes the HA suite from all nodes, but only with its long option. The management VM's image stays.
+import { scenario } from 'haywire'
 import {
   currentConfiguration,
   expectImage,
@@ -7,27 +8,26 @@ import {
   expectStopped,
   hostLate,
   parseUninstall,
-  plainScenario,
   uninstall,
 } from 'haywire/zstack'
 
-export default plainScenario(
-  'zstack/uninstall',
+export default scenario(
   {
+    system: 'zstack',
     title: "HA suite uninstalled: removed from all nodes only when confirmed, and the management VM's image stays",
-    destroys: 'for good',
-    covers: ['ZST-48', 'ZST-49'],
+    disruption: 'procedure',
     checks: ['console-as-documented'],
     limits: { hostLateMs: hostLate },
-    limit: '6min',
-    needs: [],
+    covers: ['ZST-48', 'ZST-49'],
+    timeout: '6min',
+    destroys: 'for good',
   },
-  async zstack => {
-    const { cluster, story } = zstack
+  async t => {
+    const { zstack, cluster } = t
     const primary = await zstack.primary()
     const configuration = await currentConfiguration(zstack, primary)
 
-    story.stage('observe')
+    t.stage('observe')
     await expectSaid(zstack, primary, 'zsha uninstall', {
       parse: parseUninstall,
       promised: { nodes: [] },

@@ -1,6 +1,6 @@
 // The HA suite is reinstalled over the existing one, as in an upgrade: first while it runs, then after `zsha stop` as
 // the manual describes. If any node fails the installer's checks, nothing may change.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   configured,
   convergence,
@@ -12,11 +12,10 @@ import {
   expectSaid,
   expectStopped,
   hostLate,
-  reimport,
   install,
   installer,
   parseWritten,
-  plainScenario,
+  reimport,
   sharedVolume,
   spareBridge,
   spareBridgeName,
@@ -28,34 +27,31 @@ import {
 
 const kept = 'no-acknowledged-zone-lost'
 
-export default plainScenario(
-  'zstack/upgrade',
+export default scenario(
   {
+    system: 'zstack',
     title:
       'HA suite reinstalled as in an upgrade: configuration and platform data are kept, the management VM runs again',
-    destroys: 'for a while',
-    covers: ['ZST-09', 'ZST-15', 'ZST-25', 'ZST-27', 'ZST-35'],
+    needs: ['workload', 'suite', 'root-shell'],
+    uses: ['recorder'],
+    disruption: 'procedure',
     checks: [
-      'one-management-vm-at-a-time',
-      kept,
+      'no-split-brain',
+      'no-data-loss',
       'one-configuration',
       'console-as-documented',
       'gui-as-documented',
       'every-fault-proven-and-healed',
-      'nothing-left-behind',
+      'no-leaked-state',
     ],
-    limits: {
-      convergenceMs: convergence,
-      viewsAgreeMs: viewsAgree,
-      diskGrowthMb: diskGrowth,
-      hostLateMs: hostLate,
-    },
-    limit: '12min',
-    needs: ['workload', 'suite', 'root-shell'],
-    uses: ['recorder'],
+    limits: { convergenceMs: convergence, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
+    covers: ['ZST-09', 'ZST-15', 'ZST-25', 'ZST-27', 'ZST-35'],
+    timeout: '12min',
+    destroys: 'for a while',
   },
-  async zstack => {
-    const { cluster, story, timeouts } = zstack
+  async t => {
+    const { zstack, cluster } = t
+    const { timeouts } = zstack
     const primary = await zstack.primary()
     const [node, other] = zstack.othersThan(primary)
     const configuration = await currentConfiguration(zstack, node)
@@ -68,19 +64,19 @@ export default plainScenario(
 
     const refused = async (what: string, change: ClusterConfiguration, rows: string[]) => {
       const { command, called } = installer(zstack)
-      story.stage('observe')
+      t.stage('observe')
       await expectRefused(zstack, node, command, { called, files: { [what]: { ...configuration, ...change } }, rows })
     }
     await refused(message('step.too-small', 'too few CPUs'), { CPU: 3 }, ['ZST-15'])
 
-    story.stage('fault')
+    t.stage('fault')
     await using gone = await cluster.inject(sharedVolume(other, 'gone'))
     await refused(message('step.no-image', 'no image on {node}', { node: other }), {}, ['ZST-09'])
-    story.stage('heal')
+    t.stage('heal')
     await gone.heal()
     await zstack.expectHealthy(primary, { by: other, within: timeouts.rejoined, rows: ['ZST-09'] })
 
-    story.stage('fault')
+    t.stage('fault')
     await using bridges = new AsyncDisposableStack()
     for (const each of cluster.nodes)
       bridges.use(await cluster.inject(spareBridge(each, { linked: each.name !== other.name })))
@@ -89,11 +85,11 @@ export default plainScenario(
       { Network: onBridge(configuration, spareBridgeName) },
       ['ZST-27'],
     )
-    story.stage('heal')
+    t.stage('heal')
     await bridges.disposeAsync()
     await zstack.expectHealthy(primary, { by: node, rows: ['ZST-27'] })
 
-    story.stage('observe')
+    t.stage('observe')
     await using noted = await cluster.inject(configured(node, {}))
     const edited = { ...configuration, ...withNameServer(configuration) }
     await install(zstack, node, { configuration: edited, by: 'zsha', rows: ['ZST-25'] })
@@ -111,7 +107,7 @@ export default plainScenario(
     await install(zstack, node, { configuration, file, rows: ['ZST-35'] })
     await expectOneVersion(zstack, node, { rows: ['ZST-35'] })
 
-    story.stage('settle')
+    t.stage('settle')
     await expectRunsAgain(zstack, 'ZST-35')
     await expectConfiguration(zstack, configuration, { rows: ['ZST-35'] })
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-35'] })

@@ -1,4 +1,5 @@
 // The management VM's root password is changed inside the VM. A node can reset it only if the configuration allows it.
+import { scenario } from 'haywire'
 import {
   configured,
   currentConfiguration,
@@ -8,41 +9,39 @@ import {
   expectSaid,
   hostLate,
   parseReset,
-  plainScenario,
   plannedGap,
   viewsAgree,
   vmPassword,
 } from 'haywire/zstack'
 
-export default plainScenario(
-  'zstack/vm-password',
+export default scenario(
   {
+    system: 'zstack',
     title: "Management VM's root password changed: a node can reset it only if the configuration allows it",
-    covers: ['ZST-45', 'ZST-46', 'ZST-47'],
+    needs: ['workload', 'root-shell', 'vm-login', 'vm-key-login'],
+    uses: ['recorder'],
+    disruption: 'procedure',
     checks: [
-      'one-management-vm-at-a-time',
-      'planned-work-interrupts-nobody',
-      'no-acknowledged-zone-lost',
+      'no-split-brain',
+      'no-maintenance-outage',
+      'no-data-loss',
       'one-configuration',
       'every-fault-proven-and-healed',
-      'nothing-left-behind',
+      'no-leaked-state',
       'console-as-documented',
     ],
     limits: { plannedGapMs: plannedGap, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
-    limit: '6min',
-    needs: ['workload', 'root-shell', 'vm-login', 'vm-key-login'],
-    uses: ['recorder'],
+    covers: ['ZST-45', 'ZST-46', 'ZST-47'],
+    timeout: '6min',
   },
-  async zstack => {
-    const { cluster, story } = zstack
+  async t => {
+    const { zstack, cluster } = t
     const primary = await zstack.primary()
     const [node] = zstack.othersThan(primary)
 
     const present = await currentConfiguration(zstack, node)
 
-    story.stage('fault')
     await using changed = await cluster.inject(vmPassword(primary))
-    story.stage('observe')
     await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-45'] })
     // If the configuration already allows the reset, the command would really reset the password.
     if (present.AllowResetRootPassword !== true) {
@@ -50,9 +49,7 @@ export default plainScenario(
       await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-47'] })
     }
 
-    story.stage('fault')
     await using allowed = await cluster.inject(configured(node, { AllowResetRootPassword: true }))
-    story.stage('observe')
     await expectSaid(zstack, node, 'zsha reset-MNVM-password', {
       parse: parseReset,
       promised: { domain: /^[0-9a-f-]{36}$/ },
@@ -60,7 +57,7 @@ export default plainScenario(
     })
     await expectFirstPassword(zstack, node, { accepted: true, rows: ['ZST-46'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await allowed.heal()
     await changed.heal()
   },

@@ -1,5 +1,5 @@
 // The released builders of ZStack scenarios.
-import { withDefaultChecks, type ZstackScenario } from '../../systems/zstack/scenario.ts'
+import { steadyServiceChecks, withDefaultChecks, type ZstackScenario } from '../../systems/zstack/scenario.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
 
 export type { ZstackScenario }
@@ -11,13 +11,7 @@ type Fields = Omit<ZstackScenario, 'id' | 'system' | 'body'>
  *
  * @deprecated A scenario's `disruption` selects them.
  */
-export const servedOtherwise = [
-  'one-start-for-each-fault',
-  'no-read-refused-in-service',
-  'no-write-refused-in-service',
-  'what-runs-answers',
-  'console-answers-in-time',
-]
+export const servedOtherwise = steadyServiceChecks
 
 /**
  * Defines a ZStack scenario without default checks or limits.

@@ -27,6 +27,15 @@ export type ZstackScenario = Scenario<(zstack: Zstack) => Promise<void>>
 /** The checks of what clients keep open across a fault. */
 export const heldChecks = ['login-survives', 'business-vms-keep-their-disks']
 
+/** The checks that the management VM and the consoles respond, and that nothing but a fault restarts the VM. */
+export const steadyServiceChecks = [
+  'one-start-for-each-fault',
+  'no-read-refused-in-service',
+  'no-write-refused-in-service',
+  'what-runs-answers',
+  'console-answers-in-time',
+]
+
 /** The limits that optional checks need. */
 const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
   'minority-holds-nothing': { giveUpMs: giveUp },
