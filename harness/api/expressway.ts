@@ -3,7 +3,12 @@ export { milliseconds, sayMs } from '../time/duration.ts'
 export { hasRoot } from '../faults/network/partition/ports.ts'
 export type { ExpectOptions } from '../systems/shared/expectations.ts'
 export { backUp, expectStars, rejoin, restore } from '../systems/expressway/expectations/backup.ts'
-export { sipReregistration, sipReregistrationAfterAll, noAnswerReported } from '../systems/expressway/limits.ts'
+export {
+  sipReregistration,
+  sipReregistrationAfterAll,
+  noAnswerReported,
+  repaired,
+} from '../systems/expressway/limits.ts'
 export { expectCapacity, expectToCarry } from '../systems/expressway/expectations/capacity.ts'
 export {
   addPeer,

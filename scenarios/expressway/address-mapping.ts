@@ -1,6 +1,6 @@
 // Peers with two network cards connect over the internal one. Once the cluster maps their names to other addresses,
 // every peer must use the mapping instead of DNS, also with TLS verification enforced.
-import { message, type ClusterNode } from 'haywire'
+import { message, scenario, type ClusterNode } from 'haywire'
 import {
   clustered,
   enforce,
@@ -8,7 +8,6 @@ import {
   expectNotSaved,
   expectState,
   mapped,
-  plainScenario,
   readdress,
   restart,
   restartByPage,
@@ -18,17 +17,19 @@ import {
 
 const mappingOn = { 'Cluster address mapping enabled': 'On' }
 
-export default plainScenario(
-  'expressway/address-mapping',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Address mapping set on the primary: overrides DNS on every peer, also with TLS verification enforced',
-    covers: ['EXP-14', 'EXP-43', 'EXP-44', 'EXP-45'],
-    checks: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
-    limit: '120min',
     needs: ['second-peer', 'second-network-card', 'peers-by-name'],
+    disruption: 'procedure',
+    checks: ['gui-as-documented', 'configuration-follows-the-primary', 'every-fault-proven-and-healed'],
+    covers: ['EXP-14', 'EXP-43', 'EXP-44', 'EXP-45'],
+    timeout: '120min',
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster } = t
+    const { timeouts } = expressway
     const { primary, lastPeer } = await expressway.roles()
     const peers = cluster.nodes.map(node => {
       const [inner = '', outer = ''] = Object.values(node.addresses)
@@ -48,18 +49,18 @@ export default plainScenario(
             )
     }
 
-    story.stage('steady')
+    t.stage('steady')
     await expectKnownBy('inner', ['EXP-14'])
     await expectCertifiedNamesOnly(expressway, primary, lastPeer)
 
     // Cisco's document forbids clustering over the external addresses. On a twin both network cards are equivalent.
     if (!cluster.target.twin) return
 
-    story.stage('fault')
+    t.stage('fault')
     await using mappings = new AsyncDisposableStack()
     for (const { fqdn, outer } of peers) mappings.use(await cluster.inject(mapped(primary, { fqdn, address: outer })))
     await using enabled = await cluster.inject(clustered(primary, mappingOn))
-    story.stage('observe')
+    t.stage('observe')
     await expectKnownBy('outer', ['EXP-43', 'EXP-44'])
     // DNS returns the internal addresses, so this shows that the mapping survives a reboot.
     await restartByPage(expressway, lastPeer, 'Reboot')
@@ -67,12 +68,12 @@ export default plainScenario(
     await using enforced = await cluster.inject(clustered(primary, enforce))
     await restartInOrder(expressway, primary, { rows: ['EXP-45'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await enforced.heal()
     await enabled.heal()
     await mappings.disposeAsync()
     await restartInOrder(expressway, primary)
-    story.stage('settle')
+    t.stage('settle')
     await expectKnownBy('inner', ['EXP-44'])
     await expectGreen(expressway, cluster.nodes)
   },

@@ -1,13 +1,23 @@
 // A firewall blocks every cluster port but no client port: the peers are partitioned and keep serving.
-import { lostPeers } from 'haywire/expressway'
+import { scenario } from 'haywire'
+import { losePeers } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
-export default lostPeers('expressway/all-ports-closed', {
-  title: 'All cluster ports blocked: peers keep serving, and the primary’s configuration wins afterwards',
-  rows: ['EXP-18'],
-  fault: node => closePorts(node, ['tcp 4371', 'tcp 4372', 'udp 1719']),
-  runOn: true,
-  cutsCalls: true,
-  checks: ['no-write-fails', 'reads-see-no-gap'],
-  needs: ['root-shell', 'nft'],
-})
+export default scenario(
+  {
+    system: 'expressway',
+    title: 'All cluster ports blocked: peers keep serving, and the primary’s configuration wins afterwards',
+    needs: ['second-peer', 'root-shell', 'nft'],
+    disruption: { failure: 'partition', affects: 'standby' },
+    checks: ['endpoints-stay-registered', 'no-write-fails'],
+    without: ['endpoints-are-served'],
+    covers: ['EXP-18', 'EXP-32', 'EXP-33', 'EXP-58'],
+  },
+  async t => {
+    await losePeers(t.expressway, {
+      rows: ['EXP-18'],
+      fault: node => closePorts(node, ['tcp 4371', 'tcp 4372', 'udp 1719']),
+      runOn: true,
+    })
+  },
+)

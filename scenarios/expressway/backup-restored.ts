@@ -1,5 +1,6 @@
 // A peer is beyond repair. It leaves the cluster, which triggers a factory reset, its database is destroyed, and it is
 // restored from its backup.
+import { scenario } from 'haywire'
 import {
   backUp,
   clearedAddresses,
@@ -7,7 +8,6 @@ import {
   expectFollowing,
   expectSetting,
   factoryResetLines,
-  plainScenario,
   rejoin,
   restart,
   save,
@@ -17,42 +17,45 @@ import {
 const name = 'SystemUnit Name'
 const ownName = 'named-before-the-backup'
 
-export default plainScenario(
-  'expressway/backup-restored',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Peer reset and restored: its own settings come from the backup, shared settings from the primary',
-    destroys: 'for a while',
-    covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63', 'EXP-68'],
+    needs: ['second-peer', 'root-shell'],
+    disruption: 'procedure',
     checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',
       'every-fault-proven-and-healed',
     ],
-    limit: '60min',
-    needs: ['second-peer', 'root-shell'],
     expectedLines: factoryResetLines,
+    covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63', 'EXP-68'],
+    timeout: '60min',
+    destroys: 'for a while',
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster } = t
+    const { timeouts } = expressway
     const { primary, lastPeer: peer } = await expressway.roles()
 
-    story.stage('steady')
-    await using named = await cluster.inject(setting(peer, name, ownName))
+    t.stage('steady')
+    // Only a preparation: unlike t.cluster, expressway.cluster starts no stage.
+    await using named = await expressway.cluster.inject(setting(peer, name, ownName))
     const backup = await backUp(expressway, peer)
     const change = await expressway.change(primary, 'after-the-backup')
 
     const addresses = await expressway.addresses(peer)
 
-    story.stage('fault')
+    t.stage('fault')
     await save(expressway, peer, await clearedAddresses(expressway, peer))
     await restart(expressway, peer)
     await using destroyed = await cluster.inject(databaseDestroyed(peer))
     await destroyed.heal()
 
-    story.stage('heal')
+    t.stage('heal')
     await rejoin(expressway, peer, { backup, addresses })
-    story.stage('settle')
+    t.stage('settle')
     await expectFollowing(expressway, primary, { changes: [change] })
     // If replication overwrote the peer's own settings, the name would be gone by now.
     await expectSetting(expressway, peer, name, ownName, {

@@ -1,12 +1,11 @@
 // Invalid input in a form, or garbage sent to a cluster port, must change nothing.
-import { message, nested, type ClusterNode } from 'haywire'
+import { message, nested, scenario, type ClusterNode } from 'haywire'
 import {
   changedCertificate,
-  sipReregistration,
   expectGreen,
   expectNotSaved,
-  plainScenario,
   sayMs,
+  sipReregistration,
   systemUnit,
   type Expressway,
 } from 'haywire/expressway'
@@ -33,11 +32,12 @@ const brokenCertificates = {
 /** Tolerance for comparing two uptimes, each of which is rounded to seconds. */
 const roundedMs = 2000
 
-export default plainScenario(
-  'expressway/bad-input',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Malformed addresses, broken certificates and garbage on the cluster ports: nothing changes',
-    covers: ['EXP-18'],
+    needs: ['second-peer', 'root-shell'],
+    disruption: 'procedure',
     checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
@@ -46,16 +46,16 @@ export default plainScenario(
       'console-as-documented',
     ],
     limits: { endpointsMs: sipReregistration },
-    limit: '10min',
-    needs: ['second-peer', 'root-shell'],
+    covers: ['EXP-18'],
+    timeout: '10min',
   },
-  async expressway => {
-    const { cluster, story } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
     const { primary, peer } = await expressway.roles()
     const field = `Peer ${await expressway.numberOf(peer)} address`
     const [own = ''] = await expressway.addresses(primary)
 
-    story.stage('steady')
+    t.stage('steady')
     await expectGreen(expressway, cluster.nodes)
     for (const [what, address] of Object.entries({
       ...malformed,
@@ -67,7 +67,7 @@ export default plainScenario(
     for (const [what, files] of Object.entries(cluster.target.twin ? brokenCertificates : {}))
       await expectNotInstalled(expressway, peer, what, files)
 
-    story.stage('observe')
+    t.stage('observe')
     for (const node of cluster.nodes) await expectDocumentedPorts(expressway, node)
     const started = new Map<ClusterNode, number>()
     for (const node of cluster.nodes) started.set(node, await startOf(expressway, node))

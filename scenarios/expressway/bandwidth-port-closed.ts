@@ -1,14 +1,15 @@
 // A firewall blocks the port on which gatekeepers exchange bandwidth data. Consoles then show the other gatekeeper as
 // failed. The web UI shows the database, which still replicates.
-import { message } from 'haywire'
-import { expectFollowing, expectLogged, logsFrom, plainScenario, noAnswerReported } from 'haywire/expressway'
+import { message, scenario } from 'haywire'
+import { expectFollowing, expectLogged, logsFrom, noAnswerReported } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
-export default plainScenario(
-  'expressway/bandwidth-port-closed',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Port 1719 blocked between peers: gatekeepers time out, changes still replicate',
-    covers: ['EXP-20', 'EXP-32', 'EXP-57', 'EXP-58'],
+    needs: ['second-peer', 'root-shell', 'nft'],
+    disruption: 'procedure',
     checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
@@ -16,17 +17,15 @@ export default plainScenario(
       'every-fault-proven-and-healed',
     ],
     limits: { silenceMs: noAnswerReported },
-    limit: '30min',
-    needs: ['second-peer', 'root-shell', 'nft'],
+    covers: ['EXP-20', 'EXP-32', 'EXP-57', 'EXP-58'],
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster } = t
+    const { timeouts } = expressway
     const { primary, peer } = await expressway.roles()
     const log = await logsFrom(expressway, primary, 'event')
 
-    story.stage('fault')
     await using closed = await cluster.inject(closePorts(peer, ['udp 1719']))
-    story.stage('observe')
     await expectLogged(
       expressway,
       log,
@@ -41,9 +40,7 @@ export default plainScenario(
     await expressway.expectToHave(cluster.nodes, change, { rows: ['EXP-20'] })
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-20'], within: timeouts.alarms })
 
-    story.stage('heal')
     await closed.heal()
-    story.stage('settle')
     await expectFollowing(expressway, primary)
   },
 )

@@ -1,18 +1,21 @@
 // Small VMs are clustered only for resilience, not for capacity.
-import { expectCapacity, expectToCarry, plainScenario } from 'haywire/expressway'
+import { scenario } from 'haywire'
+import { expectCapacity, expectToCarry } from 'haywire/expressway'
 
-export default plainScenario(
-  'expressway/capacity-of-small-machines',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Cluster of small VMs: no more capacity than a single peer',
-    covers: ['EXP-04'],
-    checks: ['console-as-documented'],
-    limit: '5min',
     needs: ['second-peer', 'small-machines'],
     uses: ['sip'],
+    disruption: 'procedure',
+    checks: ['console-as-documented'],
+    covers: ['EXP-04'],
+    timeout: '5min',
   },
-  async expressway => {
-    expressway.story.stage('steady')
+  async t => {
+    const { expressway } = t
+    t.stage('steady')
     await expectCapacity(expressway, { rows: ['EXP-04'] })
     await expectToCarry(expressway, 'audio calls', { rows: ['EXP-04'] })
   },

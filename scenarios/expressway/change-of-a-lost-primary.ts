@@ -1,8 +1,7 @@
 // The primary is powered off and another peer is made primary. The old primary returns still configured as primary, and
 // must overwrite nothing until it is reconfigured.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
-  administeredScenario,
   expectFollowing,
   expectPrimary,
   expectToServe,
@@ -13,24 +12,25 @@ import {
 } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
-export default administeredScenario(
-  'expressway/change-of-a-lost-primary',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Primary replaced while powered off: it returns with an alarm and overwrites nothing',
-    covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-41', 'EXP-56', 'EXP-58'],
-    limit: '30min',
     needs: ['second-peer', 'power'],
+    disruption: { failure: 'node-loss', checkSurvivors: false },
+    workload: false,
+    without: ['no-read-outage'],
+    covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-41', 'EXP-56', 'EXP-58'],
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { timeouts } = expressway
     const { primary: former, others } = await expressway.roles()
     const [next = former, ...rest] = others
     const before = await expressway.change(former, 'before')
     await expressway.expectToHave(others, before, { rows: ['EXP-33'] })
 
-    story.stage('fault')
     await using loss = await cluster.inject(powerOff(former))
-    story.stage('observe')
     await expressway.expectAlarms(others, lostPeerAlarms, {
       besides: primaryAlarms,
       rows: ['EXP-56'],
@@ -44,9 +44,9 @@ export default administeredScenario(
     await expectPrimary(expressway, others, next, { rows: ['EXP-39'] })
     const after = await expressway.change(next, 'on-the-new-primary')
 
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
-    story.stage('observe')
+    t.stage('observe')
     await expressway.answers(former)
     await expressway.expectAlarms([former, next], ['20017'], {
       besides: primaryAlarms,
@@ -65,9 +65,9 @@ export default administeredScenario(
     await expressway.expectToHave(cluster.nodes, after, { rows: ['EXP-40'] })
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-40', 'EXP-58'] })
 
-    story.stage('heal')
+    t.stage('heal')
     for (const change of [...onFormer, ...changes]) await change.heal()
-    story.stage('settle')
+    t.stage('settle')
     await expectFollowing(expressway, former, { changes: [before, after] })
   },
 )

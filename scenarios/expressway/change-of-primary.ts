@@ -1,34 +1,29 @@
 // The primary role moves to another peer while the old primary runs, and then moves back. Each time the new primary's
 // configuration must win, with no data loss.
-import {
-  administeredScenario,
-  expectFollowing,
-  expectGreen,
-  expectPrimary,
-  makePrimary,
-  restart,
-} from 'haywire/expressway'
+import { scenario } from 'haywire'
+import { expectFollowing, expectGreen, expectPrimary, makePrimary, restart } from 'haywire/expressway'
 
-export default administeredScenario(
-  'expressway/change-of-primary',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Primary changed on every peer: only the new primary’s changes replicate',
-    covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-58'],
-    limit: '30min',
     needs: ['second-peer'],
+    disruption: { failure: 'graceful-stop', affects: 'all' },
+    workload: false,
+    covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-58'],
   },
-  async expressway => {
-    const { cluster, story } = expressway
+  async t => {
+    const { expressway, cluster } = t
     const { primary: former, others } = await expressway.roles()
     const [next = former, ...rest] = others
 
-    story.stage('steady')
+    t.stage('steady')
     const before = await expressway.change(former, 'on-the-former-primary')
     await expressway.expectToHave(others, before, { rows: ['EXP-33'] })
 
-    story.stage('fault')
+    t.stage('fault')
     const changes = await makePrimary(expressway, next, [former, ...rest])
-    story.stage('observe')
+    t.stage('observe')
     await expectPrimary(expressway, cluster.nodes, next, { rows: ['EXP-39', 'EXP-40'] })
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-39'] })
     await expectGreen(expressway, cluster.nodes, { rows: ['EXP-40'] })
@@ -41,9 +36,9 @@ export default administeredScenario(
     await expectGreen(expressway, cluster.nodes, { rows: ['EXP-40'] })
     await expectPrimary(expressway, cluster.nodes, next, { rows: ['EXP-39', 'EXP-40'] })
 
-    story.stage('heal')
+    t.stage('heal')
     for (const change of changes) await change.heal()
-    story.stage('settle')
+    t.stage('settle')
     await expectPrimary(expressway, cluster.nodes, former, { rows: ['EXP-40'] })
     await expectFollowing(expressway, former, { changes: [before, after] })
   },

@@ -1,8 +1,7 @@
 // Peers share lists and single settings. Changes and deletions on the primary must take effect on every peer, and a
 // deletion on a subordinate must be reverted. Per-peer settings must not replicate.
-import { message, type ClusterNode } from 'haywire'
+import { message, scenario, type ClusterNode } from 'haywire'
 import {
-  administeredScenario,
   deniedOn,
   expectDenied,
   expectFollowing,
@@ -23,31 +22,32 @@ const shorter = 50
 /** A per-peer setting, which the web UI marks with a dagger. */
 const ownName = 'SystemUnit Name'
 
-export default administeredScenario(
-  'expressway/changes-of-every-kind',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Settings changed and deleted: the primary’s changes replicate, a subordinate’s deletion is reverted',
-    covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-76', 'EXP-77'],
-    limit: '30min',
     needs: ['second-peer'],
     uses: ['sip'],
+    disruption: { failure: 'degraded', affects: 'all' },
+    workload: false,
+    covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-76', 'EXP-77'],
   },
-  async expressway => {
-    const { cluster, story } = expressway
+  async t => {
+    const { expressway, cluster } = t
     const { primary, others, peer } = await expressway.roles()
 
-    story.stage('steady')
+    t.stage('steady')
     const removed = await expressway.change(primary, 'removed-on-the-primary')
     const kept = await expressway.change(primary, 'removed-on-a-subordinate')
     await expressway.expectToHave(others, [removed, kept], { rows: ['EXP-33'] })
 
-    story.stage('fault')
+    t.stage('fault')
     await expressway.withdraw(primary, removed)
     await expressway.withdraw(peer, kept)
     const name = `${primary.name}-renamed`
     await using named = await cluster.inject(setting(primary, ownName, name))
     await using set = await cluster.inject(setting(primary, refresh, String(shorter)))
-    story.stage('observe')
+    t.stage('observe')
     await expressway.expectToLack(cluster.nodes, removed, { rows: ['EXP-33'] })
     await expressway.expectToHave(cluster.nodes, kept, { rows: ['EXP-32'] })
     await expectSetting(expressway, others, refresh, String(shorter), { rows: ['EXP-33'] })
@@ -60,9 +60,9 @@ export default administeredScenario(
     await expectListObeyed(expressway, primary)
     await expectForgotten(expressway, peer, vanished, { within: `${shorter + 10}s` })
 
-    story.stage('heal')
+    t.stage('heal')
     await set.heal()
-    story.stage('settle')
+    t.stage('settle')
     await expectFollowing(expressway, primary, { changes: [kept] })
   },
 )

@@ -1,5 +1,5 @@
 // Reads a healthy cluster's status from the web UI, the REST API and the console. Changes nothing.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   expectAddressing,
   expectClusteringPage,
@@ -7,13 +7,15 @@ import {
   expectPeersByRest,
   expectSameFields,
   expectStars,
-  plainScenario,
 } from 'haywire/expressway'
 
-export default plainScenario(
-  'expressway/cluster-as-shown',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Healthy cluster: every peer lists up to six peers, each with its certificate and state',
+    needs: ['second-peer'],
+    disruption: 'procedure',
+    checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
     covers: [
       'EXP-02',
       'EXP-11',
@@ -30,15 +32,14 @@ export default plainScenario(
       'EXP-84',
       'EXP-85',
     ],
-    checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
-    limit: '10min',
-    needs: ['second-peer'],
+    timeout: '10min',
   },
-  async expressway => {
-    const { cluster, console, story } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { console } = expressway
     const primary = await expressway.primary()
 
-    story.stage('steady')
+    t.stage('steady')
     for (const node of cluster.nodes) {
       await expectClusteringPage(expressway, node)
       await expectPeersByRest(expressway, node)

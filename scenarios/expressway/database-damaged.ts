@@ -1,5 +1,6 @@
 // A peer's database becomes unreadable. The peer raises an alarm while the others keep serving. The documented repair
 // removes it from the cluster, which resets it, and restores its backup.
+import { scenario } from 'haywire'
 import {
   addressFields,
   backUp,
@@ -10,7 +11,6 @@ import {
   factoryResetLines,
   followingAlarms,
   lostPeerAlarms,
-  plainScenario,
   rejoin,
   restart,
   save,
@@ -21,12 +21,12 @@ const databaseFailure = '15005'
 const ownName = 'SystemUnit Name'
 const nameInBackup = 'named-before-the-backup'
 
-export default plainScenario(
-  'expressway/database-damaged',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Database corrupted on a peer: it raises an alarm, and rejoins after a restore from backup',
-    destroys: 'for a while',
-    covers: ['EXP-62', 'EXP-72'],
+    needs: ['second-peer', 'root-shell'],
+    disruption: 'procedure',
     checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
@@ -34,26 +34,29 @@ export default plainScenario(
       'every-fault-proven-and-healed',
       'gui-as-documented',
     ],
-    limit: '60min',
-    needs: ['second-peer', 'root-shell'],
     expectedLines: factoryResetLines,
+    covers: ['EXP-62', 'EXP-72'],
+    timeout: '60min',
+    destroys: 'for a while',
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster } = t
+    const { timeouts } = expressway
     const { primary, lastPeer: peer } = await expressway.roles()
 
-    story.stage('steady')
+    t.stage('steady')
     // A per-peer setting can only come back from the backup.
-    await using named = await cluster.inject(setting(peer, ownName, nameInBackup))
+    // Only a preparation: unlike t.cluster, expressway.cluster starts no stage.
+    await using named = await expressway.cluster.inject(setting(peer, ownName, nameInBackup))
     const backup = await backUp(expressway, peer)
     const change = await expressway.change(primary, 'after-the-backup')
     await expressway.expectToHave(peer, change)
     // Read these now, because the damaged peer may no longer have them.
     const addresses = await expressway.addresses(peer)
 
-    story.stage('fault')
+    t.stage('fault')
     await using damage = await cluster.inject(databaseDamaged(peer), { for: '60min' })
-    story.stage('observe')
+    t.stage('observe')
     await expressway.answers(peer)
     await expressway.expectAlarms(peer, [databaseFailure], {
       besides: [...lostPeerAlarms, ...followingAlarms],
@@ -67,12 +70,12 @@ export default plainScenario(
 
     await expectSnapshot(expressway, peer, { rows: ['EXP-72'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await save(expressway, peer, addressFields(addresses.map(() => '')))
     await restart(expressway, peer)
     await rejoin(expressway, peer, { backup, addresses })
     await damage.heal()
-    story.stage('settle')
+    t.stage('settle')
     await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-62'], within: timeouts.healthy })
     await expectSetting(expressway, peer, ownName, nameInBackup, { check: 'console-as-documented', rows: ['EXP-62'] })
     await named.heal()

@@ -1,38 +1,29 @@
 // Clearing all addresses on a peer schedules a factory reset for its next restart. Restoring them in the same order
 // must cancel the reset, so that the peer is still in the cluster after a restart.
-import {
-  administeredScenario,
-  clearedAddresses,
-  clustered,
-  expectAnnounced,
-  expectFollowing,
-  expectGreen,
-  restart,
-} from 'haywire/expressway'
+import { scenario } from 'haywire'
+import { clearedAddresses, clustered, expectAnnounced, expectFollowing, expectGreen, restart } from 'haywire/expressway'
 
-export default administeredScenario(
-  'expressway/factory-reset-cancelled',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Peer addresses cleared, then restored in the same order: the announced factory reset is cancelled',
-    covers: ['EXP-32', 'EXP-48', 'EXP-49', 'EXP-58'],
-    checks: ['gui-as-documented'],
-    limit: '30min',
     needs: ['second-peer'],
+    disruption: { failure: 'graceful-stop', affects: 'standby' },
+    workload: false,
+    checks: ['gui-as-documented'],
+    without: ['no-read-outage'],
+    covers: ['EXP-32', 'EXP-48', 'EXP-49', 'EXP-58'],
   },
-  async expressway => {
-    const { cluster, story } = expressway
+  async t => {
+    const { expressway, cluster } = t
     const { primary, lastPeer: peer } = await expressway.roles()
     const change = await expressway.change(primary, 'before-the-restart')
     await expressway.expectToHave(peer, change)
 
-    story.stage('fault')
     await using cleared = await cluster.inject(clustered(peer, await clearedAddresses(expressway, peer)))
-    story.stage('observe')
     await expectAnnounced(expressway, peer, { isThere: true, rows: ['EXP-48'] })
 
-    story.stage('heal')
     await cleared.heal()
-    story.stage('settle')
     await expectAnnounced(expressway, peer, { isThere: false, rows: ['EXP-49'] })
     // A restarting subordinate must not replicate its own changes to the others.
     const own = await expressway.change(peer, 'before-its-restart')

@@ -1,36 +1,31 @@
 // A peer that failed to replicate the primary's configuration has an alarm until the next cycle. An administrator can
 // force that cycle to run now.
-import { message } from 'haywire'
-import {
-  administeredScenario,
-  followingAlarms,
-  lostPeerAlarms,
-  noPrimaryAlarm,
-  type ExpectOptions,
-} from 'haywire/expressway'
+import { message, scenario } from 'haywire'
+import { followingAlarms, lostPeerAlarms, noPrimaryAlarm, type ExpectOptions } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
-export default administeredScenario(
-  'expressway/force-config-update',
+export default scenario(
   {
+    system: 'expressway',
     title: 'xCommand ForceConfigUpdate on a subordinate: it syncs at once, drops its own changes and clears its alarm',
-    covers: ['EXP-60'],
-    limit: '30min',
     needs: ['second-peer', 'slow-copies', 'power'],
+    disruption: { failure: 'node-loss', affects: 'standby', checkSurvivors: false },
+    workload: false,
+    without: ['no-read-outage', 'no-write-fails'],
+    covers: ['EXP-60'],
   },
-  async expressway => {
-    const { cluster, console, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { console, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
-    story.stage('fault')
     await using loss = await cluster.inject(powerOff(primary))
-    story.stage('observe')
     await expressway.expectAlarms(peer, [...lostPeerAlarms, noPrimaryAlarm], {
       besides: followingAlarms,
       within: timeouts.copy,
     })
 
-    story.stage('heal')
+    t.stage('heal')
     await loss.heal()
     await expressway.answers(primary)
     // Alarm 20016 may remain, because only a replication clears it.
@@ -42,7 +37,7 @@ export default administeredScenario(
       message('step.xcommand', 'xCommand {command} on {node}', { command: 'ForceConfigUpdate', node: peer }),
       () => console.enter(peer, 'xCommand ForceConfigUpdate', story.signal),
     )
-    story.stage('observe')
+    t.stage('observe')
     // Long enough for a page to load. A scheduled replication takes minutes.
     const atOnce: ExpectOptions = { rows: ['EXP-60'], within: '5s' }
     await expressway.expectToHave(peer, change, atOnce)

@@ -1,6 +1,6 @@
 // Forms a cluster from new machines by Cisco's procedure: first a cluster of one, then one more peer at a time, up to
 // six.
-import { message, type ClusterNode } from 'haywire'
+import { message, scenario, type ClusterNode } from 'haywire'
 import {
   addressFields,
   backUp,
@@ -10,7 +10,6 @@ import {
   expectNotSaved,
   expectSameFields,
   expectState,
-  plainScenario,
   restart,
   restartAlarm,
   restartByPage,
@@ -18,12 +17,13 @@ import {
   save,
 } from 'haywire/expressway'
 
-export default plainScenario(
-  'expressway/form-a-cluster',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Cluster formed from new machines: up to six peers join one by one, each with a single restart',
-    long: true,
-    destroys: 'for good',
+    needs: ['alone', 'second-peer', 'peers-by-name'],
+    disruption: 'procedure',
+    checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
     covers: [
       'EXP-01',
       'EXP-02',
@@ -39,12 +39,13 @@ export default plainScenario(
       'EXP-29',
       'EXP-30',
     ],
-    checks: ['gui-as-documented', 'console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
-    limit: '180min',
-    needs: ['alone', 'second-peer', 'peers-by-name'],
+    timeout: '180min',
+    destroys: 'for good',
+    long: true,
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { timeouts } = expressway
     const [primary, ...others] = cluster.nodes
     if (!primary) throw new Error('the target has no nodes')
     const addressOf = (node: ClusterNode): string => expressway.fullName(node)
@@ -53,7 +54,7 @@ export default plainScenario(
       'Configuration primary': '1',
     }
 
-    story.stage('steady')
+    t.stage('steady')
     await expectNotSaved(expressway, primary, addressFields([primary, others[0] ?? primary].map(addressOf)), {
       what: message('step.cluster-of-two-from-none', 'a cluster of two before there is a cluster of one'),
       rows: ['EXP-23'],
@@ -78,7 +79,7 @@ export default plainScenario(
     await restore(expressway, primary, backup)
     await expressway.expectToHave(primary, change)
 
-    story.stage('observe')
+    t.stage('observe')
     const joined = [primary]
     const own: string[] = []
     for (const node of others) {

@@ -1,7 +1,7 @@
 // Adds incompatible machines to a cluster of one, one at a time. None may get the cluster's configuration, and both
 // sides must have alarms until the machine is removed.
-import { message } from 'haywire'
-import { addPeer, expectNotSaved, plainScenario, removePeer, restart, type UnfitReason } from 'haywire/expressway'
+import { message, scenario } from 'haywire'
+import { addPeer, expectNotSaved, removePeer, restart, type UnfitReason } from 'haywire/expressway'
 
 /** For each incompatibility, the requirement that it violates and the alarms that both machines raise. */
 const kinds: Partial<Record<UnfitReason, { row: string; alarms: string[] }>> = {
@@ -10,25 +10,27 @@ const kinds: Partial<Record<UnfitReason, { row: string; alarms: string[] }>> = {
   platform: { row: 'EXP-08', alarms: ['20004', '20006'] },
 }
 
-export default plainScenario(
-  'expressway/incompatible-peers',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Incompatible machine added (version, platform, role, no DNS or NTP): it does not join or replicate',
-    long: true,
-    destroys: 'for good',
-    covers: ['EXP-06', 'EXP-07', 'EXP-08', 'EXP-15'],
-    checks: ['gui-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
-    limit: '120min',
     needs: ['alone', 'unfit', 'peers-by-name'],
+    disruption: 'procedure',
+    checks: ['gui-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
+    covers: ['EXP-06', 'EXP-07', 'EXP-08', 'EXP-15'],
+    timeout: '120min',
+    destroys: 'for good',
+    long: true,
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { timeouts } = expressway
     const { unfit = {} } = cluster.target
     const [primary, ...others] = cluster.nodes
     if (!primary) throw new Error('the target has no nodes')
     const change = await expressway.change(primary, 'of-the-cluster')
 
-    story.stage('observe')
+    t.stage('observe')
     for (const node of others) {
       const kind = unfit[node.name]
       const expected = kind && kinds[kind]

@@ -1,6 +1,6 @@
 // A peer gets an invalid certificate. In Permissive mode the Clustering page only flags it. In Enforce mode the peer
 // cannot join.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   certified,
   clustered,
@@ -10,7 +10,6 @@ import {
   expectNotSaved,
   followingAlarms,
   lostPeerAlarms,
-  plainScenario,
   restart,
   restartInOrder,
 } from 'haywire/expressway'
@@ -18,50 +17,52 @@ import {
 /** What the Clustering page shows for each certificate. Only the first wording is documented. */
 const judgements = { otherName: /^Invalid \(.*\bname\b/i, expired: /^Invalid/, unknownCa: /^Invalid/ }
 
-export default plainScenario(
-  'expressway/invalid-certificates',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Invalid peer certificate: flagged in Permissive mode, blocks Enforce, and keeps the peer out if enforced',
-    covers: ['EXP-34', 'EXP-36', 'EXP-38'],
+    needs: ['second-peer', 'peers-by-name', 'certificates', 'own-certificate'],
+    disruption: 'procedure',
     checks: [
       'gui-as-documented',
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'every-fault-proven-and-healed',
     ],
-    limit: '180min',
-    needs: ['second-peer', 'peers-by-name', 'certificates', 'own-certificate'],
+    covers: ['EXP-34', 'EXP-36', 'EXP-38'],
+    timeout: '180min',
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
     for (const [which, judgement] of Object.entries(judgements)) {
-      story.stage('fault')
+      t.stage('fault')
       await using wrong = await cluster.inject(certified(peer, which as keyof typeof judgements))
       await restart(expressway, peer)
-      story.stage('observe')
+      t.stage('observe')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-34'] })
       await expectCertificate(expressway, primary, peer, judgement, { rows: ['EXP-34'] })
       await expectNotSaved(expressway, primary, enforce, {
         what: message('step.enforce-with-invalid-certificate', 'Enforce with an invalid certificate'),
         rows: ['EXP-36'],
       })
-      story.stage('heal')
+      t.stage('heal')
       await wrong.heal()
       await restart(expressway, peer)
       await expectCertificate(expressway, primary, peer, /^Valid/, { rows: ['EXP-34'] })
     }
 
-    story.stage('fault')
+    t.stage('fault')
     const staying = cluster.nodes.filter(node => node !== peer)
     await using enforced = await cluster.inject(clustered(primary, enforce))
     await restartInOrder(expressway, primary)
     for (const which of ['unknownCa', 'otherName', 'expired'] as const) {
-      story.stage('fault')
+      t.stage('fault')
       await using stranger = await cluster.inject(certified(peer, which))
       await restart(expressway, peer)
-      story.stage('observe')
+      t.stage('observe')
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })
       const change = await expressway.change(primary, `without-the-peer-${which}`)
       // These alarms are normal just after a restart, so wait for as long as the peer may take to join.
@@ -72,7 +73,7 @@ export default plainScenario(
       await expressway.expectToLack(peer, change, { by: ['console'], rows: ['EXP-38'] })
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })
 
-      story.stage('heal')
+      t.stage('heal')
       await stranger.heal()
       await restart(expressway, peer)
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-38'] })

@@ -1,11 +1,10 @@
 // An administrator puts a peer into maintenance mode before working on it. Its SIP endpoints move to the other peers,
 // and may return afterwards.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
-  administeredScenario,
-  expectSipEndpointsElsewhere,
   expectFollowing,
   expectSetting,
+  expectSipEndpointsElsewhere,
   expectToServe,
   restart,
   setting,
@@ -14,24 +13,26 @@ import {
 const mode = 'SystemUnit Maintenance Mode'
 const maintenanceAlarm = '15015'
 
-export default administeredScenario(
-  'expressway/maintenance-mode',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Peer in maintenance mode: it raises an alarm, and its SIP endpoints move to the other peers',
-    covers: ['EXP-32', 'EXP-58', 'EXP-66'],
-    checks: ['console-as-documented'],
-    limit: '20min',
     needs: ['second-peer', 'sip', 'registration'],
+    disruption: { failure: 'graceful-stop', affects: 'standby' },
+    workload: false,
+    checks: ['console-as-documented'],
+    without: ['no-read-outage'],
+    covers: ['EXP-32', 'EXP-58', 'EXP-66'],
+    timeout: '20min',
   },
-  async expressway => {
-    const { cluster, console, timeouts, story } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
+    const { console, timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
     for (const node of [peer, primary]) {
       const others = cluster.nodes.filter(other => other !== node)
-      story.stage('fault')
       await using maintenance = await cluster.inject(setting(node, mode, 'On'))
-      story.stage('observe')
       await expressway.expectAlarms(node, [maintenanceAlarm], { rows: ['EXP-66'] })
       await expectSipEndpointsElsewhere(expressway, [node], others)
       await story.expect(message('step.who-in-maintenance-mode', 'the peers in maintenance mode'), {
@@ -58,9 +59,7 @@ export default administeredScenario(
         await expectToServe(expressway, [node])
       }
 
-      story.stage('heal')
       await maintenance.heal()
-      story.stage('settle')
       await expectToServe(expressway, [node])
     }
     await expectFollowing(expressway, primary)

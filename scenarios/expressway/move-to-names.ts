@@ -1,26 +1,20 @@
 // Moves a cluster from IP addresses to FQDNs by Cisco's procedure, one peer at a time. A cluster that already uses
 // FQDNs is moved to IP addresses first. Either way it ends as it started.
 import { isIP } from 'node:net'
-import type { ClusterNode, Lease } from 'haywire'
-import {
-  administeredScenario,
-  expectFollowing,
-  expectGreen,
-  expectState,
-  modeField,
-  readdress,
-  restart,
-} from 'haywire/expressway'
+import { scenario, type ClusterNode, type Lease } from 'haywire'
+import { expectFollowing, expectGreen, expectState, modeField, readdress, restart } from 'haywire/expressway'
 
 const mappingField = 'Cluster address mapping enabled'
 /** RFC 1918 and RFC 4193 */
 const privateAddress = /^(?:10\.|192\.168\.|172\.(?:1[6-9]|2\d|3[01])\.|f[cd])/i
 
-export default administeredScenario(
-  'expressway/move-to-names',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Peers moved from IP addresses to FQDNs: one restart each, no data loss',
-    covers: ['EXP-32', 'EXP-33', 'EXP-42', 'EXP-58', 'EXP-79'],
+    needs: ['second-peer', 'peers-by-name'],
+    disruption: { failure: 'graceful-stop', affects: 'all' },
+    workload: false,
     checks: ['gui-as-documented'],
     limits: {
       viewsAgreeMs: {
@@ -30,11 +24,11 @@ export default administeredScenario(
           'until then the web UI cannot reach its new address, while consoles still reach the peer',
       },
     },
-    limit: '180min',
-    needs: ['second-peer', 'peers-by-name'],
+    covers: ['EXP-32', 'EXP-33', 'EXP-42', 'EXP-58', 'EXP-79'],
+    timeout: '180min',
   },
-  async expressway => {
-    const { cluster, story } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
     const primary = await expressway.primary()
     const change = await expressway.change(primary, 'before-the-move')
     const hadNames = (await expressway.addresses(primary)).every(address => isIP(address) === 0)
@@ -57,7 +51,7 @@ export default administeredScenario(
     }
 
     if (!hadNames) await expectByAddress()
-    story.stage('fault')
+    t.stage('fault')
     const moved: { peer: ClusterNode; saved: Lease[] }[] = []
     for (const peer of cluster.nodes) {
       const address = hadNames ? peer.address('public') : expressway.fullName(peer)
@@ -67,14 +61,14 @@ export default administeredScenario(
     }
     await (hadNames ? expectByAddress() : expectNames())
 
-    story.stage('heal')
+    t.stage('heal')
     for (const { peer, saved } of moved) {
       for (const lease of saved) await lease.heal()
       await restart(expressway, peer)
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-42'] })
     }
     if (hadNames) await expectNames()
-    story.stage('settle')
+    t.stage('settle')
     await expectFollowing(expressway, primary, { changes: [change] })
   },
 )

@@ -1,40 +1,35 @@
 // A peer loses power ten times in a row. The cluster must recover as fast each time, and the other peers must not leak
 // resources.
-import { repeatFailure, message } from 'haywire'
-import {
-  expectFollowing,
-  expectGreen,
-  expresswayScenario,
-  followingAlarms,
-  lostPeerAlarms,
-  unseenMs,
-} from 'haywire/expressway'
+import { message, repeatFailure, scenario } from 'haywire'
+import { expectFollowing, expectGreen, followingAlarms, lostPeerAlarms, unseenMs } from 'haywire/expressway'
 import { powerOff } from 'haywire/faults'
 
-export default expresswayScenario(
-  'expressway/power-losses-in-a-row',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Peer loses power ten times in a row: recovery stays as fast, no resource leak',
-    covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
-    checks: ['last-failover-is-like-the-first', 'reads-see-no-gap'],
-    limit: '120min',
     needs: ['second-peer', 'power'],
+    disruption: { failure: 'node-loss', affects: 'standby', checkSurvivors: false },
+    checks: ['no-failover-degradation'],
+    without: ['no-write-fails'],
+    covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
+    timeout: '120min',
   },
-  async expressway => {
-    const { cluster, story } = expressway
+  async t => {
+    const { expressway, cluster, story } = t
     const { primary, others, lastPeer: lost } = await expressway.roles()
     const running = [primary, ...others].filter(node => node !== lost)
     const changes: string[] = []
 
     await repeatFailure(10, expressway, async index => {
-      story.stage('fault')
+      t.stage('fault')
       await using loss = await cluster.inject(powerOff(lost))
-      story.stage('observe')
+      t.stage('observe')
       await expressway.expectAlarms(running, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-56'] })
-      story.stage('heal')
+      t.stage('heal')
       await loss.heal()
       await expressway.answers(lost)
-      story.stage('settle')
+      t.stage('settle')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-58'] })
       changes.push(await expressway.change(primary, `after-loss-${index + 1}`))
       await story.step(

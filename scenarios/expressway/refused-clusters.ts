@@ -1,21 +1,23 @@
 // Enters cluster settings that System > Clustering must reject. Runs only on targets that are known to reject them.
-import { message } from 'haywire'
-import { enforce, expectNotSaved, plainScenario } from 'haywire/expressway'
+import { message, scenario } from 'haywire'
+import { enforce, expectNotSaved } from 'haywire/expressway'
 
-export default plainScenario(
-  'expressway/refused-clusters',
+export default scenario(
   {
+    system: 'expressway',
     title: 'Gap in the peer list, or an IP address with TLS verification enforced: the settings are rejected',
-    covers: ['EXP-02', 'EXP-24'],
-    checks: ['gui-as-documented'],
-    limit: '10min',
     needs: ['second-peer', 'peers-by-name', 'refusing-pages'],
+    disruption: 'procedure',
+    checks: ['gui-as-documented'],
+    covers: ['EXP-02', 'EXP-24'],
+    timeout: '10min',
   },
-  async expressway => {
+  async t => {
+    const { expressway } = t
     const { primary, peer } = await expressway.roles()
     const number = await expressway.numberOf(peer)
 
-    expressway.story.stage('observe')
+    t.stage('observe')
     const refused = { ...enforce, [`Peer ${number} address`]: peer.address('public') }
     await expectNotSaved(expressway, primary, refused, {
       what: message('step.enforce-with-ip-address', 'Enforce with an IP address'),

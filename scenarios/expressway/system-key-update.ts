@@ -1,13 +1,27 @@
 // After an upgrade in the wrong order, the primary, which has no alarm, sends its system key to all peers.
-import { message } from 'haywire'
-import { wrongOrder } from 'haywire/expressway'
+import { message, scenario } from 'haywire'
+import { repaired, upgradeInWrongOrder } from 'haywire/expressway'
 
-export default wrongOrder('expressway/system-key-update', {
-  title: 'xCommand ForceSystemKeyUpdate on a peer without the alarm: the other peers’ system key is repaired',
-  row: 'EXP-65',
-  remedy: ({ console, story }, primary) =>
-    story.step(
-      message('step.xcommand', 'xCommand {command} on {node}', { command: 'ForceSystemKeyUpdate', node: primary }),
-      () => console.enter(primary, 'xCommand ForceSystemKeyUpdate', story.signal),
-    ),
-})
+export default scenario(
+  {
+    system: 'expressway',
+    title: 'xCommand ForceSystemKeyUpdate on a peer without the alarm: the other peers’ system key is repaired',
+    needs: ['second-peer', 'upgrade'],
+    disruption: 'procedure',
+    checks: ['console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
+    limits: { repairMs: repaired },
+    covers: ['EXP-59', 'EXP-65'],
+    timeout: '240min',
+    destroys: 'for good',
+  },
+  async t => {
+    await upgradeInWrongOrder(t.expressway, {
+      row: 'EXP-65',
+      remedy: ({ console, story }, primary) =>
+        story.step(
+          message('step.xcommand', 'xCommand {command} on {node}', { command: 'ForceSystemKeyUpdate', node: primary }),
+          () => console.enter(primary, 'xCommand ForceSystemKeyUpdate', story.signal),
+        ),
+    })
+  },
+)

@@ -1,6 +1,6 @@
 // Enforces TLS verification between the peers. It is set once, replicates to all, and takes effect as each one
 // restarts.
-import { message } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   clustered,
   enforce,
@@ -9,38 +9,37 @@ import {
   expectLogged,
   expectModeEverywhere,
   logsFrom,
-  plainScenario,
   restartAlarm,
   restartAlarms,
   restartInOrder,
 } from 'haywire/expressway'
 
-export default plainScenario(
-  'expressway/tls-enforced',
+export default scenario(
   {
+    system: 'expressway',
     title: 'TLS verification enforced on the primary: set on every peer at once, with an alarm until each restarts',
-    covers: ['EXP-32', 'EXP-33', 'EXP-35', 'EXP-37', 'EXP-58', 'EXP-67'],
+    needs: ['second-peer', 'peers-by-name'],
+    disruption: 'procedure',
     checks: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
       'console-as-documented',
       'every-fault-proven-and-healed',
     ],
-    limit: '90min',
-    needs: ['second-peer', 'peers-by-name'],
+    covers: ['EXP-32', 'EXP-33', 'EXP-35', 'EXP-37', 'EXP-58', 'EXP-67'],
+    timeout: '90min',
   },
-  async expressway => {
-    const { cluster, story, timeouts } = expressway
+  async t => {
+    const { expressway, cluster } = t
+    const { timeouts } = expressway
     const primary = await expressway.primary()
     const logs = await Promise.all(cluster.nodes.map(node => logsFrom(expressway, node, 'event')))
     const saving = await logsFrom(expressway, primary, 'event')
 
-    story.stage('steady')
+    t.stage('steady')
     await expectGreen(expressway, cluster.nodes)
 
-    story.stage('fault')
     await using enforced = await cluster.inject(clustered(primary, enforce))
-    story.stage('observe')
     await expectModeEverywhere(expressway, 'Enforce', { rows: ['EXP-35'] })
     await expressway.expectAlarms(cluster.nodes, [restartAlarm], {
       besides: restartAlarms,
@@ -73,11 +72,11 @@ export default plainScenario(
     const change = await expressway.change(primary, 'enforced')
     await expressway.expectToHave(cluster.nodes, change, { rows: ['EXP-33'] })
 
-    story.stage('heal')
+    t.stage('heal')
     await enforced.heal()
     await expectModeEverywhere(expressway, 'Permissive', { rows: ['EXP-35'] })
     await restartInOrder(expressway, primary, { rows: ['EXP-37'] })
-    story.stage('settle')
+    t.stage('settle')
     await expectFollowing(expressway, primary, { changes: [change] })
   },
 )
