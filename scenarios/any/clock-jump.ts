@@ -11,18 +11,14 @@ export default scenario(
   },
   async t => {
     for (const by of [{ ahead: '10min' }, { behind: '10min' }] as const) {
-      t.stage('fault')
       await using jump = await t.cluster.inject(clockJump(await t.primary(), by))
-      t.stage('observe')
       await t.step(
         message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
         () => jump.hold(t.detectionTime, t.signal),
       )
       await t.expectServed(t.cluster.nodes)
 
-      t.stage('heal')
       await jump.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
   },

@@ -14,16 +14,12 @@ export default scenario(
       const primary = await t.primary()
       await t.expectServed([primary])
 
-      t.stage('fault')
       await using fault = await t.cluster.inject(targetFault(name, primary, t.cluster))
-      t.stage('observe')
       // Some faults cause a failover and others must not, so any node may be the one that serves.
       await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
       await t.expectServed(t.cluster.nodes)
 
-      t.stage('heal')
       await fault.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
   },

@@ -9,17 +9,13 @@ export default scenario(
     disruption: { failure: 'disk-full' },
   },
   async t => {
-    t.stage('fault')
     await using fault = await t.cluster.inject(diskFull(await t.primary()))
-    t.stage('observe')
     await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '60s' }), () =>
       fault.hold('60s', t.signal),
     )
     await t.expectServed(t.cluster.nodes)
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

@@ -12,18 +12,14 @@ export default scenario(
   async t => {
     const primary = await t.primary()
 
-    t.stage('fault')
     await using fault = await t.cluster.inject(diskLatency(primary, '100ms'))
-    t.stage('observe')
     await t.step(
       message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
       () => fault.hold(t.detectionTime, t.signal),
     )
     await t.expectServed(t.cluster.nodes)
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

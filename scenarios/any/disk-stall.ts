@@ -12,17 +12,13 @@ export default scenario(
   async t => {
     const primary = await t.primary()
 
-    t.stage('fault')
     await using fault = await t.cluster.inject(diskStall(primary))
-    t.stage('observe')
     await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '30s' }), () =>
       fault.hold('30s', t.signal),
     )
     await t.expectServed(othersThan(primary, t.cluster))
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

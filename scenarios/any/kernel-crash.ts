@@ -12,15 +12,11 @@ export default scenario(
   async t => {
     const primary = await t.primary()
 
-    t.stage('fault')
     await using crash = await t.cluster.inject(crashKernel(primary))
-    t.stage('observe')
     await t.expectServed(othersThan(primary, t.cluster))
     await crash.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-    t.stage('heal')
     await crash.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

@@ -13,18 +13,14 @@ export default scenario(
     const primary = await t.primary()
     const others = othersThan(primary, t.cluster)
 
-    t.stage('fault')
     await using fault = await t.cluster.inject(powerOff(primary))
-    t.stage('observe')
     await t.expectServed(others)
     await t.step(message('step.others-go-on-without', 'keep the node off for {time}', { time: '60s' }), () =>
       fault.hold('60s', t.signal),
     )
     await t.expectServed(others)
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
     await t.expectServed(t.cluster.nodes)
   },

@@ -17,18 +17,14 @@ export default scenario(
       () => t.primary().then(primary => limitMemory(primary, 10)),
     ]
     for (const shortage of shortages) {
-      t.stage('fault')
       await using fault = await t.cluster.inject(await shortage())
-      t.stage('observe')
       await t.step(
         message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
         () => fault.hold(t.detectionTime, t.signal),
       )
       await t.expectServed(t.cluster.nodes)
 
-      t.stage('heal')
       await fault.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
   },

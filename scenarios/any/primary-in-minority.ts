@@ -18,16 +18,12 @@ export default scenario(
     const minority = [primary, ...others.slice(0, companions)]
     const majority = others.slice(companions)
 
-    t.stage('fault')
     await using partition = await t.cluster.injectAll(t.partitionFromPeers(minority))
-    t.stage('observe')
     await t.expectServed(majority)
     await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
     await t.expectServed(majority)
 
-    t.stage('heal')
     await partition.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

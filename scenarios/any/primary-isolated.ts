@@ -11,15 +11,11 @@ export default scenario(
   async t => {
     const primary = await t.primary()
 
-    t.stage('fault')
     await using partition = await t.cluster.inject(isolate(primary))
-    t.stage('observe')
     await t.expectServed(othersThan(primary, t.cluster))
     await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-    t.stage('heal')
     await partition.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

@@ -14,18 +14,14 @@ export default scenario(
     // Clients must be connected before the partition begins.
     await t.expectServed([primary])
 
-    t.stage('fault')
     await using partition = await t.cluster.injectAll(t.partitionFromPeers(primary))
-    t.stage('observe')
     // The check `minority-holds-nothing` decides whether the partitioned node may be the one that serves.
     const anyNode = [...othersThan(primary, t.cluster), primary]
     await t.expectServed(anyNode)
     await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
     await t.expectServed(anyNode)
 
-    t.stage('heal')
     await partition.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

@@ -11,15 +11,11 @@ export default scenario(
   async t => {
     const primary = await t.primary()
 
-    t.stage('fault')
     await using fault = await t.cluster.inject(powerOff(primary))
-    t.stage('observe')
     await t.expectServed(othersThan(primary, t.cluster))
     await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

@@ -11,14 +11,10 @@ export default scenario(
   async t => {
     for (const service of t.services) {
       const kill = t.killService(await t.primary(), service)
-      t.stage('fault')
       await using fault = await t.cluster.inject(kill)
-      t.stage('observe')
       await fault.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-      t.stage('heal')
       await fault.heal()
-      t.stage('settle')
       await t.expectHealthy()
       await t.expectServed(t.cluster.nodes)
     }

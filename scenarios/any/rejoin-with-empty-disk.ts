@@ -22,15 +22,11 @@ export default scenario(
     // The standby should have records to lose.
     await t.expectServed([primary])
 
-    t.stage('fault')
     await using fault = await t.cluster.inject(t.wipeNode(standby))
-    t.stage('observe')
     await t.expectServed([primary])
     await t.expectPrimaryStays(primary)
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
     await t.expectServed([primary])
   },

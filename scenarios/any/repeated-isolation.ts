@@ -14,17 +14,13 @@ export default scenario(
   async t => {
     for (let turn = 0; turn < times; turn += 1) {
       const primary = await t.primary()
-      t.stage('fault')
       await using partition = await t.cluster.inject(isolate(primary))
-      t.stage('observe')
       await t.expectServed(othersThan(primary, t.cluster))
       // After a brief isolation, the old primary returns before it has noticed anything. The first one lasts until it
       // has stepped down and tried to be elected again.
       if (turn === 0) await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-      t.stage('heal')
       await partition.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
   },

@@ -14,14 +14,10 @@ export default scenario(
     await t.expectServed([primary])
 
     for (const node of [...othersThan(primary, t.cluster), primary]) {
-      t.stage('fault')
       await using fault = await t.cluster.inject(shutDown(node))
-      t.stage('observe')
       await t.expectServed(othersThan(node, t.cluster))
 
-      t.stage('heal')
       await fault.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
   },

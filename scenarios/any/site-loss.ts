@@ -16,15 +16,11 @@ export default scenario(
     for (const site of new Set([await t.primary(), ...nodes].map(node => node.site ?? '')))
       await t.step(message('step.site-lost', 'the site {site} loses power', { site }), async () => {
         const survivors = nodes.filter(node => node.site !== site)
-        t.stage('fault')
         await using loss = await t.cluster.injectAll(nodes.filter(node => node.site === site).map(powerOff))
-        t.stage('observe')
         if (t.mustServe(survivors)) await t.expectServed(survivors)
         await loss.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-        t.stage('heal')
         await loss.heal()
-        t.stage('settle')
         await t.expectHealthy()
         await t.expectServed(nodes)
       })

@@ -18,15 +18,11 @@ export default scenario(
       await t.step(message('step.site-cut-off', 'the site {site} is cut off', { site }), async () => {
         const inside = nodes.filter(node => node.site === site)
         const outside = nodes.filter(node => node.site !== site)
-        t.stage('fault')
         await using partition = await t.cluster.injectAll(t.partitionFromPeers(inside))
-        t.stage('observe')
         for (const side of [inside, outside]) if (t.mustServe(side)) await t.expectServed(side)
         await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
 
-        t.stage('heal')
         await partition.heal()
-        t.stage('settle')
         await t.expectHealthy()
         await t.expectServed(nodes)
       })

@@ -12,15 +12,11 @@ export default scenario(
     const primary = await t.primary()
     const [standby] = othersThan(primary, t.cluster)
 
-    t.stage('fault')
     await using fault = await t.cluster.inject(powerOff(standby))
-    t.stage('observe')
     await t.expectServed([primary])
     await Promise.all([t.expectPrimaryStays(primary), fault.hold(t.detectionTime, t.signal)])
 
-    t.stage('heal')
     await fault.heal()
-    t.stage('settle')
     await t.expectHealthy()
   },
 )

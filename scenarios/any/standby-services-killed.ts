@@ -14,15 +14,11 @@ export default scenario(
     await t.expectServed([primary])
 
     for (const service of await t.servicesOn(standby)) {
-      t.stage('fault')
       await using fault = await t.cluster.inject(t.killService(standby, service, { mayStayDown: true }))
-      t.stage('observe')
       await t.expectPrimaryStays(primary)
       await t.expectServed([primary])
 
-      t.stage('heal')
       await fault.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
   },

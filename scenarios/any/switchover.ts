@@ -11,15 +11,11 @@ export default scenario(
   },
   async t => {
     const handOver = async (from: ClusterNode, to: ClusterNode): Promise<void> => {
-      t.stage('fault')
       await using fault = await t.cluster.inject(switchover(from, to, t.cluster))
-      t.stage('observe')
       // The command may leave the choice of the new primary to the cluster.
       await t.expectServed(othersThan(from, t.cluster))
 
-      t.stage('heal')
       await fault.heal()
-      t.stage('settle')
       await t.expectHealthy()
     }
 
