@@ -3,12 +3,7 @@ export { milliseconds, sayMs } from '../time/duration.ts'
 export { hasRoot } from '../faults/network/partition/ports.ts'
 export type { ExpectOptions } from '../systems/shared/expectations.ts'
 export { backUp, expectStars, rejoin, restore } from '../systems/expressway/expectations/backup.ts'
-export {
-  sipReregistration,
-  sipReregistrationAfterAll,
-  noAnswerReported,
-  repaired,
-} from '../systems/expressway/limits.ts'
+export { sipReregistration, sipReregistrationAfterAll, noAnswerReported } from '../systems/expressway/limits.ts'
 export { expectCapacity, expectToCarry } from '../systems/expressway/expectations/capacity.ts'
 export {
   addPeer,
@@ -85,4 +80,4 @@ export { upgrade } from '../systems/expressway/expectations/upgrade.ts'
 export { wrongOrder } from '../compat/scenarios/expressway-wrong-order.ts'
 export { losePeers } from '../systems/expressway/steps/lose-peers.ts'
 export { restartPeers } from '../systems/expressway/steps/restart-peers.ts'
-export { upgradeInWrongOrder } from '../systems/expressway/steps/upgrade-in-wrong-order.ts'
+export { upgradeInWrongOrder, wrongOrderOptions } from '../systems/expressway/steps/upgrade-in-wrong-order.ts'

@@ -47,7 +47,8 @@ export { pacemakerDaemons } from '../systems/ssm/pacemaker-daemons.ts'
 export type { HaStatus } from '../systems/ssm/parse/ha-status.ts'
 export { documentedInformation } from '../systems/ssm/readings.ts'
 export { failOverAndBack } from '../systems/ssm/steps/fail-over-and-back.ts'
-export { ssmScenario, underLoad } from '../compat/scenarios/ssm.ts'
+export { underLoad } from '../systems/ssm/scenario.ts'
+export { ssmScenario } from '../compat/scenarios/ssm.ts'
 export {
   isolatedPage,
   degradedPage,
@@ -69,4 +70,4 @@ export { takesOver } from '../systems/ssm/expectations/takes-over.ts'
 export { failComponent } from '../systems/ssm/steps/fail-component.ts'
 export { failOverInTurn } from '../systems/ssm/steps/fail-over-in-turn.ts'
 export { partitionTheActive } from '../systems/ssm/steps/partition-the-active.ts'
-export { loseActiveWithStaleStandby } from '../systems/ssm/steps/lose-active-with-stale-standby.ts'
+export { loseActiveWithStaleStandby, staleStandbyOptions } from '../systems/ssm/steps/lose-active-with-stale-standby.ts'

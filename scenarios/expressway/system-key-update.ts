@@ -1,18 +1,14 @@
 // After an upgrade in the wrong order, the primary, which has no alarm, sends its system key to all peers.
 import { message, scenario } from 'haywire'
-import { repaired, upgradeInWrongOrder } from 'haywire/expressway'
+import { upgradeInWrongOrder, wrongOrderOptions } from 'haywire/expressway'
 
 export default scenario(
   {
     system: 'expressway',
     title: 'xCommand ForceSystemKeyUpdate on a peer without the alarm: the other peers’ system key is repaired',
-    needs: ['second-peer', 'upgrade'],
     disruption: 'procedure',
-    checks: ['console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
-    limits: { repairMs: repaired },
+    ...wrongOrderOptions,
     covers: ['EXP-59', 'EXP-65'],
-    timeout: '240min',
-    destroys: 'for good',
   },
   async t => {
     await upgradeInWrongOrder(t.expressway, {

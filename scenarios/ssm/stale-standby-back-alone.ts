@@ -2,18 +2,14 @@
 // to tell it that it is stale.
 import { scenario } from 'haywire'
 import { isolate, powerOff } from 'haywire/faults'
-import { loseActiveWithStaleStandby, writeStall } from 'haywire/ssm'
+import { loseActiveWithStaleStandby, staleStandbyOptions } from 'haywire/ssm'
 
 export default scenario(
   {
     system: 'ssm',
     title: 'Isolated standby reconnects after the active server died: the stale standby is not promoted',
-    needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
     disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
-    checks: ['nothing-stale-promoted'],
-    without: ['outage-within-limit', 'no-recovery-outage', 'no-sporadic-read-errors'],
-    limits: { writeStallMs: writeStall },
-    timeout: '8min',
+    ...staleStandbyOptions,
     long: true,
   },
   async t => {

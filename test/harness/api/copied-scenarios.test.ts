@@ -10,6 +10,7 @@ import {
   loadableName,
   type CatalogueEntry,
 } from '../../../app/catalogue/catalogue.ts'
+import { mistakesOn } from '../../../app/catalogue/mistakes.ts'
 import { printPlan } from '../../../app/catalogue/plan.ts'
 import { projectRoot } from '../../../app/project.ts'
 import { targetFor } from '../../app/catalogue/target-for.ts'
@@ -32,6 +33,7 @@ test.each((await catalogue()).map(scenario => [scenario.id, scenario.system, sce
     // The runner loads it again by name, and must not get the shipped scenario of that id.
     const loaded = await loadNamed(chosen.map(loadableName), system)
     expect(loaded).toMatchObject([{ id, file }])
+    expect(await mistakesOn(targetFor(shipped), loaded[0])).toEqual([])
     expect(await planOf(loaded[0])).toBe(await planOf(shipped))
   },
 )

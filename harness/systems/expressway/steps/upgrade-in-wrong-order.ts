@@ -5,6 +5,17 @@ import { message } from '../../../message.ts'
 import { expectGreen } from '../expectations/clustering-shown.ts'
 import { ownAlarms, type Expressway } from '../expectations/expectations.ts'
 import { upgrade } from '../expectations/upgrade.ts'
+import type { ProductOptions } from '../../../scenario/product-scenario.ts'
+import { repaired } from '../limits.ts'
+
+/** The scenario options that go with these steps. */
+export const wrongOrderOptions: Omit<ProductOptions, 'system' | 'title'> = {
+  needs: ['second-peer', 'upgrade'],
+  checks: ['console-as-documented', 'alarms-as-documented', 'configuration-follows-the-primary'],
+  limits: { repairMs: repaired },
+  timeout: '240min',
+  destroys: 'for good',
+}
 
 /** The options of `upgradeInWrongOrder()`. */
 export interface Remedy {

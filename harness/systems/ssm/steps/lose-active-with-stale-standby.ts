@@ -4,6 +4,17 @@ import type { Fault } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import { isolatedPage, masterAlone, masterOf, normalPage } from '../expectations/shown.ts'
 import type { Ssm } from '../expectations/expectations.ts'
+import type { ProductOptions } from '../../../scenario/product-scenario.ts'
+import { writeStall } from '../limits.ts'
+
+/** The scenario options that go with these steps. No server may serve, so the outage has no limit. */
+export const staleStandbyOptions: Omit<ProductOptions, 'system' | 'title'> = {
+  needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
+  checks: ['nothing-stale-promoted'],
+  without: ['outage-within-limit', 'no-recovery-outage', 'no-sporadic-read-errors'],
+  limits: { writeStallMs: writeStall },
+  timeout: '8min',
+}
 
 /** The options of `loseActiveWithStaleStandby()`. */
 export interface StaleStandbyFaults {

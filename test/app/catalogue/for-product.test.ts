@@ -1,0 +1,106 @@
+// A scenario for one product is written like any other, in Haywire's folder or in a user's.
+import { globSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { checksOn, unseenOn } from '../../../app/catalogue/capabilities.ts'
+import { dryRun } from '../../../app/catalogue/dry-run.ts'
+import { ownScenario } from '../../../app/catalogue/own-scenario.ts'
+import { perSystem } from '../../../app/catalogue/per-system.ts'
+import { projectRoot } from '../../../app/project.ts'
+import { othersThan, scenario } from '../../../harness/api/index.ts'
+import { powerOff } from '../../../harness/faults/node/power-off.ts'
+import { temporaryFolder } from '../../reports/literal.ts'
+import { targetFor } from './target-for.ts'
+
+const products = ['ssm', 'zstack', 'expressway']
+
+async function failover(t): Promise<void> {
+  const primary = await t.primary()
+  await using fault = await t.cluster.inject(powerOff(primary))
+  await t.expectServed(othersThan(primary, t.cluster))
+  await fault.heal()
+  await t.expectHealthy()
+}
+
+function defined(options, body = failover) {
+  return perSystem(scenario({ title: 'Mine', needs: ['power'], ...options }, body), 'mine')[0]
+}
+
+async function stepsOf(planned) {
+  const steps = []
+  await dryRun(targetFor(planned), planned, step => steps.push(step))
+  return steps
+}
+
+test('every shipped scenario is a scenario() that states its disruption and takes its id from its path', () => {
+  const files = globSync('scenarios/*/*.ts', { cwd: projectRoot })
+  const form = /^export default scenario\(\n {2}\{(?!.*^ {4}id:).*\bdisruption: .*^ {2}async t => \{$/ms
+  expect(files).not.toEqual([])
+  expect(files.filter(file => !form.test(readFileSync(join(projectRoot, file), 'utf8')))).toEqual([])
+})
+
+test.each(products)('a failover for %s has the checks, limits and steps of one for any cluster', async system => {
+  const [own, general] = [defined({ system }), defined({ systems: [system] })]
+  expect(own.id).toBe(`${system}/mine`)
+  expect(own.promises.toSorted()).toEqual(general.promises.toSorted())
+  expect([own.bounds, own.expectedLines]).toEqual([general.bounds, general.expectedLines])
+  expect(await stepsOf(own)).toEqual(await stepsOf(general))
+})
+
+test('a waived check is reported with its reason, and one in `without` is only left out', () => {
+  const own = defined({ system: 'ssm', waived: { 'consistent-status': 'it lags' }, without: ['no-log-errors'] })
+  const target = targetFor(own)
+  const judged = checksOn(target, own)
+  const missing = checksOn(target, defined({ system: 'ssm' })).filter(check => !judged.includes(check))
+  expect(missing.toSorted()).toEqual(['logs-tell-no-bad-news', 'views-agree'])
+  expect([...unseenOn(target, own)]).toEqual([['views-agree', 'it lags']])
+})
+
+test.each([
+  ['steady', ['steady', 'fault', 'observe', 'heal', 'settle']],
+  ['fault', ['fault']],
+])('after t.stage(%j) the stages are %j', async (stated, stages) => {
+  const own = defined({ system: 'zstack' }, async t => {
+    t.stage(stated)
+    await failover(t)
+  })
+  expect((await stepsOf(own)).flatMap(({ stage }) => stage ?? [])).toEqual(stages)
+})
+
+test.each([
+  ["system: 'generic'", '`system` must be one of: ssm, zstack, expressway. For any other cluster, leave it out.'],
+  ["timeout: '5min'", '`timeout` is only for a scenario with a `system` (ssm, zstack, expressway).'],
+  ["system: 'ssm', limit: '5min'", 'the option `limit` is called `timeout` in scenario().'],
+  ["system: 'ssm', timeot: '5min'", 'unknown option "timeot". Did you mean "timeout"?'],
+  ["system: 'ssm', timeout: 'soon'", "`timeout` must be a duration, such as '10min'."],
+  ["system: 'ssm', destroys: true", "`destroys` must be 'for a while' or 'for good'."],
+  [
+    "system: 'ssm', limits: { outageMs: 5 }",
+    "`limits` must be an object such as { outageMs: { limit: 30_000, source: 'our SLA' } }.",
+  ],
+  [
+    "system: 'ssm', limits: { outage: { limit: 5, source: 'SLA' } }",
+    'unknown limit "outage". Did you mean "outageMs"?',
+  ],
+  [
+    "system: 'ssm', waived: ['no-log-errors']",
+    "`waived` must be an object with a reason for each check, such as { 'no-log-errors': 'the reason' }.",
+  ],
+  [
+    "system: 'ssm', without: ['no-log-error']",
+    'unknown check in `without` "no-log-error". Did you mean "no-log-errors"?',
+  ],
+  ["system: 'ssm', workload: false", "`workload: false` is not supported on ssm. Use `disruption: 'procedure'`."],
+  ["system: 'zstack', disruption: { failure: 'disk-full' }", 'its `disruption` cannot happen on zstack.'],
+  [
+    "system: 'zstack', disruption: 'procedure'",
+    'a procedure has no standard checks. List those that its assertions count toward in `checks`.',
+  ],
+])('%s is refused', async (options, message) => {
+  const file = join(temporaryFolder(), 'mine.ts')
+  writeFileSync(
+    file,
+    `import { scenario } from 'haywire'\nexport default scenario({ title: 'Mine', ${options} }, async () => {})`,
+  )
+  await expect(ownScenario(file)).rejects.toMatchObject({ message: `${file}: ${message}` })
+})
