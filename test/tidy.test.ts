@@ -90,6 +90,8 @@ const mayImport: Record<string, string[]> = {
   ],
 }
 
+const isHistorySchema = (file: string): boolean => file.startsWith('harness/history/schema/')
+
 describe('arrows', () => {
   test('every file imports only what its folder may know', () => {
     const wrong = sources.flatMap(file => {
@@ -116,9 +118,20 @@ describe('arrows', () => {
   test('the core imports nothing but node and the formatter of messages', () => {
     expect(
       sources
-        .filter(file => partOf(file) === 'harness core')
+        .filter(file => partOf(file) === 'harness core' && !isHistorySchema(file))
         .flatMap(file => packagesOf(file).filter(name => !name.startsWith('node:'))),
     ).toEqual(['intl-messageformat'])
+  })
+
+  test('only types are imported from the schemas of the history, so the core does not load zod', () => {
+    const loading = sources
+      .filter(file => !isHistorySchema(file))
+      .filter(file =>
+        [
+          ...readFileSync(join(root, file), 'utf8').matchAll(/^(?:import|export) (?!type )[\w\s{},*]*'(\.[^']+)'/gm),
+        ].some(([, path]) => isHistorySchema(join(dirname(file), path))),
+      )
+    expect(loading).toEqual([])
   })
 
   test('only harness/engine talks to the container engine', () => {
@@ -172,7 +185,9 @@ const mayNameProducts: Record<string, string> = {
   'harness/systems/checks.ts': 'lists the checks',
   'app/catalogue/library-paths.ts': 'lists the entry points',
   'harness/target/needs.ts': 'lists the needs, as one union type',
-  'harness/history/history.ts': 'a released field of a history: vip',
+  'harness/history/schema/product-samples.ts': 'describes their stored samples',
+  'harness/history/schema/role-samples.ts': 'describes their stored flight records',
+  'harness/history/schema/run.ts': 'a released field of a history: vip',
 }
 
 test('no product is named outside its own folders', () => {

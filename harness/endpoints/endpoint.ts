@@ -1,4 +1,5 @@
 // Describes endpoints, where clients connect and outages are measured, and classifies their answers.
+import type { NotedEndpoint } from '../history/schema/run.ts'
 import { ownerOf } from '../host/neighbours.ts'
 import type { OpenSshHost } from '../target/target.ts'
 
@@ -93,22 +94,7 @@ export interface EndpointHttp {
 export type EndpointEvidence = 'connection' | 'status' | 'reply' | 'content' | 'command'
 
 /** An endpoint as recorded in the run event, so that checks know which probes to expect. */
-export interface NotedEndpoint {
-  name: string
-  /** HOST:PORT; absent for a command */
-  address?: string
-  node?: string
-  http?: 'http' | 'https'
-  /** the probe used instead of HTTP: `NAME-reply` over TCP, `NAME-udp` or `NAME-command` */
-  request?: 'reply' | 'udp' | 'command'
-  /** it also has the keep-alive probe `NAME-kept` */
-  kept?: true
-  /** its requests are sent only from this host, never from the client machine */
-  harnessOnly?: true
-  /** the jump host through which it is probed */
-  via?: string
-  evidence?: EndpointEvidence
-}
+export type { NotedEndpoint }
 
 export interface HttpAnswer {
   status: number

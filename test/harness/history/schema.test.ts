@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import type { HistoryEvent } from '../../../harness/history/history.ts'
+import { effects, type HistoryEvent } from '../../../harness/history/history.ts'
 import { notDescribed } from '../../../scripts/validate-history.ts'
 import { ack, fault, step } from '../checks/literal.ts'
 import { run, stories, tell } from '../checks/story.ts'
@@ -91,6 +91,10 @@ test('every type of event is described', () => {
       verdict,
     ]),
   ).toEqual([])
+})
+
+test.each(effects)('a fault with the effect %s is described', effect => {
+  expect(refused([{ t: 1, type: 'fault', id: 'a', fault: 'f', node: 'n', phase: 'requested', effect }])).toEqual([])
 })
 
 test('what is no line of a history is refused', () => {

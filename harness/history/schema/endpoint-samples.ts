@@ -1,0 +1,85 @@
+// The samples of the probes of a cluster's endpoints.
+import { z } from 'zod'
+import { from, sample, timedSample } from './sample.ts'
+
+const tcp = z
+  .strictObject({
+    ...timedSample,
+    probe: z.string().regex(/^[a-z][a-z0-9-]*-tcp$/),
+    value: z.object({ connected: z.literal(true) }),
+    node: z.string().optional(),
+    from,
+  })
+  .describe('A TCP connection to an endpoint, every 10 ms. It names the node if the endpoint belongs to one.')
+
+const http = z
+  .strictObject({
+    ...timedSample,
+    probe: z.string().regex(/^[a-z][a-z0-9-]*-(https?|kept)$/),
+    value: z.object({
+      status: z.number(),
+      server: z.string().nullable().describe('The server that answered, if it can be identified.'),
+      serves: z
+        .literal(true)
+        .optional()
+        .describe('The status counts as good for this endpoint, such as 403 for a request without a login.'),
+      wrong: z.string().optional().describe('Why it is a failure despite its status.'),
+    }),
+    node: z.string().optional(),
+    from,
+  })
+  .describe('An HTTP request to an endpoint, and the server that answered, every 200 ms.')
+
+const reply = z
+  .strictObject({
+    ...timedSample,
+    probe: z.string().regex(/^[a-z][a-z0-9-]*-(reply|udp|command|kept)$/),
+    value: z.object({
+      replied: z.literal(true),
+      wrong: z.string().optional().describe('Why the reply counts as a failure.'),
+    }),
+    from: z.enum(['harness']).optional(),
+    node: z.string().optional(),
+  })
+  .describe('A request to an endpoint over plain TCP or UDP, by a command, or on a keep-alive TCP connection.')
+
+const ping = z
+  .strictObject({
+    ...sample,
+    probe: z.string().regex(/^[a-z][a-z0-9-]*-ping-(cached|fresh)$/),
+    value: z.object({ mac: z.string().describe('The recipient of the ping.') }),
+    tookMs: z.number().optional(),
+    from: z.literal('client').optional(),
+  })
+  .describe(
+    'A ping of an endpoint from the client, every 200 ms. `cached` goes to the owner last announced by ' +
+      "gratuitous ARP, and `fresh` to the first node that answers the client's ARP request.",
+  )
+
+const arp = z
+  .strictObject({
+    ...timedSample,
+    probe: z.string().regex(/^[a-z][a-z0-9-]*-arp$/),
+    value: z.object({ mac: z.string(), node: z.string().nullable(), kind: z.enum(['reply', 'gratuitous', 'unicast']) }),
+    node: z.string().optional(),
+    from,
+  })
+  .describe(
+    "An ARP frame that claims an endpoint's address. The error `unanswered` means that a request got no " +
+      'reply within 1 s.',
+  )
+
+const serviceClock = z
+  .strictObject({
+    ...sample,
+    probe: z.literal('service-clock'),
+    node: z.string().optional(),
+    value: z.strictObject({
+      endpoint: z.string(),
+      aheadMs: z.number().describe("How far it is ahead of this host's clock."),
+    }),
+    tookMs: z.number().optional(),
+  })
+  .describe("The service's clock, from the Date header of an HTTP response.")
+
+export const endpointSamples = [tcp, http, reply, ping, arp, serviceClock]

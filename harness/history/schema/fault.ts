@@ -1,0 +1,60 @@
+// The events of faults, and of power changes that no fault caused.
+import { z } from 'zod'
+import { messages, t } from './fields.ts'
+import { effects } from '../vocabulary.ts'
+
+const phase = z.enum(['requested', 'proven', 'healed', 'proven-healed'])
+export type FaultPhase = z.infer<typeof phase>
+
+const dropped = z.strictObject({
+  direction: z.enum(['in', 'out', 'both']),
+  peers: z.array(z.string()).optional(),
+  ports: z.array(z.string()).optional(),
+  networks: z.array(z.string()).optional(),
+})
+/** The traffic that a network fault drops at its node. An absent list means all. */
+export type Dropped = z.infer<typeof dropped>
+
+export const faultEvent = z
+  .strictObject({
+    t,
+    type: z.literal('fault'),
+    messages,
+    id: z.string(),
+    fault: z.string().describe("The stored id of its kind, such as power-off, or a user's name for it."),
+    node: z.string(),
+    phase,
+    detail: z.string().optional(),
+    limitMs: z.number().optional().describe("With requested: the fault's deadline, in milliseconds from this event."),
+    tookMs: z.number().optional().describe('With healed: how many milliseconds before this event the heal began.'),
+    description: z.string().optional().describe('With requested, for a user-defined fault: what it does.'),
+    effect: z.enum(effects).optional().describe('With requested: what it does to its node.'),
+    drops: dropped
+      .optional()
+      .describe('With requested, for a network fault: which traffic it drops. An absent list means all.'),
+  })
+  .describe('A fault: up to four events with the same id.')
+export type FaultEvent = z.infer<typeof faultEvent>
+
+export const powerEvent = z
+  .strictObject({
+    t,
+    type: z.literal('power'),
+    messages,
+    node: z.string(),
+    action: z
+      .enum(['off', 'on', 'reboot', 'back', 'after-boot'])
+      .describe(
+        'reboot: the node is in another boot, and was never seen off. back: it answers again. after-boot: ' +
+          "Haywire ran the target's afterBoot on it.",
+      ),
+    after: z.number().describe('It happened between this time and t.'),
+    detail: z.string(),
+    byHaywire: z.boolean().optional().describe('With on: Haywire did it, at the heal.'),
+    endedFaults: z
+      .array(z.string())
+      .optional()
+      .describe('The ids of the faults that ended when the node was powered on or rebooted.'),
+  })
+  .describe("A node's power changed other than by one of Haywire's faults, as when the cluster fences it.")
+export type PowerEvent = z.infer<typeof powerEvent>

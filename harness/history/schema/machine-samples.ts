@@ -1,0 +1,127 @@
+// The samples of the state of the nodes and the test host.
+import { z } from 'zod'
+import { from, sample, timedSample } from './sample.ts'
+
+const boot = z
+  .strictObject({
+    ...sample,
+    probe: z.literal('boot'),
+    node: z.string(),
+    value: z.object({ boot: z.string() }).optional(),
+    error: z.string().optional(),
+  })
+  .describe('Which boot a node of a generic cluster was in, when a scenario began and when it ended.')
+
+const power = z
+  .strictObject({
+    ...sample,
+    probe: z.literal('power'),
+    node: z.string(),
+    value: z.object({ state: z.enum(['off', 'booting', 'rebooted']) }),
+  })
+  .describe('The state of a fenced node, for the timeline and the dashboard. Checks read the power events.')
+
+const residue = z
+  .strictObject({
+    ...timedSample,
+    probe: z.literal('residue'),
+    node: z.string(),
+    value: z.object({
+      at: z.enum(['before', 'after']),
+      ours: z.array(z.unknown()),
+      nft: z.string().nullable(),
+      firewall: z.array(z.string()).optional().describe('The nftables rules, each with its table and chain.'),
+      addresses: z.array(z.string()),
+      routes: z.array(z.string()).optional().describe('Routes other than those that the kernel creates automatically.'),
+      usedMb: z.record(z.string(), z.number()).optional().describe('Disk usage in MiB, by mount point.'),
+      constraints: z.array(z.string()).optional(),
+      maintenance: z.boolean().optional(),
+      configuration: z.array(z.string()).optional(),
+      enabledUnits: z.array(z.string()).nullable().optional(),
+      files: z.array(z.string()).optional(),
+      slots: z.array(z.string()).nullable().optional(),
+      clockOffsetMs: z.number(),
+      power: z.string(),
+      stoppedProcesses: z.array(z.string()),
+    }),
+    from,
+  })
+  .describe("The node's state before and after the scenario, to detect leaks.")
+
+const logs = z
+  .strictObject({
+    ...timedSample,
+    probe: z.literal('logs'),
+    node: z.string(),
+    value: z.object({
+      since: z.number().describe('The time from which the logs should be complete.'),
+      startedAt: z.number().describe('When the machine booted.'),
+      logs: z.array(
+        z.object({
+          log: z.string().describe("journal, or the file's path."),
+          from: z.number(),
+          to: z.number(),
+          lines: z.number(),
+          dropped: z.number().describe('Lines dropped because there were too many.'),
+          usualPerSecond: z.number().optional().describe('Lines per second just before the scenario.'),
+          error: z.string().optional().describe('Why it could not be read.'),
+        }),
+      ),
+      told: z
+        .array(
+          z.object({
+            t: z.number(),
+            last: z.number().optional().describe('The time of its last occurrence.'),
+            log: z.string(),
+            program: z.string(),
+            priority: z.number().describe('As in syslog: 0 (emergency) to 7 (debug).'),
+            text: z.string(),
+            times: z.number(),
+          }),
+        )
+        .describe('Distinct lines with priority err or worse, and those that match a fatal pattern.'),
+      more: z.number().describe('The number of further distinct lines omitted from told.'),
+    }),
+    from,
+  })
+  .describe(
+    'What the product logged on the node during the scenario: the period that each log covers, and its ' + 'errors.',
+  )
+
+const wear = z
+  .strictObject({
+    ...sample,
+    probe: z.literal('wear'),
+    node: z.string(),
+    value: z.strictObject({
+      turn: z.number().describe('Counted from 1.'),
+      usedMb: z.record(z.string(), z.number()).describe('Disk usage, by mount point.'),
+      memoryMb: z.number().describe('The sum over all processes; shared memory counts once for each.'),
+      processes: z.number(),
+      temporaryFiles: z.number().optional().describe('Files in the folders for temporary files and core dumps.'),
+    }),
+  })
+  .describe("A node's resource usage after each round of a repeated failure.")
+
+const host = z
+  .strictObject({
+    ...timedSample,
+    probe: z.literal('host'),
+    value: z.object({
+      lateMs: z.number().describe("The 99th percentile of the probes' delay in the last second."),
+      waitMs: z
+        .number()
+        .optional()
+        .describe('How long a 50 ms CPU task would wait for a CPU, averaged over the last ten seconds.'),
+      stalledMs: z
+        .record(z.string(), z.number())
+        .optional()
+        .describe('By node, how long its container had no CPU since the previous sample.'),
+      load: z.number(),
+    }),
+    node: z.string().optional(),
+    from,
+  })
+  .describe('The load on the test host, once a second.')
+
+export const machineSamples = [boot, power, residue, logs, wear, host]

@@ -1,0 +1,124 @@
+// The first and the last event of a run.
+import { z } from 'zod'
+import { limitValues, messages, t } from './fields.ts'
+
+const endpoint = z.object({
+  name: z.string(),
+  address: z.string().optional().describe('HOST:PORT; absent for a command.'),
+  node: z.string().optional().describe('The node that it belongs to; absent if the address moves between nodes.'),
+  http: z.enum(['http', 'https']).optional(),
+  request: z.enum(['reply', 'udp', 'command']).optional().describe('The probe that is used instead of HTTP.'),
+  kept: z.literal(true).optional().describe('It is also probed on a keep-alive connection.'),
+  via: z.string().optional().describe('The jump host through which it is probed.'),
+  harnessOnly: z.literal(true).optional().describe('The client machine sends it no requests.'),
+  evidence: z
+    .enum(['connection', 'status', 'reply', 'content', 'command'])
+    .optional()
+    .describe('The evidence that counts as service.'),
+})
+export type NotedEndpoint = z.infer<typeof endpoint>
+
+const node = z.object({
+  name: z.string(),
+  addresses: z.record(z.string(), z.string()).describe('By network: public, heartbeat.'),
+  role: z.literal('witness').optional().describe('A witness votes, but never serves and has no data.'),
+  site: z.string().optional(),
+})
+
+const target = z.object({
+  name: z.string(),
+  system: z.string(),
+  twin: z.boolean(),
+  simulator: z.boolean().optional().describe('The target file says that the product is only simulated.'),
+  notApplicable: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('By the id of a check, why the target file says that it does not apply.'),
+  nodes: z.array(node),
+  power: z.string().optional().describe('The power driver; engine means that nodes are containers.'),
+  dataDirectories: z
+    .array(z.string())
+    .optional()
+    .describe('The directories whose unsynced writes a container loses with its power.'),
+  vip: z.string().optional(),
+  services: z
+    .array(z.object({ name: z.string(), endpoints: z.array(z.string()) }))
+    .optional()
+    .describe('The services that each have their own primary.'),
+  activeActive: z.literal(true).optional().describe('Every node except the witnesses serves at the same time.'),
+  quorumReturnsWith: z
+    .enum(['majority', 'all-members'])
+    .optional()
+    .describe('Which nodes must be back before a cluster that has lost quorum serves again.'),
+  doors: z.array(endpoint).optional().describe('The endpoints of a generic cluster, from its target file.'),
+  client: z
+    .boolean()
+    .optional()
+    .describe('Whether a client machine also probes the VIP. If so, its samples are required.'),
+  alwaysFences: z.boolean().optional().describe('The target states the guarantee always-fences.'),
+  lacks: z
+    .array(z.string())
+    .optional()
+    .describe('Capabilities that some checks need and the target lacks. Their evidence is not expected.'),
+  ignoreFirewallRules: z
+    .string()
+    .optional()
+    .describe('The pattern of the firewall rules that the snapshots of the nodes leave out.'),
+})
+
+const plan = z.object({
+  scenarios: z.array(
+    z.object({
+      id: z.string(),
+      title: z.string(),
+      covers: z.array(z.string()),
+      onlyWith: z.string().optional().describe('The option that added this scenario.'),
+    }),
+  ),
+  askedByName: z.boolean().describe('The user named the scenarios, so a skipped one makes the run inconclusive.'),
+  without: z.array(z.string()).describe('The checks that the user left out with --without.'),
+  strict: z.literal(true).optional().describe('Anything that was not checked makes the run inconclusive.'),
+})
+export type RunPlan = z.infer<typeof plan>
+
+export const runEvent = z
+  .strictObject({
+    t,
+    type: z.literal('run'),
+    run: z.string(),
+    target,
+    bounds: limitValues,
+    seed: z.number(),
+    clock: z.object({ monotonicNs: z.string(), utc: z.string() }),
+    boundSources: z.record(z.string(), z.string()).optional().describe('The source of each limit.'),
+    plan: plan
+      .optional()
+      .describe('What the run was asked to do. A history that has a plan is complete only with its end event.'),
+  })
+  .describe('The first event of a history, which describes the run.')
+export type RunEvent = z.infer<typeof runEvent>
+
+const ending = z.enum(['pass', 'fail', 'inconclusive', 'skipped', 'unfit', 'unhealed', 'interrupted'])
+/** How a run or a scenario ended. `unfit`: a precondition failed. */
+export type Ending = z.infer<typeof ending>
+
+export const endEvent = z
+  .strictObject({
+    t,
+    type: z.literal('end'),
+    messages,
+    events: z.number().describe('How many events came before this one, not counting remarks.'),
+    scenarios: z.array(
+      z.object({
+        id: z.string(),
+        ending,
+        why: z.string(),
+        spoiled: z
+          .string()
+          .optional()
+          .describe('How the test host was overloaded, if that is the only reason for the ending.'),
+      }),
+    ),
+  })
+  .describe('The run is over, and this is how each scenario ended. Only remarks may follow.')
+export type EndEvent = z.infer<typeof endEvent>

@@ -1,0 +1,100 @@
+// The events that begin and end a scenario, and its verdicts.
+import { z } from 'zod'
+import { limitValues, messages, outcome, t } from './fields.ts'
+
+const logs = z.strictObject({
+  badNews: z.array(
+    z.strictObject({ program: z.string().optional(), pattern: z.string(), why: z.string(), source: z.string() }),
+  ),
+  expected: z.array(
+    z.strictObject({
+      program: z.string().optional(),
+      pattern: z.string(),
+      why: z.string(),
+      excusesBadNews: z.literal(true).optional(),
+    }),
+  ),
+})
+
+const mayDiffer = z.strictObject({
+  fact: z.string().describe('A regular expression for the reading and fact: ^ha-status: Role.'),
+  part: z.string().optional().describe('A regular expression for the only part of the value that may differ.'),
+  alike: z.literal(true).optional().describe('The value must still be equal on all nodes.'),
+  why: z.string(),
+})
+/**
+ * State that may differ before and after the faults, such as roles, counters and times. It is stored in the history, so
+ * that the history can be judged without other input.
+ */
+export type MayDiffer = z.infer<typeof mayDiffer>
+
+export const scenarioEvent = z
+  .strictObject({
+    t,
+    type: z.literal('scenario'),
+    messages,
+    scenario: z.string(),
+    phase: z.enum(['begin', 'end']),
+    title: z.string().optional(),
+    promises: z.array(z.string()).optional().describe('The ids of the checks that judge it.'),
+    covers: z.array(z.string()).optional().describe('The ids of the requirements that it covers.'),
+    bounds: limitValues.optional(),
+    boundSources: z.record(z.string(), z.string()).optional().describe('The source of each limit.'),
+    logs: logs
+      .optional()
+      .describe(
+        "The fatal lines and expected errors in the product's logs, as regular expressions for a line's text " +
+          'and program.',
+      ),
+    unseen: z
+      .array(z.strictObject({ check: z.string(), why: z.string() }))
+      .optional()
+      .describe('Checks that are left out because the target lacks a capability.'),
+    unwatched: z
+      .record(z.string(), z.string())
+      .optional()
+      .describe('Readings that failed even on the healthy cluster, each with the reason. No check uses them.'),
+    mayDiffer: z.array(mayDiffer).optional().describe('State that may differ before and after the faults.'),
+    faultsMayOverlap: z
+      .boolean()
+      .optional()
+      .describe('With begin: the next fault may come before the cluster has recovered from the last one.'),
+    customChecks: z
+      .array(z.strictObject({ name: z.string(), title: z.string().optional(), statement: z.string() }))
+      .optional()
+      .describe('The checks that a user defined. Their code is not part of the history.'),
+    lessEvidence: z
+      .array(z.string())
+      .optional()
+      .describe('Evidence that is missing because the target lacks an optional capability.'),
+    steadyMs: z.number().optional().describe('How long it took to reach the steady state.'),
+    productVersions: z
+      .array(z.string())
+      .optional()
+      .describe('With end: the versions that the product has reported so far in this run.'),
+    error: z.string().optional().describe('Why its body ended early.'),
+  })
+  .describe('The beginning or end of a scenario. A history without these events counts as one scenario.')
+export type ScenarioEvent = z.infer<typeof scenarioEvent>
+
+export const verdictEvent = z
+  .strictObject({
+    t,
+    type: z.literal('verdict'),
+    messages,
+    check: z.string(),
+    verdict: outcome,
+    why: z.string(),
+    short: z.string().optional().describe('A one-line version of why, if that is long.'),
+    details: z.array(z.string()).optional().describe('Of a failure: the lines that the console shows below short.'),
+    undecided: z
+      .enum(['ended early', 'late host'])
+      .optional()
+      .describe("Why the verdict is unknown, regardless of the check's own result."),
+    told: z.string().optional().describe("With undecided: the check's own reason."),
+    tolerances: z.array(z.string()).optional().describe('The names of the tolerances that the check applied.'),
+    at: z.array(z.number()),
+    scenario: z.string().optional(),
+  })
+  .describe('The verdict of one check.')
+export type VerdictEvent = z.infer<typeof verdictEvent>

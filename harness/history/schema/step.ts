@@ -1,0 +1,46 @@
+// The events of a scenario's steps and assertions.
+import { z } from 'zod'
+import { messages, outcome, t } from './fields.ts'
+
+const stage: z.ZodType<string> = z.enum(['steady', 'fault', 'observe', 'heal', 'settle', 'judge'])
+
+const evidence = z.strictObject({
+  title: z.string(),
+  path: z.string().describe("Relative to the run's folder."),
+  contentType: z.string(),
+})
+export type Evidence = z.infer<typeof evidence>
+
+export const stepEvent = z
+  .strictObject({
+    t,
+    type: z.literal('step'),
+    messages,
+    step: z.string(),
+    phase: z.enum(['begin', 'end']),
+    title: z.string(),
+    stage: stage.optional(),
+    check: z.string().optional().describe('The check that this assertion counts toward.'),
+    rows: z.array(z.string()).optional().describe('The ids of the requirements that it proves.'),
+    expected: z.string().optional(),
+    observed: z.string().optional(),
+    outcome: outcome.optional(),
+    within: z.string().optional().describe('The time within which the condition had to become true.'),
+    for: z.string().optional().describe('The time for which it had to stay true.'),
+    unseen: z.boolean().optional().describe('The last poll got no usable answer.'),
+    action: z
+      .object({ name: z.string(), on: z.string() })
+      .optional()
+      .describe("What the step does to the cluster: start-vm, on a VM's uuid."),
+    isCaveat: z.boolean().optional().describe('The title says what a pass does not show.'),
+    repeated: z.literal(true).optional().describe('A watch was short: the run had watched the same return in full.'),
+    seenLast: z.string().optional().describe('The last observation of a wait that timed out.'),
+    unwatched: z
+      .string()
+      .optional()
+      .describe('Why the step was not checked: a reading that it needs failed even on the healthy cluster.'),
+    notApplicable: z.literal(true).optional().describe('No target could have the step checked in this scenario.'),
+    evidence: z.array(evidence).optional(),
+  })
+  .describe('The beginning or end of a step or an assertion.')
+export type StepEvent = z.infer<typeof stepEvent>

@@ -1,0 +1,34 @@
+// The values of history fields that code also needs as lists at run time.
+
+/**
+ * What a fault does to its node. Checks base their expectations on this, never on the fault's name.
+ *
+ * - `off`: the node has no power, or its kernel has crashed
+ * - `frozen`: the node is paused, and later resumes where it stopped
+ * - `cut-off`: the node runs, but is partitioned from clients or other nodes
+ * - `cut-apart`: clients can reach the node, but it is partitioned from its peers
+ * - `blips`: the node's links flap
+ * - `stopped`: the cluster software was stopped gracefully, and the machine still runs
+ * - `upgraded`: the node gets another version, for which its software or the machine may restart
+ * - `restarted`: a part of the node is broken, and the heal power-cycles it
+ * - `hurt`: the node runs and is reachable, but a part of it is broken
+ * - `redundancy-lost`: a part that has a spare is broken, such as one link of a bond, so the node should work as before
+ * - `unharmed`: the node is intact, but something that it depends on is broken
+ */
+export type Effect = (typeof effects)[number]
+export const effects = [
+  'off',
+  'frozen',
+  'cut-off',
+  'cut-apart',
+  'blips',
+  'stopped',
+  'upgraded',
+  'restarted',
+  'hurt',
+  'redundancy-lost',
+  'unharmed',
+] as const
+
+export type Severity = (typeof severities)[number]
+export const severities = ['blocking', 'before go-live', 'minor'] as const
