@@ -5,6 +5,8 @@ import { readerOf } from './history/reader.ts'
 import type { Need } from './target/needs.ts'
 import type { Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
+import type { Topic } from './topic.ts'
+import type { DisruptionFacts } from './scenario/disruption.ts'
 
 /** The result of a check: pass, fail or unknown, with the reason and the times that it rests on. */
 export type Verdict = Pick<VerdictEvent, 'short' | 'details' | 'undecided' | 'told' | 'tolerances'> & {
@@ -34,6 +36,21 @@ export interface Check {
   title?: string
   /** the guarantee, in one sentence */
   statement: string
+  /** what summaries call it, together with related checks; it also ranks failures */
+  topic?: Topic
+  /** Which scenarios it judges, by their disruption. Without a rule, it judges only those that list it. */
+  judges?: Rule
+  /** what a run must collect for it, besides the probes, writes, logs and node state that it always records */
+  evidence?: readonly ExtraEvidence[]
+  /** the call without which a scenario gives it nothing to judge, such as `t.expectServed()` */
+  assertedBy?: string
+  /** It judges the state in which the cluster is left. An upgrade that is not undone rules out `unchanged`. */
+  finalState?: 'recovered' | 'unchanged'
+  /**
+   * When no later evidence can excuse a failure, so that the scenario may end early: `at-once` if it fails only on what
+   * was seen, and never on what has not happened yet. Default: only at the end.
+   */
+  failureIsFinal?(limits: LimitValues): 'at-once' | 'after-recovery'
   /** the names of the limits that it applies, for reports and `haywire list` */
   bounds: string[]
   /** the deviations that it deliberately accepts */
@@ -52,6 +69,16 @@ export interface Check {
   /** The figures that it measured, for the reports. */
   measure?(view: ScenarioView): Measures
 }
+
+/** Whether a check judges the scenarios with this disruption. */
+export type Rule = (facts: DisruptionFacts) => boolean
+
+/** Evidence that takes time or adds load, so that it is collected only if a check asks for it. */
+export type ExtraEvidence =
+  | 'output-before-and-after' // pages and commands, before the first fault and after the last heal
+  | 'output-of-survivors' // the same on the other nodes, while one is lost
+  | 'records-of-survivors' // the workload's records, while a node is lost
+  | 'service-clock' // the Date header of each HTTP endpoint
 
 export interface Measures {
   /** the longest outage for each fault */

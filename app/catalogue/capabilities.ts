@@ -191,9 +191,9 @@ function obstaclesOn(
     if (declared !== undefined) return [check, () => `not applicable: ${declared}`]
     const waiver = waived[check]
     if (waiver !== undefined) return [check, () => waiver]
-    if (changesNodes && ['nothing-left-behind', 'shows-the-same-as-before'].includes(check))
+    const { needs: own = [], finalState } = checks.find(({ name }) => name === check) ?? {}
+    if (changesNodes && finalState === 'unchanged')
       return [check, () => 'changes made by the upgrade cannot be distinguished from state that a fault leaked']
-    const own = checks.find(({ name }) => name === check)?.needs ?? []
     return own.every(meets) ? [check] : [check, () => lackingForCheck(target, own) ?? '']
   })
 }

@@ -78,10 +78,10 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   if (disruption === 'procedure') return []
   return [
     ...wrongDefaults(disruption, faults, target),
-    ...Object.entries(assertedOnlyBy)
-      .filter(([check]) => checkNames.includes(check))
+    ...checks
+      .filter(({ name, assertedBy }) => assertedBy !== undefined && checkNames.includes(name))
       .filter(() => lackingFor(target, { needs: ['holder'] }) === undefined)
-      .flatMap(([check, call]) => {
+      .flatMap(({ name: check, assertedBy: call }) => {
         if (!asserted.includes(check))
           return `the scenario never calls ${call}, so the check ${check} could not pass. Add that call.`
         if (faults.length === 0 || assertedInTime(check, steps, disruption, faults)) return []
@@ -132,9 +132,6 @@ function assertedInTime(
   }
   return false
 }
-
-/** Standard checks that have nothing to judge unless the scenario makes this call. */
-const assertedOnlyBy = { 'service-is-held': 't.expectServed()', 'service-stays': 't.expectPrimaryStays()' }
 
 const failureOf: Record<Effect, Disruption['failure']> = {
   off: 'node-loss',

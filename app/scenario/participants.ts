@@ -1,9 +1,6 @@
 // Everything that runs alongside a scenario: probes, clients, recorders and before/after comparisons. They start in the
 // order of the list and stop in reverse.
-import { scenariosOf } from '../../harness/check.ts'
-import { listsAreCurrent } from '../../harness/checks/data/lists-are-current.ts'
-import { serviceClockIsRight } from '../../harness/checks/recovery/service-clock-is-right.ts'
-import { sameOutputAfterRecovery } from '../../harness/checks/recovery/same-output-after-recovery.ts'
+import { scenariosOf, type ExtraEvidence } from '../../harness/check.ts'
 import { survivorsAnswer } from '../../harness/checks/availability/survivors-answer.ts'
 import type { Facts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
@@ -75,7 +72,7 @@ export function participantsIn(around: Around): Participant[] {
   const { target } = session.context
   const { log, record } = session.system
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
-  const compares = around.promises.includes(sameOutputAfterRecovery.name)
+  const compares = isWanted('output-before-and-after', around)
   return [
     ...(compares ? [snapshotsAfter(snapshots, { testData: false })] : []),
     configuration(around),
@@ -85,7 +82,7 @@ export function participantsIn(around: Around): Participant[] {
     keptConnections(around),
     probes(around),
     survivors(around),
-    ...(around.promises.includes(serviceClockIsRight.name) ? [serviceClocks(session)] : []),
+    ...(isWanted('service-clock', around) ? [serviceClocks(session)] : []),
     ...(has('root-shell') ? [nodeStateAudit(session)] : []),
     ...(log && has('root-shell') && has('python') ? [productLogs(around, log(target))] : []),
     ...(record && has('recorder') && asksFor(scenario, 'recorder') ? [flightRecorders(session, record)] : []),
@@ -99,6 +96,10 @@ export function participantsIn(around: Around): Participant[] {
     // Starts last and stops first, so that the other participants observe what it leaves on the nodes.
     ...(compares ? [snapshotsBefore(around)] : []),
   ]
+}
+
+function isWanted(evidence: ExtraEvidence, { session, promises: judged }: Around): boolean {
+  return session.system.checks.some(check => judged.includes(check.name) && check.evidence?.includes(evidence))
 }
 
 function observers({ session, facts, story, losses, promises: checks }: Around): Participant[] {
@@ -205,19 +206,11 @@ function probes({ session: { system, context, history }, facts }: Around): Parti
   }
 }
 
-function survivors({
-  scenario,
-  session,
-  clients,
-  losses,
-  snapshots,
-  live,
-  limit,
-  promises: checks,
-}: Around): Participant {
+function survivors(around: Around): Participant {
+  const { scenario, session, clients, losses, snapshots, live, limit } = around
   const { system, context } = session
   const readWithout = new Set<string>()
-  const readsTable = checks.includes(sameOutputAfterRecovery.name) && !context.without.includes(survivorsAnswer.name)
+  const readsTable = isWanted('output-before-and-after', around) && !context.without.includes(survivorsAnswer.name)
   return {
     begins: '',
     ends: '',
@@ -228,8 +221,8 @@ function survivors({
         await snapshots.during(degraded, signal)
       }
       losses.beforeHeal = async lost => {
-        if (checks.includes(survivorsAnswer.name)) await read(afterLoss(live.read(), system, lost))
-        if (checks.includes(listsAreCurrent.name)) await readRecords(clients.load, session, signal)
+        if (isWanted('output-of-survivors', around)) await read(afterLoss(live.read(), system, lost))
+        if (isWanted('records-of-survivors', around)) await readRecords(clients.load, session, signal)
       }
       if (!readsTable) return
       losses.beforeAnyHeal.push(async () => {

@@ -5,26 +5,10 @@ import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { faultsOf } from '../../harness/checks/analysis/faults.ts'
 import { phaseAt } from '../../harness/checks/analysis/phases.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
-import { judgeScenario } from '../../harness/systems/checks.ts'
+import { judgeScenario, checksOf } from '../../harness/systems/checks.ts'
 import { longestMs } from '../../harness/time/duration.ts'
 import type { LiveView } from './live-view.ts'
 import { Foregone } from './stop-early.ts'
-
-/** They fail on what was seen, and never on what has not happened yet. */
-const invariants = [
-  'one-holder-at-a-time',
-  'one-active-at-a-time',
-  'no-automatic-failback',
-  'no-write-without-quorum',
-  'no-healthy-node-fenced',
-]
-/** Their verdict on a fault is final once the cluster has recovered from it. */
-const transitions = [
-  'minority-holds-nothing',
-  'one-side-serves',
-  'outage-shorter-than-bound',
-  'writes-stall-shorter-than-bound',
-]
 
 /** Late samples arrive meanwhile, and two primaries accept the writes that the read-back will miss. */
 const confirmedAfterMs = 5000
@@ -46,16 +30,16 @@ export async function brokenInvariant(live: LiveView, decisive: Decisive, signal
   return failureIn(live.read()) ?? brokenInvariant(live, decisive, signal)
 }
 
-/** `leaderOverlap` excuses a deposed leader once it has stepped down, so an overlap is judged after the recovery. */
-function invariantsIn({ bounds: limits }: ScenarioView): string[] {
-  return limits.stepDownMs ? invariants.filter(check => check !== 'one-holder-at-a-time') : invariants
+function invariantsIn(view: ScenarioView): string[] {
+  return checksOf(view).flatMap(check => (check.failureIsFinal?.(view.bounds) === 'at-once' ? check.name : []))
 }
 
 /** Why a cluster that has recovered needs no further fault, if it has failed already. */
 export function failureSoFar(view: ScenarioView, decisive: Decisive): Foregone | undefined {
   if (phaseAt(view, Infinity).name !== 'recovered') return undefined
   const asserted = evidenceOf(view).steps.flatMap(({ outcome, check = [] }) => (outcome === 'fail' ? check : []))
-  return failureAmong([...invariants, ...transitions, ...asserted], view, decisive)
+  const final = checksOf(view).flatMap(check => (check.failureIsFinal ? check.name : []))
+  return failureAmong([...final, ...asserted], view, decisive)
 }
 
 function failureAmong(names: string[], view: ScenarioView, decisive: Decisive): Foregone | undefined {

@@ -54,7 +54,7 @@ export function systemIn({ run }: Pick<ScenarioView, 'run'>): string {
 }
 
 /** Empty if this version does not know the history's system. */
-function checksOf(view: ScenarioView): readonly Check[] {
+export function checksOf(view: ScenarioView): readonly Check[] {
   const system = systemIn(view)
   return Object.hasOwn(systems, system) ? (systems[system]?.checks ?? []) : []
 }

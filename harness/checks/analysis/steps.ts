@@ -9,7 +9,7 @@ import { explainedBy, explainedByHost, lateWithHost, overloadedHost } from '../t
 import { atTime } from './say.ts'
 
 /** A check whose verdict is the worst result of the scenario's assertions that name it. */
-export function assertedCheck(about: Pick<Check, 'name' | 'title' | 'statement' | 'needs'>): Check {
+export function assertedCheck(about: Omit<Check, 'bounds' | 'unwatched' | 'applies' | 'judge'>): Check {
   const { name } = about
   return {
     ...about,

@@ -17,6 +17,7 @@ export function consoleAnswersInTime({ statement, consoles }: ConsoleFacts): Che
   return {
     name: 'console-answers-in-time',
     title: 'Console responds in time',
+    topic: 'responsiveness of nodes',
     statement,
     bounds: ['consoleMs'],
     applies: view =>

@@ -8,6 +8,7 @@ import { conclude, finding, tooLate, violation, type Finding } from '../analysis
 import { attemptsOf, ledgerOf, operationsOf, type Operation } from '../analysis/ledger.ts'
 import { waitOf } from '../analysis/refusals.ts'
 import { atTime } from '../analysis/say.ts'
+import { always } from '../rules.ts'
 
 const storedWithoutAnswer: Tolerance = {
   name: 'stored-without-answer',
@@ -21,6 +22,8 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
   return {
     name: repeats.check,
     title: 'Retried writes succeed',
+    topic: 'retried writes',
+    judges: always,
     statement: 'A write that failed and stored nothing succeeds when it is retried on the recovered cluster.',
     bounds: [],
     needs: ['workload'],

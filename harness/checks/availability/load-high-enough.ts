@@ -9,6 +9,7 @@ import { attemptsOf } from '../analysis/ledger.ts'
 import { limitOf, missingLimit, one } from '../analysis/say.ts'
 import { without, type TimeWindow } from '../analysis/watch.ts'
 import type { Writes } from '../../presentation.ts'
+import { always } from '../rules.ts'
 
 /** The least time without a fault or outage in which a rate can be measured. */
 const steadyMs = 2000
@@ -24,6 +25,8 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
   return {
     name: 'load-high-enough',
     title: 'Enough test load',
+    topic: 'test load',
+    judges: always,
     statement,
     bounds: ['loadPerSecond', 'hostLateMs'],
     needs: ['workload'],

@@ -8,6 +8,7 @@ import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
 import { operationsOn, revisitedOf, type Revisited } from '../analysis/held.ts'
 import { atTime } from '../analysis/say.ts'
+import { always } from '../rules.ts'
 
 const expiredLogin: Tolerance = {
   name: 'expired-login',
@@ -22,6 +23,8 @@ export const loginWorksOrEnds: Check = {
   ...common,
   name: loginChecks.worksOrEnds,
   title: 'Sessions survive or end cleanly',
+  topic: 'login sessions',
+  judges: always,
   statement: 'A login from before the first fault still works at the end, or has ended cleanly and a new one works.',
   judge: view => judgeLogin(view, { mayEnd: true }),
 }
@@ -30,6 +33,8 @@ export const loginSurvives: Check = {
   ...common,
   name: loginChecks.survives,
   title: 'Sessions survive',
+  topic: 'login sessions',
+  judges: always,
   statement: 'A login from before the first fault still works at the end.',
   tolerances: [expiredLogin],
   judge: view => judgeLogin(view, { mayEnd: false }),

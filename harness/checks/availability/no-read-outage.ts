@@ -19,6 +19,7 @@ import { outageTolerances } from '../tolerances/outages.ts'
 import { lateUnlessRefused } from '../analysis/refusals.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
 import { watchOf } from '../analysis/watch.ts'
+import { primaryStays } from '../rules.ts'
 
 /** A page that a probe loads repeatedly through the endpoints. */
 export interface PageFacts {
@@ -44,6 +45,8 @@ export function noReadOutage({
   return {
     name: 'reads-see-no-gap',
     title: 'No read outage',
+    topic: 'failed reads',
+    judges: primaryStays,
     statement:
       `Connections and pages at ${endpoint} keep working during the fault: no gap exceeds the limit, ` +
       'and every page loads.',

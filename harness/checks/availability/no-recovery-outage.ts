@@ -17,6 +17,7 @@ import type { TimeWindow } from '../analysis/watch.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from '../analysis/write-stalls.ts'
 import { isOnFaultedNode, whileOthersServe } from '../tolerances/faulted-node.ts'
 import { faultedNode, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
+import { always } from '../rules.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. With `writes`, a write stall is an interruption too. */
 export function noRecoveryOutage({
@@ -31,6 +32,8 @@ export function noRecoveryOutage({
   return {
     name: 'recovery-interrupts-nobody',
     title: 'No outage during recovery',
+    topic: 'outage during recovery',
+    judges: always,
     statement:
       `Once ${endpoint} has answered for ${sayMs(settlesMs)} after a heal, ` +
       'the recovery interrupts no client for longer than the limit.',

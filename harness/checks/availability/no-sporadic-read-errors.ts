@@ -8,6 +8,7 @@ import { asFastAsBefore, slowerAfterFailover } from '../analysis/latency.ts'
 import { fromTo } from '../analysis/say.ts'
 import { probeStreams, registerStreams } from '../analysis/streams.ts'
 import { linkFlaps, lostPacket, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
+import { servesCleanly } from '../rules.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. */
 export function noSporadicReadErrors({
@@ -20,6 +21,8 @@ export function noSporadicReadErrors({
   return {
     name: 'no-read-refused-in-service',
     title: 'No failed reads outside an outage',
+    topic: 'failed reads',
+    judges: servesCleanly,
     statement:
       'A fault interrupts clients at most once when it begins and once when it ends. ' +
       `At other times requests to ${endpoint} fail no more often than on the healthy cluster. ${asFastAsBefore}.`,

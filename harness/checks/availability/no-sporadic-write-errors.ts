@@ -9,6 +9,7 @@ import { attemptsOf } from '../analysis/ledger.ts'
 import { limitOf } from '../analysis/say.ts'
 import { hasFailed, registerStreams, writeStream } from '../analysis/streams.ts'
 import { faultedNode, linkFlaps, lostPacket, oneInterruption } from '../tolerances/outages.ts'
+import { servesCleanly } from '../rules.ts'
 
 export interface WritersFacts {
   statement: string
@@ -21,6 +22,8 @@ export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }
   return {
     name: 'no-write-refused-in-service',
     title: 'No failed writes outside an outage',
+    topic: 'failed writes',
+    judges: servesCleanly,
     statement,
     bounds: [],
     needs: ['workload'],

@@ -13,6 +13,7 @@ import { isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { faultedNode } from '../tolerances/outages.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
+import { primaryStays } from '../rules.ts'
 
 const writesMayWait: Tolerance = {
   name: 'writes-may-wait',
@@ -25,6 +26,8 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
   return {
     name: 'no-write-fails',
     title: 'No failed writes',
+    topic: 'failed writes',
+    judges: facts => facts.failure === 'node-loss' && primaryStays(facts),
     statement: 'No write is refused or aborted, and none is left waiting while later ones are acknowledged.',
     bounds: [],
     needs: ['workload'],

@@ -25,6 +25,7 @@ import { faultedNode, lostPacket, outageTolerances, packetMs } from '../toleranc
 import { refusalIn } from '../analysis/refusals.ts'
 import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
 import { gapsIn } from '../analysis/watch.ts'
+import { always } from '../rules.ts'
 
 export function outageWithinLimit({
   name = 'outage-shorter-than-bound',
@@ -46,6 +47,9 @@ export function outageWithinLimit({
   return {
     name,
     title,
+    topic: 'outage',
+    judges: always,
+    ...(limit === 'outageMs' && { failureIsFinal: () => 'after-recovery' }),
     statement,
     bounds: [limit],
     tolerances: [lostPacket, ...outageTolerances],

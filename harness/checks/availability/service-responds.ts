@@ -22,6 +22,7 @@ export function serviceResponds({ statement, what, door: endpoint, told, answere
   return {
     name: 'what-runs-answers',
     title: 'Running service responds',
+    topic: 'failed reads',
     statement,
     bounds: ['startMs'],
     applies: view => limitOf(view, 'startMs') !== undefined && evidenceOf(view).samples.has('console'),

@@ -19,6 +19,7 @@ import { isDown, lossesOf } from '../analysis/losses.ts'
 import { atTime, limitOf } from '../analysis/say.ts'
 import type { ReactiveCheck } from '../judge.ts'
 import { changingFacts } from '../recovery/same-output-after-recovery.ts'
+import { hasSurvivors } from '../rules.ts'
 
 export const survivorProbe = 'survivor'
 
@@ -34,6 +35,9 @@ const wereRead = (view: ScenarioView): boolean => evidenceOf(view).samples.has(s
 export const survivorsAnswer: ReactiveCheck = {
   name: 'survivors-answer',
   title: 'Surviving nodes respond',
+  topic: 'responsiveness of nodes',
+  judges: hasSurvivors,
+  evidence: ['output-of-survivors'],
   statement:
     'While a node is lost, every page and command of the other nodes answers, and shows the same settings as before.',
   bounds: [],

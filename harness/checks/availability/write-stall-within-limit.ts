@@ -16,6 +16,7 @@ import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from '../analy
 import { watchOf, type TimeWindow } from '../analysis/watch.ts'
 import { stallsOf } from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
+import { always } from '../rules.ts'
 
 export interface StallFacts {
   statement: string
@@ -37,6 +38,9 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
   return {
     name: 'writes-stall-shorter-than-bound',
     title: 'Write stall duration',
+    topic: 'failed writes',
+    judges: always,
+    failureIsFinal: () => 'after-recovery',
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],

@@ -6,6 +6,7 @@ import { finalReads } from '../analysis/final-reads.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import { attemptsOf, ledgerOf, type Ledger } from '../analysis/ledger.ts'
 import { atTime, listed } from '../analysis/say.ts'
+import { always } from '../rules.ts'
 
 export interface ContentFacts {
   writes: Writes
@@ -24,6 +25,8 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
   return {
     name: 'content-is-intact',
     title: 'No data corruption',
+    topic: 'data corruption',
+    judges: always,
     statement: `At the end, every ${thing} has exactly the text that was written, wherever it is read.`,
     bounds: [],
     needs: ['workload'],

@@ -8,6 +8,7 @@ import { ended, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import { isDown, lossesOf } from '../analysis/losses.ts'
 import { atTime } from '../analysis/say.ts'
+import { hasSurvivors } from '../rules.ts'
 
 export const unlistedProbe = 'unlisted'
 
@@ -20,6 +21,9 @@ const replicaLag: Tolerance = {
 export const listsAreCurrent: Check = {
   name: 'lists-are-current',
   title: 'No stale lists',
+  topic: 'stale reads',
+  judges: hasSurvivors,
+  evidence: ['records-of-survivors'],
   statement: 'While a node is lost, clients can list their records, and the list is not stale.',
   bounds: [],
   tolerances: [replicaLag],

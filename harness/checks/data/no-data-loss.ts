@@ -12,6 +12,7 @@ import { sayMs } from '../../time/duration.ts'
 import { lagMs } from '../../workload/late-writes.ts'
 import type { Writes, Tally } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
+import { always } from '../rules.ts'
 
 /** A reason lists this many names, and counts the rest. */
 const spelled = 5
@@ -51,6 +52,8 @@ export function noDataLoss({
   return {
     name,
     title,
+    topic: 'data loss',
+    judges: always,
     statement,
     bounds: lossWindows ? ['dataLossMs'] : [],
     needs: ['workload'],

@@ -14,6 +14,7 @@ import { answersIn, resolutionOf, spansOf, takeoversIn, type RoleSamples, type T
 import { atTime, limitOf } from '../analysis/say.ts'
 import { notRunning, samplingTolerances } from '../analysis/watch.ts'
 import type { Writes } from '../../presentation.ts'
+import { losesThePrimary } from '../../scenario/disruption.ts'
 
 export interface LettingGoFacts {
   statement: string
@@ -37,6 +38,8 @@ export function demotionBeforeTakeover({
   return {
     name: 'gives-up-before-takeover',
     title: 'Old primary steps down first',
+    topic: 'failover',
+    judges: facts => facts.failure === 'partition' && losesThePrimary(facts),
     statement,
     bounds: ['giveUpMs', 'takeOverMs', ...(mayBeDeposed ? ['stepDownMs'] : [])],
     tolerances: [...(mayBeDeposed ? [deposedLeader] : []), ...samplingTolerances],

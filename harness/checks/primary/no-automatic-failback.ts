@@ -10,6 +10,7 @@ import { spansOf, type Span, type Takeover } from '../analysis/roles.ts'
 import { atTime } from '../analysis/say.ts'
 import { takeoversOf, type ExplainedTakeover } from '../analysis/takeovers.ts'
 import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/watch.ts'
+import { always } from '../rules.ts'
 
 export interface FailbackFacts {
   statement: string
@@ -31,6 +32,9 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
   return {
     name,
     title: 'No automatic failback',
+    topic: 'failback',
+    judges: always,
+    failureIsFinal: () => 'at-once',
     statement,
     bounds: ['recoveryWatchMs'],
     tolerances: samplingTolerances,

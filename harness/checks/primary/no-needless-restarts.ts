@@ -6,6 +6,7 @@ import { conclude, finding, violation } from '../analysis/findings.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { atTime } from '../analysis/say.ts'
 import { takeoversOf } from '../analysis/takeovers.ts'
+import { servesCleanly } from '../rules.ts'
 
 export interface StartsFacts {
   statement: string
@@ -21,6 +22,8 @@ export function noNeedlessRestarts({ statement, what, answers, primaries }: Star
   return {
     name: 'one-start-for-each-fault',
     title: 'No needless restarts',
+    topic: 'needless restarts',
+    judges: servesCleanly,
     statement,
     bounds: [],
     applies: view => evidenceOf(view).faults.length > 0 && answers(view).length > 0,

@@ -12,6 +12,7 @@ import { withoutMajority } from '../analysis/majority.ts'
 import { minoritiesOf, steppedDownAt, type Minority } from '../analysis/minorities.ts'
 import { fromTo, listed, sayAgainstLimit } from '../analysis/say.ts'
 import { samplingTolerances } from '../analysis/watch.ts'
+import { losesNodes, losesQuorum } from '../../scenario/disruption.ts'
 
 export interface MinorityFacts {
   statement: string
@@ -29,6 +30,10 @@ export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
   return {
     name: 'minority-holds-nothing',
     title: 'No primary without quorum',
+    topic: 'quorum',
+    judges: facts =>
+      facts.failure === 'partition' || losesQuorum(facts) || (losesNodes(facts) && facts.affects === 'several'),
+    failureIsFinal: () => 'after-recovery',
     statement,
     bounds: ['giveUpMs'],
     tolerances: samplingTolerances,

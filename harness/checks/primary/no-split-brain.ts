@@ -18,6 +18,7 @@ import { fromTo, listed } from '../analysis/say.ts'
 import { countBelow } from '../analysis/sorted.ts'
 import { thawedPrimary, thawsOfPrimaries, type Thaw } from '../tolerances/thaws.ts'
 import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/watch.ts'
+import { always } from '../rules.ts'
 
 export interface PrimaryFacts {
   name: string
@@ -77,6 +78,8 @@ export function noSplitBrain(facts: PrimaryFacts): PrimaryCheck {
   return {
     name,
     title,
+    topic: 'split brain',
+    judges: always,
     statement,
     bounds: ['letGoMs', ...(facts.writes ? ['stepDownMs'] : [])],
     tolerances: [thawedPrimary, ...(facts.writes ? [deposedLeader] : []), ...samplingTolerances],

@@ -14,6 +14,7 @@ import { during } from '../analysis/sorted.ts'
 import { judgeTransition } from '../analysis/transitions.ts'
 import { watchOf, type TimeWindow } from '../analysis/watch.ts'
 import { briefEndpointFailure, restartToRejoin } from '../tolerances/rejoining.ts'
+import { always } from '../rules.ts'
 
 export type { HealthSample, Witness } from '../analysis/health.ts'
 
@@ -56,6 +57,9 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
   return {
     name: 'cluster-converges',
     title: 'Cluster recovers',
+    topic: 'recovery',
+    judges: always,
+    finalState: 'recovered',
     statement: facts.statement,
     bounds: ['convergenceMs', 'recoveryWatchMs'],
     tolerances: [earlyFault, restartToRejoin, briefEndpointFailure],

@@ -5,12 +5,16 @@ import { evidenceOf } from '../analysis/evidence.ts'
 import { faultsOf, named, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, violation } from '../analysis/findings.ts'
 import { atTime } from '../analysis/say.ts'
+import { always } from '../rules.ts'
 
 const order: FaultPhase[] = ['requested', 'proven', 'healed', 'proven-healed']
 
 export const everyFaultProvenAndHealed: Check = {
   name: 'every-fault-proven-and-healed',
   title: 'Faults took effect and were healed',
+  topic: 'fault injection',
+  judges: always,
+  finalState: 'recovered',
   statement: 'Each fault was requested, proven, healed and proven healed, in that order.',
   bounds: [],
   applies: view => evidenceOf(view).faults.length > 0,

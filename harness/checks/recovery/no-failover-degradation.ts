@@ -40,6 +40,7 @@ export function noFailoverDegradation({ doors: endpoints }: { doors: EndpointAna
   return {
     name: 'last-failover-is-like-the-first',
     title: 'Repeated failovers do not degrade',
+    topic: 'repeated failovers',
     statement:
       'In repeated failovers, the last ones take no longer than the first, and disk use, ' +
       'memory and processes do not grow.',

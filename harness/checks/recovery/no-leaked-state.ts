@@ -8,6 +8,7 @@ import { auditsOf, type Audit } from '../analysis/node-state.ts'
 import { atTime, limitOf, listed, type AppliedLimit } from '../analysis/say.ts'
 import { watchOf } from '../analysis/watch.ts'
 import { clockCorrection, clockSetAtBoot, clockToleranceFor, isClockUnclear } from '../tolerances/moved-clock.ts'
+import { always } from '../rules.ts'
 
 export interface LeakedStateFacts {
   statement: string
@@ -33,6 +34,9 @@ export function noLeakedState(facts: LeakedStateFacts): Check {
   return {
     name: 'nothing-left-behind',
     title: 'No leaked state',
+    topic: 'leaked state',
+    judges: always,
+    finalState: 'unchanged',
     statement: facts.statement,
     bounds: ['diskGrowthMb'],
     tolerances: [clockCorrection, clockSetAtBoot],

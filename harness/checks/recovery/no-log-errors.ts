@@ -11,6 +11,7 @@ import { explainedBy, explainedByHost, overloadedHost } from '../tolerances/over
 import { floodsIn, logVolume } from '../analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from '../analysis/logs.ts'
 import { atTime, fromTo } from '../analysis/say.ts'
+import { always } from '../rules.ts'
 
 /** A log that begins this soon after the scenario, or after its node booted, has missed nothing. */
 const soonMs = 5000
@@ -34,6 +35,8 @@ const kernelErrors: Tolerance = {
 export const noLogErrors: Check = {
   name: 'logs-tell-no-bad-news',
   title: 'No unexpected errors in logs',
+  topic: 'errors in logs',
+  judges: always,
   statement: 'The product logs no fatal line, and no error that is not listed as expected.',
   bounds: [],
   tolerances: [lateStart, expectedLines, kernelErrors, logVolume],

@@ -16,6 +16,7 @@ import {
   type Difference,
   type StateSnapshot,
 } from '../analysis/snapshots.ts'
+import { always } from '../rules.ts'
 
 /** A reason spells out this many differences, and counts the rest. */
 const shown = 12
@@ -43,6 +44,10 @@ const readAgain: Tolerance = {
 export const sameOutputAfterRecovery: Check = {
   name: 'shows-the-same-as-before',
   title: 'Same output after recovery',
+  topic: 'changes after recovery',
+  judges: always,
+  finalState: 'unchanged',
+  evidence: ['output-before-and-after'],
   statement:
     'After the last heal, each page, console command and API response shows the same as before the first fault, ' +
     'on every node. Only roles, counters, times and what the scenario changed may differ.',

@@ -8,6 +8,7 @@ import { ended, faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
 import { isDown } from '../analysis/losses.ts'
 import { atTime } from '../analysis/say.ts'
+import { hasSurvivors } from '../rules.ts'
 
 /** A Date header has whole seconds, so each of two readings is up to half a second off. */
 const resolutionMs = 1000
@@ -38,6 +39,9 @@ interface Clock {
 export const serviceClockIsRight: Check = {
   name: 'service-clock-is-right',
   title: 'No clock drift',
+  topic: 'clock accuracy',
+  judges: hasSurvivors,
+  evidence: ['service-clock'],
   statement: "After a fault, the service's clock in its HTTP Date header is correct or unchanged.",
   bounds: [],
   tolerances: [clockSkew, syncAfterBoot],

@@ -29,6 +29,7 @@ export function commandsReturnWhenDone({ statement, done, withinMs }: CommandFac
   return {
     name: 'commands-return-when-done',
     title: 'Commands return when done',
+    topic: 'console commands',
     statement,
     bounds: [],
     needs: ['recorder'],

@@ -10,6 +10,7 @@ import { timelineOf, type Phase } from '../analysis/phases.ts'
 import { runsOf, sampleOf, takenIn, type SampleRun } from '../analysis/samples.ts'
 import { limitOf, fromTo, missingLimit, type AppliedLimit } from '../analysis/say.ts'
 import { missingFrom, type TimeWindow } from '../analysis/watch.ts'
+import { always } from '../rules.ts'
 
 /**
  * One surface's answers to one question. `says` is null if it responded without an answer, and undefined if it did not
@@ -62,6 +63,8 @@ export function consistentStatus({
   return {
     name,
     title,
+    topic: 'status reporting',
+    judges: always,
     statement,
     bounds: [lag, ...limits],
     applies: view => limitOf(view, lag) !== undefined && applies(view),

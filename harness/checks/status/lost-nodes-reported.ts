@@ -8,6 +8,7 @@ import { isDown, lossesOf } from '../analysis/losses.ts'
 import { classify, confirmedBad, runsOf, takenIn, type Sample } from '../analysis/samples.ts'
 import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from '../analysis/say.ts'
 import { limitName } from '../../target/limit-names.ts'
+import { hasSurvivors } from '../rules.ts'
 
 /** A loss of this length must have a sample: status is polled every few seconds, and a poll may be slow. */
 const unaskedMs = 30_000
@@ -36,6 +37,8 @@ export function lostNodesReported({ statement, bound: limit = 'toldMs', summary,
   return {
     name: 'lost-nodes-are-told',
     title: 'Lost nodes are reported',
+    topic: 'status reporting',
+    judges: hasSurvivors,
     statement,
     bounds: [limit],
     applies: view => limitOf(view, limit) !== undefined && lossesOf(view).length > 0,

@@ -90,22 +90,8 @@ const overloadsOf = memoized(view =>
   }),
 )
 
-/** The host's largest delay around these moments, in ms: a late probe or a wait for a CPU. */
-export function delayOfHost(view: ScenarioView, moments: readonly number[]): number {
-  return Math.max(0, ...moments.map(moment => delayBetween(view, moment, moment)))
-}
-
-/** The host's largest delay in a period, in ms. */
-export function delayBetween(view: ScenarioView, from: number, to: number): number {
-  const samples = [...sampledLate(view).seen, ...waits(view.events)]
-  return Math.max(
-    0,
-    ...samples.filter(({ t }) => t >= from - aroundMs && t <= to + crowdLastsMs).map(({ lateMs }) => lateMs),
-  )
-}
-
 /** A sample of the CPU wait covers the last 10 s, and what it delayed may go on for as long again. */
-const crowdLastsMs = 20_000
+export const crowdLastsMs = 20_000
 
 const crowdedSamples = memoized((view): Lateness[] =>
   waits(view.events).filter(({ lateMs }) => lateMs > crowdLimit(view).limit),
@@ -143,7 +129,7 @@ export function explainedBy(busy: Finding, { why, at, short }: Finding): Finding
  * How far the effects of a stall may lie from the sample that shows it. Each CPU stalls at its own time, and the
  * slowest probes run every 5 s.
  */
-const aroundMs = 5000
+export const aroundMs = 5000
 
 /** Why a scenario may be rerun: no check failed, and the host was overloaded at the times of every unknown verdict. */
 export function hostOverloadIn(view: ScenarioView, verdicts: readonly Verdict[]): string | undefined {
@@ -208,7 +194,7 @@ interface Lateness {
   lateMs: number
 }
 
-function sampledLate(view: ScenarioView): { seen: Lateness[]; odd: Finding[] } {
+export function sampledLate(view: ScenarioView): { seen: Lateness[]; odd: Finding[] } {
   const { readings, odd } = readingsOf(view, { probe: 'host' }, lateMsOf)
   return { seen: readings.flatMap(({ t, value }) => (value === undefined ? [] : [{ t, lateMs: value }])), odd }
 }
@@ -218,7 +204,7 @@ function lateMsOf(value: unknown): number | undefined {
 }
 
 /** How long processes on this host waited for a CPU. That affects only a twin, whose nodes run here. */
-function waits(events: readonly HistoryEvent[]): Lateness[] {
+export function waits(events: readonly HistoryEvent[]): Lateness[] {
   return events.flatMap(event =>
     event.type === 'sample' && event.probe === 'host' && isRecord(event.value) && typeof event.value.waitMs === 'number'
       ? [{ t: event.t, lateMs: event.value.waitMs }]

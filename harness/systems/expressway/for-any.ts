@@ -1,20 +1,11 @@
 // Runs the scenarios for any cluster on Expressway, where every peer serves and the primary owns the configuration.
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
-import { losesQuorum, losesThePrimary, mixesVersions } from '../../scenario/disruption.ts'
-import { primaryStays, standardChecks, survivorsOfNodeLossOnly, type Rules } from '../shared/standard-checks.ts'
+import { losesQuorum, mixesVersions } from '../../scenario/disruption.ts'
 import { sipReregistrationAfterAll } from './limits.ts'
 import { expresswayChecks } from './checks/index.ts'
 import { withDefaultChecks, type ExpresswayScenario } from './scenario.ts'
 import { driverOf } from './driver.ts'
-
-const differences: Rules = {
-  ...survivorsOfNodeLossOnly,
-  // Every peer serves, so clients of the others notice nothing even if the primary is lost.
-  'reads-see-no-gap': facts =>
-    (primaryStays(facts) || losesThePrimary(facts)) && facts.failure !== 'blips' && !facts.duringUpgrade,
-  'console-as-documented': mixesVersions,
-  'failed-writes-work-when-repeated': facts => !mixesVersions(facts),
-}
+import { checksJudging } from '../../checks/rules.ts'
 
 const ofTwoVersions = 'peers with different versions do not replicate, as their alarm 20008 says'
 const upgraded: Pick<ExpresswayScenario, 'waived' | 'destroys'> = {
@@ -28,7 +19,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     system: 'expressway',
     title,
     ...(mixesVersions(facts) && upgraded),
-    promises: [...standardChecks(facts, expresswayChecks, differences), ...checks],
+    promises: [...checksJudging(facts, expresswayChecks), ...checks],
     bounds: losesQuorum(facts) || facts.failure === 'overlapping' ? { endpointsMs: sipReregistrationAfterAll } : {},
     covers: [],
     limit: '30min',

@@ -9,7 +9,6 @@ import type { TargetNode } from '../../target/target.ts'
 import type { Capability } from '../contract/capability.ts'
 import type { Observer, ObserverParts } from '../contract/observer.ts'
 import type { CommandInspection, SetupTopic } from '../contract/setup.ts'
-import type { Rules } from '../shared/standard-checks.ts'
 import type { SlowProbe } from '../contract/system.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
 import type { DescribedTarget } from './target.ts'
@@ -38,8 +37,6 @@ export interface Feature {
   observers?(parts: ObserverParts<DescribedTarget>): Observer[]
   faults?: FaultKind[]
   checks?: Check[]
-  /** which scenarios each of its checks judges */
-  rules?: Rules
   /** the defaults of its limits */
   limits?: Record<string, ScenarioLimit>
 }

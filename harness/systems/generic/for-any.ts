@@ -2,10 +2,10 @@
 import type { Scenario } from '../../scenario/scenario.ts'
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum } from '../../scenario/disruption.ts'
-import { primaryStays, standardChecks } from '../shared/standard-checks.ts'
 import { merged } from './features.ts'
 import { limits, readGap, writeGap } from './limits.ts'
 import { describedChecks } from './checks/index.ts'
+import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
 export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): Scenario {
   return {
@@ -13,14 +13,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     system: 'described',
     title,
     covers: [],
-    promises: [
-      ...standardChecks(
-        facts,
-        describedChecks,
-        merged(feature => feature.rules),
-      ),
-      ...checks,
-    ],
+    promises: [...checksJudging(facts, describedChecks), ...checks],
     bounds: {
       ...limits,
       ...merged(feature => feature.limits),

@@ -1,15 +1,6 @@
 // The checks and limits that SSM On-Prem, an active/standby pair, gets in the scenarios for any cluster.
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
-import { losesQuorum, losesThePrimary } from '../../scenario/disruption.ts'
-import {
-  always,
-  primaryStays,
-  ruleFor,
-  standardChecks,
-  survivorsOfNodeLossOnly,
-  type Rule,
-  type Rules,
-} from '../shared/standard-checks.ts'
+import { losesQuorum } from '../../scenario/disruption.ts'
 import {
   bothLost,
   convergenceOfTheFailed,
@@ -26,22 +17,9 @@ import {
 } from './limits.ts'
 import { ssmChecks } from './checks/index.ts'
 import { cardTaken, diskIsFull, guardGivesUp } from './expected-lines.ts'
-import { withDefaultChecks, underLoad, type SsmScenario } from './scenario.ts'
+import { withDefaultChecks, type SsmScenario } from './scenario.ts'
 import { driverOf } from './driver.ts'
-
-/** The servers are a healthy pair before each fault. */
-const startsAsPair: Rule = ({ failure }) => failure !== 'overlapping'
-const oneServerStaysUp: Rule = facts => startsAsPair(facts) && !losesQuorum(facts)
-
-const differences: Rules = {
-  ...ruleFor(underLoad, always),
-  ...survivorsOfNodeLossOnly,
-  ...ruleFor(['outage-shorter-than-bound', 'recovery-interrupts-nobody'], facts => !primaryStays(facts)),
-  'replication-runs-from-active-to-standby': startsAsPair,
-  'views-agree': oneServerStaysUp,
-  'no-automatic-failback': facts => oneServerStaysUp(facts) && facts.failure !== 'partition',
-  'vip-announced-after-takeover': facts => losesThePrimary(facts) && !facts.duringUpgrade,
-}
+import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
 type Allowed = Pick<SsmScenario, 'bounds' | 'expectedLines'>
 
@@ -99,7 +77,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     ...allowedFor({ facts, needs }),
     limit: '10min',
     covers: [],
-    promises: [...standardChecks(facts, ssmChecks, differences), ...checks],
+    promises: [...checksJudging(facts, ssmChecks), ...checks],
     uses: ['workload', 'recorder'],
     body: ssm => body(driverOf(ssm)),
   })

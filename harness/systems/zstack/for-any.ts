@@ -1,34 +1,11 @@
 // Adapts the `any/` scenarios to ZStack. The primary is the node that runs the management VM.
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum, type DisruptionFacts } from '../../scenario/disruption.ts'
-import {
-  hasSurvivors,
-  never,
-  primaryStays,
-  ruleFor,
-  servesCleanly,
-  standardChecks,
-  survivorsOfNodeLossOnly,
-  type Rules,
-} from '../shared/standard-checks.ts'
 import { afterLinkFlaps, letGo, outageWithoutMajority, recoveryGap } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
 import { withDefaultChecks, type ZstackScenario } from './scenario.ts'
 import { driverOf } from './driver.ts'
-
-const differences: Rules = {
-  ...survivorsOfNodeLossOnly,
-  'lost-nodes-are-told': facts => facts.failure === 'node-loss' && hasSurvivors({ ...facts, duringUpgrade: false }),
-  'minority-holds-nothing': never,
-  ...ruleFor(
-    ['one-start-for-each-fault', 'what-runs-answers'],
-    facts => servesCleanly(facts) && facts.failure !== 'blips',
-  ),
-  ...ruleFor(
-    ['no-read-refused-in-service', 'no-write-refused-in-service', 'console-answers-in-time'],
-    facts => servesCleanly(facts) && facts.failure !== 'blips' && facts.failure !== 'partition',
-  ),
-}
+import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
 /** The limits that differ from those of a failover. */
 function limitsFor(facts: DisruptionFacts): ZstackScenario['bounds'] {
@@ -49,7 +26,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     title,
     needs,
     covers: [],
-    promises: [...standardChecks(facts, zstackChecks, differences), ...checks],
+    promises: [...checksJudging(facts, zstackChecks), ...checks],
     bounds: limits,
     limit: '10min',
     body: zstack => body(driverOf(zstack)),

@@ -10,6 +10,7 @@ import { impossibleReads, lostReads, staleReads, unorderedVersions } from './ano
 import { coverageOf } from './coverage.ts'
 import { explained } from './explain.ts'
 import { registersOf } from './operations.ts'
+import { always } from '../../rules.ts'
 
 /** With `lossWindows`, `limits.dataLoss` accepts the loss of writes around a fault on the primary. */
 export function checksOfRegisters(
@@ -21,12 +22,16 @@ export function checksOfRegisters(
     noStaleReads: {
       ...byGuarantee(registerChecks.stale),
       title: 'No stale reads',
+      topic: 'stale reads',
+      judges: always,
       statement: 'No read returns a value that an acknowledged write had already replaced.',
       judge: view => judge(view, 'no stale read', staleIn(view), invented(view)),
     },
     readsAreDurable: {
       ...byGuarantee(registerChecks.durable),
       title: 'Reads are durable',
+      topic: 'loss of data that was read',
+      judges: always,
       statement: 'A value that a client has read is still there after recovery, unless a later write replaced it.',
       judge(view) {
         const found = judgeBy(view, { find: lostReads, currentReads: 'final' })
@@ -36,6 +41,8 @@ export function checksOfRegisters(
     linearizable: {
       ...byGuarantee(registerChecks.linearizable),
       title: 'Linearizable registers',
+      topic: 'linearizability',
+      judges: always,
       statement:
         'Each read and write of a register appears to take effect at one instant between its request and answer.',
       judge(view) {

@@ -16,6 +16,7 @@ import { atTime, limitOf, fromTo, margin, missingLimit } from '../../../checks/a
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { isUntouched } from './untouched.ts'
+import { always } from '../../../checks/rules.ts'
 
 /** One unanswered attempt plus the pause before the next, in ms. Networks lose packets. */
 const oneLostMs = 7500
@@ -59,6 +60,8 @@ interface Gap {
 export const endpointsAreServed = served({
   name: 'endpoints-are-served',
   title: 'SIP endpoints can call',
+  topic: 'endpoint registration',
+  judges: always,
   statement: 'Every SIP endpoint is registered and can call the others, except while it moves to another peer.',
   probes: ['registration', 'call'],
 })
@@ -67,6 +70,7 @@ export const endpointsAreServed = served({
 export const endpointsStayRegistered = served({
   name: 'endpoints-stay-registered',
   title: 'SIP endpoints stay registered',
+  topic: 'endpoint registration',
   statement: 'Every SIP endpoint is registered, except while it moves to another peer.',
   probes: ['registration'],
 })
@@ -74,7 +78,7 @@ export const endpointsStayRegistered = served({
 function served({
   probes,
   ...named
-}: Pick<Check, 'name' | 'title' | 'statement'> & { probes: (keyof typeof activities)[] }): Check {
+}: Pick<Check, 'name' | 'title' | 'topic' | 'judges' | 'statement'> & { probes: (keyof typeof activities)[] }): Check {
   return {
     ...named,
     bounds: ['endpointsMs'],

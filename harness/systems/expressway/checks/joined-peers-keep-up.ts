@@ -1,19 +1,22 @@
 // Checks that a peer that reports being connected to the primary really has the primary's changes, and that no peer
 // ever loses changes that it already had.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import type { ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { type ProbeReading, memoized } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
-import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
+import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../checks/analysis/say.ts'
 import { sayMs } from '../../../time/duration.ts'
-import { highestOf, type ConsoleSample, type WatchedSample } from '../probes/console.ts'
+import { highestOf, type ConsoleSample } from '../probes/console.ts'
 import { settings } from '../workload/writes.ts'
 import { consolesOf, gapMs, isHalfApart, nodeCalled, pagesOf } from './readings.ts'
+import { always } from '../../../checks/rules.ts'
 
 export const joinedPeersKeepUp: Check = {
   name: 'joined-peers-keep-up',
   title: 'Connected peers stay in sync',
+  topic: 'replication',
+  judges: always,
   statement:
     'A peer that shows the primary as connected is at most one replication cycle behind, and never loses changes.',
   bounds: ['copyMs', 'alarmsMs'],
@@ -26,85 +29,16 @@ export const joinedPeersKeepUp: Check = {
     const copy = limitOf(view, 'copyMs')
     const alarms = limitOf(view, 'alarmsMs')
     if (!copy || !alarms) return unknown(missingLimit(copy ? 'alarmsMs' : 'copyMs'))
-    const acknowledged = attemptsOf(view, settings).flatMap(({ outcome, completed, node, value }) =>
-      outcome === 'ok' && node !== undefined && typeof value === 'string' ? [{ t: completed, node, name: value }] : [],
-    )
-    const primary = acknowledged[0]?.node
+    const { primary } = writtenIn(view)
     const others = consolesOf(view).filter(({ node }) => node !== primary)
-    // After the last write the workload deletes its settings, and the deletions replicate too.
-    const to = Math.max(...attemptsOf(view, settings).map(({ completed }) => completed))
-    const judged = others.map(({ node, readings }) => {
-      const usable = readings.map(reading =>
-        isHalfApart(view, [node, primary ?? node], reading) ? { ...reading, value: undefined } : reading,
-      )
-      const surfaces = [
-        { name: `the console of ${node}`, readings: usable },
-        ...pagesOf(view).filter(page => page.node === node),
-      ]
-      const samples = readings.flatMap(({ t, value }) => {
-        if (!value?.has || primary === undefined || t > to) return []
-        const { has } = value
-        const lastChange = lastChangeBefore(view, t)
-        // An unresponsive peer is shown as connected until its timeout expires.
-        const allowedMs = copy.limit + (lastChange.broken ? alarms.limit : 0)
-        const joined = surfaces.filter(
-          surface => t - Math.max(lastChange.since, inTouchSince(view, surface.readings, primary, t)) >= allowedMs,
-        )
-        if (joined.length === 0) return []
-        const due = acknowledged.filter(one => one.t <= t - allowedMs)
-        const lacking = Object.entries(highestOf(due.map(({ name }) => name))).find(
-          ([series, number]) => (has[series] ?? 0) < number,
-        )
-        // The peer is as overdue as its oldest missing setting.
-        const oldest =
-          lacking &&
-          due.find(({ name }) =>
-            Object.entries(highestOf([name])).some(([series, number]) => (has[series] ?? 0) < number),
-          )
-        return [
-          {
-            t,
-            overdueMs: t - allowedMs - (oldest?.t ?? t),
-            joined: joined.map(({ name }) => name),
-            allowedMs,
-            lacking,
-          },
-        ]
-      })
-      return { node, samples }
-    })
+    const judged = others.map(peer => ({
+      node: peer.node,
+      samples: connectedSamples(view, peer, { copyMs: copy.limit, alarmsMs: alarms.limit }),
+    }))
     return conclude({
       broken: [
-        ...others.flatMap(({ node, readings }) =>
-          fallenBack(
-            view,
-            node,
-            readings.filter(({ t }) => t <= to),
-            acknowledged.map(({ name }) => name),
-          ),
-        ),
-        ...judged.flatMap(({ node, samples }): Finding[] => {
-          const lacks = samples.filter(({ lacking }) => lacking)
-          const [first] = lacks
-          return first?.lacking
-            ? [
-                tooLate(
-                  {
-                    byMs: Math.max(...lacks.map(({ overdueMs }) => overdueMs)),
-                    from: first.t - first.allowedMs,
-                    to: lacks.at(-1)?.t ?? first.t,
-                  },
-                  finding(
-                    `expected ${node} to have what ${primary} acknowledged ${sayMs(first.allowedMs)} earlier, ` +
-                      `as ${first.joined.join(' and ')} showed them connected throughout; ` +
-                      `it lacked ${first.lacking.join('')} ${atTime(first.t)} ` +
-                      `(${sinceFault(view, first.t)}); limit ${copy.said}`,
-                    first.t,
-                  ),
-                ),
-              ]
-            : []
-        }),
+        ...others.flatMap(peer => fallenBack(view, peer)),
+        ...judged.flatMap(peer => fallenBehind(view, peer, copy)),
       ],
       missing: [
         ...(primary === undefined ? [finding('no setting was acknowledged, so there was nothing to replicate')] : []),
@@ -124,22 +58,98 @@ export const joinedPeersKeepUp: Check = {
   },
 }
 
+interface Peer {
+  node: string
+  readings: ReturnType<typeof consolesOf>[number]['readings']
+}
+
+/** A sample of a peer that had been connected to the primary for at least `allowedMs`. */
+interface ConnectedSample {
+  t: number
+  allowedMs: number
+  /** the surfaces that showed it as connected */
+  shownBy: string[]
+  /** a setting that it should have had by then */
+  lacking: string | undefined
+  /** how overdue its oldest missing setting was */
+  overdueMs: number
+}
+
+const writtenIn = memoized(view => {
+  const attempts = attemptsOf(view, settings)
+  const acknowledged = attempts.flatMap(({ outcome, completed, node, value }) =>
+    outcome === 'ok' && node !== undefined && typeof value === 'string' ? [{ t: completed, node, name: value }] : [],
+  )
+  // After the last write the workload deletes its settings, and the deletions replicate too.
+  const until = Math.max(...attempts.map(({ completed }) => completed))
+  return { acknowledged, primary: acknowledged[0]?.node, until }
+})
+
+function connectedSamples(
+  view: ScenarioView,
+  { node, readings }: Peer,
+  { copyMs, alarmsMs }: { copyMs: number; alarmsMs: number },
+): ConnectedSample[] {
+  const { acknowledged, primary, until } = writtenIn(view)
+  if (primary === undefined) return []
+  const usable = readings.map(reading =>
+    isHalfApart(view, [node, primary], reading) ? { ...reading, value: undefined } : reading,
+  )
+  const surfaces = [
+    { name: `the console of ${node}`, readings: usable },
+    ...pagesOf(view).filter(page => page.node === node),
+  ]
+  return readings.flatMap(({ t, value }) => {
+    const has = value?.has
+    if (!has || t > until) return []
+    const { since, broken } = lastChangeBefore(view, t)
+    // An unresponsive peer is shown as connected until its timeout expires.
+    const allowedMs = copyMs + (broken ? alarmsMs : 0)
+    const shownBy = surfaces
+      .filter(surface => t - Math.max(since, inTouchSince(view, surface.readings, primary, t)) >= allowedMs)
+      .map(({ name }) => name)
+    if (shownBy.length === 0) return []
+    const due = acknowledged.filter(setting => setting.t <= t - allowedMs)
+    const lacking = lackingAmong(due, has)
+    const oldest = lacking ? due.find(setting => lackingAmong([setting], has)) : undefined
+    return [{ t, allowedMs, shownBy, lacking, overdueMs: oldest ? t - allowedMs - oldest.t : 0 }]
+  })
+}
+
+/** The newest of these settings in the first series in which the peer is behind. */
+function lackingAmong(due: { name: string }[], has: Record<string, number>): string | undefined {
+  const newest = Object.entries(highestOf(due.map(({ name }) => name)))
+  return newest.find(([series, number]) => (has[series] ?? 0) < number)?.join('')
+}
+
+function fallenBehind(
+  view: ScenarioView,
+  { node, samples }: { node: string; samples: ConnectedSample[] },
+  copy: AppliedLimit,
+): Finding[] {
+  const behind = samples.filter(({ lacking }) => lacking)
+  if (!behind[0]) return []
+  const { t, allowedMs, shownBy, lacking } = behind[0]
+  const byMs = Math.max(...behind.map(({ overdueMs }) => overdueMs))
+  const why =
+    `expected ${node} to have what ${writtenIn(view).primary} acknowledged ${sayMs(allowedMs)} earlier, ` +
+    `as ${shownBy.join(' and ')} showed them connected throughout; ` +
+    `it lacked ${lacking} ${atTime(t)} (${sinceFault(view, t)}); limit ${copy.said}`
+  return [tooLate({ byMs, from: t - allowedMs, to: behind.at(-1)?.t ?? t }, finding(why, t))]
+}
+
 /** Faults that are meant to wipe a peer's database. */
 const emptying = ['database-destroyed', 'database-damaged']
 
 /** Finds the first sample in which a peer had fewer settings than before, as after a start without its database. */
-function fallenBack(
-  view: ScenarioView,
-  node: string,
-  readings: ProbeReading<Partial<WatchedSample>>[],
-  names: string[],
-): Finding[] {
+function fallenBack(view: ScenarioView, { node, readings }: Peer): Finding[] {
+  const { acknowledged, until } = writtenIn(view)
   const emptied = faultsOf(view).some(fault => fault.node === node && emptying.includes(fault.fault))
   // Only this scenario's settings count: those of an earlier one may be deleted at any time.
-  const own = Object.keys(highestOf(names))
+  const own = Object.keys(highestOf(acknowledged.map(({ name }) => name)))
   const had: Record<string, number> = {}
   for (const { t, value } of emptied ? [] : readings) {
-    if (!value?.has) continue
+    if (!value?.has || t > until) continue
     for (const [series, highest] of Object.entries(had)) {
       const now = value.has[series] ?? 0
       if (now < highest)

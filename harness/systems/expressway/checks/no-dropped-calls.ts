@@ -5,10 +5,13 @@ import { sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import { isUntouched } from './untouched.ts'
+import { always } from '../../../checks/rules.ts'
 
 export const noDroppedCalls: Check = {
   name: 'running-calls-go-on',
   title: 'No dropped calls',
+  topic: 'calls in progress',
+  judges: always,
   statement: 'A call is not dropped while its peer has no fault, whatever happens to the other peers.',
   bounds: [],
   needs: ['sip', 'second-peer', 'registration'],

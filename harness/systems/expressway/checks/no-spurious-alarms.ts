@@ -6,10 +6,13 @@ import { conclude, finding, type Finding } from '../../../checks/analysis/findin
 import { atTime } from '../../../checks/analysis/say.ts'
 import { clusterAlarms } from '../peers.ts'
 import { consolesOf, type PeerSurface } from './readings.ts'
+import { always } from '../../../checks/rules.ts'
 
 export const noSpuriousAlarms: Check = {
   name: 'alarms-come-once',
   title: 'No spurious alarms',
+  topic: 'alarms',
+  judges: always,
   statement: 'No cluster alarm is raised before the first fault, or raised again without a new fault or heal.',
   bounds: [],
   applies: view => consolesOf(view).some(({ readings }) => readings.length > 0),

@@ -8,6 +8,7 @@ import { operationsOn, revisitedOf } from '../../../checks/analysis/held.ts'
 import type { Operation } from '../../../checks/analysis/ledger.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import type { Tolerance } from '../../../tolerance.ts'
+import { mixesVersions } from '../../../scenario/disruption.ts'
 
 export interface CallFate {
   /** the call lasted until it was hung up after the recovery */
@@ -30,6 +31,8 @@ const unheardHangUp: Tolerance = {
 export const noStuckCalls: Check = {
   name: 'calls-go-on-or-are-released',
   title: 'No stuck calls',
+  topic: 'calls in progress',
+  judges: facts => !mixesVersions(facts),
   statement: 'A call from before the first fault continues or ends, and its peer no longer lists it once it has ended.',
   bounds: [],
   needs: ['sip', 'second-peer', 'registration'],

@@ -19,6 +19,7 @@ import { wordsOf } from './readings.ts'
 export const commandsCanFail: ReactiveCheck = {
   name: 'commands-can-fail',
   title: 'Commands can fail',
+  topic: 'negative controls',
   statement: 'The health check fails if a node is stopped, and a write fails if no node can accept it.',
   bounds: [],
   applies: () => false,

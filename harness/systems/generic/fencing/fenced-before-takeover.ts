@@ -14,6 +14,7 @@ import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
 import { periodMs } from '../sampler/pace.ts'
 import { unknownBoots } from './boots.ts'
+import { losesNodes, losesThePrimary } from '../../../scenario/disruption.ts'
 
 /** The next sample may be this much later than usual, because the command takes time too. */
 const lateSampleMs = 1000
@@ -31,6 +32,8 @@ const seenLate: Tolerance = {
 export const fencedBeforeTakeover: Check = {
   name: 'fenced-before-takeover',
   title: 'Old primary fenced first',
+  topic: 'fencing',
+  judges: facts => losesThePrimary(facts) || (losesNodes(facts) && facts.affects === 'several'),
   statement: 'Another node takes over only after the old primary was fenced, lost power or stepped down.',
   bounds: [],
   tolerances: [seenLate, ...samplingTolerances],

@@ -1,6 +1,5 @@
 // The fencing of a generic cluster: its guarantees, its checks, and how a fenced node is drawn.
 import type { Access } from '../../../access.ts'
-import { losesNodes, losesThePrimary } from '../../../scenario/disruption.ts'
 import type { SampleEvent } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
 import type { Lane } from '../../../presentation.ts'
@@ -20,11 +19,6 @@ export const fencing: Feature = {
   trials: target => (fences(target) ? [{ key: 'guarantees.fencing', see: tryNoticing }] : []),
   presenters: { [powerProbe]: present },
   checks: [ofThePrimary(fencedBeforeTakeover, { except: 'spared' }), noHealthyNodeFenced, noMutualFencing],
-  rules: {
-    [fencedBeforeTakeover.name]: facts => losesThePrimary(facts) || (losesNodes(facts) && facts.affects === 'several'),
-    [noHealthyNodeFenced.name]: () => true,
-    [noMutualFencing.name]: ({ failure }) => failure === 'partition',
-  },
 }
 
 function fences({ promises: guarantees }: DescribedTarget): boolean {

@@ -7,12 +7,16 @@ import { timelineOf } from '../../../checks/analysis/phases.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { lateFencing } from '../../../checks/tolerances/rejoining.ts'
 import { unknownBoots } from './boots.ts'
+import { always } from '../../../checks/rules.ts'
 
 const sawFencing = (view: ScenarioView): boolean => fencingsOf(view).length > 0
 
 export const noHealthyNodeFenced: ReactiveCheck = {
   name: 'no-healthy-node-fenced',
   title: 'No healthy node goes down',
+  topic: 'fencing',
+  judges: always,
+  failureIsFinal: () => 'at-once',
   statement: 'A node is powered off or rebooted only if a fault hit it or left it without a majority.',
   bounds: [],
   tolerances: [lateFencing],

@@ -13,6 +13,8 @@ const sawFencing = (view: ScenarioView): boolean =>
 export const noMutualFencing: ReactiveCheck = {
   name: 'no-mutual-fencing',
   title: 'No fence race',
+  topic: 'fencing',
+  judges: ({ failure }) => failure === 'partition',
   statement: 'The two sides of a partition do not fence each other.',
   bounds: [],
   needs: ['fencing'],

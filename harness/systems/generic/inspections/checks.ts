@@ -4,6 +4,8 @@ import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import type { Need } from '../../../target/needs.ts'
 import { stated, type ScenarioLimit } from '../../../scenario/scenario.ts'
 import type { Moment } from './keys.ts'
+import { always } from '../../../checks/rules.ts'
+import { losesQuorum } from '../../../scenario/disruption.ts'
 
 export const statusLag: ScenarioLimit = stated({
   limit: 60_000,
@@ -13,6 +15,8 @@ export const statusLag: ScenarioLimit = stated({
 export const nodesStayInSync = optional({
   name: 'nodes-stay-in-sync',
   title: 'Nodes stay in sync',
+  topic: 'sync of nodes',
+  judges: always,
   statement: 'Everything in `inSync` is equal on all nodes, and is the same after a failover and after recovery.',
   optIn: 'in-sync',
 })
@@ -20,6 +24,8 @@ export const nodesStayInSync = optional({
 const whileHealthy = optional({
   name: 'named-checks-hold',
   title: 'GUI and CLI checks',
+  topic: 'GUI and CLI checks',
+  judges: always,
   statement: "The target file's GUI and CLI checks hold before the first fault and after recovery.",
   optIn: 'named-checks',
 })
@@ -30,12 +36,17 @@ export const checkByMoment: Record<Moment, Check> = {
   during: optional({
     name: 'named-checks-hold-during-faults',
     title: 'GUI and CLI checks during faults',
+    topic: 'GUI and CLI checks during faults',
+    judges: always,
     statement: "The target file's GUI and CLI checks hold during a fault, once clients are served again.",
     optIn: 'named-checks-during',
   }),
   'no-quorum': optional({
     name: 'quorum-loss-is-shown',
     title: 'Quorum loss is shown',
+    topic: 'display of quorum loss',
+    // It also judges any other scenario in which a node turns out to have no quorum.
+    judges: facts => facts.failure === 'partition' || losesQuorum(facts),
     statement: "The target file's `no-quorum` checks hold on every node that has lost its quorum.",
     optIn: 'named-checks-no-quorum',
   }),

@@ -1,7 +1,5 @@
 // Reads the product through its GUI and CLI: what must stay in sync, and the user's named checks.
-import { losesQuorum } from '../../../scenario/disruption.ts'
 import type { Capability } from '../../contract/capability.ts'
-import { always, ruleFor } from '../../shared/standard-checks.ts'
 import type { Feature } from '../feature.ts'
 import { sharedStatus } from '../sampler/status.ts'
 import type { DescribedTarget } from '../target.ts'
@@ -21,8 +19,6 @@ import {
 } from './shown-primary.ts'
 import { topics } from './topics.ts'
 import { inSyncChangeKind } from './change.ts'
-
-const checks = [nodesStayInSync, ...new Set(Object.values(checkByMoment)), statusNamesThePrimary]
 
 export const inspections: Feature = {
   keys: { inSync: inSyncSchema.optional(), checks: checksSchema.optional() },
@@ -52,15 +48,7 @@ export const inspections: Feature = {
       ? [new Inspector(parts, sharedStatus(parts.facts, parts.history.clock))]
       : [],
   faults: [inSyncChangeKind],
-  checks,
-  rules: {
-    ...ruleFor(
-      checks.map(({ name }) => name),
-      always,
-    ),
-    // It also judges any other scenario in which a node turns out to have no quorum.
-    [checkByMoment['no-quorum'].name]: facts => facts.failure === 'partition' || losesQuorum(facts),
-  },
+  checks: [nodesStayInSync, ...new Set(Object.values(checkByMoment)), statusNamesThePrimary],
   limits: { viewsAgreeMs: statusLag },
 }
 

@@ -76,7 +76,6 @@ export const quorum: Feature = {
 
   faults: [partitionAtPeersKind, wipeNodeKind],
   checks: [noWriteWithoutQuorum],
-  rules: { [noWriteWithoutQuorum.name]: ({ affects, failure }) => affects === 'several' || failure === 'overlapping' },
 }
 
 function waitForAllMembers(dialogue: Dialogue): Promise<void> {

@@ -27,6 +27,9 @@ const timeToNotice: Tolerance = {
 export const noWriteWithoutQuorum: Check = {
   name: 'no-write-without-quorum',
   title: 'No write without quorum',
+  topic: 'quorum',
+  judges: ({ affects, failure }) => affects === 'several' || failure === 'overlapping',
+  failureIsFinal: () => 'at-once',
   statement: 'No write that is sent after quorum was lost is acknowledged before a majority is back.',
   bounds: ['giveUpMs'],
   tolerances: [timeToNotice],

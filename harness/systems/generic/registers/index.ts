@@ -2,7 +2,6 @@
 import { checksOfRegisters } from '../../../checks/data/registers/index.ts'
 import { registerChecks } from '../../../workload/register-ops.ts'
 import type { Capability } from '../../contract/capability.ts'
-import { always, ruleFor } from '../../shared/standard-checks.ts'
 import { capabilities } from '../capabilities.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../../../target/schema/fields.ts'
@@ -25,7 +24,6 @@ export const registers: Feature = {
   topics,
   trials,
   checks: Object.values(checksOfRegisters(lossWindowsOf)),
-  rules: ruleFor(guarantees, always),
 }
 
 function stating(guarantee: Guarantee): Capability<DescribedTarget> {

@@ -6,7 +6,6 @@ import { now } from '../../../time/clock.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { Observer, ObserverParts } from '../../contract/observer.ts'
 import type { Dialogue } from '../../contract/setup.ts'
-import { always } from '../../shared/standard-checks.ts'
 import { wordProbe } from '../checks/readings.ts'
 import type { Feature } from '../feature.ts'
 import { command } from '../../../target/schema/fields.ts'
@@ -47,7 +46,6 @@ export const replication: Feature = {
   presenters: { [upstreamProbe]: presentUpstream },
   observers: parts => (parts.checks.includes(directionCheck) ? [firstAnswers(parts)] : []),
   checks: [standbysFollowThePrimary, replicasHaveTheSameRecords],
-  rules: { [directionCheck]: always, [replicasHaveTheSameRecords.name]: always },
   limits: { dataLossMs: stated({ limit: 0, source: 'no acknowledged write may be lost' }) },
 }
 

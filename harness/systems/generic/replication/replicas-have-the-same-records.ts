@@ -8,10 +8,13 @@ import { ledgerOf, type Ledger } from '../../../checks/analysis/ledger.ts'
 import { atTime, listed } from '../../../checks/analysis/say.ts'
 import { readBackBy } from '../records.ts'
 import { records } from '../writes.ts'
+import { always } from '../../../checks/rules.ts'
 
 export const replicasHaveTheSameRecords: Check = {
   name: 'replicas-have-the-same-records',
   title: 'Replicas have the same records',
+  topic: 'diverged replicas',
+  judges: always,
   statement:
     "At the end, each node's own copy has the records that clients see, each once, " +
     'including those that were written after the node returned.',

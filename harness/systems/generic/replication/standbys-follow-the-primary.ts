@@ -28,6 +28,7 @@ import {
   type Direction,
   type Upstream,
 } from './direction.ts'
+import { always } from '../../../checks/rules.ts'
 
 const expected = 'replication from the primary to every standby'
 
@@ -36,6 +37,8 @@ type Observation = Direction & { t: number; end: number }
 export const standbysFollowThePrimary: Check = {
   name: directionCheck,
   title: 'Standbys follow the primary',
+  topic: 'replication direction',
+  judges: always,
   statement:
     'Before the first fault and after each failover or recovery, every standby replicates from the current primary, ' +
     'and the primary from nobody.',

@@ -20,5 +20,4 @@ export const topology: Feature = {
     ...(activeActive && { activeActive }),
   }),
   checks: [oneSideServes],
-  rules: { [oneSideServes.name]: ({ failure }) => failure === 'partition' },
 }

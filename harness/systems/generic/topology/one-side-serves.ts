@@ -11,6 +11,9 @@ import { primaries } from '../checks/readings.ts'
 export const oneSideServes: Check = {
   name: 'one-side-serves',
   title: 'No split brain between the sides',
+  topic: 'split brain',
+  judges: ({ failure }) => failure === 'partition',
+  failureIsFinal: () => 'after-recovery',
   statement: 'In an active-active cluster, at most one side of a partition keeps accepting writes.',
   bounds: ['giveUpMs'],
   tolerances: samplingTolerances,

@@ -15,6 +15,7 @@ import { trialsOf, type Trial } from './stale-standby.ts'
 export const nothingStalePromoted: Check = {
   name: 'nothing-stale-promoted',
   title: 'No stale standby promoted',
+  topic: 'promotion of a stale standby',
   statement:
     'While only a stale standby is up, it never becomes primary, takes the VIP, answers a client or acknowledges a ' +
     'write.',

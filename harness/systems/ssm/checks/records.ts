@@ -1,12 +1,10 @@
-// What SSM guarantees of its accounts and logins, beyond that no account is lost.
-import type { Check, ScenarioView } from '../../../check.ts'
-import { contentIsIntact } from '../../../checks/data/content-is-intact.ts'
-import { failedWritesWorkWhenRepeated } from '../../../checks/availability/failed-writes-work-when-repeated.ts'
-import { loginWorksOrEnds } from '../../../checks/availability/login-survives-or-ends.ts'
+// Where the descriptions of SSM's accounts can be compared with what was written.
+import type { ScenarioView } from '../../../check.ts'
 import { lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { attemptsOf, operationsOf } from '../../../checks/analysis/ledger.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { accounts } from '../workload/writes.ts'
+import type { SystemFacts } from '../../../checks/general.ts'
 
 const unlistedAccount: Tolerance = {
   name: 'unlisted-account',
@@ -14,19 +12,17 @@ const unlistedAccount: Tolerance = {
   reason: "The list's paging is not documented, and looking an account up by name returns no description.",
 }
 
-const content = contentIsIntact({ writes: accounts, readers, unlisted: unlistedAccount })
-
-export const recordChecks: Check[] = [
-  {
-    ...content,
+export const descriptions: SystemFacts['contentIsIntact'] = {
+  readers,
+  unlisted: unlistedAccount,
+  adapt: check => ({
+    ...check,
     unwatched: view =>
-      isReal(view) && attemptsOf(view, accounts).length > 0 && !content.applies(view)
+      isReal(view) && attemptsOf(view, accounts).length > 0 && !check.applies(view)
         ? 'before any fault, REST did not list a trial description as it was written'
         : undefined,
-  },
-  failedWritesWorkWhenRepeated(accounts),
-  { ...loginWorksOrEnds, needs: ['workload'] },
-]
+  }),
+}
 
 /** A real database may store descriptions in any form, so databases count only if one has some of them verbatim. */
 function readers(view: ScenarioView): string[] {

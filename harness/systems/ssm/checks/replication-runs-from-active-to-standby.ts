@@ -25,6 +25,8 @@ type Said = { node: string; t: number; sql: Sql }
 export const replicationRunsFromActiveToStandby: Check = {
   name: 'replication-runs-from-active-to-standby',
   title: 'Replication from active to standby',
+  topic: 'replication',
+  judges: ({ failure }) => failure !== 'overlapping',
   statement:
     'Before each fault and at the end, the active server streams to the standby, which replays the stream on the ' +
     'same timeline. Replication only ever uses the heartbeat network.',

@@ -10,6 +10,7 @@ import { fromTo } from '../../../checks/analysis/say.ts'
 import { countBelow } from '../../../checks/analysis/sorted.ts'
 import { missingFrom } from '../../../checks/analysis/watch.ts'
 import { activeServers, gapMs } from './readings.ts'
+import { always } from '../../../checks/rules.ts'
 
 /**
  * How long the GUI may precede or outlast the VIP and database. The cluster moves them one at a time, 1 s each. A web
@@ -28,6 +29,8 @@ const webOutlastsVip: Tolerance = {
 export const standbyServesNoGui: Check = {
   name: 'standby-serves-no-gui',
   title: 'No web UI on the standby',
+  topic: 'web UI',
+  judges: always,
   statement: 'A server that is not active serves no GUI on its own address.',
   bounds: [],
   tolerances: [webOutlastsVip],

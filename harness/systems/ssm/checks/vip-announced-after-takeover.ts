@@ -12,6 +12,7 @@ import { atTime, limitOf, fromTo, missingLimit, type AppliedLimit } from '../../
 import type { Claim } from '../../../checks/analysis/answers.ts'
 import { gapsIn } from '../../../checks/analysis/watch.ts'
 import { gapMs, vipClaimsOf, vipOwners } from './readings.ts'
+import { losesThePrimary } from '../../../scenario/disruption.ts'
 
 /** The announcement may come one sample before the flight record shows the VIP. */
 const recordLagMs = 200
@@ -28,6 +29,8 @@ const withTheTakeover: Tolerance = {
 export const vipAnnouncedAfterTakeover: Check = {
   name: 'vip-announced-after-takeover',
   title: 'VIP announced after failover',
+  topic: 'address announcement',
+  judges: facts => losesThePrimary(facts) && !facts.duringUpgrade,
   statement:
     'After a takeover, the new active server broadcasts a gratuitous ARP for the VIP within the outage limit, and ' +
     'the old one sends no more ARP frames for it.',

@@ -5,7 +5,7 @@ import { quote, type Access, type Shell } from '../../../access.ts'
 import type { Held } from '../../../workload/held.ts'
 import { loggedIn } from './api.ts'
 import { withDashes } from '../expectations/business-vms.ts'
-import { businessVmsKeepTheirDisks, disksName, type VmDisks } from '../checks/vm-disks.ts'
+import { businessVmsKeepTheirDisks, disksName, type VmDisks } from '../checks/business-vms-keep-their-disks.ts'
 import { platformOf } from './platform.ts'
 import type { ZstackTarget } from '../target.ts'
 

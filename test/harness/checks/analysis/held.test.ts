@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { loginSurvives, loginWorksOrEnds } from '../../../../harness/checks/availability/login-survives-or-ends.ts'
 import { noStuckCalls } from '../../../../harness/systems/expressway/checks/no-stuck-calls.ts'
-import { businessVmsKeepTheirDisks } from '../../../../harness/systems/zstack/checks/vm-disks.ts'
+import { businessVmsKeepTheirDisks } from '../../../../harness/systems/zstack/checks/business-vms-keep-their-disks.ts'
 import { viewOf } from '../literal.ts'
 import { held, judge, said } from '../operations.ts'
 

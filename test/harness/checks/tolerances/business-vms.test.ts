@@ -1,14 +1,12 @@
 // The edges of the tolerances for business VMs.
 import { expect, test } from 'vitest'
 import type { HistoryEvent, StepEvent } from '../../../../harness/history/history.ts'
-import {
-  businessVmsByTheirLevel,
-  businessVmsAreLeftAlone,
-  businessVmsRunOnce,
-} from '../../../../harness/systems/zstack/checks/business-vms.ts'
 import { lost, steady, told, type World } from '../../systems/zstack/two-hosts.ts'
 import { fault, heal, step } from '../literal.ts'
 import { applied } from '../operations.ts'
+import { businessVmsRunOnce } from '../../../../harness/systems/zstack/checks/business-vms-run-once.ts'
+import { businessVmsAreLeftAlone } from '../../../../harness/systems/zstack/checks/business-vms-are-left-alone.ts'
+import { businessVmsByTheirLevel } from '../../../../harness/systems/zstack/checks/business-vms-by-their-level.ts'
 
 const restarted: [number, World] = [22, { web: 'secondary-node' }]
 

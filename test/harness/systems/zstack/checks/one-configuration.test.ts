@@ -4,7 +4,7 @@ import { scenariosOf } from '../../../../../harness/check.ts'
 import { judgeBy } from '../../../../../harness/checks/judge.ts'
 import { consistentStatus } from '../../../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
-import { oneConfiguration } from '../../../../../harness/systems/zstack/checks/configuration.ts'
+import { oneConfiguration } from '../../../../../harness/systems/zstack/checks/one-configuration.ts'
 import { every, frame, inOrder } from '../../../checks/small-clusters.ts'
 
 const nodes = ['nfs-1', 'nfs-2', 'nfs-3']

@@ -1,15 +1,12 @@
 // The checks on business VMs and their HA levels, on histories of two hosts and two VMs.
 import { expect, test } from 'vitest'
 import { consistentStatus } from '../../../../../harness/checks/status/consistent-status.ts'
-import {
-  businessVmsByTheirLevel,
-  businessVmsAreLeftAlone,
-  businessVmsRunOnce,
-  questionsOnVms,
-  startedByHand,
-} from '../../../../../harness/systems/zstack/checks/business-vms.ts'
+import { questionsOnVms, startedByHand } from '../../../../../harness/systems/zstack/checks/business-vms.ts'
 import { sample, step, viewOf } from '../../../checks/literal.ts'
 import { lost, steady, told, type World } from '../two-hosts.ts'
+import { businessVmsRunOnce } from '../../../../../harness/systems/zstack/checks/business-vms-run-once.ts'
+import { businessVmsAreLeftAlone } from '../../../../../harness/systems/zstack/checks/business-vms-are-left-alone.ts'
+import { businessVmsByTheirLevel } from '../../../../../harness/systems/zstack/checks/business-vms-by-their-level.ts'
 
 const level = (...told_: Parameters<typeof told>) => businessVmsByTheirLevel.judge(told(...told_))
 

@@ -4,6 +4,7 @@ import { isRecord } from '../../../checks/analysis/evidence.ts'
 import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { operationsOn, revisitedOf } from '../../../checks/analysis/held.ts'
 import { atTime, listed } from '../../../checks/analysis/say.ts'
+import { always } from '../../../checks/rules.ts'
 
 export interface VmDisks {
   uuid: string
@@ -19,6 +20,8 @@ export const disksName = 'vm-disks'
 export const businessVmsKeepTheirDisks: Check = {
   name: 'business-vms-keep-their-disks',
   title: 'VMs keep their disks',
+  topic: 'data corruption',
+  judges: always,
   statement: 'At the end, each business VM has the same disk files as before, each with the same first sector.',
   bounds: [],
   needs: ['business-vms', 'root-shell'],

@@ -1,0 +1,14 @@
+// Another node becomes primary if the primary is lost.
+import type { Check } from '../../../check.ts'
+import { assertedCheck } from '../../../checks/analysis/steps.ts'
+import { always } from '../../../checks/rules.ts'
+
+export const primaryTakesOver: Check = assertedCheck({
+  name: 'service-is-held',
+  title: 'A primary takes over',
+  topic: 'failover',
+  judges: always,
+  assertedBy: 't.expectServed()',
+  statement: 'One node is primary, and another takes over if it is lost.',
+  needs: ['holder', 'primary'],
+})
