@@ -1,5 +1,4 @@
-// The one table of old names that still work: keys of the files that people write, commands and flags.
-import { limitNames, limitUnit } from '../harness/target/limit-names.ts'
+// Old names that still work: keys of files, commands and flags. The keys of a target file declare their own.
 import type { Unit } from '../harness/units.ts'
 
 /**
@@ -14,57 +13,6 @@ export type ValueAlias = readonly [oldPath: string, oldValue: string, value: str
 export interface FileAliases {
   keys: readonly KeyAlias[]
   values: readonly ValueAlias[]
-}
-
-/** Target files, and the `target.yaml` of a cluster folder. */
-export const targetAliases: FileAliases = {
-  keys: [
-    ['mayLose', 'blastRadius'],
-    ['words', 'labels'],
-    ['unwatched', 'notChecked'],
-    ['bounds', 'limits'],
-    ...[...limitNames].map(([id, name]): KeyAlias => [`bounds.${id}`, name, limitUnit(id)]),
-    ['power.settleMs', 'timeout', 'ms'],
-    ['power.folder', 'workingDirectory'],
-    ['network.cut', 'disconnect'],
-    ['network.mend', 'reconnect'],
-    ['network.folder', 'workingDirectory'],
-    ['databaseDisk.largestGiB', 'maxSize', 'GiB'],
-    ['upgrade.back', 'rollback'],
-    ['upgrade.forGood', 'irreversible'],
-    ['upgrade.*.here', 'local'],
-    ['upgrade.*.folder', 'workingDirectory'],
-
-    // Generic clusters
-    ['doors', 'endpoints'],
-    ['doors.*.serves', 'acceptStatus'],
-    ['doors.*.answeredBy', 'instancePattern'],
-    ['doors.*.clientTimeoutMs', 'clientTimeout', 'ms'],
-    ['onNodes.holds', 'isPrimary'],
-    ['onNodes.whole', 'healthCheck'],
-    ['onNodes.logs.badNews', 'failOn'],
-    ['onThisHost', 'clientCommands'],
-    ['onThisHost.once', 'setup'],
-    ['onThisHost.longestContent', 'maxContentLength'],
-    ['onThisHost.folder', 'workingDirectory'],
-    ['promises', 'guarantees'],
-
-    // SSM
-    ['surroundings', 'relatedSystems'],
-
-    // Expressway
-    ['alone', 'standalone'],
-    ['small', 'smallVm'],
-    ['unfit', 'incompatible'],
-    ['certificates.*.otherName', 'wrongName'],
-  ],
-  values: [
-    ['mayLose', 'one node', 'single-node'],
-    ['mayLose', 'the service', 'full-outage'],
-    ['unfit.*', 'name server', 'dns'],
-    ['unfit.*', 'time server', 'ntp'],
-    ['unfit.*', 'never upgraded', 'never-upgraded'],
-  ],
 }
 
 /** The `defect.json` of a planted defect. */

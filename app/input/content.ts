@@ -4,12 +4,13 @@ import { z } from 'zod'
 import { parseAmount, type Unit } from '../../harness/units.ts'
 import type { FileAliases } from '../aliases.ts'
 import { readAmount, separatorAdvice } from './amounts.ts'
-import { misreadingOf, type TextKind } from './misreadings.ts'
+import { misreadingOf } from './misreadings.ts'
 import { currentPath, renamedKeysAt, renamedValuesAt, type RenamedKey } from './renamed.ts'
 import { plainCharacters } from './repair-syntax.ts'
 import { quotingAdvice, type YamlSource } from './source.ts'
+import type { KeyFacts, TextKind } from '../../harness/target/key-facts.ts'
 
-export type JsonSchema = z.core.JSONSchema.BaseSchema
+export type JsonSchema = z.core.JSONSchema.BaseSchema & KeyFacts
 
 export interface Format<T = unknown> {
   schema: z.ZodType<T>
@@ -201,7 +202,7 @@ class Reader {
     if (types.has('boolean') && /^(?:yes|on|true|no|off|false)$/i.test(text)) return /^(?:yes|on|true)$/i.test(text)
     if (!types.has('number') && !types.has('integer')) return typeof scalar.value === 'string' ? text : scalar.value
     const thousands = /^[1-9]\d{0,2}\.\d{3}$/.test(text) ? Number(text.replace('.', '')) : undefined
-    if (thousands !== undefined && options.some(({ maximum = Infinity }) => thousands <= maximum))
+    if (thousands !== undefined && options.some(one => thousands <= (one.usualMaximum ?? one.maximum ?? Infinity)))
       this.#doubt(scalar, path, separatorAdvice(text))
     return /^\d+(?:\.\d+)?$/.test(text) ? Number(text) : scalar.value
   }
@@ -253,6 +254,6 @@ export function unionMembers(schemas: JsonSchema[]): JsonSchema[] {
   })
 }
 
-function schemasIn(schema: unknown): JsonSchema[] {
+export function schemasIn(schema: unknown): JsonSchema[] {
   return [schema].flat().filter((one): one is JsonSchema => typeof one === 'object' && one !== null)
 }

@@ -1,12 +1,7 @@
 // Finds values that YAML or an editor has changed without any error, so that they are refused instead of misread.
 import type { Scalar } from 'yaml'
 import { quotingAdvice, type YamlSource } from './source.ts'
-
-/**
- * What a string is for. Only a `name` (also an address, a path or a keyword) has its typographic characters replaced;
- * the others are kept exactly as typed.
- */
-export type TextKind = 'name' | 'command' | 'pattern' | 'prose'
+import type { TextKind } from '../../harness/target/key-facts.ts'
 
 /** Why this value may not be what its author meant, and how to fix it. Undefined if there is no doubt. */
 export function misreadingOf(scalar: Scalar, kind: TextKind, source: YamlSource): string | undefined {

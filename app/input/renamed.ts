@@ -52,6 +52,7 @@ export function withCurrentNames(value: unknown, aliases: FileAliases, path: rea
   )
 }
 
-function matches(pattern: readonly string[], path: readonly string[]): boolean {
+/** In `pattern`, `*` stands for any key or list index. */
+export function matches(pattern: readonly string[], path: readonly string[]): boolean {
   return pattern.length === path.length && pattern.every((step, index) => step === '*' || step === path[index])
 }

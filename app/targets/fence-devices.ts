@@ -5,12 +5,15 @@ import { beginningOf, clientsHost, lastOctetOf } from '../../containers/generic/
 import type { Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
-const schema = z.record(z.string(), z.ipv4()).default({})
+export const fenceDevicesSchema = z
+  .record(z.string(), z.ipv4())
+  .default({})
+  .describe("In a cluster folder: by node, a free address on one of the cluster's networks for its simulated BMC.")
 
 /** Throws ExitError 2 unless each entry names a node and a free address on one of the cluster's networks. */
 export function fenceDevicesOf(value: unknown, { nodes }: Pick<Target, 'nodes'>, file: string): FenceDevice[] {
   const wrong = (what: string): ExitError => new ExitError(exitCodes.usage, `${file}: \`fenceDevices\` ${what}`)
-  const parsed = schema.safeParse(value)
+  const parsed = fenceDevicesSchema.safeParse(value)
   if (!parsed.success) throw wrong(`must give an IPv4 address for each node, such as { ${nodes[0]?.name}: 192.0.2.21 }`)
   const used = nodes.flatMap(({ addresses }) => Object.entries(addresses))
   const taken = new Set(used.map(([, address]) => address))

@@ -9,7 +9,6 @@ import { containerTargetSchema } from '../../harness/systems/generic/target-sche
 import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
-import { targetAliases } from '../aliases.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { documentContentOf, type Format } from '../input/content.ts'
@@ -17,8 +16,11 @@ import { readAs, type ParseResult } from '../input/read.ts'
 import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
-import { textKindOf } from './text-kinds.ts'
+import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
 import { hideSecretsOf } from './console-secrets.ts'
+
+/** The renamed keys and keywords of all systems. */
+export const targetAliases = aliasesOf(Object.values(systems).map(({ targetSchema }) => targetSchema))
 
 /** Throws ExitError 2 with the file, the line and what was expected. */
 export function readTargetFile(path: string): Target {
@@ -88,8 +90,8 @@ export function targetFileText({
 /** Only requires a known `system`, which decides the schema of the other keys. */
 const outlineFormat = {
   schema: z.looseObject({ system: z.enum(Object.keys(systems)) }),
-  aliases: { keys: [], values: [] },
-  kindOf: textKindOf,
+  aliases: { keys: [], values: targetAliases.values },
+  kindOf: () => 'name',
 } satisfies Format
 
 function formatFor(content: unknown): Format<Target> {
@@ -116,5 +118,5 @@ function formatFor(content: unknown): Format<Target> {
     }
   })
   const limits = [...new Set(checks.flatMap(({ bounds: limits }) => limits))]
-  return { schema, aliases: targetAliases, kindOf: textKindOf, keysOf: { bounds: limits } }
+  return { schema, aliases: targetAliases, kindOf: textKindsOf(schema), keysOf: { bounds: limits } }
 }

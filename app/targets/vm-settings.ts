@@ -13,20 +13,28 @@ const size = (leastMiB: number) =>
     return z.NEVER
   })
 
-const schema = z
+export const vmSchema = z
   .strictObject({
-    required: z.boolean().default(false),
-    memory: size(256).prefault('1GiB'),
-    disks: z.array(size(1)).max(8).default([]),
-    bonds: z.array(z.string()).default([]),
+    required: z.boolean().default(false).describe('`true` if the cluster cannot run in containers. It implies `--vm`.'),
+    memory: size(256).prefault('1GiB').describe("Each node's memory, such as `2GiB`."),
+    disks: z
+      .array(size(1))
+      .max(8)
+      .default([])
+      .describe('The sizes of empty disks, which become `/dev/vdb`, `/dev/vdc` and so on.'),
+    bonds: z
+      .array(z.string())
+      .default([])
+      .describe('The networks that each node reaches by an active-backup bond of two cards.'),
   })
   .prefault({})
+  .describe('In a cluster folder: the hardware that the nodes get as virtual machines.')
 
 /** Throws ExitError 2 if the value is invalid. */
 export function vmSettingsOf(value: unknown, { nodes }: Pick<Target, 'nodes'>, file: string): VmSettings {
   const wrong = (path: PropertyKey[], what: string): ExitError =>
     new ExitError(exitCodes.usage, `${file}: \`${['vm', ...path].join('.')}\`: ${what}`)
-  const parsed = schema.safeParse(value)
+  const parsed = vmSchema.safeParse(value)
   if (!parsed.success) throw wrong(parsed.error.issues[0]?.path ?? [], parsed.error.issues[0]?.message ?? '')
   const { required, memory, disks, bonds } = parsed.data
   const networks = new Set(nodes.flatMap(({ addresses }) => Object.keys(addresses)))

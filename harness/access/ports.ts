@@ -5,17 +5,16 @@ import { AccessError, type Ports } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
 import type { NetworkDriver } from '../target/target.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
-import { folder, ordered, ownCommand } from './power/own-command.ts'
+import { folder, ordered, ownCommand, shellCommand } from './power/own-command.ts'
 
 /** How long a port may take to change state after the command has returned. */
 const settlesWithin: Duration = '30s'
 
-const command = z.string().min(1)
 export const networkSchema = z.strictObject({
-  driver: z.literal('commands'),
-  status: command,
-  cut: command,
-  mend: command,
+  driver: z.literal('commands').describe('Always `commands`.'),
+  status: shellCommand.describe('Prints `up` or `cut`.'),
+  cut: shellCommand.meta({ writtenAs: 'disconnect', description: "Takes the node's link down." }),
+  mend: shellCommand.meta({ writtenAs: 'reconnect', description: "Brings the node's link up again." }),
   folder,
 })
 

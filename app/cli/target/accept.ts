@@ -2,10 +2,10 @@
 import { writeFileSync } from 'node:fs'
 import { isMap } from 'yaml'
 import { uncheckedBy, type ReadingFound } from '../../scenario/readings.ts'
-import { targetAliases } from '../../aliases.ts'
 import { currentKey } from '../../input/renamed.ts'
 import { parseSource, readLimited } from '../../input/source.ts'
 import type { Target } from '../../../harness/target/target.ts'
+import { targetAliases } from '../../targets/target-file.ts'
 
 export type Accepted = Required<Pick<Target, 'words' | 'unwatched'>>
 

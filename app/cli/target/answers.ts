@@ -1,10 +1,10 @@
 // Collects the content of a new target file from flags, prompts and defaults.
-import { targetAliases } from '../../aliases.ts'
 import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { listed } from '../../../harness/target/schema/fields.ts'
 import type { SetupQuestion } from '../../../harness/systems/contract/setup.ts'
 import type { Asker } from './ask.ts'
+import { targetAliases } from '../../targets/target-file.ts'
 
 type Content = Record<string, unknown>
 

@@ -3,16 +3,21 @@ import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import type { Driver } from './driver.ts'
 import { domainStates, requireDefined } from './libvirt.ts'
-import { folder, ordered, ownCommand } from './own-command.ts'
+import { folder, ordered, ownCommand, shellCommand } from './own-command.ts'
 
-const command = z.string().min(1)
 const schema = z.strictObject({
-  driver: z.literal('commands'),
-  status: command,
-  on: command,
-  off: command,
-  /** `status` prints `frozen` or `running` */
-  freezer: z.strictObject({ status: command, freeze: command, thaw: command }).optional(),
+  driver: z.literal('commands').describe('`commands` runs your commands on the Haywire host, with `$HAYWIRE_NODE`.'),
+  status: shellCommand.describe('Prints `on`, `off`, or the output of `virsh domstate`.'),
+  on: shellCommand.describe('Powers the node on.'),
+  off: shellCommand.describe("Cuts the node's power, without a shutdown."),
+  freezer: z
+    .strictObject({
+      status: shellCommand.describe('Prints `frozen` or `running`.'),
+      freeze: shellCommand.describe('Freezes the machine.'),
+      thaw: shellCommand.describe('Resumes the machine.'),
+    })
+    .optional()
+    .describe('Commands that freeze a machine and resume it.'),
   folder,
 })
 

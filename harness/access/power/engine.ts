@@ -31,10 +31,9 @@ const losePower = `${muteAnyhow}; ${linksDown}; [ ! -e ${losePowerPath} ] || exe
 const unmute = `nft delete table ${muteTable} 2>/dev/null; exit 0`
 
 const schema = z.strictObject({
-  driver: z.literal('engine'),
-  socket: z.string().min(1),
-  /** node → container */
-  containers: z.record(z.string(), z.string()),
+  driver: z.literal('engine').describe('`engine` controls the containers that `haywire lab up` started.'),
+  socket: z.string().min(1).describe("The path of the container engine's socket."),
+  containers: z.record(z.string(), z.string()).describe("Each node's container, by the node's name."),
 })
 
 export type EngineSettings = z.infer<typeof schema> & {

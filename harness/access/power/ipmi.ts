@@ -10,22 +10,22 @@ import { settleMs, switchedBy } from './switching.ts'
 const usualPort = 623
 
 const schema = z.strictObject({
-  driver: z.literal('ipmi'),
-  username: z.string().min(1),
-  password: secretRef,
-  /** default: 3, or 17 if the BMC refuses 3 */
-  cipherSuite: z.int().min(1).max(17).optional(),
+  driver: z.literal('ipmi').describe('`ipmi` controls BMCs with `ipmitool`.'),
+  username: z.string().min(1).meta({ textKind: 'name', description: 'The IPMI user.' }),
+  password: secretRef.describe('The IPMI password, as `env:NAME` or `file:/path`.'),
+  cipherSuite: z.int().min(1).max(17).optional().describe('The cipher suite. Default: 3, or 17 if the BMC refuses 3.'),
   settleMs,
-  /** each node's BMC, optionally with its own credentials */
-  bmcs: z.record(
-    z.string(),
-    z.strictObject({
-      host: z.string().min(1),
-      port: z.int().min(1).max(65535).default(usualPort),
-      username: z.string().min(1).optional(),
-      password: secretRef.optional(),
-    }),
-  ),
+  bmcs: z
+    .record(
+      z.string(),
+      z.strictObject({
+        host: z.string().min(1).meta({ textKind: 'name', description: "The BMC's host name or address." }),
+        port: z.int().min(1).max(65535).default(usualPort).describe("The BMC's UDP port."),
+        username: z.string().min(1).optional().meta({ textKind: 'name', description: "This BMC's own IPMI user." }),
+        password: secretRef.optional().describe("This BMC's own IPMI password, as `env:NAME` or `file:/path`."),
+      }),
+    )
+    .describe("Each node's BMC, by the node's name."),
 })
 
 /**

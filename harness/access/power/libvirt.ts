@@ -6,16 +6,31 @@ import { runProgram } from './program.ts'
 import { switchedBy, usualSettleMs, type MachineState } from './switching.ts'
 
 const schema = z.strictObject({
-  driver: z.literal('libvirt'),
-  /** as `virsh --connect` takes it: qemu:///system, qemu+ssh://root@host/system */
-  uri: z.string().min(1),
-  /** each node's domain, with its own URI if it is on another host */
-  domains: z.record(
-    z.string(),
-    z.union([z.string().min(1), z.strictObject({ domain: z.string().min(1), uri: z.string().min(1) })], {
-      error: 'must be the name of a domain, or { domain, uri }',
+  driver: z.literal('libvirt').describe('`libvirt` controls virtual machines with `virsh`.'),
+  uri: z
+    .string()
+    .min(1)
+    .meta({ textKind: 'name', description: 'The hypervisor, as for `virsh --connect`: `qemu:///system`.' }),
+  domains: z
+    .record(
+      z.string(),
+      z.union(
+        [
+          z.string().min(1),
+          z.strictObject({
+            domain: z.string().min(1).describe('The name of the domain.'),
+            uri: z.string().min(1).describe('The hypervisor of this domain.'),
+          }),
+        ],
+        {
+          error: 'must be the name of a domain, or { domain, uri }',
+        },
+      ),
+    )
+    .meta({
+      textKind: 'name',
+      description: 'For each node its domain, or `{ domain, uri }` if it is on another hypervisor.',
     }),
-  ),
 })
 
 /**

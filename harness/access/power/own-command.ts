@@ -8,6 +8,13 @@ export const folder = z
   .string()
   .min(1)
   .default(() => process.cwd())
+  .meta({
+    writtenAs: 'workingDirectory',
+    description: 'Where the commands run. Default: where you started Haywire.',
+    variableDefault: true,
+  })
+
+export const shellCommand = z.string().min(1).meta({ textKind: 'command' })
 
 /** Returns the command's stdout. `called` names it in errors: `the power command for node-1`. */
 export async function ownCommand(

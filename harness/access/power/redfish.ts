@@ -9,26 +9,32 @@ import { RedfishLogin } from './redfish-login.ts'
 import { settleMs, switchedBy, type MachineState } from './switching.ts'
 
 const schema = z.strictObject({
-  driver: z.literal('redfish'),
-  username: z.string().min(1),
-  password: secretRef,
+  driver: z.literal('redfish').describe('`redfish` controls BMCs through their Redfish API.'),
+  username: z.string().min(1).meta({ textKind: 'name', description: 'The Redfish user.' }),
+  password: secretRef.describe('The Redfish password, as `env:NAME` or `file:/path`.'),
   settleMs,
-  /** each node's BMC, optionally with its own credentials */
-  bmcs: z.record(
-    z.string(),
-    z.strictObject({
-      url: z.url({ protocol: /^https?$/, error: 'must be the address of a BMC, like https://192.0.2.11' }),
-      /** SHA-256 fingerprint; if absent, the certificate must come from a CA that Node trusts (NODE_EXTRA_CA_CERTS) */
-      certificate: z
-        .string()
-        .refine(text => plainHex(text).length === 64, 'must be the SHA-256 fingerprint of a certificate: AB:CD:…')
-        .optional(),
-      /** the id of the system, if the BMC has more than one */
-      system: z.string().min(1).optional(),
-      username: z.string().min(1).optional(),
-      password: secretRef.optional(),
-    }),
-  ),
+  bmcs: z
+    .record(
+      z.string(),
+      z.strictObject({
+        url: z
+          .url({ protocol: /^https?$/, error: 'must be the address of a BMC, like https://192.0.2.11' })
+          .describe("The BMC's URL: `https://192.0.2.11`."),
+        certificate: z
+          .string()
+          .refine(text => plainHex(text).length === 64, 'must be the SHA-256 fingerprint of a certificate: AB:CD:…')
+          .optional()
+          .describe('The SHA-256 fingerprint of its certificate, if this host does not trust the issuer.'),
+        system: z
+          .string()
+          .min(1)
+          .optional()
+          .meta({ textKind: 'name', description: 'The id of the system, if the BMC has more than one.' }),
+        username: z.string().min(1).optional().meta({ textKind: 'name', description: "This BMC's own Redfish user." }),
+        password: secretRef.optional().describe("This BMC's own Redfish password, as `env:NAME` or `file:/path`."),
+      }),
+    )
+    .describe("Each node's BMC, by the node's name."),
 })
 
 const link = z.looseObject({ '@odata.id': z.string() })

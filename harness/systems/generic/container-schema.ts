@@ -16,9 +16,11 @@ const notForContainers = z.never('must be left out: Haywire does this through th
 export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape {
   const node = z
     .strictObject({
-      name: name.optional(),
-      service: name.optional(),
-      container: name.optional(),
+      name: name
+        .optional()
+        .describe('The name that the cluster uses for the node. Default: that of its service or container.'),
+      service: name.optional().describe('The service of the compose file that is this node.'),
+      container: name.optional().describe('The name of the running container that is this node.'),
       addresses: notForContainers,
       ssh: notForContainers,
       root: notForContainers,
@@ -28,21 +30,33 @@ export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape
       error: 'needs either a `service` or a `container`',
     })
   return {
-    compose: z.string().min(1).optional(),
+    compose: z
+      .string()
+      .min(1)
+      .optional()
+      .describe('The path of the compose file whose services are the nodes, relative to this file.'),
     nodes: z
       .array(node)
       .min(1, 'a cluster has at least one node')
       .max(99, 'a cluster has at most 99 nodes')
       // A transform is skipped after a mistake, and the rules of the whole file would then see half-made nodes.
       .overwrite(all => all.map(nodeFrom) as never)
-      .refine(all => new Set(all.map(each => each.name)).size === all.length, 'two nodes have the same name'),
+      .refine(all => new Set(all.map(each => each.name)).size === all.length, 'two nodes have the same name')
+      .describe('The containers of the cluster.'),
     power: notForContainers,
     network: notForContainers,
     databaseDisk: z.never('is not supported for containers; use `dataDirectories`').optional(),
     capabilities: z
-      .strictObject({ nft: z.boolean().default(true), recorder: z.boolean().default(true) })
+      .strictObject({
+        nft: z.boolean().default(true).describe('Allows nftables rules, for network partitions.'),
+        recorder: z
+          .boolean()
+          .default(true)
+          .describe("Allows a flight recorder, which keeps a node's state while it is partitioned."),
+      })
       .transform(given => ({ ...given, iptables: false, sql: false }))
-      .prefault({}),
+      .prefault({})
+      .describe('What Haywire may use in its sidecars.'),
   }
 }
 

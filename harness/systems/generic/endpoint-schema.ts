@@ -18,14 +18,17 @@ const url = z
   // Older files may have a user and password there. They were never sent, and must not be printed.
   .overwrite(text => text.replace(/^(\w+:\/\/)[^/?#]*@/, '$1'))
 
-const hex = z.string().regex(/^(?:\s*[\da-f]{2})+\s*$/i, 'must be pairs of hexadecimal digits: "00 1f"')
-const payload = z.union([z.string().min(1), z.strictObject({ hex })], { error: 'must be text, or { hex: "00 1f" }' })
+const hex = z.string().regex(/^(?:\s*[\da-fA-F]{2})+\s*$/, 'must be pairs of hexadecimal digits: "00 1f"')
+const payload = z.union(
+  [z.string().min(1), z.strictObject({ hex: hex.describe('Bytes as pairs of hexadecimal digits: `"00 1f"`.') })],
+  { error: 'must be text, or { hex: "00 1f" }' },
+)
 
 /** A reference is kept under the key `secret`, by which reports know what to redact. */
 export const maybeSecret = z.union(
   [
     z.string().transform(text => (secretRef.safeParse(text).success ? { secret: text } : text)),
-    z.strictObject({ secret: secretRef }),
+    z.strictObject({ secret: secretRef.describe('A secret, as `env:NAME` or `file:/path`.') }),
   ],
   { error: 'must be text in quotes, or refer to a secret as env:NAME or file:/path' },
 )
@@ -35,31 +38,96 @@ const hostName = z.string().regex(/^[\w-]+(?:\.[\w-]+)*\.?$/, 'must be a host na
 
 /** The keys that shape an HTTP request. */
 export const httpFields = {
-  via: z.string().regex(jumpPattern, 'must be `direct`, or a jump host as for `ssh -J`').optional(),
-  method: z.string().regex(token, 'must be an HTTP method: POST').toUpperCase().optional(),
-  body: maybeSecret.optional(),
-  headers: z.record(z.string(), maybeSecret).optional(),
-  login: z.strictObject({ user: z.string().min(1), password: secretRef }).optional(),
-  ca: secretRef.optional(),
+  via: z
+    .string()
+    .regex(jumpPattern, 'must be `direct`, or a jump host as for `ssh -J`')
+    .optional()
+    .describe('The jump host to connect from, or `direct`. Default: the jump host of the nodes.'),
+  method: z
+    .string()
+    .regex(token, 'must be an HTTP method: POST')
+    .toUpperCase()
+    .optional()
+    .describe('The HTTP method. Default: GET, or POST if there is a `body`.'),
+  body: maybeSecret.optional().describe('The body of the HTTP request: a text, or a reference to a secret.'),
+  headers: z
+    .record(z.string(), maybeSecret)
+    .optional()
+    .meta({ textKind: 'pattern', description: 'HTTP headers, by name. Each is a text, or a reference to a secret.' }),
+  login: z
+    .strictObject({
+      user: z.string().min(1).meta({ textKind: 'name', description: 'The user name.' }),
+      password: secretRef.describe('The password, as `env:NAME` or `file:/path`.'),
+    })
+    .optional()
+    .describe('The login for HTTP basic authentication.'),
+  ca: secretRef.optional().describe('The only CA certificates to trust, in PEM, as `env:NAME` or `file:/path`.'),
   clientCertificate: z
-    .strictObject({ certificate: secretRef, privateKey: secretRef, passphrase: secretRef.optional() })
-    .optional(),
-  serverName: hostName.refine(name => isIP(name) === 0, 'must be a host name, not an address').optional(),
+    .strictObject({
+      certificate: secretRef.describe('The certificate in PEM, as `env:NAME` or `file:/path`.'),
+      privateKey: secretRef.describe('Its private key in PEM, as `env:NAME` or `file:/path`.'),
+      passphrase: secretRef.optional().describe("The private key's passphrase, as `env:NAME` or `file:/path`."),
+    })
+    .optional()
+    .describe("The client's certificate, for mutual TLS."),
+  serverName: hostName
+    .refine(name => isIP(name) === 0, 'must be a host name, not an address')
+    .optional()
+    .describe("The name in the server's certificate and the `Host` header. `NODE` in it is the node's name."),
 }
 
 const keys = z.strictObject(
   {
-    url: url.optional(),
-    command: command.optional(),
-    nodes: z.array(z.string()).min(1, 'needs at least one node').optional(),
-    expect: payload.optional(),
-    serves: z.array(z.int().min(100).max(599)).optional(),
-    answeredBy: pattern.optional(),
+    url: url
+      .optional()
+      .describe('An `http`, `https`, `tcp` or `udp` URL. With `NODE` as the host, every node has the endpoint.'),
+    command: command
+      .optional()
+      .describe('In place of `url`: a command on the Haywire host that exits 0 if the service works.'),
+    nodes: z
+      .array(z.string())
+      .min(1, 'needs at least one node')
+      .optional()
+      .describe('The nodes that have an endpoint with `NODE`. Default: all except the witnesses.'),
+    expect: payload
+      .optional()
+      .meta({
+        textKind: 'pattern',
+        description: 'Text that every good answer contains. For TCP and UDP also `{ hex: "00 1f" }`.',
+      }),
+    serves: z
+      .array(z.int().min(100).max(599))
+      .optional()
+      .meta({
+        writtenAs: 'acceptStatus',
+        description: 'HTTP statuses that count as good besides 2xx and 3xx: `[401]`.',
+      }),
+    answeredBy: pattern
+      .optional()
+      .meta({
+        writtenAs: 'instancePattern',
+        description: 'A regular expression for every good answer. Its first group identifies the server instance.',
+      }),
     ...httpFields,
-    send: payload.optional(),
-    lookup: hostName.optional(),
-    keepAlive: z.boolean().optional(),
-    clientTimeoutMs: z.number().min(1000, 'must be at least 1s').max(longestMs, tooLong).optional(),
+    // A request may contain any character, including escapes.
+    body: httpFields.body.meta({ textKind: 'prose' }),
+    send: payload.optional().meta({ textKind: 'prose', description: 'The request to send over TCP or UDP.' }),
+    lookup: hostName.optional().describe('A name to resolve, for a DNS endpoint.'),
+    keepAlive: z
+      .boolean()
+      .optional()
+      .describe('Whether to also probe over a connection that stays open. Default: only for HTTP.'),
+    clientTimeoutMs: z
+      .number()
+      .min(1000, 'must be at least 1s')
+      .max(longestMs, tooLong)
+      .optional()
+      .meta({
+        writtenAs: 'clientTimeout',
+        unit: 'ms',
+        description:
+          'How long your clients wait before they replace a connection. Default: the outage limit plus 60 s.',
+      }),
   },
   { error: ({ code }) => (code === 'invalid_type' ? `${mustBeUrl}; or have a \`url\` or a \`command\`` : undefined) },
 )
@@ -71,14 +139,16 @@ export type Mistake = [path: string[], message: string]
 export const endpointsSchema = z
   .record(
     z.string().regex(/^[a-z][a-z0-9-]*$/, 'an endpoint name may have only lowercase letters, digits and dashes'),
-    z.preprocess(
-      written => (typeof written === 'string' ? { url: written } : written),
-      keys
-        .superRefine((endpoint, context) => {
-          for (const [path, message] of mistakesIn(endpoint)) context.addIssue({ code: 'custom', path, message })
-        })
-        .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
-    ),
+    z
+      .preprocess(
+        written => (typeof written === 'string' ? { url: written } : written),
+        keys
+          .superRefine((endpoint, context) => {
+            for (const [path, message] of mistakesIn(endpoint)) context.addIssue({ code: 'custom', path, message })
+          })
+          .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
+      )
+      .meta({ shortForm: 'text' }),
     { error: ({ code }) => (code === 'invalid_type' ? needsEndpoint : undefined) },
   )
   .refine(endpoints => Object.keys(endpoints).length > 0, needsEndpoint)

@@ -10,6 +10,7 @@ import { command, failurePattern, listed, pattern } from '../../target/schema/fi
 import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
 import { secretVariable } from '../../text/secrets-in-text.ts'
+import { displayId } from '../../history/stored-ids.ts'
 
 const services = z
   .array(
@@ -30,8 +31,11 @@ const dependentKeys = [
 ] as const
 
 const nodeKeys = {
-  role: z.literal('witness', 'must be `witness`; other nodes need no role').optional(),
-  site: name.optional(),
+  role: z
+    .literal('witness', 'must be `witness`; other nodes need no role')
+    .optional()
+    .describe('`witness` if the node votes, but never serves and has no data.'),
+  site: name.optional().describe("The node's data center, room or rack."),
 }
 
 const env = z.record(z.string(), maybeSecret).superRefine((variables, context) => {
@@ -43,10 +47,20 @@ const env = z.record(z.string(), maybeSecret).superRefine((variables, context) =
   }
 })
 
+const guarantee = z
+  .enum(guaranteeNames)
+  .meta({ keywords: Object.fromEntries(guaranteeNames.map(id => [id, displayId('check', id)])) })
+
 const logs = z.strictObject({
-  units: z.array(z.string().min(1)).default([]),
-  files: z.array(absolutePath).default([]),
-  badNews: failurePattern,
+  units: z
+    .array(z.string().min(1))
+    .default([])
+    .meta({ textKind: 'name', description: 'The systemd units whose journals are read.' }),
+  files: z.array(absolutePath).default([]).describe('The paths of the log files.'),
+  badNews: failurePattern.meta({
+    writtenAs: 'failOn',
+    description: 'A regular expression. A log line that matches it fails the run.',
+  }),
 })
 
 export const describedTargetSchema = schemaWith(
@@ -74,43 +88,105 @@ export const containerTargetSchema = schemaWith(
 
 function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.ZodType<DescribedTarget> {
   return targetSchema<DescribedTarget>([], {
-    system: z.literal('described'),
+    system: z
+      .literal('described')
+      .meta({
+        keywords: { described: displayId('system', 'described') },
+        description: '`generic` is any cluster that you describe with endpoints and commands.',
+      }),
     ...machines,
-    doors: endpointsSchema,
+    doors: endpointsSchema.meta({
+      writtenAs: 'endpoints',
+      description: 'Where clients connect, by name. Each is a URL, or has a `url` or a `command`.',
+    }),
     onNodes: z
       .strictObject({
-        env: env.optional(),
-        holds: command.optional(),
-        whole: command.optional(),
-        stop: command.optional(),
-        start: command.optional(),
-        afterBoot: command.optional(),
-        readContent: command.optional(),
+        env: env
+          .optional()
+          .meta({
+            textKind: 'pattern',
+            description: 'Variables for every command on a node. Each is a text, or a reference to a secret.',
+          }),
+        holds: command
+          .optional()
+          .meta({ writtenAs: 'isPrimary', description: 'Exits 0 on the primary, and nonzero on the other nodes.' }),
+        whole: command
+          .optional()
+          .meta({ writtenAs: 'healthCheck', description: 'Exits 0 if this node and the cluster are both healthy.' }),
+        stop: command.optional().describe("Stops the node's cluster services gracefully."),
+        start: command.optional().describe("Starts the node's cluster services again."),
+        afterBoot: command
+          .optional()
+          .describe('Runs after each boot of the node, if the cluster does not start by itself.'),
+        readContent: command.optional().describe("Like `clientCommands.readContent`, but reads the node's own copy."),
         services: z
           .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })
-          .optional(),
-        logs: logsSchema.optional(),
+          .optional()
+          .meta({
+            textKind: 'name',
+            description: 'Systemd units, process names or program paths that Haywire may kill or freeze.',
+          }),
+        logs: logsSchema.optional().describe('The logs to read, and the lines that fail the run.'),
         ...merged(feature => feature.onNodes),
       })
-      .prefault({}),
+      .prefault({})
+      .describe(
+        'Commands that run on each node, as root if possible. They get `$HAYWIRE_NODE` and `$HAYWIRE_ADDRESS`.',
+      ),
     onThisHost: z
       .strictObject({
-        once: command.optional(),
-        write: command.optional(),
-        refused: pattern.optional(),
-        read: command.optional(),
-        readContent: command.optional(),
-        longestContent: z.int().min(32).max(100_000).optional(),
-        remove: command.optional(),
-        logIn: command.optional(),
-        useLogin: command.optional(),
-        logOut: command.optional(),
-        loginEnded: pattern.optional(),
+        once: command
+          .optional()
+          .meta({
+            writtenAs: 'setup',
+            description: 'Runs before the first write of each scenario, for example to create a table.',
+          }),
+        write: command
+          .optional()
+          .describe(
+            'Writes the record `$HAYWIRE_NAME` with the text `$HAYWIRE_CONTENT`, and exits 0 once it is acknowledged.',
+          ),
+        refused: pattern
+          .optional()
+          .describe('A regular expression. If `write` fails and prints this, the record was definitely not written.'),
+        read: command.optional().describe('Prints the names of all records with the prefix.'),
+        readContent: command
+          .optional()
+          .describe('Prints a line for each record with the prefix: its name, a space or tab, and its text.'),
+        longestContent: z
+          .int()
+          .min(32)
+          .max(100_000)
+          .optional()
+          .meta({
+            writtenAs: 'maxContentLength',
+            description: "The most characters that a record's text may have. Default: 2000.",
+          }),
+        remove: command
+          .optional()
+          .describe('Deletes all records with the prefix, or one at a time if it uses `$HAYWIRE_NAME`.'),
+        logIn: command.optional().describe('Logs in and prints a token.'),
+        useLogin: command.optional().describe('Exits 0 if the token in `$HAYWIRE_LOGIN` works.'),
+        logOut: command.optional().describe('Ends the session of `$HAYWIRE_LOGIN`.'),
+        loginEnded: pattern
+          .optional()
+          .describe('A regular expression. If `useLogin` fails and prints this, the session has ended cleanly.'),
         folder,
         ...merged(feature => feature.clientCommands),
       })
-      .prefault({}),
-    promises: z.array(z.enum(guaranteeNames)).default([]),
+      .prefault({})
+      .meta({
+        writtenAs: 'clientCommands',
+        description:
+          'Commands on the Haywire host that act as a client. Names of records start with `$HAYWIRE_PREFIX`.',
+      }),
+    promises: z
+      .array(guarantee)
+      .default([])
+      .meta({
+        writtenAs: 'guarantees',
+        description: 'Optional checks that this cluster should pass, such as `no-automatic-failback`.',
+      }),
     ...merged(feature => feature.keys),
   })
     .overwrite(withFirstService)

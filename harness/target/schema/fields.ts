@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { hasUnknownProperty, isPattern, meaningsOf, withPosixClasses } from '../../text/pattern-dialects.ts'
 
-export const command = z.string().min(1, 'must be a command')
+export const command = z.string().min(1, 'must be a command').meta({ textKind: 'command' })
 
 export const pattern = z.string().min(1).overwrite(withPosixClasses).refine(isPattern, 'must be a regular expression')
 

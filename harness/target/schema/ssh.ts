@@ -20,16 +20,40 @@ export const hostKey = z
 
 const loginKeys = z.strictObject(
   {
-    host: z.string().min(1),
-    port: z.int().min(1).max(65535).optional(),
-    user: z.string().min(1).optional(),
-    hostKey: hostKey.optional(),
-    privateKey: secretRef.optional(),
-    passphrase: secretRef.optional(),
-    agent: z.literal(true).optional(),
-    password: secretRef.optional(),
-    jump: z.string().regex(jumpPattern, 'must be a jump host as for `ssh -J`: USER@HOST:PORT').optional(),
-    config: z.string().regex(/^~?\//, 'must be a path that starts with / or ~/').optional(),
+    host: z
+      .string()
+      .min(1)
+      .meta({ textKind: 'name', description: 'A host name, an address, or a `Host` of your SSH configuration.' }),
+    port: z
+      .int()
+      .min(1)
+      .max(65535)
+      .optional()
+      .describe('The SSH port. Default: that of your SSH configuration, or 22.'),
+    user: z.string().min(1).optional().meta({ textKind: 'name', description: 'The user to log in as.' }),
+    hostKey: hostKey
+      .optional()
+      .meta({
+        pattern: '(ssh|ecdsa)-',
+        description: "The host's public key: `ssh-ed25519 AAAA…`. Default: the key in known_hosts.",
+      }),
+    privateKey: secretRef.optional().describe('The private key, as `env:NAME` or `file:/path`.'),
+    passphrase: secretRef.optional().describe("The private key's passphrase, as `env:NAME` or `file:/path`."),
+    agent: z
+      .literal(true)
+      .optional()
+      .describe('`true` to use the SSH agent, which must keep running until the run ends.'),
+    password: secretRef.optional().describe('The password, as `env:NAME` or `file:/path`.'),
+    jump: z
+      .string()
+      .regex(jumpPattern, 'must be a jump host as for `ssh -J`: USER@HOST:PORT')
+      .optional()
+      .describe('The jump hosts, as for `ssh -J`.'),
+    config: z
+      .string()
+      .regex(/^~?\//, 'must be a path that starts with / or ~/')
+      .optional()
+      .describe('The path of an SSH configuration, as for `ssh -F`.'),
   },
   {
     error: ({ code }) =>
@@ -37,14 +61,23 @@ const loginKeys = z.strictObject(
   },
 )
 
-const rootKeys = loginKeys.extend({ sudo: z.literal(true).optional(), sudoPassword: secretRef.optional() })
+const rootKeys = loginKeys.extend({
+  sudo: z.literal(true).optional().describe('`true` to become root with sudo.'),
+  sudoPassword: secretRef
+    .optional()
+    .describe("The password for sudo, if it is not the login's, as `env:NAME` or `file:/path`."),
+})
 
-export const ssh = z.preprocess(longForm, loginKeys.transform(completed)) as z.ZodType<SshAccess>
+export const ssh = z
+  .preprocess(longForm, loginKeys.transform(completed))
+  .meta({ shortForm: 'text' }) as z.ZodType<SshAccess>
 
-export const rootAccess = z.preprocess(
-  longForm,
-  rootKeys.transform((keys, context) => completed(keys.sudoPassword ? { ...keys, sudo: true } : keys, context)),
-) as z.ZodType<RootAccess>
+export const rootAccess = z
+  .preprocess(
+    longForm,
+    rootKeys.transform((keys, context) => completed(keys.sudoPassword ? { ...keys, sudo: true } : keys, context)),
+  )
+  .meta({ shortForm: 'text' }) as z.ZodType<RootAccess>
 
 /** A node whose `root` is `sudo`, or has no `host`, uses the rest of its `ssh` login for it. */
 export function withRootLogin(node: unknown): unknown {

@@ -21,7 +21,10 @@ import { topics } from './topics.ts'
 import { inSyncChangeKind } from './change.ts'
 
 export const inspections: Feature = {
-  keys: { inSync: inSyncSchema.optional(), checks: checksSchema.optional() },
+  keys: {
+    inSync: inSyncSchema.optional().describe('Things that must be equal on all nodes and survive a failover, by name.'),
+    checks: checksSchema.optional().describe('Your GUI and CLI checks, by name.'),
+  },
   validate(target, wrong) {
     for (const [path, message] of targetMistakes(target)) wrong(path, message)
   },

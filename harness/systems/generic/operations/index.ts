@@ -7,7 +7,11 @@ import { topics } from './topics.ts'
 import { tryFault } from './trials.ts'
 
 export const operations: Feature = {
-  keys: { faults: faultsSchema.optional() },
+  keys: {
+    faults: faultsSchema
+      .optional()
+      .describe('Your own faults, by name. `switchover` moves the primary role to another node.'),
+  },
   capabilities: {
     switchover: {
       has: ({ faults, nodes }) => faults?.[switchoverName] !== undefined && dataNodesOf(nodes).length > 1,

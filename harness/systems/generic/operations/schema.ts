@@ -6,11 +6,14 @@ import { command } from '../../../target/schema/fields.ts'
 import { switchoverName } from './faults.ts'
 
 const fault = z.strictObject({
-  do: command,
-  prove: command.optional(),
-  undo: command.optional(),
-  proveUndone: command.optional(),
-  effect: z.enum(Object.keys(faultEffects)).optional(),
+  do: command.describe('Injects the fault. It runs on the node, as root.'),
+  prove: command.optional().describe('Exits 0 while the fault is in effect. Only `switchover` may omit it.'),
+  undo: command.optional().describe('Removes the fault. Only `switchover` may omit it.'),
+  proveUndone: command.optional().describe('Exits 0 once `undo` has taken effect.'),
+  effect: z
+    .enum(Object.keys(faultEffects))
+    .optional()
+    .describe('What the fault does to the node, which the checks take into account. Default: `degraded`.'),
 })
 
 const required = {

@@ -17,8 +17,16 @@ import { isEmptyNode, wipeNodeKind } from './wipe-node.ts'
 const neededToWipe = { isEmpty: 'isEmpty', stop: 'stop', start: 'start', holds: 'isPrimary', whole: 'healthCheck' }
 
 export const quorum: Feature = {
-  keys: { quorumReturnsWith: z.enum(['majority', 'all-members']).optional() },
-  onNodes: { wipe: command.optional(), isEmpty: command.optional() },
+  keys: {
+    quorumReturnsWith: z
+      .enum(['majority', 'all-members'])
+      .optional()
+      .describe('Which nodes must be back before a cluster that has lost quorum serves again. Default: `majority`.'),
+  },
+  onNodes: {
+    wipe: command.optional().describe('Deletes the data of a stopped standby, and prepares it to rejoin.'),
+    isEmpty: command.optional().describe('Exits 0 if the node has no data.'),
+  },
 
   validate({ onNodes, promises: guarantees, nodes, quorumReturnsWith }, wrong) {
     const lacking = Object.entries(neededToWipe).filter(([key]) => !onNodes[key as keyof typeof neededToWipe])

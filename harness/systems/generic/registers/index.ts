@@ -14,8 +14,19 @@ import { trials } from './trials.ts'
 const guarantees = Object.values(registerChecks)
 
 export const registers: Feature = {
-  keys: { workload: workloadSchema.optional() },
-  clientCommands: { set: command.optional(), get: command.optional() },
+  keys: {
+    workload: workloadSchema
+      .optional()
+      .describe('Allows Haywire to write test data, with `clientCommands` or a module.'),
+  },
+  clientCommands: {
+    set: command.optional().describe('Stores `$HAYWIRE_VALUE` under `$HAYWIRE_NAME`, to detect stale reads.'),
+    get: command
+      .optional()
+      .describe(
+        'Prints the value of `$HAYWIRE_NAME`, if any; for each node if it uses `$HAYWIRE_NODE` or `$HAYWIRE_ADDRESS`.',
+      ),
+  },
   validate,
   capabilities: {
     ...Object.fromEntries(guarantees.map(name => [name, stating(name)])),

@@ -7,14 +7,25 @@ import type { DescribedTarget } from '../target.ts'
 import { sharedEndpointsOf } from './places.ts'
 
 export const workloadSchema = workload.extend({
-  // The usual maximum tells the reader of the file that 2.125 does not mean 2125.
-  perSecond: perSecond.max(100_000).meta({ maximum: mostPerSecond }),
+  perSecond: perSecond
+    .max(100_000)
+    .meta({ usualMaximum: mostPerSecond })
+    .describe('Writes per second: up to 100, or 100000 with a `module`. Below 1, write stalls cannot be measured.'),
   module: z
     .string()
     .regex(/\.m?[jt]s$/, 'must be the path of a TypeScript or JavaScript file')
-    .optional(),
-  connections: z.int().min(1).max(1000).optional(),
-  readAt: z.array(z.string()).optional(),
+    .optional()
+    .describe('The path of a workload module, relative to this file. It replaces the client commands for data.'),
+  connections: z
+    .int()
+    .min(1)
+    .max(1000)
+    .optional()
+    .describe('How many records the module writes at the same time. Default: 24.'),
+  readAt: z
+    .array(z.string())
+    .optional()
+    .describe('The endpoints at which clients read registers. Default: all with an address of their own.'),
 })
 
 /** The client commands that a module replaces, as the target stores them and as its file names them. */

@@ -17,7 +17,14 @@ import { replicasHaveTheSameRecords } from './replicas-have-the-same-records.ts'
 import { standbysFollowThePrimary } from './standbys-follow-the-primary.ts'
 
 export const replication: Feature = {
-  onNodes: { replicatesFrom: command.optional(), read: command.optional() },
+  onNodes: {
+    replicatesFrom: command
+      .optional()
+      .describe("Prints the node's upstream as a name or address, or nothing if it has none."),
+    read: command
+      .optional()
+      .describe("Like `clientCommands.read`, but reads the node's own copy, to compare the replicas."),
+  },
   validate({ nodes, onNodes, onThisHost, workload, bounds: limits }, wrong) {
     const hasPrimary = onNodes.holds !== undefined
     if (onNodes.replicatesFrom !== undefined && (!hasPrimary || dataNodesOf(nodes).length < 2))
