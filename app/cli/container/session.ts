@@ -12,6 +12,7 @@ import { changedFiles, copyIn, copyOut } from './copy.ts'
 import type { DockerCommand } from './docker.ts'
 import type { Inputs } from './inputs.ts'
 import { isOutput } from './outputs.ts'
+import { schemaPath } from '../../targets/schema-comment.ts'
 
 interface Plan {
   docker: DockerCommand
@@ -99,7 +100,7 @@ type EndGuardian = () => Promise<number | undefined>
 /** Creates both containers with their files, and starts the guardian. */
 async function prepare(session: Session): Promise<EndGuardian> {
   const { docker, image, socket, inputs, name, guardian, root, project } = session
-  const own = [`DOCKER_HOST=unix://${socket}`, `XDG_STATE_HOME=${root}`]
+  const own = [`DOCKER_HOST=unix://${socket}`, `XDG_STATE_HOME=${root}`, `HAYWIRE_TARGET_SCHEMA=${schemaPath()}`]
   const create = [
     'create',
     '--interactive',

@@ -16,6 +16,7 @@ import { inspectTarget } from '../../targets/inspect.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 import { describeFinding } from './check.ts'
+import { schemaComment } from '../../targets/schema-comment.ts'
 
 interface FromCompose {
   file: string
@@ -66,7 +67,7 @@ export async function newFromCompose(
   say('\nTesting the new target file:')
   await untilFormed(target, { withinMs: 15_000, signal })
   await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal })
-  writeFileSync(path, text)
+  writeFileSync(path, schemaComment(path) + text)
   say(`\nwritten  ${resolve(path)}`)
   if (advice) say('add      `onNodes.isPrimary`: most scenarios need to know the primary')
   if (offer) say('add      `dataDirectories`, as the file suggests: without it, durability is not tested')

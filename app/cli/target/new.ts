@@ -22,6 +22,7 @@ import { findRoot } from './root.ts'
 import { chooseTopics } from './topics.ts'
 import { trustPages } from './trust.ts'
 import { tryOut } from './try-out.ts'
+import { schemaComment } from '../../targets/schema-comment.ts'
 
 interface NewOptions extends NodeOptions, InventoryOptions {
   system?: string
@@ -143,7 +144,7 @@ export async function newTarget(
   const target = readTargetText(Buffer.from(text), path)
   say('\nTesting the new target file:')
   await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal: new AbortController().signal })
-  writeFileSync(path, text)
+  writeFileSync(path, schemaComment(path) + text)
   say(
     [
       `\nwritten  ${resolve(path)}`,

@@ -13,6 +13,7 @@ import { loginOf } from '../../../app/cli/target/login.ts'
 import { newTarget } from '../../../app/cli/target/new.ts'
 import { certificate, serve, wellBehaved } from '../../harness/probes/misbehaving-server.ts'
 import { startPair } from '../pair.ts'
+import { pathToFileURL } from 'node:url'
 
 let folder
 beforeEach(() => {
@@ -98,7 +99,8 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
       password: env:LAB_7_PASSWORD
 `
   expect(text)
-    .toBe(`# Each key is explained in docs/target-file.md. Set these environment variables: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
+    .toBe(`# yaml-language-server: $schema=${pathToFileURL('harness/target.schema.json').href}
+# Each key is explained in docs/target-file.md. Set these environment variables: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
 name: lab-7
 system: ssm
 blastRadius: single-node
