@@ -12,3 +12,7 @@ export class AdministratorsWithWords extends Administrators implements Maker {
 export function expectCallsRefused(expressway: Expressway, _: string, options: { rows: string[] }): Promise<void> {
   return expectToCarry(expressway, 'audio calls', options)
 }
+
+export function isDeniedIn(xml: string, name: string): boolean {
+  return xml.includes(`>${name}<`)
+}

@@ -15,28 +15,45 @@ import { connectMs } from './tcp.ts'
 export interface Request {
   host: string
   port: number
-  http: EndpointHttp
+  http: Omit<EndpointHttp, 'everyMs'>
   method: string
   path: string
   body: string | undefined
 }
 
-/** `stale` means that a reused connection was closed before any response arrived. */
 export type Response =
   | { status: number; headers: IncomingHttpHeaders; body: string }
-  | { error: string; stale?: boolean }
+  | {
+      error: string
+      /** a reused connection was closed before any response arrived */
+      stale?: boolean
+      /** Node's code for the error */
+      code?: string
+    }
+
+interface SendOptions {
+  agent: Agent
+  connectLimitMs?: number
+  /** starts once connected */
+  limitMs: number
+  /** the connection returns to the agent after the response */
+  keep: boolean
+  signal?: AbortSignal
+  /** called when the TCP connection is made, before any TLS handshake */
+  onConnect?: () => void
+}
 
 /** How many characters of the body are searched. The server's name comes early, but expected text may be anywhere. */
 const bodyMax = { server: 64 * 1024, text: 1024 * 1024 }
 
-/** `limitMs` starts once connected. With `keep`, the connection returns to the agent after the response. */
+/** Network errors are results, not rejections. */
 export function send(
   request: Request,
-  { agent, limitMs, keep }: { agent: Agent; limitMs: number; keep: boolean },
+  { agent, connectLimitMs = connectMs, limitMs, keep, signal, onConnect }: SendOptions,
 ): Promise<Response> {
   return new Promise<Response>(resolve => {
-    const call = begin(request, agent)
-    let stopWaiting = giveUpAfter(connectMs, () => end({ error: 'timeout' }))
+    const call = begin(request, agent, signal)
+    let stopWaiting = giveUpAfter(connectLimitMs, () => end({ error: 'timeout' }))
     const end = (response: Response): void => {
       stopWaiting()
       if (!keep || 'error' in response) call.destroy()
@@ -45,6 +62,7 @@ export function send(
       else resolve(response)
     }
     const connected = (): void => {
+      onConnect?.()
       stopWaiting()
       stopWaiting = giveUpAfter(limitMs, () => end({ error: 'timeout' }))
     }
@@ -55,13 +73,19 @@ export function send(
         end(body === undefined ? { error: 'truncated' } : { status, headers, body }),
       )
     })
-    call.on('error', error => end({ error: wireWord(error), stale: call.reusedSocket }))
+    call.on('error', (error: NodeJS.ErrnoException) =>
+      end({ error: wireWord(error), stale: call.reusedSocket, code: error.code }),
+    )
     call.end(request.body)
     // Node throws at once for a header that cannot be sent.
   }).catch((error: unknown) => ({ error: wireWord(error) }))
 }
 
-function begin({ host, port, http, method, path, body }: Request, agent: Agent): ClientRequest {
+function begin(
+  { host, port, http, method, path, body }: Request,
+  agent: Agent,
+  signal: AbortSignal | undefined,
+): ClientRequest {
   const content =
     body === undefined ? {} : { 'content-type': 'application/json', 'content-length': Buffer.byteLength(body) }
   return (http.secure ? httpsRequest : httpRequest)({
@@ -70,6 +94,7 @@ function begin({ host, port, http, method, path, body }: Request, agent: Agent):
     path,
     method,
     agent,
+    signal,
     headers: { ...content, ...http.headers },
     ...(http.certifiedAs === undefined ? {} : { servername: http.certifiedAs }),
   })
@@ -79,7 +104,7 @@ function begin({ host, port, http, method, path, body }: Request, agent: Agent):
  * With `expect`, a response that has a Content-Length must arrive completely, or its text is undefined. For any other
  * response the text so far counts, and the rest is discarded.
  */
-function readBody(response: IncomingMessage, { expect, server }: EndpointHttp, then: (text?: string) => void): void {
+function readBody(response: IncomingMessage, { expect, server }: Request['http'], then: (text?: string) => void): void {
   const wantsServer = server !== undefined && 'pattern' in server
   const most = expect === undefined ? bodyMax.server : bodyMax.text
   const mustBeComplete = expect !== undefined && Number(response.headers['content-length']) < most

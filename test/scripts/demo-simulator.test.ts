@@ -6,7 +6,7 @@ import { connect } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { readTargetText } from '../../app/targets/target-file.ts'
 import type { SsmTarget } from '../../harness/systems/ssm/target.ts'
-import { serverAt } from '../../harness/systems/ssm/access/wire.ts'
+import { serverAt } from '../../harness/systems/ssm/access/server-at.ts'
 import type { Started } from '../../scripts/demo/simulator-process.ts'
 import { untilEnd } from '../until-end.ts'
 

@@ -1,11 +1,12 @@
 // Sends one HTTP request on a new connection, and reports how far it got, which decides whether it may have had an
 // effect.
 import { request, type IncomingHttpHeaders } from 'node:http'
-import { connect, type Socket } from 'node:net'
-import { connect as connectTls, type SecureContext } from 'node:tls'
+import { connect, type Socket, isIP } from 'node:net'
+import { connect as connectTls, type SecureContext, TLSSocket, createSecureContext } from 'node:tls'
 import { note } from '../../scenario/steps/notes.ts'
 import { wireWord } from '../../endpoints/wire-error.ts'
 import { asEvidence } from '../../text/secrets-in-text.ts'
+import { limited } from '../../time/deadline.ts'
 
 export interface HttpPlace {
   host: string
@@ -14,6 +15,8 @@ export interface HttpPlace {
   secureContext?: SecureContext
   /** the name in the server's certificate, if it differs from the host */
   certifiedAs?: string
+  /** replaces the usual verification of the certificate; if it returns an error, nothing is sent */
+  verify?: (socket: TLSSocket) => string | undefined
 }
 
 export interface HttpRequest {
@@ -58,6 +61,32 @@ export async function exchangeHttp(
   return answered(socket, place, wanted, answerMs, signal)
 }
 
+/** Like `exchangeHttp`, but takes the address, the server's name and the path from a URL, and has one time limit. */
+export async function exchangeAt(
+  url: URL,
+  { method, headers, body, ...tls }: Omit<HttpRequest, 'path'> & Omit<HttpPlace, 'host' | 'port'>,
+  limitMs: number,
+  signal: AbortSignal,
+): Promise<HttpExchange | { expired: Error }> {
+  const host = url.hostname.replace(/^\[(.*)\]$/, '$1')
+  const place: HttpPlace =
+    url.protocol === 'http:'
+      ? { host, port: Number(url.port || 80) }
+      : {
+          host,
+          port: Number(url.port || 443),
+          ...tls,
+          secureContext: tls.secureContext ?? createSecureContext(),
+          certifiedAs: tls.certifiedAs ?? (isIP(host) ? undefined : host),
+        }
+  const wanted = { method, path: url.pathname + url.search, headers: { host: url.host, ...headers }, body }
+  using limit = limited(limitMs, signal)
+  const outcome = await exchangeHttp(place, wanted, { connectMs: limitMs, answerMs: limitMs }, limit.signal)
+  if ('answer' in outcome) return outcome
+  signal.throwIfAborted()
+  return limit.expired ? { expired: limit.signal.reason as Error } : outcome
+}
+
 const abortedError = 'told to stop'
 
 /** Keeps a response as evidence of the current step. Do not use it for a login, whose response contains the session. */
@@ -78,13 +107,19 @@ function inLines(body: string): string {
 }
 
 function connected(
-  { host, port, secureContext, certifiedAs }: HttpPlace,
+  { host, port, secureContext, certifiedAs, verify }: HttpPlace,
   limitMs: number,
   signal: AbortSignal | undefined,
 ): Promise<Socket | { error: string }> {
   return new Promise(resolve => {
     const socket = secureContext
-      ? connectTls({ host, port, secureContext, ...(certifiedAs === undefined ? {} : { servername: certifiedAs }) })
+      ? connectTls({
+          host,
+          port,
+          secureContext,
+          ...(certifiedAs === undefined ? {} : { servername: certifiedAs }),
+          ...(verify && { rejectUnauthorized: false }),
+        })
       : connect({ host, port })
     const failed = (error: string): void => {
       settle()
@@ -105,6 +140,8 @@ function connected(
     socket.once('close', () => failed('reset'))
     // No part of the request has been written before this event.
     socket.once(secureContext ? 'secureConnect' : 'connect', () => {
+      const distrust = socket instanceof TLSSocket ? verify?.(socket) : undefined
+      if (distrust !== undefined) return failed(distrust)
       settle()
       resolve(socket)
     })

@@ -11,9 +11,10 @@ import { singlePeerEndpoint } from './workload/sip-endpoints.ts'
 import { expectOwnCertificate } from './faults/replace-certificate.ts'
 import { activityPages, PeerPages, type ActivityPage } from './access/pages.ts'
 import { inTouchBy, nodeAt, peersIn } from './peers.ts'
-import { deniedLocation, deniedOn, isDeniedIn, peerAddresses, primaryNumber } from './access/settings.ts'
+import { deniedLocation, deniedOn, peerAddresses, primaryNumber } from './access/settings.ts'
 import type { ExpresswayTarget } from './target.ts'
-import { alarmsInXml, busyPeersByRest, certificateOf, clusterDigest, peersByRest, xmlAt } from './access/wire.ts'
+import { alarmsInXml, deniedInXml, primaryInXml } from './parse/xml.ts'
+import { busyPeersByRest, certificateOf, clusterDigest, peersByRest, xmlAt } from './access/api.ts'
 import { insteadOf, words } from './labels.ts'
 
 type Parts = Reader<ExpresswayTarget> & { node: string; console: ExpresswayConsole; pages: PeerPages }
@@ -205,7 +206,7 @@ const kinds = {
     sameDuringLoss: true,
     async read({ node, target, signal }) {
       const text = await xmlAt('/Configuration/Alternates', node, target, signal)
-      const number = /<Configuration(?:Primary|Master)\b[^>]*>\s*"?(\d)/i.exec(text)?.[1]
+      const number = primaryInXml(text)
       if (number === undefined) throw new Error('it does not say which peer is the configuration primary')
       return oneFact('primary', `peer ${number} is the configuration primary`)
     },
@@ -218,8 +219,7 @@ const kinds = {
     read: parts =>
       likeTheConsole(parts, async names => {
         const text = await xmlAt(deniedLocation, parts.node, parts.target, parts.signal)
-        const places = new Map(names.map(name => [name, text.indexOf(`>${name}<`)]))
-        return names.filter(name => isDeniedIn(text, name)).sort((a, b) => (places.get(a) ?? 0) - (places.get(b) ?? 0))
+        return deniedInXml(text, names)
       }),
   },
   'cluster-by-xml': {

@@ -8,7 +8,7 @@ import type { SsmConsole } from './access/console.ts'
 import type { SsmGui } from './access/gui.ts'
 import type { HaStatus } from './parse/ha-status.ts'
 import { readsGui } from './target.ts'
-import { serverAt } from './access/wire.ts'
+import { serverAt } from './access/server-at.ts'
 
 export async function health(
   cluster: SsmCluster,

@@ -34,7 +34,7 @@ import { setup } from './setup.ts'
 import { SsmEnvironment } from './access/products.ts'
 import { SsmRest } from './access/rest.ts'
 import { presentation } from './presentation.ts'
-import { urlAt } from './access/wire.ts'
+import { urlAt } from './access/server-at.ts'
 import { words } from './labels.ts'
 
 export const ssm = systemWith<Ssm, SsmTarget>({

@@ -15,7 +15,7 @@ import { either, limited } from '../../../time/deadline.ts'
 import { choose } from './menus.ts'
 import { bracketed } from '../../../text/ip-address.ts'
 import { webAddress, type ExpresswayTarget } from '../target.ts'
-import { clusterDigest } from './wire.ts'
+import { clusterDigest } from './api.ts'
 import { anyOf, labelled, peerLabels, wordingFor, type ExpresswayWording } from '../labels.ts'
 import { productTrial } from '../../../access/password-trial.ts'
 

@@ -111,9 +111,6 @@ function deniedIn(settings: Setting[]): DeniedName[] {
 
 /** Where the XML API has the deny list. */
 export const deniedLocation = '/Configuration/Registration/DenyList'
-export function isDeniedIn(xml: string, name: string): boolean {
-  return xml.includes(`>${name}<`)
-}
 
 /** The peer addresses that are set in `xConfiguration Alternates`. */
 export function peerAddresses(settings: Setting[]): { number: number; address: string }[] {

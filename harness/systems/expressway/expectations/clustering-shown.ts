@@ -8,7 +8,8 @@ import { documentedFields, modeField, primaryField } from '../access/clustering-
 import type { ClusteringFields } from '../faults/change-clustering.ts'
 import { inTouchBy, nodeAt } from '../peers.ts'
 import { primaryNumber } from '../access/settings.ts'
-import { peersByRest, xmlAt } from '../access/wire.ts'
+import { peersByRest, xmlAt } from '../access/api.ts'
+import { primaryInXml } from '../parse/xml.ts'
 
 const seventh = 'Peer 7 address'
 
@@ -45,7 +46,7 @@ export async function expectPrimary(
         'cluster-settings-by-xml',
         async (node, signal) => {
           const xml = await xmlAt('/Configuration/Alternates', node, cluster.target, signal)
-          return Number(/<Configuration(?:Primary|Master)\b[^>]*>\s*"?(\d)/i.exec(xml)?.[1])
+          return primaryInXml(xml) ?? NaN
         },
       ],
     },

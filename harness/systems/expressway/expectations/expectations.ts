@@ -12,9 +12,10 @@ import { observeWhetherAway, type ExpresswayConsole } from '../access/console.ts
 import type { PeerPages } from '../access/pages.ts'
 import type { ReadingName } from '../readings.ts'
 import { clusterAlarms, nodeAt } from '../peers.ts'
-import { allow, deniedLocation, deniedOn, deny, isDeniedIn, peerAddresses, primaryOf } from '../access/settings.ts'
+import { allow, deniedLocation, deniedOn, deny, peerAddresses, primaryOf } from '../access/settings.ts'
 import type { ExpresswayTarget } from '../target.ts'
-import { alarmsInXml, certificateOf, xmlAt } from '../access/wire.ts'
+import { alarmsInXml, deniedInXml } from '../parse/xml.ts'
+import { certificateOf, xmlAt } from '../access/api.ts'
 
 /** Loading a page is expensive, so assertions do not poll more often. */
 const pollInterval: Duration = '500ms'
@@ -279,7 +280,8 @@ export class Expressway {
         'deny-list-by-xml',
         async (node, signal) => {
           const xml = await xmlAt(deniedLocation, node, this.cluster.target, signal)
-          return names.filter(name => isDeniedIn(xml, name))
+          const denied = deniedInXml(xml, names)
+          return names.filter(name => denied.includes(name))
         },
       ],
     }

@@ -8,7 +8,7 @@ import { message, nested } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { ExpresswayConsole } from '../access/console.ts'
 import type { ExpresswayTarget, NodeCertificates, ServerCertificate } from '../target.ts'
-import { certificateOf } from '../access/wire.ts'
+import { certificateOf } from '../access/api.ts'
 import { restarted } from './restarted.ts'
 import { withPages } from './with-pages.ts'
 

@@ -9,7 +9,7 @@ import { commandOn } from '../../../scenario/titles.ts'
 import { timeoutsFor } from '../limits.ts'
 import { ExpresswayConsole, observeWhetherAway } from '../access/console.ts'
 import type { ExpresswayTarget } from '../target.ts'
-import { showsLogin } from '../access/wire.ts'
+import { showsLogin } from '../access/api.ts'
 
 /** The console answers before the restart begins. */
 const goneWithin: Duration = '60s'

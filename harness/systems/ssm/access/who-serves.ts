@@ -4,7 +4,7 @@ import { limited } from '../../../time/deadline.ts'
 import type { SsmCluster } from '../cluster.ts'
 import type { SsmConsole } from './console.ts'
 import type { SsmGui } from './gui.ts'
-import { serverAt, type SsmAnswer } from './wire.ts'
+import { serverAt, type SsmAnswer } from './server-at.ts'
 
 interface Witnesses {
   cluster: SsmCluster

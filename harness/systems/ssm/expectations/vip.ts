@@ -3,7 +3,7 @@ import type { ClusterNode } from '../../../cluster.ts'
 import { message, nested } from '../../../message.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { whoServes } from '../access/who-serves.ts'
-import { serverAt } from '../access/wire.ts'
+import { serverAt } from '../access/server-at.ts'
 import type { SsmParts } from './parts.ts'
 
 export async function expectVipServedBy(ssm: SsmParts, node: ClusterNode, wait: ExpectOptions): Promise<void> {

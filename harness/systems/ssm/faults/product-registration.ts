@@ -6,7 +6,7 @@ import { eventually } from '../../../time/eventually.ts'
 import { commandOf, isRegistered, isUnregistered, OwnProductConsole, tokenOf } from '../access/own-product.ts'
 import type { ProductLicensing } from '../parse/show-license-all.ts'
 import type { SsmTarget } from '../target.ts'
-import { serverAt } from '../access/wire.ts'
+import { serverAt } from '../access/server-at.ts'
 
 interface Registration {
   /** when the product was last seen unregistered, in ms since the epoch */

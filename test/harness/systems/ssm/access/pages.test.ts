@@ -4,7 +4,7 @@ import { findBrowser, KeptBrowser } from '../../../../../harness/access/browser/
 import { PageReader } from '../../../../../harness/access/browser/page-reader.ts'
 import { readEvents } from '../../../../../harness/systems/ssm/access/pages/event-log.ts'
 import { readHaPage } from '../../../../../harness/systems/ssm/access/pages/high-availability.ts'
-import { urlAt } from '../../../../../harness/systems/ssm/access/wire.ts'
+import { urlAt } from '../../../../../harness/systems/ssm/access/server-at.ts'
 import { memoryTarget } from '../../../../memory-cluster.ts'
 
 const words = {

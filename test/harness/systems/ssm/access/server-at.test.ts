@@ -7,11 +7,11 @@ import type { Sample } from '../../../../../harness/probes/samples.ts'
 import { SsmCluster } from '../../../../../harness/systems/ssm/cluster.ts'
 import type { SsmTarget } from '../../../../../harness/systems/ssm/target.ts'
 import { whoServes } from '../../../../../harness/systems/ssm/access/who-serves.ts'
-import { serverAt } from '../../../../../harness/systems/ssm/access/wire.ts'
+import { serverAt } from '../../../../../harness/systems/ssm/access/server-at.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
 import { memoryTarget } from '../../../../memory-cluster.ts'
 import { python } from '../../../../python.ts'
-import { certificate, serve, servePlain, type Behaviour } from '../../../probes/misbehaving-server.ts'
+import { certificate, nobody, serve, servePlain, type Behaviour } from '../../../probes/misbehaving-server.ts'
 import { untilEnd } from '../../../../until-end.ts'
 
 process.env.HAYWIRE_TEST_CA = certificate
@@ -69,7 +69,7 @@ describe.each(releases)('%s answers %i', (prefix, status, serves) => {
 test('an address that accepts but never answers times out', async () => {
   await using silent = await servePlain(() => undefined)
   const seen = await serverAt('127.0.0.1', targetAt(silent.port), untilEnd())
-  expect(seen).toMatchObject({ serves: false, observed: expect.stringContaining('no answer within') })
+  expect(seen).toMatchObject({ serves: false, silent: false, observed: expect.stringContaining('no answer within') })
 })
 
 test('the page identifies the server; with no page and disagreeing consoles it is unknown', async () => {
@@ -98,4 +98,11 @@ print(json.dumps([look.elsewhere(status, first) for status in (502, 200, 404)] +
                  + [there.elsewhere(status, first) for status in (403, 404)]))`
   const script = join(import.meta.dirname, '../../../../../harness/probes/on-node/door-watch.py')
   expect(await python(program, [script], endpoint)).toEqual([false, true, false, true, false, false, false])
+})
+
+test('a closed port is silent, but one that breaks off the handshake is not', async () => {
+  await using breaking = await servePlain(socket => socket.once('data', () => socket.destroy()))
+  const at = (port: number) => serverAt('127.0.0.1', targetAt(port), untilEnd())
+  expect(await at(await nobody())).toMatchObject({ silent: true, observed: 'https://127.0.0.1: ECONNREFUSED' })
+  expect(await at(breaking.port)).toMatchObject({ silent: false, observed: 'https://127.0.0.1: ECONNRESET' })
 })

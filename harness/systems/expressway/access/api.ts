@@ -1,7 +1,6 @@
 // A client for a peer's XML and REST APIs. Each request carries the administrator's username and password.
 import { createHash } from 'node:crypto'
-import { request, type RequestOptions } from 'node:https'
-import { connect, type ConnectionOptions } from 'node:tls'
+import { connect } from 'node:tls'
 import { asEvidence } from '../../../text/secrets-in-text.ts'
 import { readSecret } from '../../../access/secrets.ts'
 import { tlsContext } from '../../../access/http/tls-context.ts'
@@ -10,6 +9,9 @@ import { note } from '../../../scenario/steps/notes.ts'
 import { limited } from '../../../time/deadline.ts'
 import { certifiedName, webAddress, type ExpresswayTarget } from '../target.ts'
 import { productTrial } from '../../../access/password-trial.ts'
+import { exchangeAt, type HttpPlace, type HttpRequest, type HttpResponse } from '../../../access/http/exchange.ts'
+import { errorInXml } from '../parse/xml.ts'
+import { bracketed } from '../../../text/ip-address.ts'
 
 /** A response takes about 10 ms, and up to a second just after another peer has failed. In ms. */
 const answerLimitMs = 5000
@@ -53,9 +55,9 @@ export async function busyPeersByRest(
 
 async function xmlOf(path: string, node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
   const xml = await getAsAdministrator(path, node, target, signal)
-  if (!xml.includes('XPathError')) return xml
-  const why = /<Reason\b[^>]*>([^<]*)/.exec(xml)?.[1] ?? xml.slice(0, 200)
-  throw new Error(`nothing at ${decodeURIComponent(path)}: ${why.trim()}`)
+  const why = errorInXml(xml)
+  if (why === undefined) return xml
+  throw new Error(`nothing at ${decodeURIComponent(path)}: ${why}`)
 }
 
 /** Sends a GET request as the administrator. */
@@ -68,8 +70,8 @@ async function getAsAdministrator(
   const { username, password, ca } = target.web
   using trial = await productTrial(target, { at: 'API', place: nameOf(node), username, password }, signal)
   if (trial.refusal !== undefined) throw new Error(trial.refusal)
-  const { status, text } = await ask(path, node, target, signal, {
-    auth: `${username}:${readSecret(password)}`,
+  const { status, body: text } = await ask(path, node, target, signal, {
+    headers: { authorization: `Basic ${Buffer.from(`${username}:${readSecret(password)}`).toString('base64')}` },
     secureContext: tlsContext({ ca: ca && readSecret(ca) }),
   })
   const title = `${decodeURIComponent(path)} of ${nameOf(node)}`
@@ -88,43 +90,22 @@ async function getAsAdministrator(
  * reset may have replaced it.
  */
 export async function showsLogin(node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<boolean> {
-  const { status, text } = await ask('/login', node, target, signal, { rejectUnauthorized: false })
+  const { status, body: text } = await ask('/login', node, target, signal, { verify: () => undefined })
   return status === 200 && /name="?password\b/i.test(text)
 }
 
-function ask(
+async function ask(
   path: string,
   node: NodeLike,
   target: ExpresswayTarget,
   signal: AbortSignal,
-  options: RequestOptions & Pick<ConnectionOptions, 'secureContext'>,
-): Promise<{ status: number | undefined; text: string }> {
-  const servername = certifiedName(nameOf(node), target)
-  const limit = limited(answerLimitMs, signal)
-  return new Promise<{ status: number | undefined; text: string }>((resolve, reject) => {
-    const call = request(
-      {
-        host: webAddress(nameOf(node), target),
-        port: target.web.port,
-        ...(servername === undefined ? {} : { servername }),
-        path,
-        ...options,
-        agent: false,
-        signal: limit.signal,
-      },
-      response => {
-        let text = ''
-        response.setEncoding('utf8')
-        response.on('data', (part: string) => {
-          text += part
-        })
-        response.once('error', reject)
-        response.once('end', () => resolve({ status: response.statusCode, text }))
-      },
-    )
-    call.once('error', reject)
-    call.end()
-  }).finally(() => limit[Symbol.dispose]())
+  options: Pick<HttpRequest, 'headers'> & Pick<HttpPlace, 'secureContext' | 'verify'>,
+): Promise<HttpResponse> {
+  const url = new URL(path, `https://${bracketed(webAddress(nameOf(node), target))}:${target.web.port}`)
+  const certifiedAs = certifiedName(nameOf(node), target)
+  const outcome = await exchangeAt(url, { method: 'GET', certifiedAs, ...options }, answerLimitMs, signal)
+  if ('answer' in outcome) return outcome.answer
+  throw 'expired' in outcome ? outcome.expired : new Error(`${url.origin}: ${outcome.error}`)
 }
 
 /** The fingerprint of the certificate that a peer presents, without verifying it. */
@@ -141,15 +122,4 @@ export function certificateOf(node: NodeLike, target: ExpresswayTarget, signal: 
       once: true,
     })
   }).finally(() => limit[Symbol.dispose]())
-}
-
-/** The alarm ids in the XML of `/Status/Alarm`. Throws if it lists alarms without an id. */
-export function alarmsInXml(xml: string): string[] {
-  const ids = [
-    ...xml.matchAll(/<(?:Alarm)?ID\b[^>]*>\s*([^<\s]+)\s*</gi),
-    ...xml.matchAll(/<Alarm\b[^>]*\sitem="(\d{5})"/gi),
-  ].map(([, id = '']) => id)
-  if (ids.length === 0 && />[^<]*[^<\s][^<]*</.test(xml))
-    throw new Error(`expected an ID for each alarm; got ${xml.slice(0, 200)}`)
-  return [...new Set(ids)].sort()
 }

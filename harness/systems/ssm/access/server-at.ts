@@ -1,15 +1,15 @@
 // Finds which server answers at an address, with one HTTPS request on a new connection: no browser, no cache.
-import { request } from 'node:https'
 import { isIPv6 } from 'node:net'
 import { readSecret } from '../../../access/secrets.ts'
 import { tlsContext } from '../../../access/http/tls-context.ts'
 import { ownerOf } from '../../../host/neighbours.ts'
 import { note } from '../../../scenario/steps/notes.ts'
-import { giveUpAfter } from '../../../probes/schedule.ts'
 import { limited } from '../../../time/deadline.ts'
 import { isElsewhere } from '../../../endpoints/endpoint.ts'
 import { prefixes, readiness } from '../endpoints.ts'
 import { certifiedName, ownAddresses, type SsmTarget } from '../target.ts'
+import { Agent } from 'node:https'
+import { send } from '../../../probes/http-request.ts'
 
 export interface SsmAnswer {
   /** Whether the application answers. */
@@ -21,10 +21,11 @@ export interface SsmAnswer {
   observed: string
 }
 
-/** The connect timeout. The response timeout is longer, because a busy host slows the application. */
 const connectLimitMs = 1000
+/** Longer than the connect timeout, because a busy host slows the application. */
 const answerLimitMs = 5000
-const noConnection = Symbol('no connection')
+/** The errors which show that nothing listens at an address, unlike a failure of this host. */
+const silence = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'ECONNRESET', 'ETIMEDOUT']
 
 /** The GUI's URL with another host: the port is the same everywhere. */
 export function urlAt(address: string, { gui }: Pick<SsmTarget, 'gui'>): string {
@@ -41,7 +42,7 @@ export async function serverAt(address: string, target: SsmTarget, signal: Abort
   const servers = ownAddresses(target)
   let seen: Asked = { error: 'no request was sent', silent: false }
   for (const prefix of prefixes) {
-    seen = await ask(new URL(`${prefix}${readiness.path}`, urlAt(address, target)), target, signal)
+    seen = await ask(address, `${prefix}${readiness.path}`, target, signal)
     signal.throwIfAborted()
     if ('error' in seen || !isElsewhere({ serves: readiness.refusedWith }, seen.status)) break
   }
@@ -63,42 +64,28 @@ export async function serverAt(address: string, target: SsmTarget, signal: Abort
 
 type Asked = { status: number } | { error: string; silent: boolean }
 
-async function ask(url: URL, target: SsmTarget, signal: AbortSignal): Promise<Asked> {
-  const tlsOptions = { secureContext: tlsContext({ ca: target.gui.ca && readSecret(target.gui.ca) }) }
-  const servername = certifiedName(target)
+async function ask(host: string, path: string, target: SsmTarget, signal: AbortSignal): Promise<Asked> {
+  const { url, ca } = target.gui
+  const agent = new Agent({ secureContext: tlsContext({ ca: ca && readSecret(ca) }) })
+  const http = { secure: true, path, certifiedAs: certifiedName(target) }
   using limit = limited(answerLimitMs, signal)
-  // Awaited here, because `limit` is disposed when this function returns.
-  return await new Promise(resolve => {
-    const call = request(
-      url,
-      { agent: false, signal: limit.signal, ...tlsOptions, ...(servername ? { servername } : {}) },
-      response => {
-        response.resume()
-        resolve({ status: response.statusCode ?? 0 })
-      },
-    )
-    let connected = false
-    const stopWaiting = giveUpAfter(connectLimitMs, () =>
-      call.destroy(new Error(`no answer within ${connectLimitMs} ms`, { cause: noConnection })),
-    )
-    call.once('socket', socket =>
-      socket.once('connect', () => {
-        connected = true
-        stopWaiting()
-      }),
-    )
-    call.on('error', (error: NodeJS.ErrnoException) => {
-      stopWaiting()
-      const silent =
-        !connected &&
-        (limit.signal.aborted ||
-          error.cause === noConnection ||
-          ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH', 'ECONNRESET', 'ETIMEDOUT'].includes(error.code ?? ''))
-      const how = limit.signal.aborted
-        ? `${connected ? 'a connection, but ' : ''}no answer within ${answerLimitMs} ms`
-        : (error.code ?? error.message)
-      resolve({ error: how, silent })
-    })
-    call.end()
-  })
+  let connected = false
+  const response = await send(
+    { host, port: Number(new URL(url).port || 443), http, method: 'GET', path, body: undefined },
+    {
+      agent,
+      connectLimitMs,
+      limitMs: answerLimitMs,
+      keep: false,
+      signal: limit.signal,
+      onConnect: () => (connected = true),
+    },
+  )
+  if ('status' in response) return response
+  const { error, code } = response
+  if (limit.signal.aborted)
+    return { error: `${connected ? 'a connection, but ' : ''}no answer within ${answerLimitMs} ms`, silent: !connected }
+  if (error === 'timeout' && code === undefined)
+    return { error: `no answer within ${connectLimitMs} ms`, silent: !connected }
+  return { error: code ?? error, silent: !connected && silence.includes(code ?? '') }
 }

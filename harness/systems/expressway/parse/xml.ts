@@ -1,0 +1,90 @@
+// Reads the documents of a peer's XML API: alarms, settings and errors.
+import { createRequire } from 'node:module'
+import type * as FastXml from 'fast-xml-parser'
+
+interface XmlElement {
+  /** in lower case, and without its namespace */
+  name: string
+  /** the attribute that numbers elements of the same name */
+  item: string | undefined
+  /** without the text of its children */
+  text: string
+}
+
+/** The parser's output: an element's name with its children, and its attributes under `:@`. */
+type ParsedNode = Record<string, ParsedNode[]> & { '#text'?: string; ':@'?: { '@_item'?: string } }
+
+/** Parsing blocks this thread. A deny list of thousands of entries is far shorter. */
+const maxCharacters = 8_000_000
+
+/** The alarm ids in the XML of `/Status/Alarm`. Throws if it lists alarms without an id. */
+export function alarmsInXml(xml: string): string[] {
+  const elements = elementsOf(xml)
+  const ids = elements.flatMap(({ name, item = '', text }) => {
+    if (name === 'alarm') return /^\d{5}$/.test(item) ? item : []
+    return ['id', 'alarmid'].includes(name) && /^\S+$/.test(text) ? text : []
+  })
+  if (ids.length === 0 && elements.some(({ text }) => text !== ''))
+    throw new Error(`expected an ID for each alarm; got ${xml.slice(0, 200)}`)
+  return [...new Set(ids)].sort()
+}
+
+/** The number of the configuration primary in the XML of `/Configuration/Alternates`. */
+export function primaryInXml(xml: string): number | undefined {
+  const setting = elementsOf(xml).find(({ name }) => ['configurationprimary', 'configurationmaster'].includes(name))
+  const digit = /^"?(\d)/.exec(setting?.text ?? '')?.[1]
+  return digit === undefined ? undefined : Number(digit)
+}
+
+/** Those of `names` that the XML of the deny list has, in its order. */
+export function deniedInXml(xml: string, names: string[]): string[] {
+  const values = elementsOf(xml).map(({ text }) => text)
+  return names
+    .map(name => ({ name, place: values.indexOf(name.trim()) }))
+    .filter(({ place }) => place >= 0)
+    .sort((a, b) => a.place - b.place)
+    .map(({ name }) => name)
+}
+
+/** Why the peer has nothing at the requested location. Undefined for any other document. */
+export function errorInXml(xml: string): string | undefined {
+  if (!xml.includes('XPathError')) return undefined
+  const elements = elementsOf(xml)
+  if (!elements.some(({ name }) => name === 'xpatherror')) return undefined
+  return elements.find(({ name }) => name === 'reason')?.text ?? xml.slice(0, 200).trim()
+}
+
+/** All elements in document order. A truncated document or a login page throws, as it would read as an empty list. */
+function elementsOf(xml: string): XmlElement[] {
+  if (xml.length > maxCharacters)
+    throw new Error(`expected at most ${maxCharacters} characters of XML; got ${xml.length}`)
+  if (/^\s*(?:<\?[^>]*>\s*)?<(?:!doctype\s+)?html\b/i.test(xml))
+    throw new Error(`expected XML; got a web page: ${xml.slice(0, 200)}`)
+  // Loaded on first use, because most commands read no XML.
+  const { XMLParser } = createRequire(import.meta.url)('fast-xml-parser') as typeof FastXml
+  const parser = new XMLParser({
+    preserveOrder: true,
+    ignoreAttributes: false,
+    ignorePiTags: true,
+    removeNSPrefix: true,
+    parseTagValue: false,
+    trimValues: false,
+    // Also decodes character references such as `&#39;`.
+    htmlEntities: true,
+  })
+  try {
+    return flattened(parser.parse(xml.trim(), true) as ParsedNode[])
+  } catch (cause) {
+    const why = (cause as Error).message.replace(/\.?:\d+:\w+$/, '').replaceAll(/\s+/g, ' ')
+    throw new Error(`expected well-formed XML (${why.slice(0, 200)}); got ${xml.slice(0, 200) || 'nothing'}`, { cause })
+  }
+}
+
+function flattened(nodes: ParsedNode[]): XmlElement[] {
+  return nodes.flatMap(({ ':@': attributes, '#text': _, ...element }) =>
+    Object.entries(element).flatMap(([name, children]) => {
+      const text = children.map(child => child['#text'] ?? '').join('')
+      return [{ name: name.toLowerCase(), item: attributes?.['@_item'], text: text.trim() }, ...flattened(children)]
+    }),
+  )
+}
