@@ -10,23 +10,21 @@ import type { Seen } from '../../../access/browser/page-query.ts'
 import { dropped, NoPage, Tab } from '../../../access/browser/tab.ts'
 import { AccessError } from '../../../access.ts'
 import { messageOf } from '../../../text/error-text.ts'
-import { NotObserved } from '../../../time/eventually.ts'
-import type { PageStep, Source } from './keys.ts'
+import type { Source } from './keys.ts'
 import { readLimitS, type Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
 import { loginComplaint, noTrial, passwordTrial, type PasswordTrial } from '../../../access/password-trial.ts'
 import { PageRequests } from './page-requests.ts'
-import { displayedOn, textOf } from './page-text.ts'
+import { displayedOn } from './page-text.ts'
+import { GuiLogin, type LoginAnswer, type LoginTurn } from '../../../access/browser/gui-login.ts'
+import { take, sendingStepOf, isPossible } from './page-steps.ts'
+import { idle, settled, happens, isLoading } from './page-waits.ts'
 
 /** The default export of a source's `module`. */
 type PageFunction = (page: Page, about: { node?: string; primary?: string }) => unknown
 
 const stepLimitS = 8
-/** How long to wait for a page's network to be quiet. */
-const idleLimitMs = 3000
-/** A login that was cut short may have been rejected, and a product may lock an account after a few of those. */
-const mostUnansweredLogins = 2
 
 /** One tab that keeps its login from one read to the next. */
 export class PageSession {
@@ -34,7 +32,7 @@ export class PageSession {
   readonly #source: Source
   readonly #url: string
   readonly #folder: string
-  #sentLogins = 0
+  readonly #login = new GuiLogin({ trial: signal => this.#trial(signal) })
   /** the text of the page that asked for the login */
   #loginPage: string | undefined
   /** the paths of requests that the page keeps open, to be told of changes */
@@ -56,25 +54,35 @@ export class PageSession {
   }
 
   async read(place: Place, signal: AbortSignal): Promise<Output> {
-    using trial = await this.#trial(signal)
-    if (trial.refusal !== undefined)
-      return { text: '', failure: `is not read, because its login was rejected (${trial.refusal})` }
-    if (trial.isFirst && this.#sentLogins >= mostUnansweredLogins)
-      return { text: '', failure: `gave no answer to ${mostUnansweredLogins} logins, so it is not tried again` }
+    const answer = await this.#login.attempt(turn => this.#readInTurn(place, turn, signal), signal)
+    if (answer.verdict === 'barred')
+      return { text: '', failure: `is not read, because its login was rejected (${answer.why})` }
+    return answer.verdict === 'unanswered' ? { text: '', failure: answer.why } : answer.output
+  }
+
+  /** The whole read counts as the login, because any request may carry the password. */
+  async #readInTurn(place: Place, turn: LoginTurn, signal: AbortSignal): Promise<LoginAnswer & { output: Output }> {
+    let hasSent = false
+    const onSent = (): void => {
+      hasSent = true
+      turn.sent()
+    }
     try {
-      const sentBefore = this.#sentLogins
-      const output = await this.#tab.attempt(() => this.#read(place, signal), signal)
-      const hasSent = this.#sentLogins > sentBefore
-      if (trial.isFirst && hasSent && (await this.#wasRejected(output, place, signal))) {
-        trial.rejected(`at ${this.#url}`)
-        return { ...output, failure: 'rejected the login', timedOut: false }
-      }
-      if (hasSent || !this.#source.loginSteps) trial.accepted()
-      return output
+      const output = await this.#tab.attempt(() => this.#read(place, onSent, signal), signal)
+      if (turn.isFirst && hasSent && (await this.#wasRejected(output, place, signal)))
+        return {
+          verdict: 'rejected',
+          why: `at ${this.#url}`,
+          output: { ...output, failure: 'rejected the login', timedOut: false },
+        }
+      return hasSent || !this.#source.loginSteps
+        ? { verdict: 'accepted', output }
+        : { verdict: 'undecided', why: 'no login was sent', output }
     } catch (error) {
       if (!(error instanceof NoPage)) throw error
-      if (/^http 401$|AUTH_CREDENTIALS/.test(error.message)) trial.rejected(error.message)
-      return { text: '', failure: `did not load (${error.message})`, timedOut: error.message === 'timeout' }
+      const why = error.message
+      const output = { text: '', failure: `did not load (${why})`, timedOut: why === 'timeout' }
+      return { verdict: /^http 401$|AUTH_CREDENTIALS/.test(why) ? 'rejected' : 'undecided', why, output }
     }
   }
 
@@ -111,7 +119,7 @@ export class PageSession {
     return isOut
   }
 
-  async #read(place: Place, signal: AbortSignal): Promise<Output> {
+  async #read(place: Place, onSent: () => void, signal: AbortSignal): Promise<Output> {
     const page = await this.#tab.page()
     const reader = new PageReader(page, { within: `${stepLimitS}s` })
     using requests = new PageRequests(page, this.#source.acceptStatus)
@@ -130,7 +138,8 @@ export class PageSession {
     })
     const { returned, failure, timedOut } = await (async () => {
       if (this.#source.loginSteps) await this.#formOrContent(reader, place, signal)
-      if (await this.#logIn(page, reader, place, signal)) await (page.url().startsWith(url) ? idle(page) : open())
+      if (await this.#logIn(page, reader, place, onSent, signal))
+        await (page.url().startsWith(url) ? idle(page) : open())
       for (const step of this.#source.steps ?? []) await take(step, reader, place, signal)
       return { returned: await this.#callModule(page, place), failure: undefined, timedOut: false }
     })().catch((error: unknown) => {
@@ -172,7 +181,13 @@ export class PageSession {
   }
 
   /** False if the page did not ask for a login. */
-  async #logIn(page: Page, reader: PageReader, place: Place, signal: AbortSignal): Promise<boolean> {
+  async #logIn(
+    page: Page,
+    reader: PageReader,
+    place: Place,
+    onSent: () => void,
+    signal: AbortSignal,
+  ): Promise<boolean> {
     const { loginSteps = [] } = this.#source
     const lastField = loginSteps.findLast(step => 'fill' in step)
     const sending = sendingStepOf(loginSteps)
@@ -181,7 +196,7 @@ export class PageSession {
     for (const step of loginSteps) {
       await take(step, reader, place, signal)
       // Counted at once, because a later step, such as a `waitFor`, fails after a rejection.
-      if (step === sending) this.#sentLogins += 1
+      if (step === sending) onSent()
     }
     await reader.until('the login form is gone', seen => (isPossible(lastField, seen) ? undefined : true), signal)
     await this.#tab.keepCookies()
@@ -202,62 +217,4 @@ export class PageSession {
     page.setDefaultTimeout(stepLimitS * 1000)
     return (read as PageFunction)(page, { ...(node && { node: node.name }), ...(primary && { primary: primary.name }) })
   }
-}
-
-async function take(step: PageStep, reader: PageReader, place: Place, signal: AbortSignal): Promise<void> {
-  const at = (text: string): string => filledIn(text, place)
-  if ('fill' in step) {
-    const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
-    await reader.fill(step.fill, value, signal, { enter: step.enter ?? false })
-  } else if ('click' in step) await reader.press(at(step.click), signal, step.beside ? { beside: at(step.beside) } : {})
-  else if ('tick' in step) await reader.tick(at(step.tick), signal)
-  else {
-    const words = at(step.waitFor)
-    await reader.until(`the text ${words}`, seen => hasWords(textOf(seen), words) || undefined, signal)
-  }
-}
-
-/** The step that sends the login form: the last field, or the first click after it. */
-function sendingStepOf(steps: PageStep[]): PageStep | undefined {
-  const rest = steps.slice(steps.findLastIndex(step => 'fill' in step))
-  return rest.find(step => 'click' in step || ('fill' in step && step.enter)) ?? rest[0]
-}
-
-function isPossible(step: PageStep, seen: Seen): boolean {
-  if ('fill' in step) return seen.field(step.fill) !== undefined
-  if ('waitFor' in step) return hasWords(textOf(seen), step.waitFor)
-  return seen.shows('click' in step ? step.click : step.tick)
-}
-
-function idle(page: Page): Promise<void> {
-  return page.waitForLoadState('networkidle', { timeout: idleLimitMs }).catch(() => undefined)
-}
-
-/** The page once it shows the same text twice in a row, or as it is if it keeps changing. */
-async function settled(reader: PageReader, signal: AbortSignal): Promise<Seen> {
-  let last = await reader.look(signal)
-  const unchanged = (seen: Seen): Seen | undefined => {
-    const isSame = seen.says(last) && seen.phrases.length > 0
-    last = seen
-    return isSame ? seen : undefined
-  }
-  await happens(reader.within('2s').until('the page stops changing', unchanged, signal))
-  return last
-}
-
-/** False if the wait runs out. */
-function happens(wait: Promise<unknown>): Promise<boolean> {
-  return wait.then(
-    () => true,
-    (error: unknown) => {
-      if (error instanceof NotObserved) return false
-      throw error
-    },
-  )
-}
-
-function isLoading(seen: Seen): boolean {
-  return seen.phrases.some(({ text }) =>
-    /^(?:loading|please wait|加载中|chargement|caricamento)[\p{L} ,]*(?:…|\.{3})$/iu.test(text),
-  )
 }

@@ -2,10 +2,9 @@
 import type { Page, Request } from 'playwright-core'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
-import { readSecret } from '../../../access/secrets.ts'
 import type { Seen, TextPattern } from '../../../access/browser/page-query.ts'
 import { NoPage, pageLimitMs, Tab, type Cookies } from '../../../access/browser/tab.ts'
-import { eventually, NotObserved } from '../../../time/eventually.ts'
+import { eventually } from '../../../time/eventually.ts'
 import { limited } from '../../../time/deadline.ts'
 import type { SsmTarget } from '../target.ts'
 import { AccountsPage, type Account } from './pages/accounts.ts'
@@ -13,16 +12,13 @@ import { highAvailability, readHaPage, type HaPage } from './pages/high-availabi
 import { networkInterface, readNetworkPage, type NetworkPage } from './pages/network.ts'
 import { anyOf, labelled, wordingFor, words, type SsmWord, type SsmWording } from '../labels.ts'
 import { isWorkspace, readWorkspace, type WorkspacePage } from './pages/workspace.ts'
-import { loginComplaint, productTrial, type PasswordTrial } from '../../../access/password-trial.ts'
+import { logInWithin, SsmLogin } from './login.ts'
 
 /** What to click from the workspace to reach a window: a tile, then tabs. Windows have no URLs. */
 export type Way = readonly TextPattern[]
 
 /** The documented start page (Cisco, LIC225306), used if the target's URL has no path. */
 const workspaceUrl = '/admin/#/mainview'
-
-/** Password hashing is deliberately slow, and a busy server handles logins one at a time. */
-const logInWithin = '10s'
 /** An open page counts as current this long after its last response. The application polls every few seconds. */
 const freshMs = 4000
 
@@ -36,13 +32,7 @@ export class SsmGui {
   /** The open window, when its application last got a response, and since when it has been waiting for one. */
   #shown: { way: string; answeredAt: number; waitingSince?: number | undefined } | undefined
 
-  /** A wrong password is never sent again: the product may lock the account. */
-  #refused: string | undefined
-  /** Consecutive logins that returned to the password prompt with no error message. */
-  #unexplained = 0
-  /** The status of the response to the last POST. */
-  #sentStatus = 0
-
+  readonly #login: SsmLogin
   readonly #timeoutFactor: number
 
   constructor(target: SsmTarget, browser: KeptBrowser, timeoutFactor = 1) {
@@ -51,6 +41,7 @@ export class SsmGui {
     this.#browser = browser
     this.#words = wordingFor(target)
     this.#tab = new Tab(browser)
+    this.#login = new SsmLogin(target, pageLimitMs * timeoutFactor)
   }
 
   /** The labels of this target's pages. */
@@ -95,7 +86,7 @@ export class SsmGui {
     return this.#tab.attempt(async () => {
       await this.#tab.forget()
       const reader = await this.#load(signal)
-      if ((await this.#atEndpoint(reader, signal)) === 'open')
+      if ((await this.#loginState(reader, signal)) === 'logged in')
         throw new NoPage('the product shows its pages without a login')
       await this.#logIn(reader, signal)
       return reader.until('the workspace', seen => readWorkspace(seen, this.#words), signal)
@@ -111,9 +102,9 @@ export class SsmGui {
       await reader.fill(this.#label('username'), 'haywire-nobody', signal)
       await reader.fill(this.#label('password'), 'haywire', signal)
       await reader.send(this.#label('logIn'), signal, { answeredWithin: logInWithin })
-      const endpoint = await this.#atEndpoint(reader, signal)
+      const state = await this.#loginState(reader, signal)
       await this.#tab.forget()
-      return endpoint === 'open'
+      return state === 'logged in'
     }, signal)
   }
 
@@ -138,9 +129,9 @@ export class SsmGui {
     await this.#leave(signal)
     return this.#tab.attempt(async () => {
       await this.#tab.forget(cookies)
-      const endpoint = await this.#atEndpoint(await this.#load(signal), signal)
+      const state = await this.#loginState(await this.#load(signal), signal)
       await this.#tab.forget()
-      return endpoint === 'closed'
+      return state === 'logged out'
     }, signal)
   }
 
@@ -205,7 +196,7 @@ export class SsmGui {
     this.#shown = undefined
     return this.#tab.attempt(async () => {
       const reader = await this.#load(signal)
-      if ((await this.#atEndpoint(reader, signal)) === 'closed') {
+      if ((await this.#loginState(reader, signal)) === 'logged out') {
         await this.#logIn(reader, signal)
         await this.#tab.keepCookies()
       }
@@ -243,7 +234,7 @@ export class SsmGui {
     await this.#tab
       .attempt(async () => {
         const reader = await this.#load(limit.signal)
-        if ((await this.#atEndpoint(reader, limit.signal)) === 'open')
+        if ((await this.#loginState(reader, limit.signal)) === 'logged in')
           await reader.press(this.#label('logOut'), limit.signal)
       }, limit.signal)
       .catch(() => undefined)
@@ -263,7 +254,7 @@ export class SsmGui {
       if (this.#shown && asks(request)) this.#shown.waitingSince ??= performance.now()
     })
     page.on('response', response => {
-      if (response.request().method() === 'POST') this.#sentStatus = response.status()
+      this.#login.noteResponse(response)
       if (!this.#shown || !asks(response.request())) return
       this.#shown.waitingSince = undefined
       if (response.ok()) this.#shown.answeredAt = performance.now()
@@ -275,60 +266,22 @@ export class SsmGui {
   }
 
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
-    if (this.#refused !== undefined) throw new NoPage(this.#refused)
-    const { gui } = this.#target
-    using trial = await productTrial(this.#target, { ...gui, at: 'GUI', place: gui.url }, signal)
-    if (trial.refusal !== undefined) throw new NoPage(trial.refusal)
-    using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
-    await reader.fill(this.#label('username'), gui.username, limit.signal)
-    await reader.fill(this.#label('password'), readSecret(gui.password), limit.signal)
-    await reader.send(this.#label('logIn'), limit.signal, { answeredWithin: logInWithin })
-    // A 5xx page says nothing about the password.
-    const complaintIn = (seen: Seen): string =>
-      this.#sentStatus < 500 && seen.field(this.#label('password')) ? seen.told('alert').join(' ') : ''
-    try {
-      const complaint = await reader.until(
-        'the workspace after login',
-        seen => (isWorkspace(seen, this.#words) ? '' : complaintIn(seen) || undefined),
-        limit.signal,
-      )
-      if (complaint !== '') this.#refuse(complaint, trial)
-    } catch (error) {
-      // On a busy host, either timeout may fire first.
-      const isLate = error instanceof NotObserved || limit.expired
-      using deadline = limited(pageLimitMs * this.#timeoutFactor, signal)
-      const seen = isLate ? await reader.look(deadline.signal).catch(() => undefined) : undefined
-      if (!seen?.field(this.#label('password')) || this.#sentStatus >= 500) throw error
-      const isRejection = this.#sentStatus === 401 || seen.phrases.some(({ text }) => loginComplaint.test(text))
-      if (trial.isFirst && isRejection) this.#refuse('the username or the password is wrong', trial)
-      // A server that failed at that moment leaves the same page, so blame the password only the second time.
-      this.#unexplained += 1
-      if (this.#unexplained > 1) this.#refuse('it asks for the password again', trial)
-      throw error
-    }
-    trial.accepted()
-    this.#unexplained = 0
+    await this.#login.logIn(reader, signal)
     this.#isIn = true
     this.#browser.farewells.add(this.#farewell)
   }
 
-  /** `closed` if the login page is shown, `open` if the workspace is. */
-  #atEndpoint(reader: PageReader, signal: AbortSignal): Promise<'closed' | 'open'> {
+  #loginState(reader: PageReader, signal: AbortSignal): Promise<'logged out' | 'logged in'> {
     return reader.until(
       'the login page or the workspace',
-      seen => (seen.field(this.#label('password')) ? 'closed' : isWorkspace(seen, this.#words) ? 'open' : undefined),
+      seen =>
+        seen.field(this.#label('password')) ? 'logged out' : isWorkspace(seen, this.#words) ? 'logged in' : undefined,
       signal,
     )
   }
 
   #label(word: SsmWord): TextPattern {
     return anyOf(this.#words[word])
-  }
-
-  #refuse(why: string, trial: PasswordTrial): never {
-    this.#refused = `the product refuses the login of ${this.#target.gui.username}: ${why}`
-    trial.rejected(this.#refused)
-    throw new NoPage(this.#refused)
   }
 }
 

@@ -1,34 +1,22 @@
 // Reads the platform's web UI in a browser. Elements are found by their visible text, not by their position.
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
-import { brisk } from '../../../access/http/exchange.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
-import { readSecret } from '../../../access/secrets.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
 import { NoPage, Tab } from '../../../access/browser/tab.ts'
-import { isWrongLogIn, ZstackApi } from './api.ts'
 import { nodeAt } from './console.ts'
 import { hostsPage, leadsTo, open } from './menu.ts'
 import { statesIn, statusesIn, wordIn, type Host } from './hosts.ts'
 import type { ZstackTarget } from '../target.ts'
 import { anyOf, wordingFor, type ZstackWording } from '../labels.ts'
-import { productTrial } from '../../../access/password-trial.ts'
-
-/**
- * Logins are rate-limited, because each uses one of the account's 500 sessions for two hours, and a web UI may demand
- * one on every visit.
- */
-const logInsAtOnce = 20
-const logInEveryMs = 90_000
-const logIns = { left: logInsAtOnce, since: 0 }
+import { GuiLogin } from '../../../access/browser/gui-login.ts'
+import { sendLogin } from './login.ts'
 
 export class ZstackGui {
   readonly wording: ZstackWording
   readonly #target: ZstackTarget
   readonly #tab: Tab
   /** Never resend a wrong password: the platform would demand a verification code. */
-  #refused: string | undefined
-  /** Consecutive logins that the page refused although the API accepted them. */
-  #unexplained = 0
+  readonly #login = new GuiLogin({ rejectionIsFinal: true })
 
   constructor(target: ZstackTarget, browser: KeptBrowser) {
     this.wording = wordingFor(target)
@@ -112,45 +100,8 @@ export class ZstackGui {
   }
 
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
-    if (this.#refused !== undefined) throw new NoPage(this.#refused)
-    await this.#requireRightPassword(signal)
-    if (!mayLogIn())
-      throw new NoPage("the web UI demands a login on every visit, which would use up the account's sessions")
-    const { managementVm } = this.#target
-    const { account, password, logIn } = this.wording
-    await reader.fill(anyOf(account), managementVm.username, signal)
-    await reader.fill(anyOf(password), readSecret(managementVm.password), signal)
-    await reader.press(anyOf(logIn), signal)
-    const inside = await reader.until(
-      'the menu, or a login error',
-      seen => (leadsTo(hostsPage(this.wording), seen) ? true : seen.phrases.find(({ role }) => role === 'alert')?.text),
-      signal,
-    )
-    if (inside === true) {
-      this.#unexplained = 0
-      return
-    }
-    const refused = `the web UI refuses the login: ${inside}`
-    // A refused login uses no session.
-    logIns.left += 1
-    // The page may be up before the platform behind it. Treat the password as wrong only if the API rejects it too, or
-    // if the page twice refuses a login that the API accepts.
-    const api = new ZstackApi(this.#target)
-    const isWrong = await api.logIn(brisk, signal).then(() => (this.#unexplained += 1) > 1, isWrongLogIn)
-    await api.close()
-    if (isWrong) this.#refused = refused
-    throw new NoPage(refused)
-  }
-
-  /** Only the API says whether the password is the reason for a refusal, so it gets an unproven one first. */
-  async #requireRightPassword(signal: AbortSignal): Promise<void> {
-    const { managementVm } = this.#target
-    using trial = await productTrial(this.#target, { ...managementVm, at: 'GUI', place: managementVm.ui }, signal)
-    if (!trial.isFirst) return
-    await using api = new ZstackApi(this.#target)
-    await api.logIn(brisk, signal).then(trial.accepted, (error: unknown) => {
-      if (isWrongLogIn(error)) throw new NoPage(`the platform refuses the login: ${error.message}`)
-    })
+    const answer = await this.#login.attempt(() => sendLogin(reader, this.#target, signal), signal)
+    if (answer.verdict !== 'accepted') throw new NoPage(answer.why)
   }
 
   #inside(reader: PageReader, signal: AbortSignal): Promise<'hosts' | 'menu'> {
@@ -172,13 +123,4 @@ export class ZstackGui {
     if (!state || !status) throw new NoPage(`the host ${address} is shown as ${JSON.stringify([enabled, ready])}`)
     return { node: nodeAt(this.#target, address) ?? address, state, status }
   }
-}
-
-/** The rate limit, shared by all browser tabs of this process. */
-function mayLogIn(now = performance.now()): boolean {
-  const earned = Math.floor((now - logIns.since) / logInEveryMs)
-  if (earned > 0) Object.assign(logIns, { left: Math.min(logInsAtOnce, logIns.left + earned), since: now })
-  if (logIns.left === 0) return false
-  logIns.left -= 1
-  return true
 }

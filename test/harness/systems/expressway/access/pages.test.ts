@@ -10,7 +10,7 @@ import {
   readDenied,
   readTrusted,
   saidOn,
-} from '../../../../../harness/systems/expressway/access/pages.ts'
+} from '../../../../../harness/systems/expressway/access/page-contents.ts'
 import { wordingFor } from '../../../../../harness/systems/expressway/labels.ts'
 import { noBrowser } from '../../../../no-browser.ts'
 

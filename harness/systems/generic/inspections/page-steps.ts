@@ -1,0 +1,33 @@
+// Performs a source's `steps` and `loginSteps` on a page.
+import type { PageReader } from '../../../access/browser/page-reader.ts'
+import { readSecret } from '../../../access/secrets.ts'
+import type { Seen } from '../../../access/browser/page-query.ts'
+import type { PageStep } from './keys.ts'
+import { filledIn, type Place } from './placeholders.ts'
+import { hasWords } from './text.ts'
+import { textOf } from './page-text.ts'
+
+export async function take(step: PageStep, reader: PageReader, place: Place, signal: AbortSignal): Promise<void> {
+  const at = (text: string): string => filledIn(text, place)
+  if ('fill' in step) {
+    const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
+    await reader.fill(step.fill, value, signal, { enter: step.enter ?? false })
+  } else if ('click' in step) await reader.press(at(step.click), signal, step.beside ? { beside: at(step.beside) } : {})
+  else if ('tick' in step) await reader.tick(at(step.tick), signal)
+  else {
+    const words = at(step.waitFor)
+    await reader.until(`the text ${words}`, seen => hasWords(textOf(seen), words) || undefined, signal)
+  }
+}
+
+/** The step that sends the login form: the last field, or the first click after it. */
+export function sendingStepOf(steps: PageStep[]): PageStep | undefined {
+  const rest = steps.slice(steps.findLastIndex(step => 'fill' in step))
+  return rest.find(step => 'click' in step || ('fill' in step && step.enter)) ?? rest[0]
+}
+
+export function isPossible(step: PageStep, seen: Seen): boolean {
+  if ('fill' in step) return seen.field(step.fill) !== undefined
+  if ('waitFor' in step) return hasWords(textOf(seen), step.waitFor)
+  return seen.shows('click' in step ? step.click : step.tick)
+}
