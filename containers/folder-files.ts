@@ -1,7 +1,7 @@
 // Reads a folder on this host as files to copy into a container.
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import type { InjectedFile } from '../harness/engine/engine.ts'
+import type { InjectedFile } from '../harness/engine/archives.ts'
 
 /**
  * All files below `folder`, at the same paths below `to`. They are world-readable, and keep their executable bit.

@@ -1,6 +1,6 @@
 // Gives a twin's node separate disks. Scenarios can fill or break them, and a power loss drops their unsynced writes.
 import { diskProgram, diskPrograms, pythonCommand } from '../harness/engine/disks/programs.ts'
-import type { InjectedFile } from '../harness/engine/engine.ts'
+import type { InjectedFile } from '../harness/engine/archives.ts'
 import { losePowerPath } from '../harness/engine/power.ts'
 import type { Lab } from './twin.ts'
 

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as pause } from 'node:timers/promises'
-import type { InjectedFile } from '../harness/engine/engine.ts'
+import type { InjectedFile } from '../harness/engine/archives.ts'
 import { filesOf } from './folder-files.ts'
 import { DidNotForm, type Lab, type Twin } from './twin.ts'
 

@@ -1,6 +1,7 @@
 // The interface of a twin, which is a product simulated in containers. `index.ts` lists the twins, and `twin-up.ts`
 // starts, saves and removes all of them in the same way.
-import type { ContainerNeeds, InjectedFile } from '../harness/engine/engine.ts'
+import type { ContainerNeeds } from '../harness/engine/engine.ts'
+import type { InjectedFile } from '../harness/engine/archives.ts'
 import type { PowerDriver, SshAccess, Target } from '../harness/target/target.ts'
 
 export interface Twin {

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
 import { $ } from 'zx/core'
 import { entryPoints } from '../app/catalogue/library-paths.ts'
-import { folderDigest } from '../harness/engine/engine.ts'
+import { folderDigest } from '../harness/engine/archives.ts'
 import { importsOfReleases } from '../test/released/exports.ts'
 import { importFromPackage } from '../test/released/since.ts'
 

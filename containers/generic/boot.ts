@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { ownDiskFile } from '../../harness/engine/disks/programs.ts'
-import type { InjectedFile } from '../../harness/engine/engine.ts'
+import type { InjectedFile } from '../../harness/engine/archives.ts'
 import { dataDiskGiB } from '../../harness/target/target.ts'
 import { dataDiskFiles } from '../own-disk.ts'
 import type { Lab } from '../twin.ts'

@@ -1,5 +1,5 @@
 // The script that gives a virtual machine at each boot what an engine gives a container: its name and its networks.
-import type { InjectedFile } from '../../harness/engine/engine.ts'
+import type { InjectedFile } from '../../harness/engine/archives.ts'
 import type { Link } from './hardware.ts'
 
 export function setupFile(node: string, links: Link[]): InjectedFile {

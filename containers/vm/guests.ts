@@ -1,7 +1,7 @@
 // Runs the nodes of a cluster folder as virtual machines under libvirt and QEMU.
 import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
-import { archiveOfFiles, type InjectedFile } from '../../harness/engine/engine.ts'
+import { archiveOfFiles, type InjectedFile } from '../../harness/engine/archives.ts'
 import { DidNotForm, type Guests, type Lab } from '../twin.ts'
 import { archivePath, bootVms } from './boot.ts'
 import { setupFile } from './guest-setup.ts'

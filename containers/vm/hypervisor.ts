@@ -2,7 +2,8 @@
 // own, so Haywire never sees the host's domains or networks, and removing the container removes everything.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ContainerNeeds, InjectedFile } from '../../harness/engine/engine.ts'
+import type { ContainerNeeds } from '../../harness/engine/engine.ts'
+import type { InjectedFile } from '../../harness/engine/archives.ts'
 import { weights } from '../../harness/engine/share.ts'
 import { EngineUnfit } from '../../harness/engine/unfit.ts'
 import type { PowerDriver } from '../../harness/target/target.ts'

@@ -2,7 +2,8 @@
 // some products take seconds to show their banner.
 import { AccessError, type CommandResult, type Shell } from '../access.ts'
 import { questionIn, QuestionWatch, unexpected } from './questions.ts'
-import { inTime, withoutControls } from './shell.ts'
+import { inTime } from './command-timeout.ts'
+import { withoutControls } from './prompt-shell.ts'
 import { short } from './ssh/connection.ts'
 import type { Channel, Transport } from './transport.ts'
 

@@ -22,15 +22,17 @@ export {
 export { modeField } from '../systems/expressway/access/clustering-fields.ts'
 export {
   expectCertificate,
-  expectClusteringPage,
   expectGreen,
   expectModeEverywhere,
-  expectNotSaved,
   expectPeersByRest,
   expectPrimary,
-  expectSameFields,
   expectState,
 } from '../systems/expressway/expectations/clustering-shown.ts'
+export {
+  expectClusteringPage,
+  expectNotSaved,
+  expectSameFields,
+} from '../systems/expressway/expectations/clustering-form.ts'
 export { expectLogsOf, expectSnapshot } from '../systems/expressway/expectations/diagnostics.ts'
 export {
   expectDenied,
@@ -41,7 +43,8 @@ export {
   expectToServe,
   registerAndVanish,
 } from '../systems/expressway/expectations/sip-endpoints.ts'
-export { ownAlarms, type Expressway } from '../systems/expressway/expectations/expectations.ts'
+export { ownAlarms } from '../systems/expressway/expectations/alarms.ts'
+export type { Expressway } from '../systems/expressway/expectations/expectations.ts'
 export {
   beforeReset,
   expectAnnounced,

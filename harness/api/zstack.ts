@@ -14,21 +14,21 @@ export {
 } from '../systems/zstack/limits.ts'
 export {
   expectGoOn,
-  expectLevelTaken,
   expectPlatform,
   expectProcess,
   expectRunsWithout,
-  expectStartRefused,
-  expectStorages,
-  expectStoragesShared,
   expectVm,
+  withDashes,
+} from '../systems/zstack/expectations/business-vms.ts'
+export {
+  expectLevelTaken,
+  expectStartRefused,
   setHaSwitchByHand,
   setHostsByHand,
   startVmByHand,
-  vmOfEachLevel,
-  vmsOn,
-  withDashes,
-} from '../systems/zstack/expectations/business-vms.ts'
+} from '../systems/zstack/expectations/platform-actions.ts'
+export { expectStorages, expectStoragesShared } from '../systems/zstack/expectations/storages.ts'
+export { vmOfEachLevel, vmsOn } from '../systems/zstack/expectations/vm-placement.ts'
 export { expectBonds } from '../systems/zstack/expectations/bonds.ts'
 export type { ClusterConfiguration } from '../systems/zstack/access/cluster-configuration.ts'
 export { componentFailure } from '../compat/scenarios/zstack-component-failure.ts'
@@ -74,16 +74,15 @@ export {
   currentConfiguration,
   expectConfiguration,
   expectExported,
+  reimport,
+} from '../systems/zstack/expectations/configuration.ts'
+export {
   expectFirstPassword,
   expectImage,
   expectNameServer,
-  expectRefused,
-  expectSaid,
-  expectStopped,
-  reimport,
-  installer,
   withNameServer,
-} from '../systems/zstack/expectations/zsha.ts'
+} from '../systems/zstack/expectations/management-vm.ts'
+export { expectRefused, expectSaid, expectStopped, installer } from '../systems/zstack/expectations/zsha.ts'
 export { failComponent } from '../systems/zstack/steps/fail-component.ts'
 export { isolateHost } from '../systems/zstack/steps/isolate-host.ts'
 export { steadyServiceChecks } from '../systems/zstack/scenario.ts'

@@ -1,6 +1,7 @@
 // Builds each image once. Its tag is a digest of its content, so a second run builds nothing.
 import type { BaseImage } from './base.ts'
-import { folderDigest, labels, type Engine } from './engine.ts'
+import { folderDigest } from './archives.ts'
+import { labels, type Engine } from './engine.ts'
 
 export interface ImagePlan {
   /** the tag prefix of all images of its system; a build prunes only older images with this prefix */

@@ -2,7 +2,8 @@
 // (several networks, devices, saved images), so engine.ts creates them.
 import { GenericContainer, getContainerRuntimeClient, PullPolicy, Wait } from 'testcontainers'
 import { endpointSettings } from './endpoint.ts'
-import { labels, type InjectedFile } from './engine.ts'
+import { labels } from './engine.ts'
+import type { InjectedFile } from './archives.ts'
 
 export interface SmallPlan {
   name: string

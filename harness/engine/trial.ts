@@ -11,7 +11,8 @@ import { readIfThere } from '../host/read-file.ts'
 import { messageOf } from '../text/error-text.ts'
 import { dockerClient } from './client.ts'
 import { endpointSettings } from './endpoint.ts'
-import { archiveOfFiles, labels, type Engine, type NetworkPlan } from './engine.ts'
+import { archiveOfFiles } from './archives.ts'
+import { labels, type Engine, type NetworkPlan } from './engine.ts'
 import { freeSubnets, hostOf, hostSubnets } from './subnets.ts'
 
 /** Why an engine cannot be used. `outOfReach` means that it works, but only for a process on its own host. */

@@ -1,7 +1,8 @@
 // The programs that make and break a container's own disks, and the rights that they need.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { ContainerNeeds, InjectedFile } from '../engine.ts'
+import type { ContainerNeeds } from '../engine.ts'
+import type { InjectedFile } from '../archives.ts'
 
 /** `own-disk FOLDER [SIZE]` mounts a disk. */
 export const ownDiskFile = programFile('own-disk')

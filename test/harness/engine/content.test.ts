@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { folderDigest } from '../../../harness/engine/engine.ts'
+import { folderDigest } from '../../../harness/engine/archives.ts'
 
 let folder: string
 let before: string

@@ -1,17 +1,14 @@
-// Assertions about the cluster as its peers show it: the primary, the connected peers, and what System > Clustering
-// displays and rejects.
+// Assertions about the cluster as its peers show it: the primary, the connected peers and their certificates.
 import type { ClusterNode } from '../../../cluster.ts'
-import { listed, message, nested } from '../../../message.ts'
+import { listed, message } from '../../../message.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
-import { chosen, type BySome, type Expressway, type Nodes, type ExpectedSurface } from './expectations.ts'
-import { documentedFields, modeField, primaryField } from '../access/clustering-fields.ts'
-import type { ClusteringFields } from '../faults/change-clustering.ts'
+import { chosen, type BySome, type Nodes, type ExpectedSurface } from './surfaces.ts'
+import type { Expressway } from './expectations.ts'
+import { modeField, primaryField } from '../access/clustering-fields.ts'
 import { inTouchBy, nodeAt } from '../peers.ts'
 import { primaryNumber } from '../access/settings.ts'
 import { peersByRest, xmlAt } from '../access/api.ts'
 import { primaryInXml } from '../parse/xml.ts'
-
-const seventh = 'Peer 7 address'
 
 /** Expects each of `nodes` to show `primary` as the configuration primary, in the console, web UI and XML. */
 export async function expectPrimary(
@@ -218,66 +215,6 @@ function matched(seen: string | undefined, wanted: RegExp) {
   return { value: seen, satisfied: wanted.test(seen ?? ''), observed: seen ?? 'nothing' }
 }
 
-/**
- * Expects System > Clustering to have the documented fields, no seventh peer, and each peer's state and certificate.
- */
-export async function expectClusteringPage(expressway: Expressway, node: ClusterNode): Promise<void> {
-  const { target } = expressway.cluster
-  const stateOf = (address: string): RegExp =>
-    nodeAt(address, target) === node.name ? /^This system/ : /^Active as \S+/
-  await expressway.story.expect(message('step.system-clustering', 'System > Clustering of {node}', { node }), {
-    check: 'gui-as-documented',
-    needs: ['clustering-page'],
-    expected: 'the documented fields, six peer fields, and a certificate status and state beside each listed peer',
-    rows: ['EXP-02', 'EXP-16', 'EXP-21', 'EXP-29'],
-    look: async signal => {
-      const page = await expressway.pagesOf(node).clusteringLayout(signal, [...documentedFields, seventh])
-      const wrong = [
-        ...documentedFields.filter(label => !page.labels.includes(label)).map(label => `no field ${label}`),
-        ...(page.labels.includes(seventh) ? ['a seventh peer'] : []),
-        ...(page.marksOwn ? [] : ['no † on per-peer settings']),
-        ...(Object.keys(page.peers).length > 0 ? [] : ['no peer']),
-        ...Object.entries(page.peers).flatMap(([address, state]) =>
-          stateOf(address).test(state) && page.certificates[address] ? [] : [`${address}: ${state}`],
-        ),
-      ]
-      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
-    },
-  })
-}
-
-/** Expects the same System > Clustering fields on all `nodes`: addresses and their order, primary, name and modes. */
-export async function expectSameFields(
-  expressway: Expressway,
-  nodes: readonly ClusterNode[],
-  options: ExpectOptions = {},
-): Promise<void> {
-  const { story, timeouts } = expressway
-  await story.expect(
-    message('step.same-clustering-fields', 'System > Clustering is the same on {count} peers', {
-      count: nodes.length,
-    }),
-    {
-      check: 'configuration-follows-the-primary',
-      needs: ['clustering-page'],
-      expected: `the same values on ${nodes.join(', ')}`,
-      within: timeouts.copy,
-      rows: ['EXP-26'],
-      ...options,
-      every: '500ms',
-      look: async signal => {
-        const pages = await Promise.all(
-          nodes.map(node => expressway.pagesOf(node).clusteringFields(documentedFields, signal)),
-        )
-        const [first = {}] = pages
-        const others = documentedFields.filter(label => pages.some(page => page[label] !== first[label]))
-        const said = others.map(label => `${label}: ${pages.map(page => page[label] || 'nothing').join(' and ')}`)
-        return { value: others, satisfied: others.length === 0, observed: said.join(', ') || 'the same values' }
-      },
-    },
-  )
-}
-
 /** Expects the REST API to list the same peer addresses as the console, in the same order. */
 export async function expectPeersByRest(expressway: Expressway, node: ClusterNode): Promise<void> {
   const expected = await expressway.addresses(node)
@@ -290,45 +227,6 @@ export async function expectPeersByRest(expressway: Expressway, node: ClusterNod
       look: async signal => {
         const found = await peersByRest(node, expressway.cluster.target, signal)
         return { value: found, satisfied: found.join() === expected.join(), observed: found.join(', ') || 'none' }
-      },
-    },
-  )
-}
-
-/**
- * Expects System > Clustering to reject these fields with a reason. Runs only on a twin: no document says that a real
- * peer rejects them, and one that saves them changes the whole cluster.
- */
-export async function expectNotSaved(
-  expressway: Expressway,
-  node: ClusterNode,
-  fields: ClusteringFields,
-  { what, rows }: { what: string; rows: string[] },
-): Promise<void> {
-  if (!expressway.cluster.target.twin) {
-    await expressway.story.step(`skipped on a real cluster, which might accept it: save ${what}`, async () => undefined)
-    return
-  }
-  const pages = expressway.pagesOf(node)
-  const labels = Object.keys(fields)
-  await expressway.story.expect(
-    message('step.cannot-be-saved', '{what} cannot be saved on {node}', { what: nested(what), node }),
-    {
-      check: 'gui-as-documented',
-      expected: 'the fields are unchanged, and the page gives a reason',
-      rows,
-      acts: true,
-      look: async signal => {
-        const before = await pages.clusteringFields(labels, signal)
-        const said = await pages.saveClustering(fields, signal)
-        const after = await pages.clusteringFields(labels, signal)
-        const kept = labels.every(label => after[label] === before[label])
-        if (!kept) await pages.saveClustering(before, signal)
-        return {
-          value: said,
-          satisfied: kept && said !== '',
-          observed: kept ? `not saved: ${said || 'no message'}` : 'it was saved',
-        }
       },
     },
   )

@@ -3,62 +3,21 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Cluster, ClusterNode } from '../../../cluster.ts'
 import { milliseconds, type Duration } from '../../../time/duration.ts'
-import { message, nested } from '../../../message.ts'
+import { message } from '../../../message.ts'
 import type { Story } from '../../../scenario/steps/story.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { timeoutsFor, type Timeouts } from '../limits.ts'
 import { observeWhetherAway, type ExpresswayConsole } from '../access/console.ts'
 import type { PeerPages } from '../access/pages.ts'
-import type { ReadingName } from '../readings.ts'
-import { clusterAlarms, nodeAt } from '../peers.ts'
-import { allow, deniedLocation, deniedOn, deny, peerAddresses, primaryOf } from '../access/settings.ts'
+import { nodeAt } from '../peers.ts'
+import { allow, deny, peerAddresses, primaryOf } from '../access/settings.ts'
 import type { ExpresswayTarget } from '../target.ts'
-import { alarmsInXml, deniedInXml } from '../parse/xml.ts'
-import { certificateOf, xmlAt } from '../access/api.ts'
-
-/** Loading a page is expensive, so assertions do not poll more often. */
-const pollInterval: Duration = '500ms'
-
-/** Extra time for the web UI to load and show a change, in ms. */
-const pageMs = 5000
-
-export type Nodes = ClusterNode | readonly ClusterNode[]
-
-/** The interfaces that show only a peer's own alarms, for `by`. The web UI also shows those of other peers. */
-export const ownAlarms = ['console', 'XML']
-
-/** Restricts an assertion to some of `console`, `page` and `XML`. */
-export interface BySome {
-  by?: string[]
-}
-
-interface Parts {
-  cluster: Cluster<ExpresswayTarget>
-  story: Story
-  console: ExpresswayConsole
-  pagesOf(node: string): PeerPages
-  /** distinguishes this run's names from those of other runs */
-  unique: string
-  /** Records a name before it is created, so that it is cleaned up later. */
-  willMake(prefix: string): void
-}
-
-type ReadSurface<T> = (node: ClusterNode, signal: AbortSignal) => Promise<T>
-/** How to read one interface, optionally with the reading that shows whether it is readable on this target. */
-export type ExpectedSurface<T> = ReadSurface<T> | [reading: ReadingName, read: ReadSurface<T>]
-
-/** An assertion about several nodes, made once for each interface that shows the value. */
-interface Shown<T> {
-  title(node: ClusterNode): string
-  check: string
-  expected: string
-  rows?: string[]
-  needs?: string[]
-  within: Duration
-  surfaces: Record<string, ExpectedSurface<T>>
-  judge(seen: T): { satisfied: boolean; observed: string }
-}
+import { certificateOf } from '../access/api.ts'
+import { pollInterval, type Nodes, type BySome, type Shown, bySurface, all } from './surfaces.ts'
+import type { Parts } from './parts.ts'
+import { expectAlarms } from './alarms.ts'
+import { expectChanges } from './replicated-changes.ts'
 
 /** The argument of an Expressway scenario's body: the cluster, its consoles and web UI, and common assertions. */
 export class Expressway {
@@ -209,159 +168,26 @@ export class Expressway {
    * Expects each of `nodes` to have exactly these cluster alarms; `[]` means none. Alarms in `besides` are ignored. The
    * web UI shows the alarms of all reachable peers, so pass `by: ownAlarms` if the peers' alarms differ.
    */
-  async expectAlarms(
+  expectAlarms(
     nodes: Nodes,
     alarms: string[],
-    { besides = [], by, ...options }: ExpectOptions & BySome & { besides?: string[] } = {},
+    options: ExpectOptions & BySome & { besides?: string[] } = {},
   ): Promise<void> {
-    const wanted = alarms.toSorted().join(' and ')
-    const surfaces: Shown<string[]>['surfaces'] = {
-      console: ['alarms-by-console', (node, signal) => this.console.alarms(node, signal)],
-      page: ['alarms-by-page', (node, signal) => this.pagesOf(node).alarms(signal)],
-      XML: [
-        'alarms-by-xml',
-        async (node, signal) => alarmsInXml(await xmlAt('/Status/Alarm', node, this.cluster.target, signal)),
-      ],
-    }
-    await this.bySurface(nodes, {
-      title: node =>
-        wanted === ''
-          ? message('step.has-no-alarm-of-cluster', '{node} has no cluster alarm', { node })
-          : message('step.has-alarms', '{node} has the alarms {alarms}', { node, alarms: wanted }),
-      check: 'alarms-as-documented',
-      expected: wanted || message('state.none', 'none'),
-      within: this.timeouts.healthy,
-      ...options,
-      surfaces: chosen(surfaces, by),
-      judge: seen => {
-        // An expected alarm counts even if it is not a cluster alarm.
-        const own = seen.filter(alarm => alarms.includes(alarm) || clusterAlarms([alarm]).length > 0)
-        const counted = own.filter(alarm => alarms.includes(alarm) || !besides.includes(alarm))
-        return {
-          satisfied: counted.join(' and ') === wanted,
-          observed: own.join(' and ') || message('state.none', 'none'),
-        }
-      },
-    })
+    return expectAlarms(this.#parts, nodes, alarms, options)
   }
 
   /** Expects each of `nodes` to have all of these changes, named as `change` returned them. */
   expectToHave(nodes: Nodes, changes: string | string[], options: ExpectOptions = {}): Promise<void> {
-    return this.#expectChanges(nodes, [changes].flat(), { isThere: true, ...options })
+    return expectChanges(this.#parts, nodes, [changes].flat(), { isThere: true, ...options })
   }
 
   /** Expects each of `nodes` to have none of these changes, in every interface or only in those named in `by`. */
   expectToLack(nodes: Nodes, changes: string | string[], options: ExpectOptions & BySome = {}): Promise<void> {
-    return this.#expectChanges(nodes, [changes].flat(), { isThere: false, ...options })
-  }
-
-  async #expectChanges(
-    nodes: Nodes,
-    names: string[],
-    { isThere, by, ...options }: ExpectOptions & BySome & { isThere: boolean },
-  ): Promise<void> {
-    const count = names.length
-    const surfaces: Shown<string[]>['surfaces'] = {
-      console: [
-        'deny-list-by-console',
-        async (node, signal) => {
-          const denied = (await deniedOn(this.console, node, signal)).map(({ name }) => name)
-          return names.filter(name => denied.includes(name))
-        },
-      ],
-      page: [
-        'deny-list-by-page',
-        async (node, signal) => {
-          const denied = await this.pagesOf(node).denied(signal)
-          return names.filter(name => denied.includes(name))
-        },
-      ],
-      XML: [
-        'deny-list-by-xml',
-        async (node, signal) => {
-          const xml = await xmlAt(deniedLocation, node, this.cluster.target, signal)
-          const denied = deniedInXml(xml, names)
-          return names.filter(name => denied.includes(name))
-        },
-      ],
-    }
-    await this.bySurface(nodes, {
-      title: node =>
-        isThere
-          ? message(
-              'step.has-changes',
-              '{node} has {count, plural, one {the change} =2 {both changes} other {all # changes}}',
-              {
-                node,
-                count,
-              },
-            )
-          : message(
-              'step.lacks-changes',
-              '{node} {count, plural, one {does not have the change} other {has none of the # changes}}',
-              { node, count },
-            ),
-      check: 'configuration-follows-the-primary',
-      expected: isThere ? onDenyList(names) : notOnDenyList(names),
-      within: this.timeouts.copy,
-      ...options,
-      surfaces: chosen(surfaces, by),
-      judge: there => {
-        const missing = names.filter(name => !there.includes(name))
-        return isThere
-          ? {
-              satisfied: missing.length === 0,
-              observed: missing.length === 0 ? onDenyList(there) : notOnDenyList(missing),
-            }
-          : { satisfied: there.length === 0, observed: there.length === 0 ? notOnDenyList(missing) : onDenyList(there) }
-      },
-    })
+    return expectChanges(this.#parts, nodes, [changes].flat(), { isThere: false, ...options })
   }
 
   /** Makes one assertion per node and interface, and waits for all of them in parallel. */
-  async bySurface<T>(nodes: Nodes, { title, within, surfaces, judge, ...expectation }: Shown<T>): Promise<void> {
-    await all(
-      [nodes].flat().flatMap(node =>
-        Object.entries(surfaces).map(([surface, by]) => {
-          const [read, ...needs] = typeof by === 'function' ? [by] : [by[1], by[0]]
-          return this.story.expect(titleBy(title(node), surface), {
-            ...expectation,
-            needs: [...needs, ...(expectation.needs ?? [])],
-            within: surface === 'page' ? `${milliseconds(within) + pageMs}ms` : within,
-            every: pollInterval,
-            look: async signal => {
-              const value = await read(node, signal)
-              return { value, ...judge(value) }
-            },
-          })
-        }),
-      ),
-    )
+  bySurface<T>(nodes: Nodes, shown: Shown<T>): Promise<void> {
+    return bySurface(this.story, nodes, shown)
   }
-}
-
-/** Lets every assertion finish and be recorded before the first failure ends the scenario. */
-async function all(assertions: Promise<unknown>[]): Promise<void> {
-  const failed = (await Promise.allSettled(assertions)).find(({ status }) => status === 'rejected')
-  if (failed?.status === 'rejected') throw failed.reason
-}
-
-function onDenyList(names: string[]): string {
-  return message('reason.on-deny-list', '{names} on the deny list', { names: names.join(', ') })
-}
-
-function notOnDenyList(names: string[]): string {
-  return message('reason.not-on-deny-list', '{names} not on the deny list', { names: names.join(', ') })
-}
-
-function titleBy(title: string, surface: string): string {
-  const step = nested(title)
-  if (surface === 'console') return message('step.step-by-console', '{step} (console)', { step })
-  if (surface === 'page') return message('step.by-page', '{step} (web UI)', { step })
-  return message('step.by-surface', '{step} ({surface})', { step, surface })
-}
-
-/** Keeps the named interfaces, or all of them if `names` is undefined. */
-export function chosen<T>(surfaces: Record<string, T>, names: string[] | undefined): Record<string, T> {
-  return names ? Object.fromEntries(Object.entries(surfaces).filter(([surface]) => names.includes(surface))) : surfaces
 }

@@ -4,7 +4,7 @@ import { message } from '../../../message.ts'
 import { expectIfApplicable, unless, type Finding } from '../../../scenario/steps/if-applicable.ts'
 import type { Expressway } from './expectations.ts'
 import type { XStatus } from '../parse/xstatus.ts'
-import { listsIn } from '../readings.ts'
+import { listsIn } from '../readings/console.ts'
 import { systemUnit } from '../access/system-unit.ts'
 
 /** Expects all peers to share their options, zones, search rules, FindMe settings and bandwidth usage. */

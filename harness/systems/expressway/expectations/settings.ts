@@ -1,7 +1,8 @@
 // Asserts the value of one setting on a peer's console.
 import { message } from '../../../message.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
-import type { Expressway, Nodes } from './expectations.ts'
+import type { Expressway } from './expectations.ts'
+import type { Nodes } from './surfaces.ts'
 
 /** Expects the setting at `path` to have `value` on each of `nodes`. */
 export function expectSetting(

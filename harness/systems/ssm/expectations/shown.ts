@@ -4,7 +4,7 @@ import type { Partially } from '../../../scenario/steps/matching.ts'
 import type { SsmCluster } from '../cluster.ts'
 import type { HaPage } from '../access/pages/high-availability.ts'
 import type { HaStatus } from '../parse/ha-status.ts'
-import { normalSentence } from '../readings.ts'
+import { normalSentence } from '../readings/high-availability.ts'
 
 /** Running and enabled at boot, on both servers (SSM-08). */
 const daemons = { corosync: 'active/enabled', pacemaker: 'active/enabled', pcsd: 'active/enabled' }

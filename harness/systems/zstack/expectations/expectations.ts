@@ -14,7 +14,7 @@ import { askConsole, type ZshaWord } from '../access/console.ts'
 import type { ZstackGui } from '../access/gui.ts'
 import { health } from '../health.ts'
 import type { Host, HostInventory } from '../access/hosts.ts'
-import { hostsPageRead } from '../readings.ts'
+import { hostsPageRead } from '../readings/pages.ts'
 import type { ZstackTarget } from '../target.ts'
 
 /** Where the VM is expected to run, and which node to ask (`by`). */

@@ -1,6 +1,8 @@
 // The steps for a partitioned host that runs business VMs.
 import { isolate } from '../../../faults/network/isolate.ts'
-import { expectRunsWithout, expectVm, startVmByHand, vmsOn } from '../expectations/business-vms.ts'
+import { expectRunsWithout, expectVm } from '../expectations/business-vms.ts'
+import { startVmByHand } from '../expectations/platform-actions.ts'
+import { vmsOn } from '../expectations/vm-placement.ts'
 import { byHand } from '../faults/save-platform-state.ts'
 import type { Zstack } from '../expectations/expectations.ts'
 

@@ -1,6 +1,6 @@
 // The fields of a list entry stay together, whatever the entry's number.
 import { expect, test } from 'vitest'
-import { listsIn } from '../../../../harness/systems/expressway/readings.ts'
+import { listsIn } from '../../../../harness/systems/expressway/readings/console.ts'
 
 test('settings with numbers are lists, with a line for each entry', () => {
   const settings = {

@@ -1,0 +1,180 @@
+// What Haywire reads from a peer's console.
+import { readClock } from '../../shared/service-clock.ts'
+import { reportedCapacity } from '../access/reported-capacity.ts'
+import { inTouchBy, nodeAt, peersIn } from '../peers.ts'
+import { deniedOn, peerAddresses, primaryNumber } from '../access/settings.ts'
+import type { Kind } from './kind.ts'
+import { oneFact, alarmsResult, listResult, peersResult } from './results.ts'
+
+const console = 'Administrator Guide X15.0, Reference Material, Command Reference'
+
+export const consoleReadings = {
+  'cluster-settings': {
+    called: 'the cluster settings (`xConfiguration Alternates`)',
+    source: console,
+    sameDuringLoss: true,
+    async read({ node, console, target, signal }) {
+      const settings = await console.settings(node, 'Alternates', signal)
+      const number = primaryNumber(settings)
+      const address = peerAddresses(settings).find(peer => peer.number === number)?.address
+      const primary = address === undefined ? undefined : nodeAt(address, target)
+      return {
+        told: `${primary ?? address} is the configuration primary`,
+        ...(primary === undefined
+          ? { differs: `its primary is ${address ?? 'not set'}, which matches no node of the target` }
+          : {}),
+        facts: Object.fromEntries(settings.map(({ path, value }) => [path.join(' '), value])),
+      }
+    },
+  },
+  settings: {
+    called: 'the full configuration (`xConfiguration`)',
+    source: console,
+    sameDuringLoss: true,
+    async read({ node, console, signal }) {
+      const settings = await console.settings(node, '', signal)
+      if (settings.length === 0) throw new Error('the console shows no settings')
+      return {
+        told: `${settings.length} settings`,
+        // List entries may be renumbered, so compare only their content and order.
+        facts: listsIn(settings.map(({ path, value }) => ({ path: path.join(' '), value }))),
+      }
+    },
+  },
+  'alarms-by-console': {
+    called: 'the peer’s alarms (`xStatus Alarm`)',
+    source: console,
+    read: async ({ node, console, signal }) => alarmsResult(await console.alarms(node, signal)),
+  },
+  'peers-by-console': {
+    called: 'the other peers (`xStatus Alternates`, or `xStatus Cluster`)',
+    source: console,
+    read: async ({ node, console, target, signal }) =>
+      peersResult(inTouchBy(await console.peers(node, signal), node, target), node, target),
+  },
+  'deny-list-by-console': {
+    called: 'the registration deny list (`xConfiguration Registration DenyList`)',
+    source: console,
+    sameDuringLoss: true,
+    listsTestData: true,
+    read: async ({ node, console, signal }) =>
+      listResult((await deniedOn(console, node, signal)).map(({ name }) => name)),
+  },
+  'event-log': {
+    called: 'the event log (`eventlog`)',
+    source: 'a public guide to Expressway health checks uses `eventlog N`',
+    async read({ node, console, signal }) {
+      const lines = (await console.enter(node, 'eventlog 5', signal)).split(/\r?\n/)
+      const records = lines.filter(line => /^\d{4}-\d\d-\d\dT\S+ \S+ .*="/.test(line))
+      if (records.length === 0)
+        throw new Error(
+          `expected records with a time, a host and NAME="VALUE"; got ${JSON.stringify(lines.join(' ').slice(0, 120))}`,
+        )
+      return { told: `${records.length} records` }
+    },
+  },
+  version: {
+    called: 'the machine (`xStatus SystemUnit`)',
+    source: console,
+    sameDuringLoss: true,
+    async read({ node, console, signal }) {
+      const { SystemUnit: unit = {} } = await console.status(node, 'SystemUnit', signal)
+      const facts = leavesOf(unit)
+      const version = facts['Software Version']
+      return { told: version ?? 'no version', version, facts }
+    },
+  },
+  capacity: {
+    called: 'the cluster capacity that the peer reports (`xStatus Hardware`)',
+    source: 'none: no document says where a peer reports it',
+    async read({ node, console, signal }) {
+      const { platform, registrations, calls } = await reportedCapacity(console, node, signal)
+      return oneFact('capacity', `${platform}: ${registrations} registrations, ${calls} calls`)
+    },
+  },
+  'cluster-status': {
+    called: 'the cluster status (`xStatus Cluster`)',
+    source: console,
+    async read({ node, console, target, signal }) {
+      const peers = inTouchBy(peersIn(await console.statusOrNone(node, 'Cluster', signal)), node, target)
+      const { differs: _, ...result } = peersResult(peers, node, target)
+      return result
+    },
+  },
+  options: statusOf('Options', 'the option keys', /(Key|Description)$/),
+  'network-interfaces': statusOf('NetworkInterface', 'the network interfaces', /IPv4.*(Address|Mask)$/),
+  zones: statusOf('Zones', 'the zones', /Name$/),
+  'calls-by-console': countedIn('Calls'),
+  'registrations-by-console': countedIn('Registrations'),
+  'time-by-console': {
+    called: 'the clock (`xStatus Time`, or `xStatus SystemUnit`)',
+    source: console,
+    read: ({ node, console, signal }) =>
+      readClock(async () => {
+        const time =
+          leavesOf(await console.statusOrNone(node, 'Time', signal))['Time SystemTime'] ??
+          leavesOf(await console.status(node, 'SystemUnit', signal))['SystemUnit SystemTime']
+        return time && `${time.slice(0, 19)} GMT`
+      }),
+  },
+} satisfies Record<string, Kind>
+
+/** The values of an `xStatus` element whose names match. The others are counters and times. */
+function statusOf(element: string, called: string, steady: RegExp): Kind {
+  return {
+    called: `${called} (\`xStatus ${element}\`)`,
+    source: console,
+    sameDuringLoss: true,
+    async read({ node, console, signal }) {
+      const values = Object.entries(leavesOf(await console.statusOrNone(node, element, signal)))
+      return listResult(values.flatMap(([name, value]) => (steady.test(name) ? value : [])))
+    },
+  }
+}
+
+/** Calls and registrations come and go, so their counter is read before and after the list that it must match. */
+function countedIn(element: 'Calls' | 'Registrations'): Kind {
+  return {
+    called: `\`xStatus ${element}\` and its counter in \`xStatus ResourceUsage\``,
+    source: console,
+    async read({ node, console, signal }) {
+      const current = new RegExp(`^ResourceUsage ${element} ((Non)?Traversal )?Current$`)
+      const count = async (): Promise<number> =>
+        Object.entries(leavesOf(await console.status(node, 'ResourceUsage', signal))).reduce(
+          (sum, [name, value]) => sum + (current.test(name) ? Number(value) : 0),
+          0,
+        )
+      const before = await count()
+      const listed = Object.keys((await console.statusOrNone(node, element, signal))[element] ?? {}).length
+      const counted = Math.min(before, await count())
+      const told = `${counted} counted, ${listed} listed`
+      // Not every call is counted: the counter is for licences.
+      return { told, contradiction: counted > listed ? told : undefined }
+    },
+  }
+}
+
+/** Groups settings by path. Numbered settings form a list, with one line for each entry and its fields. */
+export function listsIn(settings: { path: string; value: string }[]): Record<string, string> {
+  const lists = new Map<string, Map<string, string[]>>()
+  for (const { path, value } of settings) {
+    const [, list = path, number = '', field = ''] = /^(.*?) (\d+)(?: (.*))?$/.exec(path) ?? []
+    const entries = lists.get(list) ?? new Map<string, string[]>()
+    lists.set(list, entries)
+    entries.set(number, [...(entries.get(number) ?? []), field === '' ? value : `${field}: ${value}`])
+  }
+  return Object.fromEntries(
+    Array.from(lists, ([list, entries]) => [
+      list,
+      Array.from(entries.values(), fields => fields.join(', ')).join('\n'),
+    ]),
+  )
+}
+
+function leavesOf(status: unknown, under: string[] = []): Record<string, string> {
+  if (typeof status === 'string') return { [under.join(' ')]: status }
+  return Object.assign(
+    {},
+    ...Object.entries(Object(status)).map(([name, value]) => leavesOf(value, [...under, name])),
+  ) as Record<string, string>
+}
