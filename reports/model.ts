@@ -24,6 +24,7 @@ import { reasonsOf, type Reason } from './verdict/reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/recorded.ts'
 import { checkedIn, notCheckedTitle, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
+import { topicIn } from './verdict/topics.ts'
 
 export { together } from './verdict/figures.ts'
 export type { Glossary, Reason }
@@ -137,7 +138,7 @@ export interface StepReport {
   evidence: Evidence[]
 }
 
-export interface CheckReport {
+export interface CheckReport extends Pick<GlossaryCheck, 'topic' | 'finalState'> {
   name: string
   /** the short name: `No split brain` */
   title: string
@@ -417,10 +418,12 @@ function checksOf(
   return verdicts.map(event => {
     const { check, verdict, why, short, at } = event
     const { told = why, undecided } = event
-    const { statement = '', bounds: names = [] } = known.find(({ name }) => name === check) ?? {}
+    const { statement = '', bounds: names = [], finalState } = known.find(({ name }) => name === check) ?? {}
     return {
       name: check,
       title: titleIn(known, check),
+...topicIn(known, check),
+...(finalState && { finalState }),
       statement,
       verdict,
       why,

@@ -6,6 +6,7 @@ import type { Ending, VerdictEvent } from '../harness/history/history.ts'
 import type { Tally } from '../harness/presentation.ts'
 import { decoded } from '../harness/text/saved-text.ts'
 import type { Scope } from './verdict/scope.ts'
+import type { Topic } from '../harness/topic.ts'
 
 export type { Ending }
 
@@ -94,6 +95,8 @@ export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {
   check: string
   /** the check's short name; older runs have none */
   title?: string
+/** the check's topic; older runs have none */
+topic?: Topic
   verdict: 'fail' | 'unknown'
   why: string
   /** `why` in one line, if that is shorter */

@@ -95,19 +95,12 @@ function labels(runs: Pick<AcceptanceRun, 'label'>[]): string {
   return [...new Set(runs.map(({ label }) => label))].join(', ')
 }
 
-/** The checks that judge the final state of the cluster. */
-const afterwards = [
-  'every-fault-proven-and-healed',
-  'nothing-left-behind',
-  'cluster-converges',
-  'shows-the-same-as-before',
-]
 
 export function leakedStateSection({ runs }: AcceptanceReport, words: ReportWording): Markup {
   const { t, translate } = words
   const checks = runs.flatMap(({ label, report }) =>
     report.scenarios.flatMap(scenario =>
-      scenario.checks.filter(({ name }) => afterwards.includes(name)).map(check => ({ label, check })),
+      scenario.checks.filter(({ finalState }) => finalState).map(check => ({ label, check })),
     ),
   )
   const groups = [

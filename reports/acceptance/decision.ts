@@ -161,10 +161,10 @@ export function shortfallOf({ ending, checks, endedEarly, causes }: ScenarioRepo
 export function countingChecks(
   tested: Tested[],
   runs: AcceptanceRun[],
-): Pick<CheckReport, 'name' | 'title' | 'verdict'>[] {
+): Pick<CheckReport, 'name' | 'title' | 'topic' | 'verdict'>[] {
   return [
     ...countingIn(tested).flatMap(({ scenario }) => scenario.checks),
-    ...runChecksIn(tested, runs).map(({ check, title = check, verdict }) => ({ name: check, title, verdict })),
+    ...runChecksIn(tested, runs).map(({ check, title = check, ...result }) => ({ ...result, name: check, title })),
   ]
 }
 
@@ -183,7 +183,7 @@ function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
   const takenOut = runs.flatMap(({ report }) => report.without)
   const titles = lacking(scope.notChecked)
     .filter(item => !takenOut.includes(notCheckedName(item)))
-    .toSorted((a, b) => byImportance(notCheckedName(a), notCheckedName(b)))
+    .toSorted(byImportance)
     .map(notCheckedTitle)
   return [
     ...(titles.length > 0 ? [{ kind: 'not checked' as const, about: '', why: '', checks: [...new Set(titles)] }] : []),

@@ -5,7 +5,6 @@ import type { Outcome } from '../../harness/history/history.ts'
 import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
-import { topicsOf } from '../verdict/topics.ts'
 
 /** `none`: there is no limit, or nothing was checked. */
 export type Result = Outcome | 'none'
@@ -99,7 +98,7 @@ export function lostDataIn(scenarios: ScenarioReport[]): LostData | undefined {
 }
 
 /** The worst verdict of the checks about that topic. */
-export function resultOn(topic: 'data loss' | 'split brain', checks: Pick<CheckReport, 'name' | 'verdict'>[]): Result {
-  const about = checks.filter(({ name }) => topicsOf([name]).includes(topic))
+export function resultOn(topic: 'data loss' | 'split brain', checks: Pick<CheckReport, 'topic' | 'verdict'>[]): Result {
+  const about = checks.filter(check => check.topic === topic)
   return about.length === 0 ? 'none' : worst(about.map(({ verdict }) => verdict))
 }

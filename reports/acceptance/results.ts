@@ -106,7 +106,7 @@ function sentencesOf(scenario: ScenarioReport, words: ReportWording): Sentences[
   const { outage } = leadingRecoveryTime([scenario]) ?? {}
   const data = lostDataIn([scenario])
   const passed = checks.filter(({ verdict }) => verdict === 'pass').length
-  const failed = checks.filter(({ verdict }) => verdict === 'fail').toSorted((a, b) => byImportance(a.name, b.name))
+  const failed = checks.filter(({ verdict }) => verdict === 'fail').toSorted(byImportance)
   const { checks: titles, ...besides } = ending === 'pass' ? { checks: [] } : shortfallOf(scenario)
   const otherwise = sayShortfall({ ...besides, checks: [] }, words)
   return [
@@ -146,7 +146,7 @@ export function checkList({ tested, runs, words: { t, translate } }: AcceptanceR
     .map(({ outage }) => checkOf(outage))
   const cells = [
     ...Map.groupBy(
-      all.toSorted((a, b) => byImportance(a.name, b.name)),
+      all.toSorted(byImportance),
       ({ title }) => title,
     ),
   ].map(([title, checks]): Cell => {

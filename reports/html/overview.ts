@@ -55,7 +55,7 @@ export function listedScenarios(
 export function overviewSection(scenarios: ListedScenario[], known: KnownFailure[]): Markup {
   const entries = scenarios
     .map(scenario => ({ scenario, ...causeOf(scenario, known) }))
-    .sort((a, b) => a.rank - b.rank || byImportance(a.cause?.check ?? '', b.cause?.check ?? ''))
+    .sort((a, b) => a.rank - b.rank || byImportance(a.cause, b.cause))
   const groups = Map.groupBy(entries, ({ rank, cause }) => `${rank} ${cause?.check ?? ''}`)
   const things = [...new Set(scenarios.flatMap(({ made }) => made.map(({ thing }) => thing)))]
   const columns = { things, requirements: scenarios.some(({ verified }) => verified !== '') }
@@ -82,7 +82,7 @@ const ranks = ['unhealed', 'fail', 'known', 'unfit', 'inconclusive', 'interrupte
 function causeOf({ id, ending, reasons }: ListedScenario, known: KnownFailure[]): Omit<Entry, 'scenario'> {
   const failed = reasons
     .filter(({ verdict }) => verdict === 'fail')
-    .sort((a, b) => byImportance(a.check ?? '', b.check ?? ''))
+    .sort(byImportance)
   const fresh = failed.find(({ check }) => !knownAs(known, id, check))
   const isKnown = ending === 'fail' && failed.length > 0 && !fresh
   const cause = ending === 'unhealed' ? reasons.find(({ check }) => !check) : (fresh ?? failed[0])

@@ -4,11 +4,10 @@ import { sayMs } from '../../harness/time/duration.ts'
 import { oneLine } from '../redact.ts'
 import { count, precise, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
 import { sayBreakdown } from '../verdict/figures.ts'
-import { isAboutDataLoss } from '../verdict/topics.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
 
 export function figureLines(run: RunVerdict): string[] {
-  const isDoubted = run.reasons.some(({ check = '' }) => isAboutDataLoss(check))
+  const isDoubted = run.reasons.some(({ topic }) => topic === 'data loss')
   const tallies = run.made.filter(tally => triedIn(tally) > 0).map(tally => sayTally(tally, isDoubted))
   return [sayLongestOutage(run), tallies.join(' · ')].filter(line => line !== '').map(oneLine)
 }

@@ -9,7 +9,6 @@ import { mergedLogsOf, type LogLine } from '../html/logs/read.ts'
 import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { openRun } from '../verdict/open-run.ts'
-import { isAboutDataLoss } from '../verdict/topics.ts'
 
 const most = 2
 /** A node logs a cause or its effect within this time of the failure. */
@@ -53,9 +52,9 @@ export class LogQuotes {
 }
 
 function linesAbout(check: string, { checks, faults, from }: ScenarioReport, lines: LogLine[]): Lead[] {
-  const at = checks.find(({ name }) => name === check)?.at ?? []
+  const { at = [], topic } = checks.find(({ name }) => name === check) ?? {}
   if (at.length === 0) return []
-  const leads = isAboutDataLoss(check) ? leadsAfter(Math.min(...at), lines) : []
+  const leads = topic === 'data loss' ? leadsAfter(Math.min(...at), lines) : []
   return leads.length > 0 ? leads : linesAround(at, faults[0]?.phases.requested?.t ?? from, lines)
 }
 

@@ -16,7 +16,7 @@ const shownLines = 8
 export function findingIn(reasons: Reason[]): OfCheck | undefined {
   const checks = reasons.filter(isOfCheck)
   return (
-    checks.filter(({ verdict }) => verdict === 'fail').toSorted((a, b) => byCause(a.check, b.check))[0] ?? checks[0]
+    checks.filter(({ verdict }) => verdict === 'fail').toSorted(byCause)[0] ?? checks[0]
   )
 }
 
@@ -43,7 +43,7 @@ export function atMost(most: number, lines: string[]): string[] {
 
 function findingLines(finding: OfCheck, proof: string[], others: OfCheck[]): string[] {
   const [sign, state] = finding.verdict === 'fail' ? ['✗', 'failed'] : ['?', 'inconclusive']
-  const names = others.toSorted((a, b) => byCause(a.check, b.check)).map(sayCheck)
+  const names = others.toSorted(byCause).map(sayCheck)
   return [
     `${sign} ${oneLine(sayCheck(finding))}`,
     ...[inShort(finding), ...proof].map(line => `  ${cutAtWord(oneLine(line), mostCharacters)}`),

@@ -1,7 +1,8 @@
-// Pairs the id of a check with its short name, such as "No split brain".
+// Pairs the id of a check with its short name, such as "No split brain", and with its topic.
 import { checkTitle, type Check } from '../../harness/check.ts'
+import { topicIn, type WithTopic } from './topics.ts'
 
-export type TitledCheck = Pick<Check, 'name' | 'title'>
+export type TitledCheck = Pick<Check, 'name' | 'title' | 'topic'>
 
 /** A check that is not among `checks` gets its id as words. */
 export function titleIn(checks: readonly TitledCheck[], name: string): string {
@@ -11,8 +12,8 @@ export function titleIn(checks: readonly TitledCheck[], name: string): string {
 export function withTitles<T extends { check: string }>(
   items: readonly T[],
   checks: readonly TitledCheck[],
-): (T & { title: string })[] {
-  return items.map(item => ({ ...item, title: titleIn(checks, item.check) }))
+): (T & WithTopic & { title: string })[] {
+  return items.map(item => ({ ...item, title: titleIn(checks, item.check), ...topicIn(checks, item.check) }))
 }
 
 /** `No split brain (one-active-at-a-time)` */

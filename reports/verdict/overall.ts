@@ -6,6 +6,7 @@ import type { ScenarioEnd } from '../run-file.ts'
 import { failuresIn, reasonsOfScenarios, type Reason } from './reasons.ts'
 import { combinedScope, countedScope, withUntestedNodes, leavesOut, sayLeftOut, type RunScope } from './scope.ts'
 import type { CheckVerdict } from './recorded.ts'
+import type { Topic } from '../../harness/topic.ts'
 
 export interface Overall {
   verdict: Exclude<Ending, 'skipped'>
@@ -14,7 +15,7 @@ export interface Overall {
   reasons: Reason[]
   scope: RunScope
   /** the verdicts of checks that judge the whole run instead of one scenario */
-  runChecks: (CheckVerdict & { title?: string })[]
+  runChecks: (CheckVerdict & { title?: string; topic?: Topic })[]
   /** what is missing from the run's history or evidence */
   damage: string[]
   /** anything that was not checked makes this run inconclusive */

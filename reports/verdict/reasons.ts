@@ -4,6 +4,7 @@ import type { Failure, ScenarioEnd } from '../run-file.ts'
 import { count } from '../say.ts'
 import { sayCheck } from './check-titles.ts'
 import type { CheckVerdict } from './recorded.ts'
+import type { Topic } from '../../harness/topic.ts'
 
 export interface Reason {
   /** the scenario that it is about, if the run has several */
@@ -12,6 +13,7 @@ export interface Reason {
   check?: string
   /** that check's short name */
   title?: string
+  topic?: Topic
   /** that check's verdict */
   verdict?: Failure['verdict']
   why: string
@@ -62,14 +64,15 @@ export function sayReasons(reasons: Reason[]): string {
 }
 
 /** The checks that did not pass. */
-export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title'>)[]): Failure[] {
-  return verdicts.flatMap(({ check, title, verdict, why, short, details, undecided }) =>
+export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title' | 'topic'>)[]): Failure[] {
+  return verdicts.flatMap(({ check, title, topic, verdict, why, short, details, undecided }) =>
     verdict === 'pass'
       ? []
       : [
           {
             check,
             ...(title && { title }),
+...(topic && { topic }),
             verdict,
             why,
             ...(short && { short }),

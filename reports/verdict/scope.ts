@@ -10,6 +10,7 @@ import { hasNoLimit, limitOf } from './figures.ts'
 import type { ObservedScenario } from './observed.ts'
 import { topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
+import type { Topic } from '../../harness/topic.ts'
 
 export interface Scope {
   /** numbers of checks; a check counts once in each scenario */
@@ -37,6 +38,7 @@ export type NotChecked = {
   why: string
   /** the target file or the scenario rules it out, and `--strict` accepts it */
   notApplicable?: true
+topic?: Topic
 } & ({ check: string; title?: string } | { assertion: string })
 
 /** Whether `--strict` refuses a run, and an acceptance report accepts it only with reservations. */
@@ -241,7 +243,7 @@ function isLeftOut(event: HistoryEvent): event is StepEvent & { unwatched: strin
 }
 
 function sayTopics(notChecked: NotChecked[]): string {
-  return sayFirst(topicsOf(notChecked.map(notCheckedName)))
+  return sayFirst(topicsOf(notChecked, notCheckedName))
 }
 
 function sayGaps(scope: Scope & Partial<RunScope>): string[] {

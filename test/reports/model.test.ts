@@ -153,7 +153,13 @@ test('why a run failed is said by its failed checks first', () => {
       'fail',
     ).reasons,
   ).toEqual([
-    { check: 'one-active-at-a-time', title: 'No split brain', verdict: 'fail', why: 'two for 3 s' },
+    {
+      check: 'one-active-at-a-time',
+      title: 'No split brain',
+      topic: 'split brain',
+      verdict: 'fail',
+      why: 'two for 3 s',
+    },
     { check: 'views-agree', title: 'Views agree', verdict: 'unknown', why: 'no page' },
   ])
 })

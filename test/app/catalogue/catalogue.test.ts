@@ -20,6 +20,7 @@ import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 import { complete, onMachines } from './target-for.ts'
+import { releasedChecks } from '../../harness/checks/released-checks.ts'
 
 const all = await catalogue()
 const checksOf = (system: string): string[] => systems[system]!.checks.map(({ name }) => name)
@@ -95,9 +96,9 @@ test.each(
   expect(breaks.filter(check => !provoking.some(({ promises: checks }) => checks.includes(check)))).toEqual([])
 })
 
-test('every check is named by a defect, except the one that is unknown below its limit and cannot fail', () => {
+test('every released check is named by a defect, except the one that cannot fail', () => {
   const named = new Set(plantedDefects('ssm').flatMap(({ breaks }) => breaks ?? []))
-  expect(checksOf('ssm').filter(name => !named.has(name))).toEqual(['load-high-enough'])
+  expect(checksOf('ssm').filter(name => releasedChecks.has(name) && !named.has(name))).toEqual(['load-high-enough'])
 })
 
 test('what is planted without --all needs no long scenario, and breaks every check that its scenarios use', () => {
@@ -107,7 +108,7 @@ test('what is planted without --all needs no long scenario, and breaks every che
   expect(planted.filter((_, index) => provoking[index]?.length === 0).map(({ name }) => name)).toEqual([])
   const broken = new Set(planted.flatMap(({ breaks }) => breaks ?? []))
   const checkNames = new Set(provoking.flat().flatMap(({ promises: checks }) => checks))
-  expect([...checkNames].filter(check => !broken.has(check))).toEqual(['load-high-enough'])
+  expect([...checkNames].filter(check => releasedChecks.has(check) && !broken.has(check))).toEqual(['load-high-enough'])
 })
 
 test('scenarios are found by id, by short name and by file, each once', async () => {

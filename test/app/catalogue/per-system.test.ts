@@ -13,6 +13,7 @@ import { targetReadings, systems } from '../../../harness/systems/index.ts'
 import { befallings, type AnyCluster, type AnyScenario } from '../../../harness/compat/released-names.ts'
 import { diskIsFull, guardGivesUp } from '../../../harness/systems/ssm/expected-lines.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
+import { releasedChecks } from '../../harness/checks/released-checks.ts'
 
 const shippedForAny = (await catalogue()).filter(isForAny)
 const body = async (): Promise<void> => undefined
@@ -22,7 +23,7 @@ const released = befallings.flatMap(befalls =>
 
 function termsOf({ promises: checks, waived = {}, bounds: limits, needs, uses = [], limit }: Scenario): string[] {
   return [
-    ...checks.map(check => (check in waived ? `${check}(waived)` : check)).toSorted(),
+    ...checks.filter(check => releasedChecks.has(check)).map(check => (check in waived ? `${check}(waived)` : check)).toSorted(),
     ...Object.entries(limits)
       .map(([name, limit]) => `${name}=${limit.limit}`)
       .toSorted(),
@@ -43,7 +44,7 @@ test.each(Object.keys(systems))('%s judges each value of `befalls` as the releas
 })
 
 test('each shipped scenario for any cluster is judged as one of those values', () => {
-  const judged = ({ system, promises: checks, bounds: limits }: Scenario): unknown => [system, checks, limits]
+  const judged = ({ system, promises: checks, bounds: limits }: Scenario): unknown => [system, checks.filter(check => releasedChecks.has(check)), limits]
   const others = shippedForAny.filter(
     shipped => !released.some(each => isDeepStrictEqual(judged(each), judged(shipped))),
   )

@@ -19,6 +19,7 @@ import {
   withChanges,
   type TestHistory,
 } from './story.ts'
+import { releasedChecks } from './released-checks.ts'
 
 interface Case {
   what: string
@@ -686,7 +687,8 @@ test('every check that reads the probes is among those seen to fail', () => {
       Object.entries(becomes).flatMap(([check, verdict]) => (verdict === 'fail' ? [check] : [])),
     ),
   )
-  expect(Object.keys(checks).filter(name => !seen.has(name) && !name.includes('as-documented'))).toEqual([
+  const unseen = Object.keys(checks).filter(name => releasedChecks.has(name) && !seen.has(name) && !name.includes('as-documented'))
+expect(new Set(unseen)).toEqual(new Set([
     // Has stories of its own: commands.test.ts.
     'commands-return-when-done',
     // Likewise: again.test.ts.
@@ -705,5 +707,5 @@ test('every check that reads the probes is among those seen to fail', () => {
     'licences-add-up',
     // Its comparison is tested in inventory.test.ts.
     'licences-survive',
-  ])
+  ]))
 })

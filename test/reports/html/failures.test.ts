@@ -8,6 +8,8 @@ import { timesOf, unpackColumn } from '../../../reports/html/page/data.js'
 import { htmlReport } from '../../../reports/html/report.ts'
 import type { Ending } from '../../../reports/run-file.ts'
 import { generic, literalRun, logLine, packed } from './runs.ts'
+import { systems } from '../../../harness/systems/index.ts'
+import { topicIn } from '../../../reports/verdict/topics.ts'
 
 test("a split brain is shown from the heal before it, with both nodes' samples as proof", () => {
   expect(packed(literalRun({ failsAt: [50_000] })).failures).toEqual([
@@ -100,7 +102,13 @@ test('the list has failures first, by cause, and a known failure hides no new on
     title: id,
     ending,
     href: '#',
-    reasons: checks.map(check => ({ check, title: check, verdict: ending === 'fail' ? 'fail' : 'unknown', why: '' })),
+    reasons: checks.map(check => ({
+      check,
+      title: check,
+      ...topicIn(systems.described.checks, check),
+      verdict: ending === 'fail' ? 'fail' : 'unknown',
+      why: '',
+    })),
     outages: [],
     made: [],
     verified: '',

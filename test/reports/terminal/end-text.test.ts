@@ -13,6 +13,7 @@ import { htmlReport } from '../../../reports/html/report.ts'
 import { reportOf, type Glossary } from '../../../reports/model.ts'
 import type { ScenarioEnd } from '../../../reports/run-file.ts'
 import { begin, ended, fault, glossary, judged, run, temporaryFolder, verdict } from '../literal.ts'
+import { systems } from '../../../harness/systems/index.ts'
 
 const [runEvent, scenarioBegin] = begin as [HistoryEvent, ScenarioEvent]
 const healed = [
@@ -142,6 +143,7 @@ test('a pass names what was not checked, suggests no limit, and counts no check 
   ]
   const long: Glossary = {
     ...glossary,
+    systems,
     measure: view => ({ outages: glossary.measure(view).outages?.map(one => ({ ...one, ms: 540_000 })) }),
     caveats: caveatsOf,
   }
