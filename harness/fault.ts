@@ -54,6 +54,21 @@ export interface FaultKind<P = unknown> {
   drops?(parameters: P): Dropped
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
   needs: (Need | 'console')[]
+  /**
+   * Asked in order on every node before a run; a reason skips the scenarios that have this fault. Kinds that list the
+   * same function share its answer. `prepare` must refuse such a node too, because it may have changed since.
+   */
+  hazards?(target: Target): WhyNot[]
+  /** Whether the hazards do not apply to a fault with these parameters. */
+  avoidsHazards?(parameters: P): boolean
+  /** whether the software starts anew or goes on after the heal, if the effect does not say */
+  returnsBy?: 'restart' | 'resumption'
+  /** a cluster need not fail over for it, so a scenario may assert the service after the heal only */
+  needsNoFailover?: true
+  /** the uses of it that `haywire explore` draws from */
+  examples?: FaultExample[]
+  /** A use that `haywire explore` draws for each of the target's services. */
+  serviceExample?(service: string): FaultExample
   /** extra time allowed for injecting or healing it */
   lastsMs?: number
   /**
@@ -82,6 +97,37 @@ export interface FaultKind<P = unknown> {
   by?(parameters: P, node: string): string
   /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
   undo(parameters: P, node: string, lease: string, target?: Target): string
+}
+
+/** Inspects a node without changing it. If a fault would harm it, resolves or rejects with the reason. */
+export type WhyNot = (node: string, context: Pick<FaultContext, 'access' | 'signal'>) => Promise<string | void>
+
+/** One use of a fault, as `haywire explore` writes it into a scenario. */
+export interface FaultExample {
+  /** stored in explore.json; no spaces */
+  name: string
+  /** completes "the primary …" */
+  says: string
+  /** The code that makes the fault, or a list of faults with `takesAll`. `node` is the code for the node. */
+  code(node: string): string
+  /** the function of `haywire/faults` that the code calls */
+  imports?: string
+  /** the function of `haywire` that the code calls */
+  helper?: string
+  /** default: those of its kind */
+  needs?: Need[]
+  /** the first fault set that has it; a new example starts a new set, so that resumed explorations do not change */
+  since: number
+  /** its place among the examples that are new in that set, which decides what a seed draws */
+  order?: number
+  /** the products' documents do not say what must hold during it */
+  genericOnly?: true
+  /** it is over once it has been injected */
+  isOver?: true
+  /** it involves all nodes, so none of them can have another fault meanwhile */
+  takesAll?: true
+  /** it may break more than one node, which `blastRadius: single-node` forbids */
+  breaksSeveral?: true
 }
 
 /** The name under which histories record a fault. */

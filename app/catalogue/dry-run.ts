@@ -1,6 +1,6 @@
 // Runs a scenario's body without touching the cluster, to learn what it would do and to how many nodes at once.
 import { Cluster } from '../../harness/cluster.ts'
-import { hazardOf } from '../../harness/faults/hazards.ts'
+import { hazardOf } from '../../harness/systems/hazards.ts'
 import { RehearsedLeases, RehearsedStory, type DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { faultKinds, systemOf } from '../../harness/systems/index.ts'

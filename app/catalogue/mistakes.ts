@@ -106,9 +106,6 @@ function unknownChecks(names: readonly string[], checks: readonly Check[], asser
     })
 }
 
-/** The faults of `t.killService()` and `t.pauseService()`. A cluster need not fail over for them. */
-const serviceFaults = new Set(['kill-service', 'pause-process'])
-
 /** Whether the check is asserted during a fault, or after one if the cluster need not serve while it lasts. */
 function assertedInTime(
   check: string,
@@ -123,7 +120,7 @@ function assertedInTime(
     affects === 'several' ||
     failure === 'overlapping' ||
     failure === 'blips' ||
-    (failure === 'degraded' && faults.every(({ kind }) => serviceFaults.has(kind)))
+    (failure === 'degraded' && faults.every(({ kind }) => faultKinds[kind]?.needsNoFailover))
   let inEffect = 0
   for (const step of steps) {
     if (step.does === 'fault') inEffect += 1

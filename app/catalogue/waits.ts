@@ -1,6 +1,8 @@
 // The rules by which a run shortens its holds and watches. The runner and the plan share them.
 import type { Effect } from '../../harness/history/history.ts'
 import type { Target } from '../../harness/target/target.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
+import { switchoverName } from '../../harness/systems/generic/operations/faults.ts'
 
 /** How long a fault lasts after its failover: twice the lag from which a list counts as stale. */
 export const afterFailoverMs = 10_000
@@ -45,18 +47,11 @@ const kindByEffect: Partial<Record<Effect, string>> = {
   frozen: 'resumption',
 }
 
-/** Their effects do not say whether the software starts anew. */
-const kindByFault: Record<string, string> = {
-  'kill-process': 'restart',
-  'kill-service': 'restart',
-  'stop-service': 'restart',
-  'pause-process': 'resumption',
-  switchover: 'resumption',
-}
-
 /** A node that was only impaired and kept its role was never away, so one watch serves for all of them. */
 function keyOf({ node, fault, effect, wasDemoted }: Return): string {
-  const kind = kindByFault[fault] ?? kindByEffect[effect] ?? (wasDemoted ? 'resumption' : undefined)
+  // A switchover comes from the target file, so it has no kind of its own.
+  const stated = fault === switchoverName ? 'resumption' : faultKinds[fault]?.returnsBy
+  const kind = stated ?? kindByEffect[effect] ?? (wasDemoted ? 'resumption' : undefined)
   return kind === undefined ? 'impairment' : `${kind} of ${node}`
 }
 

@@ -57,6 +57,8 @@ function titleOf(sequence: Sequence): string {
 function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
   const schedule = scheduleOf(sequence)
   const begins = schedule.map(({ move, begins }, index) => {
+    const example = kindOf(move.does)
+    const fault = example.code(nodes[move.to] ?? 'await t.primary()')
     const before = leases[index - 1]
     const waits =
       move.to === nextPrimary
@@ -67,7 +69,7 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
       order: 1,
       lines: [
         ...(before ? waits : []),
-        `await using ${leases[index]} = await ${kindOf(move.does).injects(nodes[move.to] ?? 'await t.primary()')}`,
+        `await using ${leases[index]} = await t.cluster.${example.takesAll ? 'injectAll' : 'inject'}(${fault})`,
       ],
     }
   })

@@ -1,7 +1,7 @@
 // Verifies before a run that every node of a real cluster is reachable by SSH, and that its power driver works.
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
-import { hazardsOn } from '../../harness/faults/hazards.ts'
+import { hazardsOn } from '../../harness/systems/hazards.ts'
 import { hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { packagesToInstall } from './base-programs.ts'

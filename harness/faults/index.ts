@@ -1,4 +1,4 @@
-// The kinds of fault that work on any node. Each system adds its own.
+// The list of the faults that work on any node. Its named exports are public, as part of `haywire/faults`.
 import type { FaultKind } from '../fault.ts'
 import { blipsKind } from './network/flap-links.ts'
 import { bondDownKind, bondLinkDownKind } from './network/bond-links.ts'
@@ -29,7 +29,38 @@ import { shutDownKind } from './node/shut-down.ts'
 import { stopServiceKind } from './process/stop-service.ts'
 import { upgradeKind } from './node/upgrade.ts'
 
-export const generalFaults: FaultKind[] = [
+export { clockJump } from './clock/clock-jump.ts'
+export { clockOffset } from './clock/clock-offset.ts'
+export type { FaultCommands, FaultEffect } from './custom.ts'
+export { damageFile, truncateFile, type DamageOptions } from './disk/damage-file.ts'
+export { diskFull } from './disk/disk-full.ts'
+export { diskLatency } from './disk/disk-latency.ts'
+export { diskReadOnly } from './disk/disk-read-only.ts'
+export { diskStall } from './disk/disk-stall.ts'
+export { diskTraffic } from './disk/disk-traffic.ts'
+export { addIpv6Address } from './network/add-ipv6-address.ts'
+export { bondDown, bondLinkDown } from './network/bond-links.ts'
+export { bondedNetworks } from './network/bonds.ts'
+export { breakDns, type DnsFailure } from './network/break-dns.ts'
+export { closePorts } from './network/close-ports.ts'
+export { engineDisconnect } from './network/engine-disconnect.ts'
+export { everyPartition } from './network/every-partition.ts'
+export { flapLinks } from './network/flap-links.ts'
+export { impairLinks, type ImpairOptions } from './network/impair-links.ts'
+export type { Impairment } from './network/impair/impairment.ts'
+export { isolate, type IsolateOptions } from './network/isolate.ts'
+export { linkDown } from './network/link-down.ts'
+export { freezeNode } from './node/freeze-node.ts'
+export { crashKernel } from './node/kernel-crash.ts'
+export { limitMemory } from './node/limit-memory.ts'
+export { powerOff } from './node/power-off.ts'
+export { shutDown } from './node/shut-down.ts'
+export { throttleCpu } from './node/throttle-cpu.ts'
+export { killProcess, killProcessWith } from './process/kill-process.ts'
+export { pauseProcess, pauseProcessWith } from './process/pause-process.ts'
+export { stopService } from './process/stop-service.ts'
+
+const generalFaults: FaultKind[] = [
   powerOffKind,
   shutDownKind,
   isolateKind,
@@ -60,3 +91,6 @@ export const generalFaults: FaultKind[] = [
   diskLatencyKind,
   customKind,
 ]
+
+// `export *` leaves a default export out, so the kinds stay private.
+export default generalFaults

@@ -1,6 +1,6 @@
 // Guards the faults that change a kernel. In a container they would hit its host, and on this machine Haywire itself.
 import { readFileSync, statSync } from 'node:fs'
-import type { FaultContext } from '../fault.ts'
+import type { FaultContext, WhyNot } from '../fault.ts'
 import { hasContainers, type Target } from '../target/target.ts'
 import { asRoot } from './on-node.ts'
 
@@ -90,3 +90,10 @@ function hostKernel(): HostKernel {
   const isCovered = statSync(bootIdFile).dev !== statSync('/proc/version').dev
   return isCovered ? { version } : { version, boot: readFileSync(bootIdFile, 'utf8').trim() }
 }
+
+/** The hazards of a kernel fault: a shared kernel, then its own. In containers, the need `own-kernel` skips it. */
+export function kernelHazards(...own: WhyNot[]): (target: Target) => WhyNot[] {
+  return target => (isInContainers(target) ? [] : [sharesKernel, ...own])
+}
+
+const sharesKernel: WhyNot = async (node, context) => void (await requireOwnKernel(node, context))

@@ -19,16 +19,11 @@ export interface Controller {
 export const usualSettleMs = 90_000
 
 /** The schema of this setting in a target file. */
-export const settleMs = z
-  .int()
-  .positive()
-  .max(longestMs, tooLong)
-  .default(usualSettleMs)
-  .meta({
-    writtenAs: 'timeout',
-    unit: 'ms',
-    description: 'How long a machine may take to reach the requested power state.',
-  })
+export const settleMs = z.int().positive().max(longestMs, tooLong).default(usualSettleMs).meta({
+  writtenAs: 'timeout',
+  unit: 'ms',
+  description: 'How long a machine may take to reach the requested power state.',
+})
 
 export function switchedBy({ called, state, order }: Controller, settleMs: number): Power {
   async function switchTo(wanted: PowerState, signal: AbortSignal): Promise<void> {

@@ -6,7 +6,7 @@ import { message } from '../../message.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, goneWithPower, serviceMs, unlessOff } from '../on-node.ts'
-import { inspected, isInBoot, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { inspected, isInBoot, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 
 /** The tolerance of the proofs, in s. Clocks are compared in whole seconds, and a command takes a moment. */
 const toleranceS = 5
@@ -56,6 +56,7 @@ export const clockJumpKind: FaultKind<ClockJump> = {
     'second jump. The monotonic and hardware clocks are unchanged. What the node has dated meanwhile keeps its date.',
   effect: () => 'hurt',
   needs: ['root-shell', 'own-kernel'],
+  hazards: kernelHazards(),
 
   async prepare({ offsetS }, node, context) {
     if (!(Math.abs(offsetS) >= leastS)) throw new Error(`a clock must jump by at least ${leastS} s, not ${offsetS} s`)

@@ -7,7 +7,7 @@ import { milliseconds, type Duration } from '../../time/duration.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from '../armed-undo.ts'
 import { databaseDisk, deviceOf, systemFolders, systemFolderWith } from './database-disk.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
-import { inspected, isInBoot, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { inspected, isInBoot, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 
 const [leastMs, mostMs] = [10, 5000]
 /** The kernel counts the delay in ticks of at most 10 ms. */
@@ -45,6 +45,7 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
     'changes, so a reboot ends the fault. Reads from the page cache are not delayed.',
   effect: () => 'hurt',
   needs: ['root-shell', 'own-kernel', 'database-disk'],
+  hazards: kernelHazards(requireDelayable),
 
   async prepare({ delayMs }, node, context) {
     if (!(delayMs >= leastMs && delayMs <= mostMs))

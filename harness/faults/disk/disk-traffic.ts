@@ -41,6 +41,17 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
     `Uses one file of at most ${mostMiB} MiB and a tenth of the free space, on the target's databaseDisk or else ` +
     'in /var/tmp. The file is unlinked, so it disappears with the process.',
   needs: ['root-shell', 'python'],
+  examples: [
+    {
+      name: 'disk-traffic',
+      says: 'has a busy disk',
+      code: node => `diskTraffic(${node})`,
+      imports: 'diskTraffic',
+      since: 1,
+      order: 13,
+      genericOnly: true,
+    },
+  ],
 
   async prepare(_parameters, node, context) {
     await asRoot(node, requirePython, context)

@@ -1,14 +1,14 @@
 // Takes down one link of a bond, which should change nothing, or all of its links, which cuts its network.
 import { nameOf, type NodeLike } from '../../cluster.ts'
-import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import type { Fault, FaultContext, FaultKind, Proof, WhyNot } from '../../fault.ts'
 import { message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { applyWithRollback, disarm, disarmByHand, proofIfOffOrArmed } from '../armed-undo.ts'
-import { bondsOf, describeLockout, type Bond } from './bonds.ts'
+import { bondsOf, describeLockout, requireBonds, type Bond } from './bonds.ts'
 import { passing } from './partition/passing.ts'
-import { requireSessionSurvives, survey, type Plan } from './partition/survey.ts'
+import { requireSessionSurvives, survey, whyNotIsolate, type Plan } from './partition/survey.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
-import { inspected, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 
 /** A card negotiates its link for some seconds, and a bond may be told to wait longer (`updelay`). */
 const rejoinedWithin = '120s'
@@ -99,10 +99,13 @@ const linksDown: Omit<FaultKind<BondLinks>, 'name' | 'what' | 'effect'> = {
     `as root on ${node}: ${set(found?.links ?? ['LINK'], 'up')}; ${disarmByHand(lease)}`,
 }
 
+const lacksBonds: WhyNot = async (node, context) => void (await requireBonds(node, context))
+
 export const bondLinkDownKind: FaultKind<BondLinks> = {
   ...linksDown,
   name: 'bond-link-down',
   effect: () => 'redundancy-lost',
+  hazards: kernelHazards(lacksBonds),
   what: 'Takes down one link of a bond.',
   details:
     'Takes an active link down on the node, so its switch port loses the carrier. A link that keeps its carrier ' +
@@ -121,6 +124,10 @@ export const bondDownKind: FaultKind<BondLinks> = {
   ...linksDown,
   name: 'bond-down',
   effect: () => 'hurt',
+  hazards: kernelHazards(lacksBonds, async (node, context) => {
+    await requireBonds(node, context, { exceptSsh: true })
+    return whyNotIsolate(node, context)
+  }),
   what: 'Takes down all links of a bond.',
   details: 'The bond itself stays up, without a carrier. Refused for the bond that Haywire connects through.',
   drops: ({ network }) => ({ direction: 'both', networks: [network] }),

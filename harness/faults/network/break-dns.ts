@@ -57,6 +57,16 @@ export const nameServerKind: FaultKind<BrokenDns> = {
     'containers with their own network are not affected.',
   effect: () => 'hurt',
   needs: ['root-shell', 'basic-nft', 'python'],
+  examples: [
+    {
+      name: 'no-name-server',
+      says: 'has no DNS',
+      code: node => `breakDns(${node})`,
+      imports: 'breakDns',
+      since: 1,
+      order: 8,
+    },
+  ],
 
   async prepare(parameters, node, context) {
     await asRoot(node, requirePython, context)

@@ -5,10 +5,11 @@ import type { Fault, FaultKind } from '../../fault.ts'
 import { message } from '../../message.ts'
 import { arm, disarmByHand, onlyIfArmed, undoFile } from '../armed-undo.ts'
 import { nft } from './partition/nft.ts'
-import { requireSessionSurvives, survey, type Plan } from './partition/survey.ts'
+import { requireSessionSurvives, survey, whyNotIsolate, type Plan } from './partition/survey.ts'
 import { lockFile, parseBlips, resultFile, rulesFile, timedCuts } from './partition/timed.ts'
 import { goneAndPassing, takeAway } from './partition/undoing.ts'
 import { asRoot, unlessOff } from '../on-node.ts'
+import { hasFirewall } from './partition/ports.ts'
 
 /** A flap that overruns by more than this is not proven, in ms: the host was too busy to end it. */
 const slackMs = 250
@@ -50,6 +51,18 @@ export const blipsKind: FaultKind<LinkFlaps> = {
   details: 'Each flap is timed on the node. The minimum is about 5 ms, which nft needs to load and remove a table.',
   effect: () => 'blips',
   needs: ['root-shell', 'nft'],
+  hazards: target => (hasFirewall(target) ? [whyNotIsolate] : []),
+  examples: [
+    {
+      name: 'blips',
+      says: 'has flapping links',
+      code: node => `flapLinks(${node}, [20, 100, 500])`,
+      imports: 'flapLinks',
+      since: 1,
+      order: 6,
+      isOver: true,
+    },
+  ],
 
   async prepare(parameters, node, context) {
     const plan = await survey({}, node, context)

@@ -79,6 +79,16 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
     "packets and Haywire's own SSH session are not affected.",
   effect: () => 'hurt',
   needs: ['impaired-links'],
+  examples: [
+    {
+      name: 'bad-links',
+      says: 'has latency and packet loss',
+      code: node => `impairLinks(${node}, { delayMs: 40, jitterMs: 10, lossPercent: 5 })`,
+      imports: 'impairLinks',
+      since: 1,
+      order: 7,
+    },
+  ],
 
   async prepare(parameters, node, context) {
     const { impairment, networks, peers } = parameters

@@ -9,7 +9,14 @@ import { iptables } from './partition/iptables.ts'
 import { nft } from './partition/nft.ts'
 import { hasFirewall, orByPorts, type ByPorts, type LastingKind } from './partition/ports.ts'
 import { proveCut } from './partition/proof.ts'
-import { requireSessionSurvives, survey, type Direction, type Plan, type PartitionScope } from './partition/survey.ts'
+import {
+  requireSessionSurvives,
+  survey,
+  whyNotIsolate,
+  type Direction,
+  type PartitionScope,
+  type Plan,
+} from './partition/survey.ts'
 import { goneAndPassing, takeAway } from './partition/undoing.ts'
 import { asRoot, unlessOff } from '../on-node.ts'
 
@@ -88,6 +95,31 @@ const onNode: LastingKind<Isolation> = {
   effect: ({ peers }) => (peers ? 'cut-apart' : 'cut-off'),
   drops: ({ direction, peers, from }) => ({ direction, ...(peers && { peers }), ...(from && { networks: from }) }),
   needs: ['firewall'],
+  // Without a firewall, partitions are made at the switch, and are healed from there.
+  hazards: target => (hasFirewall(target) ? [whyNotIsolate] : []),
+  // A partition from single peers lets all other traffic pass.
+  avoidsHazards: parameters => 'peers' in parameters,
+  examples: [
+    { name: 'isolation', says: 'is cut off', code: node => `isolate(${node})`, imports: 'isolate', since: 1, order: 2 },
+    {
+      name: 'deafness',
+      says: 'loses all incoming packets',
+      code: node => `isolate(${node}, { direction: 'in' })`,
+      imports: 'isolate',
+      since: 1,
+      order: 3,
+      needs: ['packet-filter'],
+    },
+    {
+      name: 'silence',
+      says: 'loses all outgoing packets',
+      code: node => `isolate(${node}, { direction: 'out' })`,
+      imports: 'isolate',
+      since: 1,
+      order: 4,
+      needs: ['packet-filter'],
+    },
+  ],
 
   async prepare(parameters, node, context) {
     const tool = context.access.target.capabilities.nft ? nft : iptables

@@ -8,7 +8,7 @@ import { putBackRoutes, readRoutes, showRoutes } from '../../host/routes.ts'
 import { applyWithRollback, disarm, disarmByHand, proofIfOffOrArmed } from '../armed-undo.ts'
 import { passing } from './partition/passing.ts'
 import { hasRoot, orByPorts, type ByPorts, type LastingKind } from './partition/ports.ts'
-import { requireSessionSurvives, survey, type Plan } from './partition/survey.ts'
+import { requireSessionSurvives, survey, whyNotIsolate, type Plan } from './partition/survey.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 
 /** The link is down as soon as the command returns. */
@@ -49,6 +49,7 @@ const onNode: LastingKind<LinkDown> = {
     "the target's `network` commands disable the switch port instead.",
   effect: () => 'hurt',
   needs: ['root-shell'],
+  hazards: () => [whyNotIsolate],
 
   async prepare({ network }, node, context) {
     const plan = await survey({ from: [network] }, node, context)

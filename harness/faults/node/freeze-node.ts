@@ -37,6 +37,16 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
     "container's kernel keeps running on the host, so its network is also cut, until 0.1 s after the thaw.",
   effect: () => 'frozen',
   needs: ['root-shell', 'freezer'],
+  examples: [
+    {
+      name: 'freeze',
+      says: 'is frozen',
+      code: node => `freezeNode(${node})`,
+      imports: 'freezeNode',
+      since: 1,
+      order: 5,
+    },
+  ],
 
   async prepare(parameters, node, { access, signal }) {
     const power = access.power(node)

@@ -9,7 +9,7 @@ import { message } from '../../message.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { inspectKdump, sayNewDumps, type Kdump } from './kdump.ts'
 import { asRoot, proofOf } from '../on-node.ts'
-import { inspected, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 
 const crashedWithin = '30s'
 /** A kernel answers a connection attempt by itself, however busy the node is. A lost packet is sent again after 1 s. */
@@ -55,6 +55,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
   effect: () => 'off',
   keepsPower: true,
   needs: ['root-shell', 'own-kernel'],
+  hazards: kernelHazards(async (node, context) => void (await inspectKdump(node, context))),
   lastsMs: dumpLimitMs,
 
   async prepare(_parameters, node, context) {

@@ -58,6 +58,18 @@ export const lessMemoryKind: FaultKind<MemoryLimit> = {
     'free. The OOM killer ends it first, and another then replaces it. The fault is refused in a container ' +
     "without a memory limit, where it would take the host's memory.",
   needs: ['root-shell', 'python', 'own-memory'],
+  hazards: () => [whyNotTakeMemory],
+  examples: [
+    {
+      name: 'less-memory',
+      says: 'has 10% of its memory',
+      code: node => `limitMemory(${node}, 10)`,
+      imports: 'limitMemory',
+      since: 1,
+      order: 12,
+      genericOnly: true,
+    },
+  ],
 
   async prepare({ percent }, node, context) {
     await asRoot(node, requirePython, context)

@@ -35,6 +35,41 @@ export const powerOffKind: FaultKind<PowerOff> = {
     "were never synced only in the target's dataDirectories.",
   effect: () => 'off',
   needs: ['power'],
+  examples: [
+    {
+      name: 'power-off',
+      says: 'has no power',
+      code: node => `powerOff(${node})`,
+      imports: 'powerOff',
+      since: 1,
+      order: 1,
+    },
+    {
+      name: 'two-power-off',
+      says: 'loses power together with a second node',
+      code: node => `[${node}, othersThan(${node}, t.cluster)[0]].map(powerOff)`,
+      since: 2,
+      order: 2,
+      imports: 'powerOff',
+      helper: 'othersThan',
+      needs: ['power', 'three-nodes', 'quorum-rule'],
+      genericOnly: true,
+      takesAll: true,
+      breaksSeveral: true,
+    },
+    {
+      name: 'site-power-off',
+      says: 'loses power together with its site',
+      code: node => `t.siteOf(${node}).map(powerOff)`,
+      since: 2,
+      order: 3,
+      imports: 'powerOff',
+      needs: ['power', 'sites', 'quorum-rule'],
+      genericOnly: true,
+      takesAll: true,
+      breaksSeveral: true,
+    },
+  ],
 
   async prepare(parameters, node, { access, signal }) {
     if ((await access.power(node).status(signal)) !== 'on') throw new Error(`${node} is already powered off`)

@@ -30,6 +30,17 @@ export const shutDownKind: FaultKind<ShutDown> = {
   what: 'Shuts a node down gracefully (systemctl poweroff, or docker stop).',
   details: 'The node stays off until healing powers it on.',
   needs: ['power', 'root-shell'],
+  examples: [
+    {
+      name: 'shutdown',
+      says: 'is shut down',
+      code: node => `shutDown(${node})`,
+      imports: 'shutDown',
+      since: 2,
+      order: 1,
+      genericOnly: true,
+    },
+  ],
 
   async inject(_parameters, node, { access, signal }) {
     const container = access.container?.(node)

@@ -47,6 +47,18 @@ export const lessProcessorKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>
     "If the node is one of the user's containers, the engine sets the quota.",
   effect: () => 'hurt',
   needs: ['root-shell', 'quotas'],
+  hazards: () => [whyNotThrottle],
+  examples: [
+    {
+      name: 'less-processor',
+      says: 'is limited to 20% of a CPU',
+      code: node => `throttleCpu(${node}, 20)`,
+      imports: 'throttleCpu',
+      since: 1,
+      order: 11,
+      genericOnly: true,
+    },
+  ],
 
   async prepare(parameters, node, context) {
     const { percent } = parameters

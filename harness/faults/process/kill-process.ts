@@ -63,6 +63,7 @@ export const killProcessKind: FaultKind<KillProcess> = alsoInContainers<KillProc
     'enabled at boot and still down. Everything else is left to the product.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  returnsBy: 'restart',
 
   async prepare({ names, argument }, node, context) {
     const wanted = { names, ...(argument === undefined ? {} : { argument }) }

@@ -58,6 +58,17 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
     'Pauses all processes of its systemd unit, or all with the given names. The kernel still accepts connections.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  returnsBy: 'resumption',
+  needsNoFailover: true,
+  serviceExample: service => ({
+    name: 'hang',
+    says: `has a hanging ${service}`,
+    code: node => `t.pauseService(${node}, '${service}')`,
+    since: 1,
+    order: 2,
+    needs: ['root-shell', 'services'],
+    genericOnly: true,
+  }),
 
   async prepare({ names, argument }, node, context) {
     const wanted = { names, ...(argument === undefined ? {} : { argument }) }

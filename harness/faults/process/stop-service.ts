@@ -48,6 +48,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  returnsBy: 'restart',
 
   async prepare({ unit, ...options }, node, context) {
     const named = await inspect(unit, node, context)

@@ -53,13 +53,10 @@ export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
     .transform(sip => ({ ...sip, port: sip.port ?? (sip.transport === 'tls' ? 5061 : 5060) }))
     .optional()
     .describe('Allows Haywire to register SIP endpoints and place calls between them.'),
-  alone: z
-    .literal(true)
-    .optional()
-    .meta({
-      writtenAs: 'standalone',
-      description: '`true` if the machines are not clustered yet, and scenarios may cluster them.',
-    }),
+  alone: z.literal(true).optional().meta({
+    writtenAs: 'standalone',
+    description: '`true` if the machines are not clustered yet, and scenarios may cluster them.',
+  }),
   small: z
     .literal(true)
     .optional()
@@ -85,12 +82,10 @@ export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
       name,
       z.strictObject({
         valid: serverCertificate.describe("The node's current certificate, which Haywire restores at the end."),
-        otherName: serverCertificate
-          .optional()
-          .meta({
-            writtenAs: 'wrongName',
-            description: 'A certificate for another name, from a CA that the peers trust.',
-          }),
+        otherName: serverCertificate.optional().meta({
+          writtenAs: 'wrongName',
+          description: 'A certificate for another name, from a CA that the peers trust.',
+        }),
         expired: serverCertificate.optional().describe('A certificate that has expired.'),
         unknownCa: serverCertificate.optional().describe('A certificate for the node, from a CA that no peer trusts.'),
       }),

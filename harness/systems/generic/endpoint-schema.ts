@@ -89,25 +89,18 @@ const keys = z.strictObject(
       .min(1, 'needs at least one node')
       .optional()
       .describe('The nodes that have an endpoint with `NODE`. Default: all except the witnesses.'),
-    expect: payload
-      .optional()
-      .meta({
-        textKind: 'pattern',
-        description: 'Text that every good answer contains. For TCP and UDP also `{ hex: "00 1f" }`.',
-      }),
-    serves: z
-      .array(z.int().min(100).max(599))
-      .optional()
-      .meta({
-        writtenAs: 'acceptStatus',
-        description: 'HTTP statuses that count as good besides 2xx and 3xx: `[401]`.',
-      }),
-    answeredBy: pattern
-      .optional()
-      .meta({
-        writtenAs: 'instancePattern',
-        description: 'A regular expression for every good answer. Its first group identifies the server instance.',
-      }),
+    expect: payload.optional().meta({
+      textKind: 'pattern',
+      description: 'Text that every good answer contains. For TCP and UDP also `{ hex: "00 1f" }`.',
+    }),
+    serves: z.array(z.int().min(100).max(599)).optional().meta({
+      writtenAs: 'acceptStatus',
+      description: 'HTTP statuses that count as good besides 2xx and 3xx: `[401]`.',
+    }),
+    answeredBy: pattern.optional().meta({
+      writtenAs: 'instancePattern',
+      description: 'A regular expression for every good answer. Its first group identifies the server instance.',
+    }),
     ...httpFields,
     // A request may contain any character, including escapes.
     body: httpFields.body.meta({ textKind: 'prose' }),
@@ -117,17 +110,11 @@ const keys = z.strictObject(
       .boolean()
       .optional()
       .describe('Whether to also probe over a connection that stays open. Default: only for HTTP.'),
-    clientTimeoutMs: z
-      .number()
-      .min(1000, 'must be at least 1s')
-      .max(longestMs, tooLong)
-      .optional()
-      .meta({
-        writtenAs: 'clientTimeout',
-        unit: 'ms',
-        description:
-          'How long your clients wait before they replace a connection. Default: the outage limit plus 60 s.',
-      }),
+    clientTimeoutMs: z.number().min(1000, 'must be at least 1s').max(longestMs, tooLong).optional().meta({
+      writtenAs: 'clientTimeout',
+      unit: 'ms',
+      description: 'How long your clients wait before they replace a connection. Default: the outage limit plus 60 s.',
+    }),
   },
   { error: ({ code }) => (code === 'invalid_type' ? `${mustBeUrl}; or have a \`url\` or a \`command\`` : undefined) },
 )

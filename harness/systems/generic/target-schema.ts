@@ -88,12 +88,10 @@ export const containerTargetSchema = schemaWith(
 
 function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.ZodType<DescribedTarget> {
   return targetSchema<DescribedTarget>([], {
-    system: z
-      .literal('described')
-      .meta({
-        keywords: { described: displayId('system', 'described') },
-        description: '`generic` is any cluster that you describe with endpoints and commands.',
-      }),
+    system: z.literal('described').meta({
+      keywords: { described: displayId('system', 'described') },
+      description: '`generic` is any cluster that you describe with endpoints and commands.',
+    }),
     ...machines,
     doors: endpointsSchema.meta({
       writtenAs: 'endpoints',
@@ -101,12 +99,10 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     }),
     onNodes: z
       .strictObject({
-        env: env
-          .optional()
-          .meta({
-            textKind: 'pattern',
-            description: 'Variables for every command on a node. Each is a text, or a reference to a secret.',
-          }),
+        env: env.optional().meta({
+          textKind: 'pattern',
+          description: 'Variables for every command on a node. Each is a text, or a reference to a secret.',
+        }),
         holds: command
           .optional()
           .meta({ writtenAs: 'isPrimary', description: 'Exits 0 on the primary, and nonzero on the other nodes.' }),
@@ -135,12 +131,10 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
       ),
     onThisHost: z
       .strictObject({
-        once: command
-          .optional()
-          .meta({
-            writtenAs: 'setup',
-            description: 'Runs before the first write of each scenario, for example to create a table.',
-          }),
+        once: command.optional().meta({
+          writtenAs: 'setup',
+          description: 'Runs before the first write of each scenario, for example to create a table.',
+        }),
         write: command
           .optional()
           .describe(
@@ -153,15 +147,10 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
         readContent: command
           .optional()
           .describe('Prints a line for each record with the prefix: its name, a space or tab, and its text.'),
-        longestContent: z
-          .int()
-          .min(32)
-          .max(100_000)
-          .optional()
-          .meta({
-            writtenAs: 'maxContentLength',
-            description: "The most characters that a record's text may have. Default: 2000.",
-          }),
+        longestContent: z.int().min(32).max(100_000).optional().meta({
+          writtenAs: 'maxContentLength',
+          description: "The most characters that a record's text may have. Default: 2000.",
+        }),
         remove: command
           .optional()
           .describe('Deletes all records with the prefix, or one at a time if it uses `$HAYWIRE_NAME`.'),
@@ -180,13 +169,10 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
         description:
           'Commands on the Haywire host that act as a client. Names of records start with `$HAYWIRE_PREFIX`.',
       }),
-    promises: z
-      .array(guarantee)
-      .default([])
-      .meta({
-        writtenAs: 'guarantees',
-        description: 'Optional checks that this cluster should pass, such as `no-automatic-failback`.',
-      }),
+    promises: z.array(guarantee).default([]).meta({
+      writtenAs: 'guarantees',
+      description: 'Optional checks that this cluster should pass, such as `no-automatic-failback`.',
+    }),
     ...merged(feature => feature.keys),
   })
     .overwrite(withFirstService)

@@ -31,12 +31,10 @@ const loginKeys = z.strictObject(
       .optional()
       .describe('The SSH port. Default: that of your SSH configuration, or 22.'),
     user: z.string().min(1).optional().meta({ textKind: 'name', description: 'The user to log in as.' }),
-    hostKey: hostKey
-      .optional()
-      .meta({
-        pattern: '(ssh|ecdsa)-',
-        description: "The host's public key: `ssh-ed25519 AAAA…`. Default: the key in known_hosts.",
-      }),
+    hostKey: hostKey.optional().meta({
+      pattern: '(ssh|ecdsa)-',
+      description: "The host's public key: `ssh-ed25519 AAAA…`. Default: the key in known_hosts.",
+    }),
     privateKey: secretRef.optional().describe('The private key, as `env:NAME` or `file:/path`.'),
     passphrase: secretRef.optional().describe("The private key's passphrase, as `env:NAME` or `file:/path`."),
     agent: z

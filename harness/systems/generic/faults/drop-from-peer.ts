@@ -26,4 +26,27 @@ export const unheardNodeKind: FaultKind<Isolation> = {
   what: 'Drops all packets that a node receives from one peer.',
   effect: () => 'unharmed',
   needs: ['packet-filter'],
+  hazards: () => [],
+  examples: [
+    {
+      name: 'split',
+      says: 'is partitioned from its peers',
+      code: node => `t.partitionFromPeers(${node})`,
+      since: 1,
+      order: 9,
+      genericOnly: true,
+      takesAll: true,
+    },
+    {
+      name: 'site-split',
+      says: 'is cut off together with its site',
+      code: node => `t.partitionFromPeers(t.siteOf(${node}))`,
+      since: 2,
+      order: 4,
+      needs: ['packet-filter', 'sites', 'majority'],
+      genericOnly: true,
+      takesAll: true,
+      breaksSeveral: true,
+    },
+  ],
 }

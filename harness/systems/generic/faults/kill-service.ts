@@ -29,6 +29,16 @@ export const killServiceKind: FaultKind<Killed> = {
   details:
     'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
   effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
+  needsNoFailover: true,
+  serviceExample: service => ({
+    name: 'kill',
+    says: `has ${service} killed, and is left alone`,
+    code: node => `t.killService(${node}, '${service}')`,
+    since: 1,
+    order: 1,
+    needs: ['root-shell', 'services'],
+    genericOnly: true,
+  }),
 
   async prepare({ start, mayStayDown, ...parameters }, node, context) {
     const found = (await killProcessKind.prepare?.(parameters, node, context)) ?? parameters

@@ -35,6 +35,16 @@ export const stopNodeKind: FaultKind<StopNode> = {
     'Proven when the node is no longer primary. Healing runs `onNodes.start` and waits for its services to run again.',
   effect: () => 'stopped',
   needs: ['stop'],
+  examples: [
+    {
+      name: 'stop',
+      says: 'is stopped gracefully',
+      code: node => `t.stopNode(${node})`,
+      since: 1,
+      order: 10,
+      genericOnly: true,
+    },
+  ],
 
   async prepare({ services = [], ...commands }, node, context) {
     return { ...commands, services: await thoseThatRun(services, node, context) }

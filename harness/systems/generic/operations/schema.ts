@@ -1,7 +1,7 @@
 // The schema of `faults` in a target file.
 import { z } from 'zod'
 import { customName, faultEffects } from '../../../faults/custom.ts'
-import { generalFaults } from '../../../faults/index.ts'
+import generalFaults from '../../../faults/index.ts'
 import { command } from '../../../target/schema/fields.ts'
 import { switchoverName } from './faults.ts'
 

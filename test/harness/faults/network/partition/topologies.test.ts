@@ -1,7 +1,7 @@
 // Partitions on nodes with stacked devices, tunnels and containers: our session survives, and the right traffic stops.
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { flapLinks, blipsKind } from '../../../../../harness/faults/network/flap-links.ts'
-import { hazardsOn } from '../../../../../harness/faults/hazards.ts'
+import { hazardsOn } from '../../../../../harness/systems/hazards.ts'
 import { isolate, isolateKind } from '../../../../../harness/faults/network/isolate.ts'
 import { linkDown, linkDownKind } from '../../../../../harness/faults/network/link-down.ts'
 import type { MemoryCluster } from '../../../../memory-cluster.ts'

@@ -5,7 +5,7 @@ import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { reachOf } from '../../../app/catalogue/would-add.ts'
 import { describeFinding } from '../../../app/cli/target/check.ts'
 import { readDisk } from '../../../harness/faults/disk/database-disk.ts'
-import { hazardOf, hazardsOn } from '../../../harness/faults/hazards.ts'
+import { hazardOf, hazardsOn } from '../../../harness/systems/hazards.ts'
 import { isolate } from '../../../harness/faults/network/isolate.ts'
 import { limitMemory, lessMemoryKind } from '../../../harness/faults/node/limit-memory.ts'
 import { throttleCpu, lessProcessorKind } from '../../../harness/faults/node/throttle-cpu.ts'
@@ -14,7 +14,7 @@ import { shutDown, shutDownKind } from '../../../harness/faults/node/shut-down.t
 import { databaseDamaged, databaseDamagedKind } from '../../../harness/systems/expressway/faults/database-damaged.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
-import { inject, noSandbox, sandbox, type Sandbox } from './sandbox.ts'
+import { inject, noSandbox, sandbox, type Sandbox } from '../faults/sandbox.ts'
 
 const node = 'primary-node'
 const noRealTime =
