@@ -24,6 +24,7 @@ import { projectRoot } from '../app/project.ts'
 import { openEngine } from '../harness/engine/open.ts'
 import { commandOf, processesOf } from './run-processes.ts'
 import { troubles, type Run, type Trouble } from './troubles.ts'
+import { saySeconds } from '../harness/time/duration.ts'
 
 const { values } = parseArgs({
   options: {
@@ -52,7 +53,7 @@ for (let trial = 1; trial <= times; trial += 1) {
   const scenario = pick(scenarios)
   const name = pick(Object.keys(troubles))
   const afterMs = Math.round(random() * struckWithinMs)
-  const what = `trial ${trial}: ${name} ${(afterMs / 1000).toFixed(1)} s into ${scenario}`
+  const what = `trial ${trial}: ${name} ${saySeconds(afterMs, 1)} into ${scenario}`
   const faults = await runTrial({ trial, scenario, name, afterMs }).catch((error: unknown) => [String(error)])
   say(`${what}: ${faults.length === 0 ? 'no leftovers' : faults.join('; ')}`)
   wrong.push(...faults.map(fault => `${what}: ${fault}`))

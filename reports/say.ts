@@ -1,5 +1,5 @@
 // Formats times and counts the same way in every report.
-import { sayMs } from '../harness/time/duration.ts'
+import { sayMs, saySeconds } from '../harness/time/duration.ts'
 import { message } from '../harness/message.ts'
 import type { Tally } from '../harness/presentation.ts'
 
@@ -28,7 +28,7 @@ export function sayCounted({
 /** Milliseconds below one second, otherwise seconds. */
 export function precise(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`
-  return ms < 60_000 ? `${(ms / 1000).toFixed(2)} s` : `${(ms / 1000).toFixed(1)} s`
+  return saySeconds(ms, ms < 60_000 ? 2 : 1)
 }
 
 /** `1 check`, `1,204 checks` */

@@ -3,6 +3,7 @@ import { InvalidArgumentError } from 'commander'
 import { oneLine } from '../../reports/redact.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
+import { parseAmount } from '../../harness/units.ts'
 
 /** Collects the values of a repeatable option. */
 export const collect = (value: string, all: string[]): string[] => [...all, value]
@@ -35,7 +36,8 @@ export function positiveInteger(text: string): number {
 
 /** Converts a duration such as `30min` or `8h` to minutes. */
 export function minutes(text: string): number {
-  const [, count = '', unit] = /^(\d+)\s*(min|h)$/i.exec(text.trim()) ?? []
-  if (!Number(count)) throw new InvalidArgumentError('Expected a duration such as 30min or 8h.')
-  return Number(count) * (unit?.toLowerCase() === 'h' ? 60 : 1)
+  const ms = parseAmount(text, 'ms')
+  if (!ms) throw new InvalidArgumentError('Expected a duration such as 30min or 8h.')
+  if (ms % 60_000 !== 0) throw new InvalidArgumentError('Expected whole minutes, such as 30min or 8h.')
+  return ms / 60_000
 }

@@ -1,26 +1,31 @@
 // Converts between durations with a unit, such as '30s', and milliseconds.
+import { parseAmount } from '../units.ts'
 
-/** A length of time with its unit, such as `'500ms'`, `'30s'` or `'2min'`. */
-export type Duration = `${number}${'ms' | 's' | 'min'}`
-
-const unitMs = { ms: 1, s: 1000, min: 60_000 } as const
+/** A length of time with its unit, such as `'500ms'`, `'30s'` or `'1h'`. */
+export type Duration = `${number}${'ms' | 's' | 'min' | 'h' | 'd'}`
 
 /** The longest duration accepted: 24 days. Node's timers fire immediately if set to more than 24.8 days. */
 export const longestMs = 24 * 24 * 60 * 60_000
 export const tooLong = 'must be at most 24 days'
 
-/** Converts `'250ms'`, `'1.5s'` or `'2min'` to milliseconds. Throws a RangeError for any other format. */
+/** Converts a duration, written as in a target file, to milliseconds. Throws a RangeError for anything else. */
 export function milliseconds(duration: string): number {
-  const match = /^(\d+(?:\.\d+)?)(ms|s|min)$/.exec(duration)
-  if (!match)
+  // Scenarios run without a type check, so this may be a number.
+  const ms = typeof duration === 'string' ? parseAmount(duration, 'ms') : undefined
+  if (ms === undefined)
     throw new RangeError(`not a duration: ${JSON.stringify(duration)}; write it like '250ms', '30s' or '2min'`)
-  return Number(match[1]) * unitMs[match[2] as keyof typeof unitMs]
+  return ms
 }
 
 /** Formats milliseconds for display: `1500` → `'1.5 s'`, `12` → `'12 ms'`. */
 export function sayMs(ms: number): string {
   if (ms < 1000) return `${Math.round(ms)} ms`
   return `${Number((ms / 1000).toFixed(ms < 100_000 ? 2 : 1))} s`
+}
+
+/** Formats milliseconds as seconds with a fixed number of decimals: `1500, 2` → `'1.50 s'`. */
+export function saySeconds(ms: number, decimals: number): string {
+  return `${(ms / 1000).toFixed(decimals)} s`
 }
 
 /** The longer of a default duration and a target's own limit. */

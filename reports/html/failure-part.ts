@@ -5,6 +5,7 @@ import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
 import type { Lead } from './logs/leads.ts'
 import { html, Markup } from './markup.ts'
 import { sayMoment, word } from './words.ts'
+import { saySeconds } from '../../harness/time/duration.ts'
 
 /** A link to a failed check, which also zooms the timeline to it. Nothing if the check cites no time. */
 export function failureLink(number: number, check: string, failures: FailureMoment[]): Markup | false {
@@ -46,7 +47,7 @@ ${moment && html`<span class="at">at ${sayMoment(moment.t)}</span>`}${knownLabel
 
 /** A time that moves the timeline's cursor, and the logs with it. */
 export function timeButton(t: number): Markup {
-  return html`<button type="button" data-at="${t}">${(t / 1000).toFixed(3)} s</button>`
+  return html`<button type="button" data-at="${t}">${saySeconds(t, 3)}</button>`
 }
 
 function failureAnchor(number: number, check: string): string {

@@ -2,7 +2,7 @@
 import type { Outcome } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import type { DataLoss, Tally } from '../../harness/presentation.ts'
-import { sayMs } from '../../harness/time/duration.ts'
+import { sayMs, saySeconds } from '../../harness/time/duration.ts'
 import type { Reason } from '../model.ts'
 import type { Ending } from '../run-file.ts'
 import { count, precise } from '../say.ts'
@@ -81,7 +81,7 @@ export function sayLength(ms: number): string {
 }
 
 export function sayMoment(ms: number): string {
-  return `${(ms / 1000).toFixed(ms < 10_000 ? 2 : 1)} s`
+  return saySeconds(ms, ms < 10_000 ? 2 : 1)
 }
 
 /** `2 of 703`, or `not read back`. */

@@ -1,6 +1,6 @@
 // Shows a run's progress: one line for each notable step and, on a terminal, the current state of endpoints and nodes.
 import { setTimeout as pause } from 'node:timers/promises'
-import { sayMs } from '../../harness/time/duration.ts'
+import { sayMs, saySeconds } from '../../harness/time/duration.ts'
 import { customChecksIn } from '../../harness/check.ts'
 import type { HistoryEvent, PauseEvent, StepEvent } from '../../harness/history/history.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
@@ -265,7 +265,7 @@ function faultText({ title, phase, requestedT, untilT }: OpenFault, nowT: number
 
 function sayWait(ms: number): string {
   return ms < 10_000
-    ? `${(Math.max(0, ms) / 1000).toFixed(1)} s`
+    ? saySeconds(Math.max(0, ms), 1)
     : ms < 120_000
       ? sayMs(Math.round(ms / 1000) * 1000)
       : clockText(ms)

@@ -7,12 +7,14 @@ test.each([
   ['30s', 30_000],
   ['1.5s', 1500],
   ['2min', 120_000],
+  ['1h', 3_600_000],
+  ['1min 30 s', 90_000],
   ['0ms', 0],
 ])('%s is %i ms', (text, ms) => {
   expect(milliseconds(text)).toBe(ms)
 })
 
-test.each(['', '30', '30 s', '-1s', '1h', 's', '1.s', '1e3ms', ' 1s'])('%j is no duration', text => {
+test.each(['', '30', 30, '-1s', '1MiB', 's', '1.s', '1e3ms'])('%j is no duration', text => {
   expect(() => milliseconds(text)).toThrow(RangeError)
 })
 

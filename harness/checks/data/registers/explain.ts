@@ -5,6 +5,7 @@ import type { Finding } from '../../analysis/findings.ts'
 import type { Anomaly } from './anomalies.ts'
 import { placeOf } from './coverage.ts'
 import { isWrite, type RegisterOperation } from './operations.ts'
+import { saySeconds } from '../../../time/duration.ts'
 
 const conclusions: Record<Anomaly['kind'], string> = {
   stale: 'although a newer value had been acknowledged',
@@ -34,7 +35,7 @@ export function explained(view: ScenarioView, expected: string, anomalies: Anoma
 /** Times have every digit, because the order of two operations may depend on a fraction of a millisecond. */
 function sayOperation(operation: RegisterOperation): string {
   const { invoked, completed, outcome, node, value } = operation
-  const seconds = (ms: number): string => `${(ms / 1000).toFixed(4)} s`
+  const seconds = (ms: number): string => saySeconds(ms, 4)
   const when = outcome === 'ok' ? `${seconds(invoked)} to ${seconds(completed)}` : `from ${seconds(invoked)}`
   const answer = { ok: 'acknowledged', fail: 'refused', info: 'no clear answer' }[outcome]
   return isWrite(operation)
