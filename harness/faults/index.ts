@@ -1,6 +1,6 @@
 // The list of the faults that work on any node. Its named exports are public, as part of `haywire/faults`.
 import type { FaultKind } from '../fault.ts'
-import { blipsKind } from './network/flap-links.ts'
+import { flapLinksKind } from './network/flap-links.ts'
 import { bondDownKind, bondLinkDownKind } from './network/bond-links.ts'
 import { clockJumpKind } from './clock/clock-jump.ts'
 import { clockOffsetKind } from './clock/clock-offset.ts'
@@ -18,13 +18,13 @@ import { impairLinksKind } from './network/impair-links.ts'
 import { isolateKind } from './network/isolate.ts'
 import { kernelCrashKind } from './node/kernel-crash.ts'
 import { killProcessKind } from './process/kill-process.ts'
-import { lessMemoryKind } from './node/limit-memory.ts'
-import { lessProcessorKind } from './node/throttle-cpu.ts'
+import { limitMemoryKind } from './node/limit-memory.ts'
+import { throttleCpuKind } from './node/throttle-cpu.ts'
 import { linkDownKind } from './network/link-down.ts'
-import { nameServerKind } from './network/break-dns.ts'
+import { breakDnsKind } from './network/break-dns.ts'
 import { pauseProcessKind } from './process/pause-process.ts'
 import { powerOffKind } from './node/power-off.ts'
-import { secondFamilyKind } from './network/add-ipv6-address.ts'
+import { addIpv6AddressKind } from './network/add-ipv6-address.ts'
 import { shutDownKind } from './node/shut-down.ts'
 import { stopServiceKind } from './process/stop-service.ts'
 import { upgradeKind } from './node/upgrade.ts'
@@ -64,12 +64,12 @@ const generalFaults: FaultKind[] = [
   powerOffKind,
   shutDownKind,
   isolateKind,
-  blipsKind,
+  flapLinksKind,
   closePortsKind,
   impairLinksKind,
-  nameServerKind,
-  lessProcessorKind,
-  lessMemoryKind,
+  breakDnsKind,
+  throttleCpuKind,
+  limitMemoryKind,
   diskTrafficKind,
   linkDownKind,
   engineDisconnectKind,
@@ -82,7 +82,7 @@ const generalFaults: FaultKind[] = [
   diskReadOnlyKind,
   diskStallKind,
   damageFileKind,
-  secondFamilyKind,
+  addIpv6AddressKind,
   clockOffsetKind,
   kernelCrashKind,
   bondLinkDownKind,

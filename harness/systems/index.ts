@@ -4,7 +4,7 @@ import { openAccess } from '../access/index.ts'
 import type { Access } from '../access.ts'
 import { KeptBrowser } from '../access/browser/browser.ts'
 import type { FaultContext, FaultKind } from '../fault.ts'
-import { formerVersionKind } from '../faults/node/restore-version.ts'
+import { restoreVersionKind } from '../faults/node/restore-version.ts'
 import generalFaults from '../faults/index.ts'
 import { defaultTimeoutMs } from '../scenario/scenario.ts'
 import { hasContainers, type Target } from '../target/target.ts'
@@ -54,7 +54,7 @@ export function accessTo(target: Target): Access {
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(
   [
     ...Object.values(systems).flatMap(({ faults }) => faults),
-    ...[...generalFaults, formerVersionKind(untilHealthy)].map(unlessFatal),
+    ...[...generalFaults, restoreVersionKind(untilHealthy)].map(unlessFatal),
   ].map(kind => [kind.name, kind]),
 )
 

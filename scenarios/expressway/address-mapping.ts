@@ -2,12 +2,12 @@
 // every peer must use the mapping instead of DNS, also with TLS verification enforced.
 import { message, scenario, type ClusterNode } from 'haywire'
 import {
-  clustered,
+  changeClustering,
   enforce,
   expectGreen,
   expectNotSaved,
   expectState,
-  mapped,
+  mapAddress,
   readdress,
   restart,
   restartByPage,
@@ -58,14 +58,15 @@ export default scenario(
 
     t.stage('fault')
     await using mappings = new AsyncDisposableStack()
-    for (const { fqdn, outer } of peers) mappings.use(await cluster.inject(mapped(primary, { fqdn, address: outer })))
-    await using enabled = await cluster.inject(clustered(primary, mappingOn))
+    for (const { fqdn, outer } of peers)
+      mappings.use(await cluster.inject(mapAddress(primary, { fqdn, address: outer })))
+    await using enabled = await cluster.inject(changeClustering(primary, mappingOn))
     t.stage('observe')
     await expectKnownBy('outer', ['EXP-43', 'EXP-44'])
     // DNS returns the internal addresses, so this shows that the mapping survives a reboot.
     await restartByPage(expressway, lastPeer, 'Reboot')
     await expectKnownBy('outer', ['EXP-43', 'EXP-44'])
-    await using enforced = await cluster.inject(clustered(primary, enforce))
+    await using enforced = await cluster.inject(changeClustering(primary, enforce))
     await restartInOrder(expressway, primary, { rows: ['EXP-45'] })
 
     t.stage('heal')
@@ -92,8 +93,8 @@ async function expectCertifiedNamesOnly(
   const fqdn = expressway.fullName({ name: `${peer.name}-mapped` })
 
   story.stage('fault')
-  await using mapping = await cluster.inject(mapped(primary, { fqdn, address: peer.address('public') }))
-  await using enabled = await cluster.inject(clustered(primary, mappingOn))
+  await using mapping = await cluster.inject(mapAddress(primary, { fqdn, address: peer.address('public') }))
+  await using enabled = await cluster.inject(changeClustering(primary, mappingOn))
   // A peer rejects an address that it cannot resolve, so wait for the mapping first.
   await expressway.bySurface(cluster.nodes, {
     title: node => message('step.has-mapping', '{node} has the address mapping for {name}', { node, name: fqdn }),

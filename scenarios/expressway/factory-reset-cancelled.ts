@@ -1,7 +1,14 @@
 // Clearing all addresses on a peer schedules a factory reset for its next restart. Restoring them in the same order
 // must cancel the reset, so that the peer is still in the cluster after a restart.
 import { scenario } from 'haywire'
-import { clearedAddresses, clustered, expectAnnounced, expectFollowing, expectGreen, restart } from 'haywire/expressway'
+import {
+  clearedAddresses,
+  changeClustering,
+  expectAnnounced,
+  expectFollowing,
+  expectGreen,
+  restart,
+} from 'haywire/expressway'
 
 export default scenario(
   {
@@ -20,7 +27,7 @@ export default scenario(
     const change = await expressway.change(primary, 'before-the-restart')
     await expressway.expectToHave(peer, change)
 
-    await using cleared = await cluster.inject(clustered(peer, await clearedAddresses(expressway, peer)))
+    await using cleared = await cluster.inject(changeClustering(peer, await clearedAddresses(expressway, peer)))
     await expectAnnounced(expressway, peer, { isThere: true, rows: ['EXP-48'] })
 
     await cleared.heal()

@@ -4,7 +4,7 @@ import { scenario } from 'haywire'
 import {
   beforeReset,
   clearedAddresses,
-  clustered,
+  changeClustering,
   expectReset,
   factoryResetLines,
   followingAlarms,
@@ -35,7 +35,7 @@ export default scenario(
     await expressway.expectToHave(peer, change)
 
     t.stage('fault')
-    await using cleared = await cluster.inject(clustered(peer, await clearedAddresses(expressway, peer)))
+    await using cleared = await cluster.inject(changeClustering(peer, await clearedAddresses(expressway, peer)))
     await restart(expressway, peer)
     t.stage('observe')
     await expressway.expectAlarms(peer, ['15013'], {

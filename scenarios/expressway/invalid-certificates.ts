@@ -2,8 +2,8 @@
 // cannot join.
 import { message, scenario } from 'haywire'
 import {
-  certified,
-  clustered,
+  replaceCertificate,
+  changeClustering,
   enforce,
   expectCertificate,
   expectGreen,
@@ -39,7 +39,7 @@ export default scenario(
 
     for (const [which, judgement] of Object.entries(judgements)) {
       t.stage('fault')
-      await using wrong = await cluster.inject(certified(peer, which as keyof typeof judgements))
+      await using wrong = await cluster.inject(replaceCertificate(peer, which as keyof typeof judgements))
       await restart(expressway, peer)
       t.stage('observe')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-34'] })
@@ -56,11 +56,11 @@ export default scenario(
 
     t.stage('fault')
     const staying = cluster.nodes.filter(node => node !== peer)
-    await using enforced = await cluster.inject(clustered(primary, enforce))
+    await using enforced = await cluster.inject(changeClustering(primary, enforce))
     await restartInOrder(expressway, primary)
     for (const which of ['unknownCa', 'otherName', 'expired'] as const) {
       t.stage('fault')
-      await using stranger = await cluster.inject(certified(peer, which))
+      await using stranger = await cluster.inject(replaceCertificate(peer, which))
       await restart(expressway, peer)
       t.stage('observe')
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })

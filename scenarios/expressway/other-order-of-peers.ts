@@ -1,7 +1,7 @@
 // One peer lists the same addresses in a different order. The primary is identified by its position in that list, so
 // the peers no longer agree.
 import { scenario } from 'haywire'
-import { clustered, expectFollowing, ownAlarms, restartAlarms, swappedAddresses } from 'haywire/expressway'
+import { changeClustering, expectFollowing, ownAlarms, restartAlarms, swappedAddresses } from 'haywire/expressway'
 
 export default scenario(
   {
@@ -19,7 +19,9 @@ export default scenario(
     const { timeouts } = expressway
     const { primary, peer } = await expressway.roles()
 
-    await using swapped = await cluster.inject(clustered(peer, await swappedAddresses(expressway, peer, primary)))
+    await using swapped = await cluster.inject(
+      changeClustering(peer, await swappedAddresses(expressway, peer, primary)),
+    )
     await expressway.expectAlarms(peer, ['20012'], {
       besides: restartAlarms,
       rows: ['EXP-31'],

@@ -2,7 +2,7 @@
 // restarts.
 import { message, scenario } from 'haywire'
 import {
-  clustered,
+  changeClustering,
   enforce,
   expectFollowing,
   expectGreen,
@@ -39,7 +39,7 @@ export default scenario(
     t.stage('steady')
     await expectGreen(expressway, cluster.nodes)
 
-    await using enforced = await cluster.inject(clustered(primary, enforce))
+    await using enforced = await cluster.inject(changeClustering(primary, enforce))
     await expectModeEverywhere(expressway, 'Enforce', { rows: ['EXP-35'] })
     await expressway.expectAlarms(cluster.nodes, [restartAlarm], {
       besides: restartAlarms,

@@ -1,7 +1,7 @@
 // An imported configuration reaches all nodes at once, and the management VM once it is halted from inside.
 import { message, scenario } from 'haywire'
 import {
-  configured,
+  importConfig,
   currentConfiguration,
   expectConfiguration,
   expectExported,
@@ -37,11 +37,11 @@ export default scenario(
     await expectNameServer(zstack, { asked: false, rows: ['ZST-41'] })
     t.stage('fault')
     // Change the memory size too, but restore it before the VM restarts: the host may have no memory to spare.
-    await using noted = await cluster.inject(configured(primary, {}))
+    await using noted = await cluster.inject(importConfig(primary, {}))
     for (const memory of [Number(present.MemorySizeInGB) + 1, present.MemorySizeInGB])
       await reimport(zstack, primary, { ...present, MemorySizeInGB: memory }, { rows: ['ZST-41'] })
     await noted.heal()
-    await using imported = await cluster.inject(configured(primary, changed))
+    await using imported = await cluster.inject(importConfig(primary, changed))
     t.stage('observe')
     await expectConfiguration(zstack, { ...present, ...changed }, { within: timeouts.shown, rows: ['ZST-41'] })
     await expectExported(zstack, primary, { ...present, ...changed }, { rows: ['ZST-41'] })

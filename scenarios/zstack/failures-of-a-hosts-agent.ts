@@ -1,7 +1,7 @@
 // The agent through which the platform manages a host is killed, then hangs. Business VMs must not depend on it.
 import { scenario } from 'haywire'
 import { killProcessWith, pauseProcessWith } from 'haywire/faults'
-import { agentRead, byHand, expectGoOn, expectProcess, hostsAgent, vmsOn } from 'haywire/zstack'
+import { agentRead, savePlatformState, expectGoOn, expectProcess, hostsAgent, vmsOn } from 'haywire/zstack'
 
 const { argument, names } = hostsAgent
 
@@ -25,7 +25,7 @@ export default scenario(
     const { neverStop, none } = await vmsOn(zstack, host)
 
     t.stage('fault')
-    await using hands = await cluster.inject(byHand(cluster))
+    await using hands = await cluster.inject(savePlatformState(cluster))
     await expectGoOn(zstack, host, [neverStop, none], async () => {
       await using killed = await cluster.inject(killProcessWith(host, argument, ...names))
       await killed.heal()

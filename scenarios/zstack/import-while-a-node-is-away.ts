@@ -3,7 +3,7 @@
 import { scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
-  configured,
+  importConfig,
   currentConfiguration,
   expectConfiguration,
   expectNameServer,
@@ -35,7 +35,7 @@ export default scenario(
     // Until the node is reported lost, consul may have no leader and reject writes.
     const alive = zstack.othersThan(away).map(({ name }) => name)
     await zstack.expectStatus(present, { alive }, { within: timeouts.ended })
-    await using imported = await cluster.inject(configured(present, changed))
+    await using imported = await cluster.inject(importConfig(present, changed))
     t.stage('heal')
     await absence.heal()
     t.stage('observe')

@@ -1,7 +1,15 @@
 // Business VMs die on a healthy host. The platform must notice, and handle each VM according to its HA level.
 import { scenario } from 'haywire'
 import { killProcessWith } from 'haywire/faults'
-import { byHand, expectLevelTaken, expectProcess, expectVm, startVmByHand, vmsOn, withDashes } from 'haywire/zstack'
+import {
+  savePlatformState,
+  expectLevelTaken,
+  expectProcess,
+  expectVm,
+  startVmByHand,
+  vmsOn,
+  withDashes,
+} from 'haywire/zstack'
 
 export default scenario(
   {
@@ -24,7 +32,7 @@ export default scenario(
     await expectLevelTaken(zstack, none)
 
     t.stage('fault')
-    await using hands = await cluster.inject(byHand(cluster))
+    await using hands = await cluster.inject(savePlatformState(cluster))
     for (const { uuid } of [neverStop, none]) {
       await using killed = await cluster.inject(killProcessWith(host, withDashes(uuid), 'qemu-system-x86_64|qemu-kvm'))
       await killed.heal()

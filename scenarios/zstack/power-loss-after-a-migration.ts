@@ -3,7 +3,7 @@
 import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
-  byHand,
+  savePlatformState,
   expectRunsWithout,
   expectStillDeleted,
   expectVm,
@@ -35,7 +35,7 @@ export default scenario(
     const { neverStop, none } = await vmsOn(zstack, lost)
 
     t.stage('fault')
-    await using hands = await cluster.inject(byHand(cluster))
+    await using hands = await cluster.inject(savePlatformState(cluster))
     await moveVm(zstack, first, { to: lost, by: 'address', rows: ['ZST-36'] })
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-vm-moved', 'the VM accepts new zones after its migration'),

@@ -3,7 +3,7 @@
 import { scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
-  byHand,
+  savePlatformState,
   currentConfiguration,
   expectImage,
   expectRunsWithout,
@@ -40,7 +40,7 @@ export default scenario(
     const { neverStop, none } = await vmsOn(zstack, lost)
 
     t.stage('fault')
-    await using hands = await cluster.inject(byHand(cluster))
+    await using hands = await cluster.inject(savePlatformState(cluster))
     await using loss = await cluster.inject(powerOff(lost))
     t.stage('observe')
     await zstack.expectHosts({ [lost.name]: { status: 'Disconnected' } }, { within: timeouts.hosts, rows: ['ZST-64'] })

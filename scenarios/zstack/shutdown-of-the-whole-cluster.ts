@@ -3,7 +3,7 @@
 import { message, scenario } from 'haywire'
 import { shutDown, stopService } from 'haywire/faults'
 import {
-  byHand,
+  savePlatformState,
   expectPlatform,
   expectRefused,
   expectStartRefused,
@@ -41,7 +41,7 @@ export default scenario(
     const both = (state: string) => ({ vms: { [neverStop.name]: { state }, [none.name]: { state } } })
 
     t.stage('fault')
-    await using hands = await cluster.inject(byHand(cluster))
+    await using hands = await cluster.inject(savePlatformState(cluster))
     await setHaSwitchByHand(zstack, false, { rows: ['ZST-54'] })
     await setHostsByHand(zstack, nodes, 'Maintenance', { rows: ['ZST-55'] })
     await expectPlatform(

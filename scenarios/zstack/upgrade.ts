@@ -2,7 +2,7 @@
 // the manual describes. If any node fails the installer's checks, nothing may change.
 import { message, scenario } from 'haywire'
 import {
-  configured,
+  importConfig,
   convergence,
   currentConfiguration,
   diskGrowth,
@@ -90,7 +90,7 @@ export default scenario(
     await zstack.expectHealthy(primary, { by: node, rows: ['ZST-27'] })
 
     t.stage('observe')
-    await using noted = await cluster.inject(configured(node, {}))
+    await using noted = await cluster.inject(importConfig(node, {}))
     const edited = { ...configuration, ...withNameServer(configuration) }
     await install(zstack, node, { configuration: edited, by: 'zsha', rows: ['ZST-25'] })
     await expectRunsAgain(zstack, 'ZST-25')

@@ -1,7 +1,7 @@
 // The management VM's root password is changed inside the VM. A node can reset it only if the configuration allows it.
 import { scenario } from 'haywire'
 import {
-  configured,
+  importConfig,
   currentConfiguration,
   diskGrowth,
   expectFirstPassword,
@@ -49,7 +49,7 @@ export default scenario(
       await expectFirstPassword(zstack, node, { accepted: false, rows: ['ZST-47'] })
     }
 
-    await using allowed = await cluster.inject(configured(node, { AllowResetRootPassword: true }))
+    await using allowed = await cluster.inject(importConfig(node, { AllowResetRootPassword: true }))
     await expectSaid(zstack, node, 'zsha reset-MNVM-password', {
       parse: parseReset,
       promised: { domain: /^[0-9a-f-]{36}$/ },

@@ -1,16 +1,16 @@
 // The contracts that are the same for a container and for a virtual machine: systemd, sshd and two networks.
-import { flapLinks, blipsKind } from '../../harness/faults/network/flap-links.ts'
+import { flapLinks, flapLinksKind } from '../../harness/faults/network/flap-links.ts'
 import { freezeNode, freezeNodeKind } from '../../harness/faults/node/freeze-node.ts'
 import { isolate, isolateKind } from '../../harness/faults/network/isolate.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
-import { throttleCpu, lessProcessorKind } from '../../harness/faults/node/throttle-cpu.ts'
+import { throttleCpu, throttleCpuKind } from '../../harness/faults/node/throttle-cpu.ts'
 import { linkDown, linkDownKind } from '../../harness/faults/network/link-down.ts'
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/process/pause-process.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/node/power-off.ts'
-import { addIpv6Address, secondFamilyKind } from '../../harness/faults/network/add-ipv6-address.ts'
+import { addIpv6Address, addIpv6AddressKind } from '../../harness/faults/network/add-ipv6-address.ts'
 import { shutDown, shutDownKind } from '../../harness/faults/node/shut-down.ts'
 import { stopService, stopServiceKind } from '../../harness/faults/process/stop-service.ts'
-import { unheardNode, unheardNodeKind } from '../../harness/systems/generic/faults/drop-from-peer.ts'
+import { dropFromPeer, dropFromPeerKind } from '../../harness/systems/generic/faults/drop-from-peer.ts'
 import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/generic/quorum/partition-at-peers.ts'
 import { nodes, onNode, unreachable, type OnCluster } from './cluster.ts'
 import { lacksController } from './controllers.ts'
@@ -33,7 +33,7 @@ export function partitionContracts(network: string): OnCluster[] {
       fault: isolate(node, { from: [network], direction: 'out' }),
       seen: unreachable(network),
     },
-    { title: 'its peer', kind: unheardNodeKind, fault: unheardNode(peer, node), seen: unreachable('public') },
+    { title: 'its peer', kind: dropFromPeerKind, fault: dropFromPeer(peer, node), seen: unreachable('public') },
     {
       title: 'on its peer',
       kind: partitionAtPeersKind,
@@ -46,17 +46,17 @@ export function partitionContracts(network: string): OnCluster[] {
 /** The first node must run an enabled unit called `web`. */
 export function nodeContracts(network: string): OnCluster[] {
   return [
-    { title: 'all links', kind: blipsKind, fault: flapLinks(node, [5, 50, 200], { pauseMs: 200 }) },
+    { title: 'all links', kind: flapLinksKind, fault: flapLinks(node, [5, 50, 200], { pauseMs: 200 }) },
     { title: 'one network', kind: linkDownKind, fault: linkDown(node, network), seen: unreachable(network) },
     {
       title: 'beside its IPv4 address',
-      kind: secondFamilyKind,
+      kind: addIpv6AddressKind,
       fault: addIpv6Address(node),
       seen: onNode('ip -6 address show scope global | grep -q inet6'),
     },
     {
       title: 'a fifth of a CPU',
-      kind: lessProcessorKind,
+      kind: throttleCpuKind,
       skip: lacksController('cpu'),
       fault: throttleCpu(node, 20),
       seen: onNode('systemctl show system.slice -p CPUQuotaPerSecUSec | grep -q =200ms'),

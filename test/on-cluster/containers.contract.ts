@@ -9,13 +9,13 @@ import { sidecarName, sidecarOf } from '../../harness/engine/attached/sidecar.ts
 import { ContainerTransport } from '../../harness/access/container/transport.ts'
 import { dockerContainers } from '../../harness/engine/power.ts'
 import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk/disk-traffic.ts'
-import { limitMemory, lessMemoryKind } from '../../harness/faults/node/limit-memory.ts'
-import { throttleCpu, lessProcessorKind } from '../../harness/faults/node/throttle-cpu.ts'
+import { limitMemory, limitMemoryKind } from '../../harness/faults/node/limit-memory.ts'
+import { throttleCpu, throttleCpuKind } from '../../harness/faults/node/throttle-cpu.ts'
 import { freezeNode, freezeNodeKind } from '../../harness/faults/node/freeze-node.ts'
 import { impairLinks, impairLinksKind } from '../../harness/faults/network/impair-links.ts'
 import { isolate, isolateKind } from '../../harness/faults/network/isolate.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
-import { breakDns, nameServerKind } from '../../harness/faults/network/break-dns.ts'
+import { breakDns, breakDnsKind } from '../../harness/faults/network/break-dns.ts'
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/process/pause-process.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/node/power-off.ts'
 import { shutDown, shutDownKind } from '../../harness/faults/node/shut-down.ts'
@@ -108,7 +108,7 @@ for (const { title, kind, fault, seen, skip } of [
   { title: 'latency', kind: impairLinksKind, fault: impairLinks('node', { delayMs: 500 }), seen: unreachable },
   {
     title: "the engine's DNS",
-    kind: nameServerKind,
+    kind: breakDnsKind,
     fault: breakDns('node', 'no such name'),
     seen: { on: 'node', by: '! getent hosts peer' },
   },
@@ -122,20 +122,20 @@ for (const { title, kind, fault, seen, skip } of [
   { title: 'a child that takes PID 1 with it', kind: killProcessKind, fault: killProcess('peer', 'tail') },
   {
     title: 'a fifth of a CPU',
-    kind: lessProcessorKind,
+    kind: throttleCpuKind,
     skip: lacksController('cpu'),
     fault: throttleCpu('node', 20),
     seen: { on: 'node', by: "cd /proc/1/root/sys/fs/cgroup && grep -qs '^20000' cpu.max cpu/cpu.cfs_quota_us" },
   },
   {
     title: 'less than its own `cpus`',
-    kind: lessProcessorKind,
+    kind: throttleCpuKind,
     skip: lacksController('cpu'),
     fault: throttleCpu('peer', 20),
   },
   {
     title: 'within its own limit',
-    kind: lessMemoryKind,
+    kind: limitMemoryKind,
     skip: lacksController('memory'),
     fault: limitMemory('node', 50),
   },

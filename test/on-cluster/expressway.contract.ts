@@ -4,11 +4,11 @@ import { healRun } from '../../harness/leases/heal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { enforce } from '../../harness/systems/expressway/expectations/clustering.ts'
 import {
-  certified,
-  certifiedKind,
+  replaceCertificate,
+  replaceCertificateKind,
   expectOwnCertificate,
 } from '../../harness/systems/expressway/faults/replace-certificate.ts'
-import { clustered, clusteredKind } from '../../harness/systems/expressway/faults/change-clustering.ts'
+import { changeClustering, changeClusteringKind } from '../../harness/systems/expressway/faults/change-clustering.ts'
 import { databaseDamaged, databaseDamagedKind } from '../../harness/systems/expressway/faults/database-damaged.ts'
 import { databaseDestroyed, databaseDestroyedKind } from '../../harness/systems/expressway/faults/database-destroyed.ts'
 import { newSoftware, newSoftwareKind } from '../../harness/systems/expressway/faults/new-software.ts'
@@ -23,14 +23,18 @@ const [primary = '', peer = ''] = nodes
 const { upgrade } = target as ExpresswayTarget
 if (!upgrade) throw new Error(`the target ${target.name} has no software package to upgrade with`)
 
-contractOnCluster({ title: 'TLS verification', kind: clusteredKind, fault: clustered(primary, enforce) })
-contractOnCluster({ title: 'an expired certificate', kind: certifiedKind, fault: certified(peer, 'expired') })
+contractOnCluster({ title: 'TLS verification', kind: changeClusteringKind, fault: changeClustering(primary, enforce) })
+contractOnCluster({
+  title: 'an expired certificate',
+  kind: replaceCertificateKind,
+  fault: replaceCertificate(peer, 'expired'),
+})
 test('a peer that was restarted with an expired certificate gets its valid one back in use from the journal', async () => {
   const access = accessTo(target)
   onTestFinished(() => access.close())
   const healing = { access, ...runFiles(), kinds: faultKinds }
   const leases = new Leases(healing)
-  await leases.inject(certified(peer, 'expired'))
+  await leases.inject(replaceCertificate(peer, 'expired'))
   await (await leases.inject(restarted(peer))).heal()
   const ownCertificate = (): Promise<void> => expectOwnCertificate(target as ExpresswayTarget, peer, untilEnd())
   await expect(ownCertificate()).rejects.toThrow('does not use the certificate')

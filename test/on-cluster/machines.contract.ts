@@ -14,8 +14,8 @@ import { diskReadOnly, diskReadOnlyKind } from '../../harness/faults/disk/disk-r
 import { diskTraffic, diskTrafficKind } from '../../harness/faults/disk/disk-traffic.ts'
 import { impairLinks, impairLinksKind } from '../../harness/faults/network/impair-links.ts'
 import { crashKernel, kernelCrashKind } from '../../harness/faults/node/kernel-crash.ts'
-import { lessMemoryKind, limitMemory } from '../../harness/faults/node/limit-memory.ts'
-import { breakDns, nameServerKind } from '../../harness/faults/network/break-dns.ts'
+import { limitMemoryKind, limitMemory } from '../../harness/faults/node/limit-memory.ts'
+import { breakDns, breakDnsKind } from '../../harness/faults/network/break-dns.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { inject, output } from '../harness/faults/sandbox.ts'
 import { untilEnd } from '../until-end.ts'
@@ -221,8 +221,8 @@ mount ${disk.path}; sync`)
 describe('with a kernel', () => {
   contracts([
     { title: 'two ports', kind: closePortsKind, fault: closePorts(node, ['tcp 7788', 'udp 5405']) },
-    { title: 'no answer', kind: nameServerKind, fault: breakDns(node) },
-    { title: 'a fifth left', kind: lessMemoryKind, fault: limitMemory(node, 20) },
+    { title: 'no answer', kind: breakDnsKind, fault: breakDns(node) },
+    { title: 'a fifth left', kind: limitMemoryKind, fault: limitMemory(node, 20) },
     ...nodeContracts(bonded),
     { title: 'by sysrq', kind: kernelCrashKind, fault: crashKernel(node), seen: unreachable('public') },
   ])

@@ -2,7 +2,7 @@
 import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { arm, disarm, undoFile, whetherArmed } from '../../harness/faults/armed-undo.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
-import { throttleCpu, lessProcessorKind } from '../../harness/faults/node/throttle-cpu.ts'
+import { throttleCpu, throttleCpuKind } from '../../harness/faults/node/throttle-cpu.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { inject, output } from '../harness/faults/sandbox.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
@@ -66,19 +66,19 @@ test('a real-time unit that a failover may start prevents a CPU quota', async ()
   const root = access.root(node)
   const kernel = 'cat() { echo CONFIG_RT_GROUP_SCHED=y; }'
   const withRtGroups = new MemoryCluster({ root: { ...root, run: command => root.run(`${kernel}\n${command}`) } })
-  await expect(inject(withRtGroups, lessProcessorKind, throttleCpu(node, 20))).rejects.toThrow(
+  await expect(inject(withRtGroups, throttleCpuKind, throttleCpu(node, 20))).rejects.toThrow(
     `${node} has real-time services (watchdog.service)`,
   )
 })
 
 test('a CPU quota is proven by the kernel, not by the exit code of systemctl', async () => {
-  await (await inject(access, lessProcessorKind, throttleCpu(node, 20))).heal()
+  await (await inject(access, throttleCpuKind, throttleCpu(node, 20))).heal()
   const root = access.root(node)
   // As if the kernel had refused the quota, on a node so busy that a loop gets little of a processor.
   const refused = `systemctl() { [ "$1" = set-property ] || command systemctl "$@"; }
 alias systemd-run='echo 0.1 0.0 1.0; :'`
   const busy = new MemoryCluster({ root: { ...root, run: command => root.run(`${refused}\n${command}`) } })
-  await expect(inject(busy, lessProcessorKind, throttleCpu(node, 20))).rejects.toThrow(
+  await expect(inject(busy, throttleCpuKind, throttleCpu(node, 20))).rejects.toThrow(
     `the kernel of ${node} has no quota for system.slice`,
   )
 })

@@ -4,7 +4,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { message } from '../../message.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
 
-interface SecondFamily {
+interface AddIpv6Address {
   /** with its prefix length */
   address: string
   /** found by `prepare`: the network card of the public address, and whether IPv6 was disabled on it */
@@ -15,7 +15,7 @@ interface SecondFamily {
 const ownAddress = '3fff::5/64'
 
 /** Makes the node reachable over IPv6 as well as IPv4. */
-export function addIpv6Address(node: NodeLike): Fault<SecondFamily> {
+export function addIpv6Address(node: NodeLike): Fault<AddIpv6Address> {
   return {
     kind: 'second-family',
     node: nameOf(node),
@@ -26,7 +26,7 @@ export function addIpv6Address(node: NodeLike): Fault<SecondFamily> {
   }
 }
 
-export const secondFamilyKind: FaultKind<SecondFamily> = {
+export const addIpv6AddressKind: FaultKind<AddIpv6Address> = {
   name: 'second-family',
   what: "Adds an IPv6 address to a node's interface on the public network.",
   details: 'Nothing is routed to it: the product only has to cope with two addresses.',
@@ -90,7 +90,12 @@ function allow(device: string, disabled: string): string {
   return `[ "$(cat ${file})" = ${disabled} ] || echo ${disabled} 2>/dev/null > ${file} || { mount -o remount,rw /proc/sys && echo ${disabled} > ${file}; }`
 }
 
-async function has(address: string, found: SecondFamily['found'], node: string, context: FaultContext): Promise<Proof> {
+async function has(
+  address: string,
+  found: AddIpv6Address['found'],
+  node: string,
+  context: FaultContext,
+): Promise<Proof> {
   if (!found) return { proven: false, why: 'the network card of the node is not known' }
   const seen = await asRoot(node, `ip -6 -o address show dev ${found.device} to ${address}`, context)
   return seen.includes(address)

@@ -49,7 +49,7 @@ export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<Br
   }
 }
 
-export const nameServerKind: FaultKind<BrokenDns> = {
+export const breakDnsKind: FaultKind<BrokenDns> = {
   name: 'name-server',
   what: "DNS failure: a node's queries time out or get wrong answers.",
   details:

@@ -45,7 +45,7 @@ export function flapLinks(
   }
 }
 
-export const blipsKind: FaultKind<LinkFlaps> = {
+export const flapLinksKind: FaultKind<LinkFlaps> = {
   name: 'blips',
   what: 'Link flaps: cuts all network links of a node several times, for some milliseconds each.',
   details: 'Each flap is timed on the node. The minimum is about 5 ms, which nft needs to load and remove a table.',

@@ -49,7 +49,7 @@ export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit>
   }
 }
 
-export const lessMemoryKind: FaultKind<MemoryLimit> = {
+export const limitMemoryKind: FaultKind<MemoryLimit> = {
   ...neighbour,
   name: 'less-memory',
   what: "Memory pressure: a process takes most of the node's memory.",

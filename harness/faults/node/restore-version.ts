@@ -5,12 +5,12 @@ import { message } from '../../message.ts'
 import type { OwnUpgrade } from '../../target/target.ts'
 import { install, sayCommand, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
 
-interface FormerVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> {
+interface RestoreVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> {
   /** the node's version, set by `prepare` */
   former?: string
 }
 
-export function formerVersion(node: NodeLike, { version, back }: FormerVersion): Fault<FormerVersion> {
+export function restoreVersion(node: NodeLike, { version, back }: RestoreVersion): Fault<RestoreVersion> {
   return {
     kind: 'former-version',
     node: nameOf(node),
@@ -22,9 +22,9 @@ export function formerVersion(node: NodeLike, { version, back }: FormerVersion):
 }
 
 /** `untilHealthy` runs before each node's turn, because the previous node may still be rejoining the cluster. */
-export const formerVersionKind = (
+export const restoreVersionKind = (
   untilHealthy: (context: FaultContext) => Promise<void>,
-): FaultKind<FormerVersion> => ({
+): FaultKind<RestoreVersion> => ({
   name: 'former-version',
   what: "Records a node's version before an upgrade, and restores it at the end.",
   details: 'If the version has changed, healing runs `upgrade.rollback` from the target file.',

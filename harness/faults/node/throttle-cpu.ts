@@ -39,7 +39,7 @@ export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle>
   }
 }
 
-export const lessProcessorKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
+export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
   name: 'less-processor',
   what: 'CPU throttling: limits all services of a node to a share of one CPU.',
   details:

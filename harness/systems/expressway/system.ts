@@ -10,12 +10,12 @@ import { capabilities } from './capabilities.ts'
 import { answersEnd, ExpresswayConsole } from './access/console.ts'
 import { peerEndpointsOf } from './peer-endpoints.ts'
 import { Expressway } from './expectations/expectations.ts'
-import { certifiedKind } from './faults/replace-certificate.ts'
-import { clusteredKind } from './faults/change-clustering.ts'
+import { replaceCertificateKind } from './faults/replace-certificate.ts'
+import { changeClusteringKind } from './faults/change-clustering.ts'
 import { databaseDamagedKind } from './faults/database-damaged.ts'
 import { databaseDestroyedKind } from './faults/database-destroyed.ts'
 import { diagnosticLoggingKind } from './faults/diagnostic-logging.ts'
-import { mappedKind } from './faults/map-address.ts'
+import { mapAddressKind } from './faults/map-address.ts'
 import { newSoftwareKind } from './faults/new-software.ts'
 import { restartedKind } from './faults/restarted.ts'
 import { settingKind } from './faults/setting.ts'
@@ -62,12 +62,12 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   configuration,
   capabilities,
   faults: [
-    clusteredKind,
+    changeClusteringKind,
     restartedKind,
     newSoftwareKind,
     settingKind,
-    certifiedKind,
-    mappedKind,
+    replaceCertificateKind,
+    mapAddressKind,
     databaseDamagedKind,
     databaseDestroyedKind,
     diagnosticLoggingKind,

@@ -17,7 +17,7 @@ import { timeoutsFor } from './limits.ts'
 import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
 import { stopNode, thoseThatRun } from './faults/stop-node.ts'
-import { unheardNode } from './faults/drop-from-peer.ts'
+import { dropFromPeer } from './faults/drop-from-peer.ts'
 import { withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
@@ -136,7 +136,7 @@ export class Described implements ClusterDriver, ServiceFaults {
       })
       return [
         { ...isolate(node, { peers: others, direction: 'in' }), title },
-        ...others.map(other => unheardNode(node, other)),
+        ...others.map(other => dropFromPeer(node, other)),
       ]
     })
   }

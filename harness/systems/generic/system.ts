@@ -9,7 +9,7 @@ import { probedEndpointsOf } from './probed-endpoints.ts'
 import { Described, RehearsedDescribed } from './expectations.ts'
 import { killServiceKind } from './faults/kill-service.ts'
 import { stopNodeKind } from './faults/stop-node.ts'
-import { unheardNodeKind } from './faults/drop-from-peer.ts'
+import { dropFromPeerKind } from './faults/drop-from-peer.ts'
 import { features, merged } from './features.ts'
 import { forAny } from './for-any.ts'
 import { heldLogins } from './login.ts'
@@ -57,7 +57,7 @@ export const described = systemWith<Described, DescribedTarget>({
   readings,
   capabilities: { ...capabilities, ...merged(feature => feature.capabilities) },
   services: ({ onNodes }) => onNodes.services ?? [],
-  faults: [stopNodeKind, killServiceKind, unheardNodeKind, ...features.flatMap(feature => feature.faults ?? [])],
+  faults: [stopNodeKind, killServiceKind, dropFromPeerKind, ...features.flatMap(feature => feature.faults ?? [])],
   writer: writerOf,
   held: heldLogins,
   async open({ cluster, story, workload, returnedEarly, sampled }) {

@@ -2,7 +2,7 @@
 // next node's turn.
 import type { ClusterNode } from '../../cluster.ts'
 import type { Duration } from '../../time/duration.ts'
-import { formerVersion } from '../../faults/node/restore-version.ts'
+import { restoreVersion } from '../../faults/node/restore-version.ts'
 import { downgrade, upgrade, versionOf } from '../../faults/node/upgrade.ts'
 import type { Lease } from '../../leases/lease.ts'
 import { message } from '../../message.ts'
@@ -41,7 +41,7 @@ export class OwnUpgrades implements Upgrades {
     if (how.back !== undefined)
       this.#noted.set(
         node,
-        await cluster.inject(formerVersion(node, { ...how, back: how.back }), { for: allNodes, atOnce: true }),
+        await cluster.inject(restoreVersion(node, { ...how, back: how.back }), { for: allNodes, atOnce: true }),
       )
     await this.#give(node, upgrade(node, how))
   }

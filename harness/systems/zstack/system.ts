@@ -11,14 +11,14 @@ import { zstackChecks } from './checks/index.ts'
 import { configuration } from './configuration.ts'
 import { endpointsOf } from './endpoints.ts'
 import { Zstack } from './expectations/expectations.ts'
-import { byHandKind } from './faults/save-platform-state.ts'
+import { savePlatformStateKind } from './faults/save-platform-state.ts'
 import { maintenanceKind } from './faults/maintenance.ts'
 import { migrateKind } from './faults/migrate.ts'
 import { nodePasswordKind } from './faults/node-password.ts'
 import { sharedVolumeKind } from './faults/shared-volume.ts'
 import { spareBridgeKind } from './faults/spare-bridge.ts'
 import { zshaStopKind } from './faults/zsha-stop.ts'
-import { configuredKind } from './faults/import-config.ts'
+import { importConfigKind } from './faults/import-config.ts'
 import { haltVmKind } from './faults/halt-vm.ts'
 import { virshDestroyKind } from './faults/virsh-destroy.ts'
 import { vmPasswordKind } from './faults/vm-password.ts'
@@ -115,8 +115,8 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     migrateKind,
     sharedVolumeKind,
     zshaStopKind,
-    byHandKind,
-    configuredKind,
+    savePlatformStateKind,
+    importConfigKind,
     haltVmKind,
     virshDestroyKind,
     vmPasswordKind,

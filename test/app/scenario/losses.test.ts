@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Losses } from '../../../app/scenario/losses.ts'
 import type { Fault } from '../../../harness/fault.ts'
 import { powerOff } from '../../../harness/faults/node/power-off.ts'
-import { unheardNode } from '../../../harness/systems/generic/faults/drop-from-peer.ts'
+import { dropFromPeer } from '../../../harness/systems/generic/faults/drop-from-peer.ts'
 
 function watched(): { losses: Losses; done: string[] } {
   const done: string[] = []
@@ -22,7 +22,7 @@ function watched(): { losses: Losses; done: string[] } {
 
 test('every part of a loss waits for one reading, and the next loss is read again', async () => {
   const { losses, done } = watched()
-  const parts = [await losses.inject(unheardNode('a', 'b')), await losses.inject(powerOff('a'))]
+  const parts = [await losses.inject(dropFromPeer('a', 'b')), await losses.inject(powerOff('a'))]
   await Promise.all(parts.map(part => part.heal()))
   await (await losses.inject(powerOff('c'))).heal()
   expect(done).toEqual(['read without a', 'heal b', 'heal a', 'read without c', 'heal c'])
@@ -33,14 +33,14 @@ test('a lease that ends with its scope is healed at once', async () => {
   {
     await using _ = await losses.inject(powerOff('a'))
   }
-  await (await losses.inject(unheardNode('a', 'b'))).heal()
+  await (await losses.inject(dropFromPeer('a', 'b'))).heal()
   expect(done).toEqual(['heal a', 'heal b'])
 })
 
 test('faults of any kind are observed once for each set that is active, and not after their heal', async () => {
   const { losses, done } = watched()
   losses.beforeAnyHeal.push(async () => void done.push('observe'))
-  const [a, b, c] = await Promise.all(['a', 'b', 'c'].map(node => losses.inject(unheardNode('x', node))))
+  const [a, b, c] = await Promise.all(['a', 'b', 'c'].map(node => losses.inject(dropFromPeer('x', node))))
   await Promise.all([a?.heal(), b?.heal()])
   await c?.heal()
   await c?.heal()

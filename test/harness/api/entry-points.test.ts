@@ -8,23 +8,25 @@ import { releasedExports } from '../../released/exports.ts'
 const root = resolve(import.meta.dirname, '../../..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
-/** An entry point consists of `export { … } from` statements. Types are listed as `type Name`. */
+/** The names in a module's `export { … } from` statements. Types are listed as `type Name`. */
 function exportsOf(module: string): { name: string; file: string }[] {
   return [...read(`harness/${module}.ts`).matchAll(/^export (type )?\{([^}]*)\} from '(.*)'/gm)].flatMap(
     ([, type = '', names, path]) =>
       names
         .split(',')
         .filter(name => name.trim() !== '')
-        .map(name => ({ name: type + name.trim(), file: join('harness/api', path) })),
+        .map(name => ({ name: type + name.trim(), file: join('harness', module, '..', path) })),
   )
 }
 
 describe.each(Object.entries(entryPoints))('%s', (specifier, module) => {
-  const exported = exportsOf(module)
+  const own = exportsOf(module)
+  // The list of faults grows without a new snapshot. test/released/exports.test.ts notices if it loses a name.
+  const exported = specifier === 'haywire/faults' ? [...own, ...exportsOf('faults/index')] : own
   const names = exported.map(({ name }) => name).toSorted()
 
   test('exports these names', async () => {
-    expect(names).toMatchSnapshot()
+    expect(own.map(({ name }) => name).toSorted()).toMatchSnapshot()
     expect(Object.keys(await import(specifier)).toSorted()).toEqual(names.filter(name => !name.startsWith('type ')))
   })
 

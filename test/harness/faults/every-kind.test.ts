@@ -4,6 +4,7 @@ import { basename } from 'node:path'
 import { expect, test } from 'vitest'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import { contractLabs, machineLabs } from '../../../scripts/contract-labs.ts'
+import { displayId } from '../../../harness/history/stored-ids.ts'
 
 const onCluster = globSync('test/on-cluster/*.contract.ts')
 
@@ -12,7 +13,9 @@ test('every kind of fault is given to the contract', () => {
     .map(file => readFileSync(file, 'utf8'))
     .filter(text => /\b(?:faultContract|contractOnCluster)\(|\bOnCluster\[\]/.test(text))
     .flatMap(text => Array.from(text.matchAll(/\bkind: (\w+)Kind\b/g), ([, name = '']) => name.toLowerCase()))
-  expect(Object.keys(faultKinds).filter(name => !given.includes(name.replaceAll('-', '')))).toEqual([])
+  expect(Object.keys(faultKinds).filter(name => !given.includes(displayId('fault', name).replaceAll('-', '')))).toEqual(
+    [],
+  )
 })
 
 test('every file of contract tests has a lab', () => {

@@ -6,7 +6,7 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import type { Shell } from '../../../harness/access.ts'
 import type { FaultContext } from '../../../harness/fault.ts'
 import { diskTraffic, diskTrafficKind } from '../../../harness/faults/disk/disk-traffic.ts'
-import { limitMemory, lessMemoryKind } from '../../../harness/faults/node/limit-memory.ts'
+import { limitMemory, limitMemoryKind } from '../../../harness/faults/node/limit-memory.ts'
 import { findProcessScript } from '../../../harness/faults/own-program.ts'
 import { Leases } from '../../../harness/leases/lease.ts'
 import { localShell } from '../../local-shell.ts'
@@ -36,7 +36,7 @@ const context = (access: MemoryCluster): FaultContext => ({
 faultContract({
   ...(noMemory === undefined ? {} : { skip: noMemory }),
   title: 'in a control group of this host',
-  kind: lessMemoryKind,
+  kind: limitMemoryKind,
   open: async () => ({ access: inMemory(), fault: limitMemory('primary-node', 20) }),
 })
 faultContract({
@@ -53,7 +53,7 @@ test.skipIf(noMemory !== undefined)(
   `what others need of the memory they get, and nobody is ended for it${noMemory === undefined ? '' : ` (skipped: ${noMemory})`}`,
   async () => {
     const access = inMemory()
-    const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': lessMemoryKind } })
+    const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': limitMemoryKind } })
     await using taking = await leases.inject(limitMemory('primary-node', 20))
     // More than was left: 77 MiB.
     const another = `python3 -c "
@@ -62,7 +62,7 @@ for _ in range(50): held.append(bytearray(b'1' * (4 * 2 ** 20)))
 print(len(held))"`
     expect((await access.root('primary-node').run(another)).stdout).toBe('50\n')
     expect(
-      await lessMemoryKind.inForce?.({ percent: 20 }, 'primary-node', { ...context(access), lease: taking.id }),
+      await limitMemoryKind.inForce?.({ percent: 20 }, 'primary-node', { ...context(access), lease: taking.id }),
     ).toEqual({
       proven: true,
       evidence: 'the load process on primary-node is running',
@@ -72,7 +72,7 @@ print(len(held))"`
 
 test.skipIf(noMemory !== undefined)('a neighbour that the kernel has ended is followed by another one', async () => {
   const access = inMemory()
-  const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': lessMemoryKind } })
+  const leases = new Leases({ access, ...runFiles(), kinds: { 'less-memory': limitMemoryKind } })
   await using taking = await leases.inject(limitMemory('primary-node', 20))
   const holder = async () => Number((await access.root('primary-node').run(findProcessScript(taking.id))).stdout)
   const first = await holder()
@@ -80,7 +80,7 @@ test.skipIf(noMemory !== undefined)('a neighbour that the kernel has ended is fo
   process.kill(first, 'SIGKILL')
   await expect.poll(() => existsSync(`/proc/${first}`), { timeout: 10_000 }).toBe(false)
   expect(
-    await lessMemoryKind.prove({ percent: 20, totalMiB: 384 }, 'primary-node', {
+    await limitMemoryKind.prove({ percent: 20, totalMiB: 384 }, 'primary-node', {
       ...context(access),
       lease: taking.id,
     }),
@@ -100,7 +100,7 @@ test.skipIf(noMemory !== undefined || old?.program === undefined)(
     const leases = new Leases({
       access: new MemoryCluster({ root, target }),
       ...runFiles(),
-      kinds: { 'less-memory': lessMemoryKind, 'disk-traffic': diskTrafficKind },
+      kinds: { 'less-memory': limitMemoryKind, 'disk-traffic': diskTrafficKind },
     })
     await using _memory = await leases.inject(limitMemory('primary-node', 20))
     await using _disk = await leases.inject(diskTraffic('primary-node'))
@@ -123,7 +123,7 @@ test.each([
   ['40 256 own', 10, 'a has only 40 of 256 MiB free before the fault'],
   ['90 1000 own', 10, 'a has only 90 of 1000 MiB free before the fault'],
 ])('with %s the memory is not taken', async (answer, percent, why) => {
-  await expect(lessMemoryKind.prepare?.({ percent }, 'a', context(said(answer)))).rejects.toThrow(why)
+  await expect(limitMemoryKind.prepare?.({ percent }, 'a', context(said(answer)))).rejects.toThrow(why)
 })
 
 test.each([
@@ -131,7 +131,7 @@ test.each([
   [256, 19],
 ])('of %d MiB, %d percent stay free', async (totalMiB, percent) => {
   const node = context(said(`200 ${totalMiB} own`))
-  expect(await lessMemoryKind.prepare?.({ percent: 10 }, 'a', node)).toEqual({ percent, totalMiB })
+  expect(await limitMemoryKind.prepare?.({ percent: 10 }, 'a', node)).toEqual({ percent, totalMiB })
 })
 
 test.each([

@@ -7,8 +7,8 @@ import { describeFinding } from '../../../app/cli/target/check.ts'
 import { readDisk } from '../../../harness/faults/disk/database-disk.ts'
 import { hazardOf, hazardsOn } from '../../../harness/systems/hazards.ts'
 import { isolate } from '../../../harness/faults/network/isolate.ts'
-import { limitMemory, lessMemoryKind } from '../../../harness/faults/node/limit-memory.ts'
-import { throttleCpu, lessProcessorKind } from '../../../harness/faults/node/throttle-cpu.ts'
+import { limitMemory, limitMemoryKind } from '../../../harness/faults/node/limit-memory.ts'
+import { throttleCpu, throttleCpuKind } from '../../../harness/faults/node/throttle-cpu.ts'
 import { whyNotThrottle } from '../../../harness/faults/node/real-time.ts'
 import { shutDown, shutDownKind } from '../../../harness/faults/node/shut-down.ts'
 import { databaseDamaged, databaseDamagedKind } from '../../../harness/systems/expressway/faults/database-damaged.ts'
@@ -27,7 +27,7 @@ describe.skipIf(noSandbox)(`a node${noSandbox}`, () => {
     await sh('echo 2 > /run/mode; mount --bind /run/mode /proc/sys/vm/overcommit_memory')
     const why = `${node} has vm.overcommit_memory=2, so memory pressure would make the allocations of its services fail`
     const context = { access, lease: 'never', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
-    await expect(lessMemoryKind.prepare?.(limitMemory(node, 10).parameters, node, context)).rejects.toThrow(why)
+    await expect(limitMemoryKind.prepare?.(limitMemory(node, 10).parameters, node, context)).rejects.toThrow(why)
     expect(await hazardsOn(node, access, untilEnd())).toContainEqual({ faults: ['less-memory'], why })
   })
 
@@ -69,7 +69,7 @@ printf '#!/bin/sh\\necho CPUQuotaPerSecUSec=infinity' > /run/bin/systemctl; chmo
     'gets no CPU quota if its kernel says %s',
     async option => {
       const { access } = await withKernel(option)
-      await expect(inject(access, lessProcessorKind, throttleCpu(node, 20))).rejects.toThrow(
+      await expect(inject(access, throttleCpuKind, throttleCpu(node, 20))).rejects.toThrow(
         `not injected: ${node} has real-time services (corosync), which a CPU quota breaks on kernels with RT_GROUP_SCHED`,
       )
     },

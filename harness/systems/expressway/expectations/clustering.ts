@@ -7,7 +7,7 @@ import { expectGreen } from './clustering-shown.ts'
 import { observeWhetherAway } from '../access/console.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { Expressway } from './expectations.ts'
-import { clustered, type ClusteringFields } from '../faults/change-clustering.ts'
+import { changeClustering, type ClusteringFields } from '../faults/change-clustering.ts'
 import { restarted } from '../faults/restarted.ts'
 
 /** The field values that turn on TLS verification between the peers. */
@@ -35,7 +35,7 @@ async function saveOnEach(
   fields: ClusteringFields,
 ): Promise<Lease[]> {
   const leases: Lease[] = []
-  for (const node of nodes) leases.push(await cluster.inject(clustered(node, fields)))
+  for (const node of nodes) leases.push(await cluster.inject(changeClustering(node, fields)))
   return leases
 }
 

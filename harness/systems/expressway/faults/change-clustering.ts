@@ -10,14 +10,14 @@ import { withPages } from './with-pages.ts'
 /** Field values by label, such as `{ 'Configuration primary': '2' }`. */
 export type ClusteringFields = Record<string, string>
 
-interface Clustered {
+interface ChangeClustering {
   fields: ClusteringFields
   /** the previous values, once they have been read */
   before?: ClusteringFields
 }
 
 /** Changes fields on a peer's System > Clustering page. Healing restores their old values. */
-export function clustered(node: NodeLike, fields: ClusteringFields): Fault<Clustered> {
+export function changeClustering(node: NodeLike, fields: ClusteringFields): Fault<ChangeClustering> {
   const values = Object.entries(fields).map(([label, value]) => `${label} = ${value || 'nothing'}`)
   return {
     kind: 'clustered',
@@ -30,7 +30,7 @@ export function clustered(node: NodeLike, fields: ClusteringFields): Fault<Clust
   }
 }
 
-export const clusteredKind: FaultKind<Clustered> = {
+export const changeClusteringKind: FaultKind<ChangeClustering> = {
   name: 'clustered',
   what: 'Changes fields on a peer’s System > Clustering page. Healing restores their old values.',
   details: 'If a change needs a restart to take effect, so does undoing it.',

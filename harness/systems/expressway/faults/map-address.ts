@@ -4,13 +4,13 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import { ExpresswayConsole, Refused } from '../access/console.ts'
 
-interface Mapped {
+interface MapAddress {
   fqdn: string
   address: string
 }
 
 /** Maps an FQDN to an address on the primary, which replicates it. Healing deletes the mapping. */
-export function mapped(primary: NodeLike, mapping: Mapped): Fault<Mapped> {
+export function mapAddress(primary: NodeLike, mapping: MapAddress): Fault<MapAddress> {
   return {
     kind: 'mapped',
     node: nameOf(primary),
@@ -23,10 +23,10 @@ export function mapped(primary: NodeLike, mapping: Mapped): Fault<Mapped> {
   }
 }
 
-const command = (verb: 'Add' | 'Delete', { fqdn, address }: Mapped): string =>
+const command = (verb: 'Add' | 'Delete', { fqdn, address }: MapAddress): string =>
   `xCommand Cluster Address Mapping ${verb} Fqdn: "${fqdn}" IpAddress: "${address}"`
 
-export const mappedKind: FaultKind<Mapped> = {
+export const mapAddressKind: FaultKind<MapAddress> = {
   name: 'mapped',
   what: 'Maps a name to an address for the cluster (xCommand Cluster Address Mapping Add). Healing deletes it.',
   effect: () => 'unharmed',

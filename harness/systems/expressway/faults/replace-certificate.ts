@@ -22,12 +22,12 @@ const what: Record<keyof NodeCertificates, string> = {
   unknownCa: message('fault.certificate-of-unknown-authority', 'a certificate from an unknown CA'),
 }
 
-interface Certified {
+interface ReplaceCertificate {
   which: keyof NodeCertificates
 }
 
 /** Uploads another server certificate to a peer. Healing uploads the valid one again. */
-export function certified(node: NodeLike, which: keyof NodeCertificates): Fault<Certified> {
+export function replaceCertificate(node: NodeLike, which: keyof NodeCertificates): Fault<ReplaceCertificate> {
   return {
     kind: 'certified',
     node: nameOf(node),
@@ -36,7 +36,7 @@ export function certified(node: NodeLike, which: keyof NodeCertificates): Fault<
   }
 }
 
-export const certifiedKind: FaultKind<Certified> = {
+export const replaceCertificateKind: FaultKind<ReplaceCertificate> = {
   name: 'certified',
   what: 'Uploads another server certificate to a peer (Maintenance > Security > Server certificate).',
   details: 'Healing uploads the valid one again. Each upload takes effect at the next restart.',

@@ -7,7 +7,7 @@ import { message } from '../../../message.ts'
 
 type Isolation = ReturnType<typeof isolate>['parameters']
 
-export function unheardNode(lost: NodeLike, by: NodeLike): Fault<Isolation> {
+export function dropFromPeer(lost: NodeLike, by: NodeLike): Fault<Isolation> {
   const { node, parameters } = isolate(by, { peers: [lost], direction: 'in' })
   return {
     kind: 'unheard-node',
@@ -20,7 +20,7 @@ export function unheardNode(lost: NodeLike, by: NodeLike): Fault<Isolation> {
   }
 }
 
-export const unheardNodeKind: FaultKind<Isolation> = {
+export const dropFromPeerKind: FaultKind<Isolation> = {
   ...isolateKind,
   name: 'unheard-node',
   what: 'Drops all packets that a node receives from one peer.',

@@ -10,13 +10,13 @@ import { digestOf, importing, shownBy, type ClusterConfiguration } from '../acce
 
 const shownWithin = '20s'
 
-type Configured = { change: ClusterConfiguration; before?: ClusterConfiguration }
+type ImportConfig = { change: ClusterConfiguration; before?: ClusterConfiguration }
 
 /**
  * Imports the current configuration with `change` applied. Healing restores the original. Pass an empty `change` to get
  * only the restore, for a scenario that imports configurations itself.
  */
-export function configured(node: NodeLike, change: ClusterConfiguration): Fault<Configured> {
+export function importConfig(node: NodeLike, change: ClusterConfiguration): Fault<ImportConfig> {
   const fields = Object.keys(change).join(' and ')
   return {
     kind: 'configured',
@@ -35,7 +35,7 @@ export function configured(node: NodeLike, change: ClusterConfiguration): Fault<
   }
 }
 
-export const configuredKind: FaultKind<Configured> = {
+export const importConfigKind: FaultKind<ImportConfig> = {
   name: 'configured',
   what: 'Imports a changed configuration (zsha import-config). Healing restores the original.',
   details: 'A management VM that started in the meantime keeps the changed configuration.',

@@ -14,7 +14,7 @@ import type { ZstackTarget } from '../target.ts'
 import { putBack, runningOn, type VmStates } from './vms-before.ts'
 
 /** The saved state. It covers only this cluster's nodes, because the platform may manage many more hosts. */
-interface ByHand {
+interface SavePlatformState {
   haSwitch?: string
   /** Each host's state, by uuid. */
   hosts?: Record<string, string>
@@ -23,7 +23,7 @@ interface ByHand {
 }
 
 /** Saves the state that a scenario is about to change in the web UI. Healing restores it. */
-export function byHand({ nodes }: Pick<Cluster, 'nodes'>): Fault<ByHand> {
+export function savePlatformState({ nodes }: Pick<Cluster, 'nodes'>): Fault<SavePlatformState> {
   const node = nodes[0]?.name ?? ''
   return {
     kind: 'by-hand',
@@ -33,7 +33,7 @@ export function byHand({ nodes }: Pick<Cluster, 'nodes'>): Fault<ByHand> {
   }
 }
 
-export const byHandKind: FaultKind<ByHand> = {
+export const savePlatformStateKind: FaultKind<SavePlatformState> = {
   name: 'by-hand',
   what: "Saves the platform's state before manual changes in the web UI.",
   details: 'Changes nothing by itself. Healing restores the states of the hosts, their VMs and the global HA switch.',
@@ -97,7 +97,7 @@ export const byHandKind: FaultKind<ByHand> = {
 const events: Record<string, string> = { Enabled: 'enable', Disabled: 'disable', Maintenance: 'maintain' }
 
 /** The API requests that restore the saved state, as paths and bodies. */
-function changesTo(before: ByHand, now: ByHand): [string, object][] {
+function changesTo(before: SavePlatformState, now: SavePlatformState): [string, object][] {
   const hosts = Object.entries(before.hosts ?? {}).flatMap(([uuid, state]): [string, object][] => {
     const stateEvent = events[state]
     return stateEvent === undefined || now.hosts?.[uuid] === state
@@ -111,7 +111,7 @@ function changesTo(before: ByHand, now: ByHand): [string, object][] {
 async function inspect(
   api: ZstackApi,
   { access, signal }: FaultContext,
-): Promise<Required<Pick<ByHand, 'haSwitch' | 'hosts'>>> {
+): Promise<Required<Pick<SavePlatformState, 'haSwitch' | 'hosts'>>> {
   const hosts = await hostsIn(api, signal)
   const ours = hosts.filter(({ managementIp }) => nodeAt(access.target as ZstackTarget, managementIp) !== undefined)
   return {

@@ -3,7 +3,7 @@ import { isolate } from '../../../faults/network/isolate.ts'
 import { expectRunsWithout, expectVm } from '../expectations/business-vms.ts'
 import { startVmByHand } from '../expectations/platform-actions.ts'
 import { vmsOn } from '../expectations/vm-placement.ts'
-import { byHand } from '../faults/save-platform-state.ts'
+import { savePlatformState } from '../faults/save-platform-state.ts'
 import type { Zstack } from '../expectations/expectations.ts'
 
 /** The options of `isolateHost()`. */
@@ -24,7 +24,7 @@ export async function isolateHost(zstack: Zstack, { from, rows = [] }: HostIsola
   const { neverStop, none } = await vmsOn(zstack, lost)
 
   story.stage('fault')
-  await using hands = await cluster.inject(byHand(cluster))
+  await using hands = await cluster.inject(savePlatformState(cluster))
   await using cut = await cluster.inject(isolate(lost, from ? { from } : {}))
   story.stage('observe')
   await expectRunsWithout(zstack, lost, neverStop, { rows })

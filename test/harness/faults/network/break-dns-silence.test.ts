@@ -1,6 +1,6 @@
 // A name server that is gone makes lookups wait, as a dead one does, and sockets that are already open are no exception.
 import { describe, expect, test } from 'vitest'
-import { breakDns, nameServerKind } from '../../../../harness/faults/network/break-dns.ts'
+import { breakDns, breakDnsKind } from '../../../../harness/faults/network/break-dns.ts'
 import { inject, noSandbox, sandbox, type Sandbox } from '../sandbox.ts'
 
 const node = 'primary-node'
@@ -38,7 +38,7 @@ EOF`
 describe.skipIf(noSandbox)(`a DNS fault${noSandbox}`, () => {
   test("makes the C library's lookup wait for its timeout", async () => {
     const { access, sh } = await sandbox()
-    await using _gone = await inject(access, nameServerKind, breakDns(node))
+    await using _gone = await inject(access, breakDnsKind, breakDns(node))
     const started = performance.now()
     await sh("! RES_OPTIONS='timeout:2 attempts:1' getent -s dns hosts 127.0.0.9")
     expect(performance.now() - started).toBeGreaterThan(2000)
@@ -47,7 +47,7 @@ describe.skipIf(noSandbox)(`a DNS fault${noSandbox}`, () => {
   test('is silent over UDP and TCP, IPv4 and IPv6, and leaves nothing behind for an open socket', async () => {
     const { access, sh } = await withServer()
     expect(await sh(ask())).toBe('true answer')
-    const gone = await inject(access, nameServerKind, breakDns(node))
+    const gone = await inject(access, breakDnsKind, breakDns(node))
     const questions = [ask(), ask('127.0.0.1', 'STREAM'), ask('::1'), ask('::1', 'STREAM')]
     expect((await sh(questions.join('\n'))).split('\n')).toEqual(questions.map(() => 'timed out'))
     await gone.heal()
@@ -57,7 +57,7 @@ describe.skipIf(noSandbox)(`a DNS fault${noSandbox}`, () => {
   test('with wrong answers lets no true answer through to an open socket', async () => {
     const { access, sh } = await withServer()
     expect(await sh(ask())).toBe('true answer')
-    await using _wrong = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    await using _wrong = await inject(access, breakDnsKind, breakDns(node, 'wrong address'))
     expect(await sh(ask())).toBe('timed out')
   })
 })

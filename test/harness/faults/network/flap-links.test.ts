@@ -1,7 +1,7 @@
 // Blips are proven by what the node has measured and counted, and by nothing else.
 import { expect, test } from 'vitest'
 import type { FaultContext } from '../../../../harness/fault.ts'
-import { flapLinks, blipsKind } from '../../../../harness/faults/network/flap-links.ts'
+import { flapLinks, flapLinksKind } from '../../../../harness/faults/network/flap-links.ts'
 import { parseBlips } from '../../../../harness/faults/network/partition/timed.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { plan } from './partition/plan.ts'
@@ -56,7 +56,7 @@ test.each([
     armed: () => undefined,
   }
   const { parameters } = flapLinks('primary-node', [5, 500])
-  const proof = await blipsKind.prove({ ...parameters, plan }, 'primary-node', context)
+  const proof = await flapLinksKind.prove({ ...parameters, plan }, 'primary-node', context)
   expect(proof.proven ? proof.evidence : proof.why).toMatch(said)
   expect(proof.proven).toBe(String(said).startsWith('/^in each'))
 })
@@ -76,7 +76,7 @@ test('without a known peer nothing is proven', async () => {
   }
   const { parameters } = flapLinks('primary-node', [5])
   expect(
-    await blipsKind.prove(
+    await flapLinksKind.prove(
       { ...parameters, plan: { ...plan, links: plan.links.filter(({ known }) => !known) } },
       'primary-node',
       context,

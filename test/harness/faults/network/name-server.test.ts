@@ -1,6 +1,6 @@
 // A name server that is gone or wrong keeps the contract of faults, in each way that it can fail.
 import { afterAll, expect, test } from 'vitest'
-import { breakDns, nameServerKind, type DnsFailure } from '../../../../harness/faults/network/break-dns.ts'
+import { breakDns, breakDnsKind, type DnsFailure } from '../../../../harness/faults/network/break-dns.ts'
 import { Leases } from '../../../../harness/leases/lease.ts'
 import type { MemoryCluster } from '../../../memory-cluster.ts'
 import { runFiles } from '../../../run-files.ts'
@@ -19,7 +19,7 @@ for (const failure of ['gone', 'wrong address', 'no such name'] satisfies DnsFai
   faultContract({
     ...(why === undefined ? {} : { skip: why }),
     title: failure,
-    kind: nameServerKind,
+    kind: breakDnsKind,
     open: async () => ({ access: access(), fault: breakDns('primary-node', failure) }),
   })
 
@@ -30,7 +30,7 @@ test.skipIf(why !== undefined)(
     await using _wrong = await new Leases({
       access: cluster,
       ...runFiles(),
-      kinds: { 'name-server': nameServerKind },
+      kinds: { 'name-server': breakDnsKind },
     }).inject(breakDns('primary-node', 'no such name'))
     // One beyond the network, that of systemd-resolved, and both again by IPv6.
     const { stdout } = await cluster.root('primary-node').run(`python3 - <<'EOF'

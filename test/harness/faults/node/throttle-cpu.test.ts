@@ -1,7 +1,7 @@
 // What a quota of somebody else's is worth: nobody takes it away who has not put it there.
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
-import { throttleCpu, lessProcessorKind } from '../../../../harness/faults/node/throttle-cpu.ts'
+import { throttleCpu, throttleCpuKind } from '../../../../harness/faults/node/throttle-cpu.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { untilEnd } from '../../../until-end.ts'
 
@@ -21,7 +21,7 @@ test('healing what never took hold leaves the quota of an administrator', async 
   })
   const { parameters, node } = throttleCpu('primary-node', 20)
   const context = { access, lease: 'never', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
-  await lessProcessorKind.heal(parameters, node, context)
+  await throttleCpuKind.heal(parameters, node, context)
   expect(asked).toHaveLength(1)
   expect(asked[0]).not.toContain('set-property')
 })

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'no
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeEach, expect, test } from 'vitest'
-import { formerVersion, formerVersionKind } from '../../../../harness/faults/node/restore-version.ts'
+import { restoreVersion, restoreVersionKind } from '../../../../harness/faults/node/restore-version.ts'
 import { downgrade, upgrade, upgradeKind, upgradeLimitMs } from '../../../../harness/faults/node/upgrade.ts'
 import { healRun } from '../../../../harness/leases/heal.ts'
 import { Leases } from '../../../../harness/leases/lease.ts'
@@ -17,7 +17,7 @@ import { faultContract } from '../contract.ts'
 const node = 'primary-node'
 /** What the node ran each time that the cluster was waited for. */
 const waited: string[] = []
-const former = formerVersionKind(async () => void waited.push(runs()))
+const former = restoreVersionKind(async () => void waited.push(runs()))
 const kinds = { [upgradeKind.name]: upgradeKind, [former.name]: former }
 const access = new MemoryCluster({ root: localShell })
 const folder = mkdtempSync(join(tmpdir(), 'haywire-upgrade-'))
@@ -34,8 +34,8 @@ beforeEach(() => writeFileSync(installed, '1\n'))
 
 faultContract({
   title: 'on this host, in place of the node',
-  kind: formerVersionKind(() => Promise.resolve()),
-  open: async () => ({ access, fault: formerVersion(node, how) }),
+  kind: restoreVersionKind(() => Promise.resolve()),
+  open: async () => ({ access, fault: restoreVersion(node, how) }),
 })
 for (const [title, command] of [
   ['by a command on the node', how.command],
@@ -53,7 +53,7 @@ for (const [title, command] of [
 test('both versions are told, and the former one comes back', async () => {
   const files = runFiles()
   const leases = new Leases({ access, ...files, kinds })
-  const noted = await leases.inject(formerVersion(node, how))
+  const noted = await leases.inject(restoreVersion(node, how))
   await (await leases.inject(upgrade(node, { ...how, command: here }))).heal()
   expect(runs()).toBe(`2 on ${node}`)
   await (await leases.inject(downgrade(node, how))).heal()
@@ -73,7 +73,7 @@ test('both versions are told, and the former one comes back', async () => {
 test('another process waits for an upgrade that is under way, and then brings the former version back', async () => {
   const files = runFiles()
   const leases = new Leases({ access, ...files, kinds })
-  await leases.inject(formerVersion(node, how))
+  await leases.inject(restoreVersion(node, how))
   const goOn = join(folder, 'go-on')
   const begun = join(folder, 'begun')
   const slow = `touch ${begun}; until [ -e ${goOn} ]; do sleep 0.01; done; ${how.command}`
@@ -91,9 +91,9 @@ test('another process waits for an upgrade that is under way, and then brings th
 test('the cluster has time to become healthy before a node is rolled back, and healing has time for both', async () => {
   waited.length = 0
   const leases = new Leases({ access, ...runFiles(), kinds })
-  await (await leases.inject(formerVersion(node, how))).heal()
+  await (await leases.inject(restoreVersion(node, how))).heal()
   expect(waited).toEqual([])
-  await leases.inject(formerVersion(node, how))
+  await leases.inject(restoreVersion(node, how))
   await leases.inject(upgrade(node, how))
   expect(leases.healingLimitMs).toBeGreaterThan(2 * upgradeLimitMs)
   expect((await leases.healAll()).left).toEqual([])

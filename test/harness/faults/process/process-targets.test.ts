@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { Access } from '../../../../harness/access.ts'
 import { killProcess, killProcessKind } from '../../../../harness/faults/process/kill-process.ts'
-import { breakDns, nameServerKind } from '../../../../harness/faults/network/break-dns.ts'
+import { breakDns, breakDnsKind } from '../../../../harness/faults/network/break-dns.ts'
 import { findProcessScript } from '../../../../harness/faults/own-program.ts'
 import { pauseProcess, pauseProcessKind } from '../../../../harness/faults/process/pause-process.ts'
 import { runsAs } from '../../../../harness/faults/process/processes.ts'
@@ -69,7 +69,7 @@ describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, ()
 
   test('do not include our own programs', async () => {
     const { access, sh } = await sandbox()
-    await using wrong = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    await using wrong = await inject(access, breakDnsKind, breakDns(node, 'wrong address'))
     const ours = await sh(findProcessScript(wrong.id))
     await sh(`python3 -c 'import time; time.sleep(600)' >/dev/null 2>&1 &`)
     await expect.poll(() => sh(running('python3')), { timeout: 30_000 }).toBe('2')
@@ -82,7 +82,7 @@ describe.skipIf(noSandbox)(`a program of ours on a node without pgrep and pkill$
   test('is found, and ended by the healing', async () => {
     const { access, sh, remove } = await sandbox()
     await remove('pgrep', 'pkill')
-    const lease = await inject(access, nameServerKind, breakDns(node, 'wrong address'))
+    const lease = await inject(access, breakDnsKind, breakDns(node, 'wrong address'))
     const pid = await sh(findProcessScript(lease.id))
     expect(await sh(`cat /proc/${pid}/cmdline`)).toContain(`/run/haywire-${lease.id}.py`)
     await lease.heal()

@@ -1,6 +1,6 @@
 // Partitions on nodes with stacked devices, tunnels and containers: our session survives, and the right traffic stops.
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { flapLinks, blipsKind } from '../../../../../harness/faults/network/flap-links.ts'
+import { flapLinks, flapLinksKind } from '../../../../../harness/faults/network/flap-links.ts'
 import { hazardsOn } from '../../../../../harness/systems/hazards.ts'
 import { isolate, isolateKind } from '../../../../../harness/faults/network/isolate.ts'
 import { linkDown, linkDownKind } from '../../../../../harness/faults/network/link-down.ts'
@@ -97,7 +97,7 @@ ip address add 10.10.9.${own}/24 dev vx0; ip link set vx0 up`
     const why =
       'Haywire reaches primary-node through the tunnel vx0, so a network fault on another device could lock it out. Connect to an address outside the tunnel'
     await expect(inject(access, isolateKind, isolate(node))).rejects.toThrow(`not injected: ${why}`)
-    await expect(inject(access, blipsKind, flapLinks(node, [5]))).rejects.toThrow(`not injected: ${why}`)
+    await expect(inject(access, flapLinksKind, flapLinks(node, [5]))).rejects.toThrow(`not injected: ${why}`)
     await expect(inject(access, linkDownKind, linkDown(node, 'public'))).rejects.toThrow(`not injected: ${why}`)
     expect(await hazardsOn(node, access, untilEnd())).toContainEqual({ faults: ['isolate', 'blips', 'link-down'], why })
     await using _cut = await inject(access, isolateKind, isolate(node, { peers: [peer] }))

@@ -1,6 +1,6 @@
 // The faults that use a peer's console meet the fault contract.
 import type { Access, Shell } from '../../../../../harness/access.ts'
-import { mapped, mappedKind } from '../../../../../harness/systems/expressway/faults/map-address.ts'
+import { mapAddress, mapAddressKind } from '../../../../../harness/systems/expressway/faults/map-address.ts'
 import { setting, settingKind } from '../../../../../harness/systems/expressway/faults/setting.ts'
 import { faultContract } from '../../../faults/contract.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
@@ -39,12 +39,12 @@ const mappings = new Map([['Cluster AddressMapping Mode', 'On']])
 const name = 'Cluster AddressMapping 1 Fqdn'
 faultContract({
   title: 'another address for a name',
-  kind: mappedKind,
+  kind: mapAddressKind,
   open: async () => ({
     access: peer(mappings, (command, [fqdn = '']) =>
       command.includes(' Add ') ? mappings.set(name, fqdn) : mappings.delete(name),
     ),
-    fault: mapped(node, { fqdn: 'expe02.apolo.local', address: '10.15.13.21' }),
+    fault: mapAddress(node, { fqdn: 'expe02.apolo.local', address: '10.15.13.21' }),
     inForce: async () => mappings.has(name),
   }),
 })

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { afterAll } from 'vitest'
 import { AccessError, type Access, type CommandOptions, type Shell } from '../../../../../harness/access.ts'
-import { configured, configuredKind } from '../../../../../harness/systems/zstack/faults/import-config.ts'
+import { importConfig, importConfigKind } from '../../../../../harness/systems/zstack/faults/import-config.ts'
 import { haltVm, haltVmKind } from '../../../../../harness/systems/zstack/faults/halt-vm.ts'
 import { virshDestroy, virshDestroyKind } from '../../../../../harness/systems/zstack/faults/virsh-destroy.ts'
 import { nodePassword, nodePasswordKind } from '../../../../../harness/systems/zstack/faults/node-password.ts'
@@ -39,13 +39,13 @@ const old = { CPU: 4, DNS: ['10.0.0.1'] }
 let kept: object = old
 faultContract({
   title: 'by the console of any node',
-  kind: configuredKind,
+  kind: importConfigKind,
   open: async () => ({
     access: cluster('console', (command, given) => {
       if (command.includes('zsha import-config')) kept = JSON.parse(given) as object
       return `>>>MN-VM Running On\n\n>>>Last MN-VM Start Record\n\n>>>ZStack HA Services Running On\n\n>>>Configuration\n${JSON.stringify(kept)}\n\n`
     }),
-    fault: configured(node, { CPU: 8 }),
+    fault: importConfig(node, { CPU: 8 }),
     inForce: async () => kept !== old && JSON.stringify(kept) !== JSON.stringify(old),
   }),
 })

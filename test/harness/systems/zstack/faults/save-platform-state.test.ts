@@ -3,7 +3,10 @@ import { expect, test } from 'vitest'
 import { longTimeouts } from '../../../../../harness/access/http/exchange.ts'
 import { Leases } from '../../../../../harness/leases/lease.ts'
 import { ZstackApi } from '../../../../../harness/systems/zstack/access/api.ts'
-import { byHand, byHandKind } from '../../../../../harness/systems/zstack/faults/save-platform-state.ts'
+import {
+  savePlatformState,
+  savePlatformStateKind,
+} from '../../../../../harness/systems/zstack/faults/save-platform-state.ts'
 import { haSwitchPath } from '../../../../../harness/systems/zstack/access/platform.ts'
 import { faultContract } from '../../../faults/contract.ts'
 import { MemoryCluster, memoryTarget } from '../../../../memory-cluster.ts'
@@ -15,8 +18,8 @@ const access = new MemoryCluster({ target: { ...memoryTarget, managementVm } as 
 
 faultContract({
   title: "in the twin's own API",
-  kind: byHandKind,
-  open: async () => ({ access, fault: byHand(memoryTarget as never) }),
+  kind: savePlatformStateKind,
+  open: async () => ({ access, fault: savePlatformState(memoryTarget as never) }),
 })
 
 test('the hosts and the HA switch are restored', async () => {
@@ -25,8 +28,8 @@ test('the hosts and the HA switch are restored', async () => {
     hosts: (await api.read<{ state: string }>('/hosts', longTimeouts)).map(({ state }) => state),
     haSwitch: (await api.read<{ value: string }>('/global-configurations?q=category=ha', longTimeouts))[0]?.value,
   })
-  const leases = new Leases({ access, ...runFiles(), kinds: { [byHandKind.name]: byHandKind } })
-  const lease = await leases.inject(byHand(memoryTarget as never))
+  const leases = new Leases({ access, ...runFiles(), kinds: { [savePlatformStateKind.name]: savePlatformStateKind } })
+  const lease = await leases.inject(savePlatformState(memoryTarget as never))
   const [host] = await api.read<{ uuid: string }>('/hosts', longTimeouts)
   await api.change('PUT', `/hosts/${host?.uuid}/actions`, { changeHostState: { stateEvent: 'maintain' } }, longTimeouts)
   await api.change('PUT', `${haSwitchPath}/actions`, { updateGlobalConfig: { value: 'false' } }, longTimeouts)
