@@ -7,12 +7,10 @@ const registration = z
     ...timedSample,
     probe: z.literal('registration'),
     node: z.string().describe("The SIP endpoint's home peer."),
-    value: z
-      .object({
-        at: z.string().describe('The peer with which it is registered.'),
-        forgottenBy: z.string().optional().describe('The peer that lost its registration since the previous sample.'),
-      })
-      .describe('Expressway.'),
+    value: z.object({
+      at: z.string().describe('The peer with which it is registered.'),
+      forgottenBy: z.string().optional().describe('The peer that lost its registration since the previous sample.'),
+    }),
     from,
   })
   .describe('A SIP endpoint renews its registration, with its home peer or another one; every 2 s.')
@@ -22,18 +20,16 @@ const longCall = z
     ...timedSample,
     probe: z.literal('long-call'),
     node: z.string().describe('The peer that the call goes through.'),
-    value: z
-      .object({
-        state: z.enum(['begun', 'goes on', 'over']),
-        by: z
-          .string()
-          .optional()
-          .describe(
-            'How its end was detected: a BYE, the response to an in-call request, or a connection closed by the ' +
-              'peer.',
-          ),
-      })
-      .describe('Expressway.'),
+    value: z.object({
+      state: z.enum(['begun', 'goes on', 'over']),
+      by: z
+        .string()
+        .optional()
+        .describe(
+          'How its end was detected: a BYE, the response to an in-call request, or a connection closed by the ' +
+            'peer.',
+        ),
+    }),
     from,
   })
   .describe('Whether a long-running call is still up; every 2 s.')
@@ -43,13 +39,11 @@ const call = z
     ...timedSample,
     probe: z.literal('call'),
     node: z.string().describe("The SIP endpoint's home peer."),
-    value: z
-      .object({
-        through: z.string().describe('The peer that was asked.'),
-        to: z.string().describe('The peer with which the called SIP endpoint was last registered.'),
-        status: z.int().describe('The SIP status: 200 if the call was established.'),
-      })
-      .describe('Expressway.'),
+    value: z.object({
+      through: z.string().describe('The peer that was asked.'),
+      to: z.string().describe('The peer with which the called SIP endpoint was last registered.'),
+      status: z.int().describe('The SIP status: 200 if the call was established.'),
+    }),
     from,
   })
   .describe('One SIP endpoint calls another; every 2 s.')
