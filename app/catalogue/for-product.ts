@@ -1,5 +1,4 @@
 // Turns a `scenario()` for one product into a scenario: the standard for its disruption, with its differences.
-import { displayId } from '../../harness/history/stored-ids.ts'
 import { contextOf, type ScenarioContext } from '../../harness/scenario/context.ts'
 import { portableOf } from '../../harness/scenario/portable-scenario.ts'
 import type { ProductDefinition } from '../../harness/scenario/product-scenario.ts'
@@ -7,6 +6,7 @@ import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { repeats } from '../../harness/workload/repeats.ts'
 import { withStrictCalls } from './strict-context.ts'
+import { resolveId } from '../../harness/history/stored-ids.ts'
 
 /** `name` is that of its file, without the extension. Undefined if its disruption cannot happen on the product. */
 export function forProduct({ options, body }: ProductDefinition, name: string): Scenario | undefined {
@@ -22,7 +22,8 @@ export function forProduct({ options, body }: ProductDefinition, name: string): 
   const standard = disruption === 'procedure' ? undefined : system.forAny(portable)
   if (!own || (!standard && disruption !== 'procedure')) return undefined
 
-  const stored = (id: string): string => system.checks.find(check => displayId('check', check.name) === id)?.name ?? id
+  const known = [...checks.filter(check => typeof check !== 'string'), ...system.checks]
+  const stored = (id: string): string => resolveId('check', id, known)
   const inapplicable = [
     ...(options.destroys ? ['shows-the-same-as-before', repeats.check, ...own.heldChecks] : []),
     ...(workload ? [] : (own.workloadChecks ?? [])),

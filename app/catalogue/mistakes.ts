@@ -13,6 +13,7 @@ import type { Target } from '../../harness/target/target.ts'
 import { nearName } from '../input/near.ts'
 import { lackingFor } from './capabilities.ts'
 import { ClusterUsedInDryRun, dryRun } from './dry-run.ts'
+import { displayIds } from '../../harness/history/stored-ids.ts'
 
 /** A message for each of `names` that is not among `known`. */
 export function unknownAmong(what: string, names: readonly unknown[], known: readonly unknown[]): string[] {
@@ -46,7 +47,7 @@ export function mistakesInOptions({ options, body }: ScenarioDefinition): string
       ? []
       : ['each of `checks` must be the id of a check, or come from defineCheck().']),
     ...sharedNames(checks).map(name => `two of \`checks\` have the name ${JSON.stringify(name)}. Rename one.`),
-    ...unknownAmong('system', only, Object.keys(systems)),
+    ...unknownAmong('system', displayIds('system', only), displayIds('system', Object.keys(systems))),
     ...unknownAmong('disruption key', Object.keys(disruption), Object.keys(disruptionValues)),
     ...Object.entries(disruptionValues).flatMap(([key, values]) =>
       stated[key] === undefined ? [] : unknownAmong(`disruption.${key}`, [stated[key]], values),

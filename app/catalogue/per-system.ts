@@ -8,6 +8,7 @@ import { definitionOf, withReleasedNames, type AnyScenario } from '../../harness
 import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
 import { forProduct } from './for-product.ts'
 import { withStrictCalls } from './strict-context.ts'
+import { resolveId, storedId } from '../../harness/history/stored-ids.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */
 const upgradeTimeout = '720min'
@@ -55,11 +56,15 @@ export function perSystem(exported: Exported, name: string): Scenario[] {
 }
 
 function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
-  const { systems: only } = definition.options
+  const { systems: only, checks = [] } = definition.options
+  const custom = checks.filter(check => typeof check !== 'string')
   const portable = portableOf(definition, `any/${name}`)
   return Object.values(systems)
-    .filter(system => only?.some(listed => listed === system.name) ?? true)
-    .flatMap(system => system.forAny(portable) ?? [])
+    .filter(system => only?.some(listed => storedId('system', listed) === system.name) ?? true)
+    .flatMap(system => {
+      const known = [...custom, ...system.checks]
+      return system.forAny({ ...portable, checks: portable.checks.map(id => resolveId('check', id, known)) }) ?? []
+    })
     .map(scenario => finished(scenario, definition.options))
 }
 

@@ -29,7 +29,7 @@ export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | un
     return withLogins(rest)
   })
   if (target.system !== 'described')
-    throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "described" in a cluster folder`)
+    throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "generic" in a cluster folder`)
   requireNetworks(target, file)
   refuseMisspeltFolders(target, folder)
   const vm = vmSettingsOf(labKeys.vm, target, file)

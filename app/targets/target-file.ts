@@ -10,14 +10,16 @@ import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
+import type { FileAliases, KeyAlias } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { documentContentOf, type Format } from '../input/content.ts'
 import { readAs, type ParseResult } from '../input/read.ts'
 import { withCurrentNames } from '../input/renamed.ts'
-import { parseSource, readLimited } from '../input/source.ts'
+import { parseSource, readLimited, type YamlSource } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
 import { hideSecretsOf } from './console-secrets.ts'
+import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
 
 /** The renamed keys and keywords of all systems. */
 export const targetAliases = aliasesOf(Object.values(systems).map(({ targetSchema }) => targetSchema))
@@ -46,8 +48,7 @@ export function readTargetFile(path: string): Target {
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
-  const { value: outline } = documentContentOf(source, outlineFormat)
-  const read = readAs(source, formatFor(outline), completed)
+  const read = readAs(source, formatFor(source), completed)
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
   return withModuleFound(withComposeFound(read.value, path), path)
@@ -71,7 +72,8 @@ function withModuleFound(target: Target & Partial<Pick<DescribedTarget, 'workloa
 
 /** Validates the content of a target file that is not written yet. */
 export function readTargetContent(content: unknown): ParseResult<Target> {
-  return readAs(parseSource(Buffer.from(stringify(content)), 'the target file'), formatFor(content))
+  const source = parseSource(Buffer.from(stringify(content)), 'the target file')
+  return readAs(source, formatFor(source))
 }
 
 /** Omits what each run detects on the nodes: the file has no keys for that. */
@@ -83,7 +85,7 @@ export function targetFileText({
   basicNft: _b,
   ...target
 }: Target): string {
-  const yaml = stringify(withCurrentNames(target, targetAliases), { lineWidth: 0 })
+  const yaml = stringify(withCurrentNames(target, aliasesFor(target)), { lineWidth: 0 })
   return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${yaml}`
 }
 
@@ -94,7 +96,15 @@ const outlineFormat = {
   kindOf: () => 'name',
 } satisfies Format
 
-function formatFor(content: unknown): Format<Target> {
+/** The keys of `notApplicable` are check ids, whose stored form depends on the system. */
+function aliasesFor(target: Pick<Target, 'system'>): FileAliases {
+  const ids = systemOf(target).checks.map(({ name }) => name)
+  const checks = Object.entries(plainIdsOf('check', ids)).map(([id, plain]): KeyAlias => [`notApplicable.${id}`, plain])
+  return { ...targetAliases, keys: [...targetAliases.keys, ...checks] }
+}
+
+function formatFor(source: YamlSource): Format<Target> {
+  const { value: content } = documentContentOf(source, outlineFormat)
   const outline = outlineFormat.schema.safeParse(content)
   if (!outline.success) return outlineFormat as unknown as Format<Target>
   const { name, targetSchema, checks, words } = systemOf(outline.data)
@@ -107,7 +117,7 @@ function formatFor(content: unknown): Format<Target> {
       context.addIssue({
         code: 'custom',
         path: ['words', label],
-        message: `${name} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
+        message: `${displayId('system', name)} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
       })
     for (const check of Object.keys(target.notApplicable ?? {})) {
       const path = ['notApplicable', check]
@@ -118,5 +128,5 @@ function formatFor(content: unknown): Format<Target> {
     }
   })
   const limits = [...new Set(checks.flatMap(({ bounds: limits }) => limits))]
-  return { schema, aliases: targetAliases, kindOf: textKindsOf(schema), keysOf: { bounds: limits } }
+  return { schema, aliases: aliasesFor(outline.data), kindOf: textKindsOf(schema), keysOf: { bounds: limits } }
 }

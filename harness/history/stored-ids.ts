@@ -1,6 +1,13 @@
 // Stored files, JSON output and the library's values keep the id with which a thing was first released. People read and
 // write its plain id. This table is the only place that knows both; a new id needs no entry.
 
+/** The checks that a product stores under an id of its own. */
+const productChecks: Record<string, Record<string, string>> = {
+  ssm: { 'one-active-at-a-time': 'no-split-brain', 'no-acknowledged-account-lost': 'no-data-loss' },
+  zstack: { 'one-management-vm-at-a-time': 'no-split-brain', 'no-acknowledged-zone-lost': 'no-data-loss' },
+  expressway: { 'no-acknowledged-setting-lost': 'no-data-loss' },
+}
+
 /** Stored id → plain id. A guarantee has the id of its check. */
 const plainIds = {
   system: { described: 'generic' },
@@ -41,12 +48,7 @@ const plainIds = {
   },
   check: {
     'one-holder-at-a-time': 'no-split-brain',
-    'one-active-at-a-time': 'no-split-brain',
-    'one-management-vm-at-a-time': 'no-split-brain',
     'no-acknowledged-record-lost': 'no-data-loss',
-    'no-acknowledged-account-lost': 'no-data-loss',
-    'no-acknowledged-zone-lost': 'no-data-loss',
-    'no-acknowledged-setting-lost': 'no-data-loss',
     'minority-holds-nothing': 'no-primary-without-quorum',
     'service-is-held': 'primary-takes-over',
     'service-stays': 'no-needless-failover',
@@ -71,6 +73,7 @@ const plainIds = {
     'alarms-come-once': 'no-spurious-alarms',
     'running-calls-go-on': 'no-dropped-calls',
     'calls-go-on-or-are-released': 'no-stuck-calls',
+    ...Object.fromEntries(Object.values(productChecks).flatMap(ids => Object.entries(ids))),
   },
   fault: {
     'less-processor': 'throttle-cpu',
@@ -102,7 +105,30 @@ export function displayId(kind: IdKind, id: string): string {
   return (Object.hasOwn(table, id) && table[id]) || id
 }
 
-/** The id that files hold. It accepts both forms. */
-export function storedId(kind: Exclude<IdKind, 'check'>, id: string): string {
-  return Object.entries(plainIds[kind]).find(([, plain]) => plain === id)?.[0] ?? id
+/** The ids that people see, each once. */
+export function displayIds(kind: IdKind, ids: readonly string[]): string[] {
+  return [...new Set(ids.map(id => displayId(kind, id)))]
+}
+
+/**
+ * The id that files hold for one of Haywire's own things. It accepts both forms. `no-split-brain` and `no-data-loss`
+ * depend on the system.
+ */
+export function storedId(kind: IdKind, id: string, system = 'generic'): string {
+  const entries = Object.entries({ ...(kind === 'check' && productChecks[system]), ...plainIds[kind] })
+  return entries.find(([, plain]) => plain === id)?.[0] ?? id
+}
+
+/**
+ * The stored id among `known` that a person means, or else the id as typed. An exact match wins, because a user's own
+ * check or scenario may be named like a plain id.
+ */
+export function resolveId(kind: IdKind, typed: string, known: readonly (string | { name: string })[]): string {
+  const ids = known.map(each => (typeof each === 'string' ? each : each.name))
+  return ids.includes(typed) ? typed : (ids.find(id => displayId(kind, id) === typed) ?? typed)
+}
+
+/** Stored id → plain id, for those of `ids` that have two forms. Default: for all that have. */
+export function plainIdsOf(kind: IdKind, ids?: readonly string[]): Record<string, string> {
+  return Object.fromEntries(Object.entries(plainIds[kind]).filter(([id]) => ids?.includes(id) ?? true))
 }

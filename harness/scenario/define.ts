@@ -16,8 +16,8 @@ export interface ScenarioOptions {
   disruption?: Disruption
   /** More checks, in addition to the standard ones: your own from `defineCheck()`, or Haywire's by id. */
   checks?: (Check | string)[]
-  /** The systems that it runs on; `described` is a generic cluster. Default: all. */
-  systems?: SystemName[]
+  /** The systems that it runs on, such as `generic`. Default: all. */
+  systems?: (SystemName | 'generic')[]
   /** Default: `any/` and the name of the file without its extension. No other id is accepted. */
   id?: `any/${string}`
 }
