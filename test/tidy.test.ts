@@ -91,6 +91,7 @@ const mayImport: Record<string, string[]> = {
 }
 
 const isHistorySchema = (file: string): boolean => file.startsWith('harness/history/schema/')
+const isTargetKeys = (file: string): boolean => file.startsWith('harness/target/keys/')
 
 describe('arrows', () => {
   test('every file imports only what its folder may know', () => {
@@ -118,7 +119,7 @@ describe('arrows', () => {
   test('the core imports nothing but node and the formatter of messages', () => {
     expect(
       sources
-        .filter(file => partOf(file) === 'harness core' && !isHistorySchema(file))
+        .filter(file => partOf(file) === 'harness core' && !isHistorySchema(file) && !isTargetKeys(file))
         .flatMap(file => packagesOf(file).filter(name => !name.startsWith('node:'))),
     ).toEqual(['intl-messageformat'])
   })
@@ -132,6 +133,15 @@ describe('arrows', () => {
         ].some(([, path]) => isHistorySchema(join(dirname(file), path))),
       )
     expect(loading).toEqual([])
+  })
+
+  test('the core imports only types from the keys of a target', () => {
+    const core = sources.filter(file => partOf(file) === 'harness core' && !isTargetKeys(file))
+    expect(
+      core.filter(file =>
+        /^(?:import|export) (?!type )[\w\s{},*]*'[^']*\/keys\//m.test(readFileSync(join(root, file), 'utf8')),
+      ),
+    ).toEqual([])
   })
 
   test('only harness/engine talks to the container engine', () => {

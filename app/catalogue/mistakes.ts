@@ -15,6 +15,11 @@ import { lackingFor } from './capabilities.ts'
 import { ClusterUsedInDryRun, dryRun } from './dry-run.ts'
 import { displayIds } from '../../harness/history/stored-ids.ts'
 
+/** Includes the needs that keys of a target file declare. */
+const allNeeds = [
+  ...new Set([...knownNeeds, ...Object.values(systems).flatMap(({ capabilities }) => Object.keys(capabilities))]),
+]
+
 /** A message for each of `names` that is not among `known`. */
 export function unknownAmong(what: string, names: readonly unknown[], known: readonly unknown[]): string[] {
   return names
@@ -67,7 +72,7 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   const { needs, uses = [], promises: checkNames, customChecks = [], disruption } = scenario
   const checks = [...systemOf(target).checks, ...customChecks]
   const unknown = [
-    ...unknownAmong('need', [...needs, ...uses, ...customChecks.flatMap(check => check.needs ?? [])], knownNeeds),
+    ...unknownAmong('need', [...needs, ...uses, ...customChecks.flatMap(check => check.needs ?? [])], allNeeds),
     ...unknownAmong('fault', [...new Set(faults.map(({ kind }) => kind))], Object.keys(faultKinds)),
     // A scenario may name a check that consists of its own assertions.
     ...(failed ? [] : unknownChecks(checkNames, checks, asserted)),

@@ -5,7 +5,8 @@ import { AccessError, type Ports } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
 import type { NetworkDriver } from '../target/target.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
-import { folder, ordered, ownCommand, shellCommand } from './power/own-command.ts'
+import { folder, shellCommand } from '../target/keys/fields.ts'
+import { ordered, ownCommand } from './power/own-command.ts'
 
 /** How long a port may take to change state after the command has returned. */
 const settlesWithin: Duration = '30s'

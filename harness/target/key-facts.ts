@@ -1,5 +1,6 @@
 // What the schema of a target key says about it with `.meta()`, for the file reader, editors and the manual.
 import type { Unit } from '../units.ts'
+import type { Need } from './needs.ts'
 
 /**
  * What a string is for. Only a `name` (also an address, a path or a keyword) has its typographic characters replaced;
@@ -15,6 +16,11 @@ export interface KeyFacts {
   writtenAs?: string
   /** with `writtenAs`: a file has an amount such as `40s`, which is stored as a number in this unit */
   unit?: Unit
+  /**
+   * a target with this key satisfies the need `key:PATH`, such as `key:onNodes.drain`, or else the need `id`. `called`
+   * completes the sentence `the target lab has no …`
+   */
+  need?: { called: string; id?: Need }
   /** each stored keyword with its spelling in a file */
   keywords?: Record<string, string>
   /** the documented keys of a map that also takes others */

@@ -1,4 +1,5 @@
 // Lists the capabilities that a scenario, fault or check can require. A target without one skips what requires it.
+// A need for one key of the target file is not listed here: that key declares it with `need`.
 
 const general = [
   'basic-nft', // nftables on the nodes, even without the egress hook
@@ -178,5 +179,5 @@ const expressway = [
 ] as const
 
 /** Something that a scenario, fault or check requires of the target, such as `power` or `root-shell`. */
-export type Need = (typeof knownNeeds)[number]
+export type Need = (typeof knownNeeds)[number] | `key:${string}`
 export const knownNeeds = [...general, ...generic, ...ssm, ...zstack, ...expressway] as const

@@ -1,6 +1,7 @@
 // A target says where a cluster is and how to reach it. Its fields are stored in run folders, so some keep older names
 // than the keys of a target file.
 import type { LimitValues } from '../history/history.ts'
+import type { CommonKeys } from './keys/common.ts'
 
 /** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
@@ -116,19 +117,10 @@ export interface NetworkDriver {
 }
 
 /** A user's command for one node. A string runs on the node, as root if possible; `here` runs on this host. */
-export type OwnCommand = string | { here: string; folder: string }
+export type OwnCommand = OwnUpgrade['command']
 
 /** The user's commands for a rolling upgrade. */
-export interface OwnUpgrade {
-  /** installs the new version, and exits 0 when it is done */
-  command: OwnCommand
-  /** prints the node's version */
-  version: OwnCommand
-  /** restores the previous version, and exits 0 when it is done */
-  back?: OwnCommand
-  /** there is no rollback, so the nodes keep the new version */
-  forGood?: true
-}
+export type OwnUpgrade = NonNullable<CommonKeys['upgrade']>
 
 /** An upgrade package that the product installs through its own web UI or CLI. */
 export interface SoftwarePackage {
@@ -138,14 +130,7 @@ export interface SoftwarePackage {
 }
 
 /** Commands that skew one service's wall clock. Each runs as root on the service's node. */
-export interface ServiceClock {
-  /** shifts the clock by HAYWIRE_OFFSET_S seconds, such as `+600` or `-600` */
-  set: string
-  /** resets the clock; must also work if it was never shifted */
-  unset: string
-  /** prints the service's own time in seconds since 1970, or nothing if the service is not running */
-  show: string
-}
+export type ServiceClock = NonNullable<CommonKeys['clocks']>[string]
 
 /** Faults that would harm a node or lock Haywire out of it. */
 export interface Hazard {
@@ -154,19 +139,12 @@ export interface Hazard {
   why: string
 }
 
-/** The fields that every target has. Each system adds its own in `harness/systems/<system>/target.ts`. */
-export interface Target {
-  name: string
+/** The fields that every target has. Each system adds its own in `harness/systems/<system>/target-schema.ts`. */
+export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   system: string
-  /** true for a twin, which Haywire may break freely; a real cluster needs `--yes NAME` */
-  twin: boolean
-  /** true for a simulator of the product: it is tested like a real cluster, but reports say what it is */
-  simulator?: boolean
   nodes: TargetNode[]
   /** the absolute path of the compose file whose services are the nodes */
   compose?: string
-  /** `blastRadius`: how much may be broken at once; unrestricted if absent */
-  mayLose?: 'one node' | 'the service'
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }
   power?: PowerDriver
@@ -174,33 +152,7 @@ export interface Target {
   unswitched?: string[]
   /** partitions the network from outside, if the nodes' own firewalls cannot */
   network?: NetworkDriver
-  /**
-   * the data file system that Haywire may fill and break; it must not be the root file system. `path` is a directory
-   * on it that `user` can write to
-   */
-  databaseDisk?: { path: string; user: string; /** a larger one is not filled */ largestGiB: number }
-  /** the directories that get a disk of their own in containers; a run drops the key if they have not got one */
-  dataDirectories?: string[]
-  /** the services whose clocks can be skewed, by name */
-  clocks?: Record<string, ServiceClock>
-  /** prints the product's version on a node, for the acceptance report */
-  versionCommand?: string
-  /** a regular expression for the firewall rules that may change during a scenario */
-  ignoreFirewallRules?: string
-  /** by the id of a check, why it does not apply to this cluster */
-  notApplicable?: Record<string, string>
   upgrade?: OwnUpgrade | SoftwarePackage
-  capabilities: {
-    /** the nodes can be partitioned with nft; otherwise iptables is used, if allowed */
-    nft: boolean
-    iptables: boolean
-    /** Haywire may run a flight recorder on the nodes */
-    recorder: boolean
-    /** Haywire may query the nodes' databases */
-    sql: boolean
-    /** scenarios may crash a kernel or step a clock, even if they are not named */
-    kernel?: boolean
-  }
   /** detected when a run starts: a node has no usable Python */
   python?: false
   /** a node has no systemd that can limit the resources of its services */
@@ -214,15 +166,6 @@ export interface Target {
   /** detected when a run starts: scenarios with these faults are skipped */
   hazards?: Hazard[]
   bounds: LimitValues
-  /** `labels`: the texts that differ on this cluster from the product's documentation */
-  words?: Record<string, string>
-  /** `notChecked`: the readings that fail even on the healthy cluster, each with the reason; no check uses them */
-  unwatched?: Record<string, string>
-  /**
-   * allows Haywire to write test data, whose names start with `prefix`. `remove` deletes the data after each
-   * scenario; `keep` leaves it
-   */
-  workload?: { prefix: string; perSecond: number; cleanUp: 'keep' | 'remove' }
 }
 
 /** A node's main address: the one on the public network, or else its first. */

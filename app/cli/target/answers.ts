@@ -1,7 +1,7 @@
 // Collects the content of a new target file from flags, prompts and defaults.
 import { withCurrentNames } from '../../input/renamed.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { listed } from '../../../harness/target/schema/fields.ts'
+import { listed } from '../../../harness/target/keys/fields.ts'
 import type { SetupQuestion } from '../../../harness/systems/contract/setup.ts'
 import type { Asker } from './ask.ts'
 import { targetAliases } from '../../targets/target-file.ts'

@@ -3,7 +3,8 @@ import { z } from 'zod'
 import { AccessError, type Power, type PowerState } from '../../access.ts'
 import type { Driver } from './driver.ts'
 import { domainStates, requireDefined } from './libvirt.ts'
-import { folder, ordered, ownCommand, shellCommand } from './own-command.ts'
+import { folder, shellCommand } from '../../target/keys/fields.ts'
+import { ordered, ownCommand } from './own-command.ts'
 
 const schema = z.strictObject({
   driver: z.literal('commands').describe('`commands` runs your commands on the Haywire host, with `$HAYWIRE_NODE`.'),

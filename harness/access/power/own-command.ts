@@ -1,20 +1,6 @@
 // Runs the user's power and network commands with `sh -c`, and reports their output if they fail.
-import { z } from 'zod'
 import { AccessError } from '../../access.ts'
 import { runProgram } from './program.ts'
-
-/** Their working directory. It is stored because other processes, such as `haywire heal`, may start elsewhere. */
-export const folder = z
-  .string()
-  .min(1)
-  .default(() => process.cwd())
-  .meta({
-    writtenAs: 'workingDirectory',
-    description: 'Where the commands run. Default: where you started Haywire.',
-    variableDefault: true,
-  })
-
-export const shellCommand = z.string().min(1).meta({ textKind: 'command' })
 
 /** Returns the command's stdout. `called` names it in errors: `the power command for node-1`. */
 export async function ownCommand(

@@ -30,6 +30,7 @@ import type { Observer, ObserverParts } from './observer.ts'
 import type { Reading } from './reading.ts'
 import type { Setup } from './setup.ts'
 import type { Words } from './labels.ts'
+import { keyCapabilities } from './key-capabilities.ts'
 
 /** A probe that takes its time: a console, a page, a database. Slow probes run in a separate process. */
 export interface SlowProbe<T extends Target = Target> extends SlowFacts {
@@ -205,5 +206,5 @@ type Own<Given, T extends Target> = Omit<System<Given, T>, keyof typeof usual> &
 
 /** Defines a system. Parts that it omits get their defaults. */
 export function systemWith<Given, T extends Target>(own: Own<Given, T>): System<Given, T> {
-  return { ...usual, ...own }
+  return { ...usual, ...own, capabilities: { ...keyCapabilities(own.targetSchema), ...own.capabilities } }
 }

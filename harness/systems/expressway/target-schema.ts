@@ -1,7 +1,10 @@
 // The schema of a Cisco Expressway target file.
 import { z } from 'zod'
-import { name, nodes, secretRef, targetSchema } from '../../target/schema/common.ts'
-import { unfitReasons, type ExpresswayTarget } from './target.ts'
+import { name, type ValuesOf } from '../../target/keys/fields.ts'
+import { nodes, secretRef, targetSchema } from '../../target/schema/common.ts'
+import type { Target } from '../../target/target.ts'
+
+export const unfitReasons = ['version', 'platform', 'role', 'name server', 'time server', 'never upgraded'] as const
 
 const domain = z.string().regex(/^[a-zA-Z0-9-]+(\.[a-zA-Z0-9-]+)*$/, 'must be a domain: apolo.local')
 
@@ -10,10 +13,7 @@ const serverCertificate = z.strictObject({
   privateKey: secretRef.describe('Its private key in PEM, as `env:NAME` or `file:/path`.'),
 })
 
-export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
-  system: z.literal('expressway').describe('`expressway` is Cisco Expressway.'),
-  // The console ends each answer with `OK`.
-  nodes: nodes({ count: { min: 1, max: 6, else: 'an Expressway cluster has one to six peers' }, prompt: 'OK' }),
+const keys = {
   web: z
     .strictObject({
       port: z.int().min(1).max(65535).default(443).describe('The HTTPS port.'),
@@ -92,4 +92,13 @@ export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
     )
     .optional()
     .describe('By node, the server certificates that Haywire may install.'),
+}
+
+export interface ExpresswayTarget extends Omit<Target, 'upgrade'>, ValuesOf<typeof keys> {}
+
+export const expresswayTargetSchema = targetSchema<ExpresswayTarget>([], {
+  system: z.literal('expressway').describe('`expressway` is Cisco Expressway.'),
+  // The console ends each answer with `OK`.
+  nodes: nodes({ count: { min: 1, max: 6, else: 'an Expressway cluster has one to six peers' }, prompt: 'OK' }),
+  ...keys,
 })

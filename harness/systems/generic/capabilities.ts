@@ -2,7 +2,8 @@
 import { hasContainers } from '../../target/target.ts'
 import type { Capability, Remedy } from '../contract/capability.ts'
 import { byOwnCommands } from '../shared/rolling-upgrade.ts'
-import { guaranteeNames, statusCommandKeys, type DescribedTarget, type Guarantee } from './target.ts'
+import { guaranteeNames } from './keys.ts'
+import { statusCommandKeys, type DescribedTarget, type Guarantee } from './target.ts'
 
 type Described = Capability<DescribedTarget>
 

@@ -1,7 +1,7 @@
 // The keys that differ in a target file whose nodes are containers. Haywire finds addresses and tools by itself there.
 import { z } from 'zod'
 import type { Target, TargetNode } from '../../target/target.ts'
-import { name } from '../../target/schema/common.ts'
+import { name } from '../../target/keys/fields.ts'
 
 /** Whether a target file's content asks for this schema. */
 export function namesContainers(content: unknown): boolean {

@@ -5,7 +5,7 @@ import { jumpPattern } from '../../access/ssh/openssh/host.ts'
 import { secretRef } from '../../access/secrets.ts'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import { eachNode, type DescribedEndpoint } from './endpoint.ts'
-import { command, pattern } from '../../target/schema/fields.ts'
+import { command, pattern } from '../../target/keys/fields.ts'
 
 const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, or udp://HOST:PORT'
 
@@ -27,7 +27,9 @@ const payload = z.union(
 /** A reference is kept under the key `secret`, by which reports know what to redact. */
 export const maybeSecret = z.union(
   [
-    z.string().transform(text => (secretRef.safeParse(text).success ? { secret: text } : text)),
+    z
+      .string()
+      .transform(text => (secretRef.safeParse(text).success ? { secret: text as z.output<typeof secretRef> } : text)),
     z.strictObject({ secret: secretRef.describe('A secret, as `env:NAME` or `file:/path`.') }),
   ],
   { error: 'must be text in quotes, or refer to a secret as env:NAME or file:/path' },
@@ -119,7 +121,7 @@ const keys = z.strictObject(
   { error: ({ code }) => (code === 'invalid_type' ? `${mustBeUrl}; or have a \`url\` or a \`command\`` : undefined) },
 )
 
-type Keys = z.output<typeof keys>
+export type EndpointKeys = z.output<typeof keys>
 export type Mistake = [path: string[], message: string]
 
 /** Endpoints by name. A URL alone is short for `{ url: … }`. */
@@ -151,7 +153,7 @@ const keysByKind: Record<string, string[]> = {
   command: ['command', 'expect'],
 }
 
-function mistakesIn(endpoint: Keys): Mistake[] {
+function mistakesIn(endpoint: EndpointKeys): Mistake[] {
   if ((endpoint.url === undefined) === (endpoint.command === undefined))
     return [[[], 'needs either a `url` or a `command`']]
   const kind = endpoint.url?.split(':')[0] ?? 'command'
@@ -164,14 +166,14 @@ function mistakesIn(endpoint: Keys): Mistake[] {
   return typeof endpoint.expect === 'object' ? [[['expect'], 'must be text']] : httpMistakes(endpoint)
 }
 
-function requestMistakes({ send, keepAlive, clientTimeoutMs }: Keys): Mistake[] {
+function requestMistakes({ send, keepAlive, clientTimeoutMs }: EndpointKeys): Mistake[] {
   if (typeof send === 'string' && /\\[rn]$/.test(send))
     return [[['send'], 'ends with a backslash and a letter: for a line end, use double quotes: "PING\\r\\n"']]
   if (keepAlive && send === undefined) return [[['keepAlive'], 'needs `send`, a request to repeat on the connection']]
   return clientTimeoutMs !== undefined && !keepAlive ? [[['clientTimeoutMs'], 'needs `keepAlive: true`']] : []
 }
 
-function udpMistakes({ url = '', send, lookup, expect }: Keys): Mistake[] {
+function udpMistakes({ url = '', send, lookup, expect }: EndpointKeys): Mistake[] {
   const { hostname, port } = new URL(url)
   if (lookup === undefined)
     return send === undefined && port !== '53'
@@ -185,7 +187,7 @@ function udpMistakes({ url = '', send, lookup, expect }: Keys): Mistake[] {
     : [[['expect'], 'must be the IP address that `lookup` resolves to']]
 }
 
-export function httpMistakes({ headers = {}, method, expect, answeredBy }: Keys): Mistake[] {
+export function httpMistakes({ headers = {}, method, expect, answeredBy }: EndpointKeys): Mistake[] {
   if (method === 'HEAD' && (expect ?? answeredBy) !== undefined)
     return [[['method'], 'an answer to HEAD has no text for `expect` or `instancePattern`: use GET']]
   return Object.entries(headers).flatMap(([name, value]): Mistake[] => {

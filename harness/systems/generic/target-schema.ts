@@ -1,24 +1,15 @@
 // The schema of a generic cluster's target file. Of its own keys, only `endpoints` is required.
 import { z } from 'zod'
-import { folder } from '../../access/power/own-command.ts'
-import { absolutePath, name, nodes, targetSchema } from '../../target/schema/common.ts'
+import { name } from '../../target/keys/fields.ts'
+import { nodes, targetSchema } from '../../target/schema/common.ts'
 import { containerKeys, requireComposeForServices } from './container-schema.ts'
 import { jumpHostOf } from './endpoint-route.ts'
-import { endpointsSchema, maybeSecret } from './endpoint-schema.ts'
+import { endpointsSchema } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
-import { command, failurePattern, listed, pattern } from '../../target/schema/fields.ts'
-import { guaranteeNames, removesOne, type DescribedTarget } from './target.ts'
+import { clientCommandKeys, guarantee, logs, onNodesKeys } from './keys.ts'
+import { removesOne, type DescribedTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
-import { secretVariable } from '../../text/secrets-in-text.ts'
 import { displayId } from '../../history/stored-ids.ts'
-
-const services = z
-  .array(
-    z
-      .string()
-      .regex(/^(?:[\w@:.-]+|(?:\/[\w@:.+-]+)+)$/, 'must be a systemd unit, a process name, or the path of a program'),
-  )
-  .min(1, 'needs at least one name')
 
 /** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
@@ -37,31 +28,6 @@ const nodeKeys = {
     .describe('`witness` if the node votes, but never serves and has no data.'),
   site: name.optional().describe("The node's data center, room or rack."),
 }
-
-const env = z.record(z.string(), maybeSecret).superRefine((variables, context) => {
-  for (const [name, value] of Object.entries(variables)) {
-    const wrong = (message: string): void => context.addIssue({ code: 'custom', path: [name], message })
-    if (!/^(?!HAYWIRE_)[a-z_]\w*$/i.test(name)) wrong('must be the name of a variable, and not begin with HAYWIRE_')
-    else if (typeof value === 'string' && secretVariable.test(name))
-      wrong('is a secret: refer to it as env:NAME or file:/path')
-  }
-})
-
-const guarantee = z
-  .enum(guaranteeNames)
-  .meta({ keywords: Object.fromEntries(guaranteeNames.map(id => [id, displayId('check', id)])) })
-
-const logs = z.strictObject({
-  units: z
-    .array(z.string().min(1))
-    .default([])
-    .meta({ textKind: 'name', description: 'The systemd units whose journals are read.' }),
-  files: z.array(absolutePath).default([]).describe('The paths of the log files.'),
-  badNews: failurePattern.meta({
-    writtenAs: 'failOn',
-    description: 'A regular expression. A log line that matches it fails the run.',
-  }),
-})
 
 export const describedTargetSchema = schemaWith(
   {
@@ -99,29 +65,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     }),
     onNodes: z
       .strictObject({
-        env: env.optional().meta({
-          textKind: 'pattern',
-          description: 'Variables for every command on a node. Each is a text, or a reference to a secret.',
-        }),
-        holds: command
-          .optional()
-          .meta({ writtenAs: 'isPrimary', description: 'Exits 0 on the primary, and nonzero on the other nodes.' }),
-        whole: command
-          .optional()
-          .meta({ writtenAs: 'healthCheck', description: 'Exits 0 if this node and the cluster are both healthy.' }),
-        stop: command.optional().describe("Stops the node's cluster services gracefully."),
-        start: command.optional().describe("Starts the node's cluster services again."),
-        afterBoot: command
-          .optional()
-          .describe('Runs after each boot of the node, if the cluster does not start by itself.'),
-        readContent: command.optional().describe("Like `clientCommands.readContent`, but reads the node's own copy."),
-        services: z
-          .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })
-          .optional()
-          .meta({
-            textKind: 'name',
-            description: 'Systemd units, process names or program paths that Haywire may kill or freeze.',
-          }),
+        ...onNodesKeys,
         logs: logsSchema.optional().describe('The logs to read, and the lines that fail the run.'),
         ...merged(feature => feature.onNodes),
       })
@@ -131,36 +75,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
       ),
     onThisHost: z
       .strictObject({
-        once: command.optional().meta({
-          writtenAs: 'setup',
-          description: 'Runs before the first write of each scenario, for example to create a table.',
-        }),
-        write: command
-          .optional()
-          .describe(
-            'Writes the record `$HAYWIRE_NAME` with the text `$HAYWIRE_CONTENT`, and exits 0 once it is acknowledged.',
-          ),
-        refused: pattern
-          .optional()
-          .describe('A regular expression. If `write` fails and prints this, the record was definitely not written.'),
-        read: command.optional().describe('Prints the names of all records with the prefix.'),
-        readContent: command
-          .optional()
-          .describe('Prints a line for each record with the prefix: its name, a space or tab, and its text.'),
-        longestContent: z.int().min(32).max(100_000).optional().meta({
-          writtenAs: 'maxContentLength',
-          description: "The most characters that a record's text may have. Default: 2000.",
-        }),
-        remove: command
-          .optional()
-          .describe('Deletes all records with the prefix, or one at a time if it uses `$HAYWIRE_NAME`.'),
-        logIn: command.optional().describe('Logs in and prints a token.'),
-        useLogin: command.optional().describe('Exits 0 if the token in `$HAYWIRE_LOGIN` works.'),
-        logOut: command.optional().describe('Ends the session of `$HAYWIRE_LOGIN`.'),
-        loginEnded: pattern
-          .optional()
-          .describe('A regular expression. If `useLogin` fails and prints this, the session has ended cleanly.'),
-        folder,
+        ...clientCommandKeys,
         ...merged(feature => feature.clientCommands),
       })
       .prefault({})

@@ -1,17 +1,9 @@
 // The schema of an SSM On-Prem target file.
 import { z } from 'zod'
-import { folder, shellCommand } from '../../access/power/own-command.ts'
-import {
-  absolutePath,
-  address,
-  name,
-  nodes,
-  secretRef,
-  serviceClock,
-  ssh,
-  targetSchema,
-} from '../../target/schema/common.ts'
-import type { SsmTarget } from './target.ts'
+import { folder, shellCommand, absolutePath, name, type ValuesOf } from '../../target/keys/fields.ts'
+import { address, nodes, secretRef, ssh, targetSchema } from '../../target/schema/common.ts'
+import { serviceClock } from '../../target/keys/common.ts'
+import type { Target } from '../../target/target.ts'
 
 const product = z.strictObject({
   name: name.describe('The name of the product instance.'),
@@ -47,6 +39,12 @@ const ownProduct = z
     'with a `token`, `commands` needs `register` and `deregister`',
   )
 
+type ProductKeys = z.output<typeof ownProduct>
+
+/** The rules above leave exactly one way to control the product. */
+type ControlledProduct = Omit<ProductKeys, 'ssh' | 'commands'> &
+  (Required<Pick<ProductKeys, 'ssh'>> | { commands: Partial<ProductKeys['commands']> & { workingDirectory: string } })
+
 const licensing = z.strictObject({
   account: z.string().min(1).describe('An existing local account.'),
   ciscoLogin: z
@@ -64,12 +62,12 @@ const licensing = z.strictObject({
     )
     .optional()
     .describe('The Cisco login with which Haywire may synchronize the account, or `ask` to have the operator do it.'),
-  product: ownProduct.optional().describe('A product instance of yours, whose transport already points to the VIP.'),
+  product: (ownProduct as z.ZodType<ControlledProduct>)
+    .optional()
+    .describe('A product instance of yours, whose transport already points to the VIP.'),
 })
 
-export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
-  system: z.literal('ssm').describe('`ssm` is Cisco Smart Software Manager On-Prem.'),
-  nodes: nodes({ count: { min: 2, max: 2, else: 'an SSM On-Prem cluster has exactly two nodes' }, prompt: '>>' }),
+const keys = {
   vip: address.describe('The virtual IP address that clients use.'),
   gui: z
     .strictObject({
@@ -116,6 +114,14 @@ export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
     })
     .optional()
     .describe('How the workload uses the REST API.'),
+}
+
+export interface SsmTarget extends Target, ValuesOf<typeof keys> {}
+
+export const ssmTargetSchema = targetSchema<SsmTarget>(['vip'], {
+  system: z.literal('ssm').describe('`ssm` is Cisco Smart Software Manager On-Prem.'),
+  nodes: nodes({ count: { min: 2, max: 2, else: 'an SSM On-Prem cluster has exactly two nodes' }, prompt: '>>' }),
+  ...keys,
   clocks: z
     .strictObject({
       'ssm-web': serviceClock.describe('The clock of the web application.'),

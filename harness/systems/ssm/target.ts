@@ -1,63 +1,21 @@
 // The SSM-specific parts of a target: the VIP, the GUI, and the surrounding machines.
 import { isIP } from 'node:net'
-import type { SecretRef, SshAccess, Target } from '../../target/target.ts'
+import type { SsmTarget } from './target-schema.ts'
 
-export interface TargetProduct {
-  /** The product instance name. */
-  name: string
-  kind: 'prime' | 'cucm'
-  /** How many of each licence it uses when registered. */
-  licences: Record<string, number>
-  /** Its console, which has the commands of the twin's products. */
-  ssh: SshAccess
-  /** Its GUI. */
-  url: string
-}
+export type { SsmTarget }
+
+export type TargetProduct = Surroundings['products'][number]
 
 /** The machines that work with the cluster: a Cisco Software Central that Haywire controls, and products. */
-export interface Surroundings {
-  /** The DNS name at which products can reach the VIP. */
-  fqdn: string
-  /** The CA that products trust. */
-  licensingCa: SecretRef
-  central: { ssh: SshAccess; address: string }
-  /** In registration order. */
-  products: TargetProduct[]
-}
+export type Surroundings = NonNullable<SsmTarget['surroundings']>
 
 export type ProductAction = 'status' | 'renew' | 'register' | 'deregister'
 
 /** A product instance of the user's, whose transport already points to the VIP. */
-export type OwnProduct = {
-  /** Its name in Product Instances. */
-  name: string
-  /** A registration token of the account. Haywire uses it only if the product is not registered. */
-  token?: SecretRef
-} & ({ ssh: SshAccess } | { commands: Partial<Record<ProductAction, string>> & { workingDirectory: string } })
+export type OwnProduct = NonNullable<OwnLicensing['product']>
 
 /** What the administrator of a real cluster has for testing licences. */
-export interface OwnLicensing {
-  /** An existing local account. */
-  account: string
-  /** Allows Haywire to synchronize the account. With `ask`, the operator does it whenever SSM asks for a login. */
-  ciscoLogin?: 'ask' | { username: string; password: SecretRef }
-  product?: OwnProduct
-}
-
-export interface SsmTarget extends Target {
-  vip: string
-  gui: { url: string; username: string; password: SecretRef; ca?: SecretRef }
-  /** Only on a twin. */
-  surroundings?: Surroundings
-  licensing?: OwnLicensing
-  /** The path of PostgreSQL's log on each node, if it is not the product's default. */
-  databaseLog?: string
-  /**
-   * The account in which the workload creates local virtual accounts, and a client from the API Toolkit page. Without a
-   * client, only the user's name and password are sent.
-   */
-  api?: { account: string; client?: { id: SecretRef; secret: SecretRef } }
-}
+export type OwnLicensing = NonNullable<SsmTarget['licensing']>
 
 /**
  * Local accounts are created only on twins. On a real server each needs an approval with a Cisco login, which Haywire

@@ -1,17 +1,12 @@
 // The schema of a target file for ZStack's management-node HA.
 import { z } from 'zod'
-import { absolutePath, address, nodes, secretRef, ssh, targetSchema } from '../../target/schema/common.ts'
-import type { ZstackTarget } from './target.ts'
+import { absolutePath, type ValuesOf } from '../../target/keys/fields.ts'
+import { address, nodes, secretRef, ssh, targetSchema } from '../../target/schema/common.ts'
+import type { Target } from '../../target/target.ts'
 
 const webUrl = z.url({ protocol: /^https?$/ })
 
-export const zstackTargetSchema = targetSchema<ZstackTarget>(['managementVm', 'address'], {
-  system: z.literal('zstack').describe("`zstack` is ZStack's management-node HA."),
-  nodes: nodes({
-    count: { min: 3, max: 5, else: 'management-node HA has three or five nodes' },
-    prompt: '#',
-    network: 'management',
-  }).refine(({ length }) => length % 2 === 1, 'management-node HA has three or five nodes'),
+const keys = {
   managementVm: z
     .strictObject({
       address: address.describe('The IP address that the VM has now.'),
@@ -46,4 +41,16 @@ export const zstackTargetSchema = targetSchema<ZstackTarget>(['managementVm', 'a
     })
     .optional()
     .describe('Allows Haywire to install the HA suite.'),
+}
+
+export interface ZstackTarget extends Target, ValuesOf<typeof keys> {}
+
+export const zstackTargetSchema = targetSchema<ZstackTarget>(['managementVm', 'address'], {
+  system: z.literal('zstack').describe("`zstack` is ZStack's management-node HA."),
+  nodes: nodes({
+    count: { min: 3, max: 5, else: 'management-node HA has three or five nodes' },
+    prompt: '#',
+    network: 'management',
+  }).refine(({ length }) => length % 2 === 1, 'management-node HA has three or five nodes'),
+  ...keys,
 })

@@ -148,5 +148,10 @@ test("a released scenario with `system: 'described'` keeps the members that it k
 
 test.each(Object.values(systems))('all that $name offers is a known need', ({ name, capabilities }) => {
   const readings = targetReadings(name === pair.system ? pair : twinOf(name).described())
-  expect(knownNeeds).toEqual(expect.arrayContaining([...Object.keys(capabilities), ...readings.map(one => one.name)]))
+  expect(knownNeeds).toEqual(
+    expect.arrayContaining([
+      ...Object.keys(capabilities).filter(need => !need.startsWith('key:')),
+      ...readings.map(one => one.name),
+    ]),
+  )
 })

@@ -1,6 +1,6 @@
 // A pattern matches the text that a person sees, in the dialect that the person wrote.
 import { expect, test } from 'vitest'
-import { failurePattern, pattern } from '../../../harness/target/schema/fields.ts'
+import { failurePattern, pattern } from '../../../harness/target/keys/fields.ts'
 import { displayed } from '../../../harness/text/displayed-text.ts'
 import { meaningsOf } from '../../../harness/text/pattern-dialects.ts'
 

@@ -1,6 +1,6 @@
 // What `target new` asks about `inSync` and `checks`.
 import type { Dialogue, SetupTopic } from '../../contract/setup.ts'
-import { listed } from '../../../target/schema/fields.ts'
+import { listed } from '../../../target/keys/fields.ts'
 import { moments, type PageStep } from './keys.ts'
 
 export const topics: SetupTopic[] = [

@@ -2,19 +2,9 @@
 import { z } from 'zod'
 import { customName, faultEffects } from '../../../faults/custom.ts'
 import generalFaults from '../../../faults/index.ts'
-import { command } from '../../../target/schema/fields.ts'
+import { command } from '../../../target/keys/fields.ts'
 import { switchoverName } from './faults.ts'
-
-const fault = z.strictObject({
-  do: command.describe('Injects the fault. It runs on the node, as root.'),
-  prove: command.optional().describe('Exits 0 while the fault is in effect. Only `switchover` may omit it.'),
-  undo: command.optional().describe('Removes the fault. Only `switchover` may omit it.'),
-  proveUndone: command.optional().describe('Exits 0 once `undo` has taken effect.'),
-  effect: z
-    .enum(Object.keys(faultEffects))
-    .optional()
-    .describe('What the fault does to the node, which the checks take into account. Default: `degraded`.'),
-})
+import { fault } from './keys.ts'
 
 const required = {
   prove: 'needs `prove`, a command that exits 0 while the fault is in effect',

@@ -1,32 +1,22 @@
 // Failures of several nodes of a generic cluster, loss of quorum, and a node that rejoins without data.
-import { z } from 'zod'
 import type { Access } from '../../../access.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import { withNodes } from '../../contract/capability.ts'
 import type { Dialogue } from '../../contract/setup.ts'
 import type { Feature } from '../feature.ts'
-import { command } from '../../../target/schema/fields.ts'
 import { addGuarantees } from '../guarantees-topic.ts'
 import type { DescribedTarget } from '../target.ts'
 import { leaderOverlapTrials } from './leader-overlap.ts'
 import { noWriteWithoutQuorum } from './no-write-without-quorum.ts'
 import { partitionAtPeersKind } from './partition-at-peers.ts'
 import { isEmptyNode, wipeNodeKind } from './wipe-node.ts'
+import { quorumKeys } from './keys.ts'
 
 /** The keys of `onNodes` without which a wipe would be unsafe or unproven, by their names in a target file. */
 const neededToWipe = { isEmpty: 'isEmpty', stop: 'stop', start: 'start', holds: 'isPrimary', whole: 'healthCheck' }
 
 export const quorum: Feature = {
-  keys: {
-    quorumReturnsWith: z
-      .enum(['majority', 'all-members'])
-      .optional()
-      .describe('Which nodes must be back before a cluster that has lost quorum serves again. Default: `majority`.'),
-  },
-  onNodes: {
-    wipe: command.optional().describe('Deletes the data of a stopped standby, and prepares it to rejoin.'),
-    isEmpty: command.optional().describe('Exits 0 if the node has no data.'),
-  },
+  ...quorumKeys,
 
   validate({ onNodes, promises: guarantees, nodes, quorumReturnsWith }, wrong) {
     const lacking = Object.entries(neededToWipe).filter(([key]) => !onNodes[key as keyof typeof neededToWipe])

@@ -1,12 +1,18 @@
 // The keys of a target file for the return of quorum, and for testing a node that has lost its data.
+import { z } from 'zod'
+import { command, type ValuesOf } from '../../../target/keys/fields.ts'
 
-export interface QuorumKeys {
-  /** which nodes must be back before a cluster that has lost quorum serves again; default: `majority` */
-  quorumReturnsWith?: 'majority' | 'all-members'
+export const quorumKeys = {
+  keys: {
+    quorumReturnsWith: z
+      .enum(['majority', 'all-members'])
+      .optional()
+      .describe('Which nodes must be back before a cluster that has lost quorum serves again. Default: `majority`.'),
+  },
   onNodes: {
-    /** deletes the data of a standby whose services are stopped, and prepares it to rejoin */
-    wipe?: string
-    /** exits 0 if the node has no data */
-    isEmpty?: string
-  }
+    wipe: command.optional().describe('Deletes the data of a stopped standby, and prepares it to rejoin.'),
+    isEmpty: command.optional().describe('Exits 0 if the node has no data.'),
+  },
 }
+
+export type QuorumKeys = ValuesOf<typeof quorumKeys.keys> & { onNodes: ValuesOf<typeof quorumKeys.onNodes> }

@@ -4,29 +4,17 @@ import { registerChecks } from '../../../workload/register-ops.ts'
 import type { Capability } from '../../contract/capability.ts'
 import { capabilities } from '../capabilities.ts'
 import type { Feature } from '../feature.ts'
-import { command } from '../../../target/schema/fields.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
 import type { DescribedTarget, Guarantee } from '../target.ts'
-import { validate, workloadSchema } from './schema.ts'
+import { validate } from './schema.ts'
 import { topics } from './topics.ts'
 import { trials } from './trials.ts'
+import { registerKeys } from './keys.ts'
 
 const guarantees = Object.values(registerChecks)
 
 export const registers: Feature = {
-  keys: {
-    workload: workloadSchema
-      .optional()
-      .describe('Allows Haywire to write test data, with `clientCommands` or a module.'),
-  },
-  clientCommands: {
-    set: command.optional().describe('Stores `$HAYWIRE_VALUE` under `$HAYWIRE_NAME`, to detect stale reads.'),
-    get: command
-      .optional()
-      .describe(
-        'Prints the value of `$HAYWIRE_NAME`, if any; for each node if it uses `$HAYWIRE_NODE` or `$HAYWIRE_ADDRESS`.',
-      ),
-  },
+  ...registerKeys,
   validate,
   capabilities: {
     ...Object.fromEntries(guarantees.map(name => [name, stating(name)])),

@@ -1,32 +1,9 @@
-// The schema of the keys for registers and workload modules, and the rules between them.
-import { z } from 'zod'
+// The rules between the keys for registers and workload modules.
 import { registerChecks } from '../../../workload/register-ops.ts'
-import { mostPerSecond, perSecond, workload } from '../../../target/schema/common.ts'
+import { mostPerSecond } from '../../../target/keys/common.ts'
 import type { Feature } from '../feature.ts'
 import type { DescribedTarget } from '../target.ts'
 import { sharedEndpointsOf } from './places.ts'
-
-export const workloadSchema = workload.extend({
-  perSecond: perSecond
-    .max(100_000)
-    .meta({ usualMaximum: mostPerSecond })
-    .describe('Writes per second: up to 100, or 100000 with a `module`. Below 1, write stalls cannot be measured.'),
-  module: z
-    .string()
-    .regex(/\.m?[jt]s$/, 'must be the path of a TypeScript or JavaScript file')
-    .optional()
-    .describe('The path of a workload module, relative to this file. It replaces the client commands for data.'),
-  connections: z
-    .int()
-    .min(1)
-    .max(1000)
-    .optional()
-    .describe('How many records the module writes at the same time. Default: 24.'),
-  readAt: z
-    .array(z.string())
-    .optional()
-    .describe('The endpoints at which clients read registers. Default: all with an address of their own.'),
-})
 
 /** The client commands that a module replaces, as the target stores them and as its file names them. */
 const replaced = Object.entries({

@@ -8,23 +8,16 @@ import type { Observer, ObserverParts } from '../../contract/observer.ts'
 import type { Dialogue } from '../../contract/setup.ts'
 import { wordProbe } from '../checks/readings.ts'
 import type { Feature } from '../feature.ts'
-import { command } from '../../../target/schema/fields.ts'
 import type { DescribedTarget } from '../target.ts'
 import { directionCheck, upstreamProbe } from './direction.ts'
 import { directionNow } from './expectation.ts'
 import { presentUpstream } from './lane.ts'
 import { replicasHaveTheSameRecords } from './replicas-have-the-same-records.ts'
 import { standbysFollowThePrimary } from './standbys-follow-the-primary.ts'
+import { replicationKeys } from './keys.ts'
 
 export const replication: Feature = {
-  onNodes: {
-    replicatesFrom: command
-      .optional()
-      .describe("Prints the node's upstream as a name or address, or nothing if it has none."),
-    read: command
-      .optional()
-      .describe("Like `clientCommands.read`, but reads the node's own copy, to compare the replicas."),
-  },
+  ...replicationKeys,
   validate({ nodes, onNodes, onThisHost, workload, bounds: limits }, wrong) {
     const hasPrimary = onNodes.holds !== undefined
     if (onNodes.replicatesFrom !== undefined && (!hasPrimary || dataNodesOf(nodes).length < 2))
@@ -35,10 +28,6 @@ export const replication: Feature = {
       wrong(['bounds', 'dataLossMs'], 'needs `onNodes.isPrimary`, because only a fault on the primary may lose data')
   },
   capabilities: {
-    upstream: {
-      has: ({ onNodes }) => onNodes.replicatesFrom !== undefined,
-      called: "command that prints a node's upstream (add `onNodes.replicatesFrom`)",
-    },
     'replica-records': {
       has: ({ onNodes: { read, readContent, replicatesFrom } }) =>
         read !== undefined || (readContent !== undefined && replicatesFrom !== undefined),

@@ -1,10 +1,16 @@
 // The keys of a target file for replication.
+import { command, type ValuesOf } from '../../../target/keys/fields.ts'
 
-export interface ReplicationKeys {
+export const replicationKeys = {
   onNodes: {
-    /** prints the node that this one replicates from, or nothing */
-    replicatesFrom?: string
-    /** like `clientCommands.read`, but from the node's own copy */
-    read?: string
-  }
+    replicatesFrom: command.optional().meta({
+      need: { id: 'upstream', called: "command that prints a node's upstream" },
+      description: "Prints the node's upstream as a name or address, or nothing if it has none.",
+    }),
+    read: command
+      .optional()
+      .describe("Like `clientCommands.read`, but reads the node's own copy, to compare the replicas."),
+  },
 }
+
+export type ReplicationKeys = { onNodes: ValuesOf<typeof replicationKeys.onNodes> }

@@ -1,7 +1,7 @@
 // The topology of a generic cluster: which nodes serve what.
 import type { Feature } from '../feature.ts'
 import { oneSideServes } from './one-side-serves.ts'
-import { topologyKeys } from './schema.ts'
+import { topologyKeys } from './keys.ts'
 import { topics } from './topics.ts'
 import { topologyTrials } from './trials.ts'
 import { validate } from './validate.ts'

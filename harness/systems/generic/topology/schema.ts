@@ -1,50 +1,5 @@
-// The schema of the keys that say which nodes serve what.
-import { z } from 'zod'
-import { command, listed } from '../../../target/schema/fields.ts'
+// Completes a target whose services each have their own primary.
 import type { DescribedTarget } from '../target.ts'
-
-/** Every sample of a node runs the commands of all services, one after the other. */
-const mostServices = 8
-
-const endpoints = z.array(z.string()).min(1, 'needs at least one endpoint')
-
-const service = z.strictObject({
-  isPrimary: command.describe("Exits 0 on this service's primary."),
-  endpoints: z
-    .union([endpoints, z.string().transform(listed).pipe(endpoints)], {
-      error: 'must be names of endpoints: [ web ]',
-    })
-    .describe("The names of this service's endpoints."),
-})
-
-export const topologyKeys = {
-  onWitnesses: z
-    .strictObject({
-      healthCheck: command.optional().describe('Exits 0 if the witness is healthy.'),
-      afterBoot: command.optional().describe('Runs after each boot of the witness.'),
-    })
-    .optional()
-    .describe('Commands that run on each witness, in place of `onNodes`.'),
-  services: z
-    .record(
-      z.string().regex(/^[a-z][a-z0-9-]*$/, 'a service name may have only lowercase letters, digits and dashes'),
-      service,
-      {
-        error: ({ code }) =>
-          code === 'invalid_type'
-            ? 'must give each service its `isPrimary` and `endpoints`; processes to kill go in `onNodes.services`'
-            : undefined,
-      },
-    )
-    .refine(all => Object.keys(all).length > 0, 'needs at least one service')
-    .refine(all => Object.keys(all).length <= mostServices, `may have at most ${mostServices} services`)
-    .optional()
-    .describe('Services that each have their own primary, by name. In place of `onNodes.isPrimary`.'),
-  activeActive: z
-    .union([z.boolean(), z.stringbool()], { error: 'must be true or false' })
-    .optional()
-    .describe('`true` if all nodes serve at once. `onNodes.isPrimary` then tells whether a node accepts writes.'),
-}
 
 /** Whatever asks for the primary without naming a service gets that of the first. */
 export function withFirstService(target: DescribedTarget): DescribedTarget {

@@ -1,6 +1,6 @@
 // What `target new` asks about witnesses, sites, several services and active-active clusters.
 import type { Dialogue, SetupTopic } from '../../contract/setup.ts'
-import { listed } from '../../../target/schema/fields.ts'
+import { listed } from '../../../target/keys/fields.ts'
 
 /** An endpoint with NODE can be tried only once the witnesses are known. */
 const beforeEndpoints = 'endpoints.service.url'

@@ -1,6 +1,34 @@
-// The kinds of text that several parts of a generic cluster's target file share.
+// The kinds of value that several keys of a target file share.
 import { z } from 'zod'
 import { hasUnknownProperty, isPattern, meaningsOf, withPosixClasses } from '../../text/pattern-dialects.ts'
+import type { KeyFacts } from '../key-facts.ts'
+
+/** The stored values of these keys. */
+export type ValuesOf<Keys extends z.core.$ZodShape> = z.output<z.ZodObject<Keys>>
+
+declare module 'zod' {
+  /** Lets the compiler check and complete the facts in `.meta()`. */
+  interface GlobalMeta extends KeyFacts {}
+}
+
+export const name = z.string().regex(/^[a-zA-Z0-9][a-zA-Z0-9._-]*$/, 'must be a name of letters, digits, dots, dashes')
+
+export const absolutePath = z
+  .string()
+  .regex(/^\/[\w./-]*$/, 'must be an absolute path of letters, digits, dots, dashes')
+
+/** The working directory of commands. It is stored because other processes, such as `haywire heal`, may start elsewhere. */
+export const folder = z
+  .string()
+  .min(1)
+  .default(() => process.cwd())
+  .meta({
+    writtenAs: 'workingDirectory',
+    description: 'Where the commands run. Default: where you started Haywire.',
+    variableDefault: true,
+  })
+
+export const shellCommand = z.string().min(1).meta({ textKind: 'command' })
 
 export const command = z.string().min(1, 'must be a command').meta({ textKind: 'command' })
 
