@@ -30,8 +30,9 @@ function formsOf(schema: JsonSchema, pointer: string): JsonSchema {
   const words = schema.const === undefined ? schema.enum : [schema.const]
   if (words) {
     const current = { enum: words.map(word => keywords[String(word)] ?? word) }
+    // Editors suggest every `const`, but no `pattern`.
     const old = Object.entries(keywords).flatMap(([stored, word]) =>
-      stored === word ? [] : { const: stored, ...replacedBy(word) },
+      stored === word ? [] : { type: 'string' as const, pattern: `^${stored}$`, ...replacedBy(word) },
     )
     return old.length > 0 ? { anyOf: [current, ...old] } : current
   }
@@ -56,7 +57,9 @@ function fixedKeys({ properties = {}, required = [], optionalKeys = [] }: JsonSc
     const name = key.writtenAs ?? stored
     const $ref = `${pointer}/properties/${name}`
     written[name] = asWritten(key, $ref)
-    if (name !== stored) written[stored] = { ...replacedBy(name), ...(key.unit ? { type: 'number' } : { $ref }) }
+    // Draft 7 ignores the keywords beside a `$ref`.
+    if (name !== stored)
+      written[stored] = { ...replacedBy(name), ...(key.unit ? { type: 'number' } : { allOf: [{ $ref }] }) }
     if (!required.includes(stored) || optionalKeys.includes(stored)) continue
     if (name === stored) (result.required ??= []).push(name)
     else (result.allOf ??= []).push({ if: { required: [stored] }, else: { required: [name] } })
@@ -78,8 +81,9 @@ function freeKeys({ additionalProperties, propertyNames, knownKeys }: JsonSchema
   }
 }
 
+/** Not `deprecationMessage`, which yaml-language-server reports as an error. */
 function replacedBy(name: string): JsonSchema {
-  return { deprecated: true, deprecationMessage: `This is the old name of \`${name}\`.`, doNotSuggest: true }
+  return { deprecated: true, description: `This is the old name of \`${name}\`.`, doNotSuggest: true }
 }
 
 /** A unit has many spellings, so this only checks its first letter. */

@@ -26,9 +26,9 @@ test('every reference resolves', () => {
 
 test('an old name is valid, but is not suggested', () => {
   expect(generic.properties.doors).toEqual({
-    $ref: '#/definitions/generic/properties/endpoints',
+    allOf: [{ $ref: '#/definitions/generic/properties/endpoints' }],
     deprecated: true,
-    deprecationMessage: 'This is the old name of `endpoints`.',
+    description: 'This is the old name of `endpoints`.',
     doNotSuggest: true,
   })
   expect(generic.allOf).toEqual([{ if: { required: ['doors'] }, else: { required: ['endpoints'] } }])

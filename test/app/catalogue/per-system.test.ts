@@ -23,7 +23,10 @@ const released = befallings.flatMap(befalls =>
 
 function termsOf({ promises: checks, waived = {}, bounds: limits, needs, uses = [], limit }: Scenario): string[] {
   return [
-    ...checks.filter(check => releasedChecks.has(check)).map(check => (check in waived ? `${check}(waived)` : check)).toSorted(),
+    ...checks
+      .filter(check => releasedChecks.has(check))
+      .map(check => (check in waived ? `${check}(waived)` : check))
+      .toSorted(),
     ...Object.entries(limits)
       .map(([name, limit]) => `${name}=${limit.limit}`)
       .toSorted(),
@@ -44,7 +47,11 @@ test.each(Object.keys(systems))('%s judges each value of `befalls` as the releas
 })
 
 test('each shipped scenario for any cluster is judged as one of those values', () => {
-  const judged = ({ system, promises: checks, bounds: limits }: Scenario): unknown => [system, checks.filter(check => releasedChecks.has(check)), limits]
+  const judged = ({ system, promises: checks, bounds: limits }: Scenario): unknown => [
+    system,
+    checks.filter(check => releasedChecks.has(check)),
+    limits,
+  ]
   const others = shippedForAny.filter(
     shipped => !released.some(each => isDeepStrictEqual(judged(each), judged(shipped))),
   )
