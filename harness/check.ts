@@ -61,7 +61,10 @@ export interface Check {
   optIn?: Need
   /** It makes no sense on a target that has this capability, which leaves it out and does not report it. */
   unless?: Need
-  /** Whether the history has anything for this check to judge. Called only if the history does not list its checks. */
+  /**
+   * Whether the history has anything for this check to judge. Called only if the history does not list its checks.
+   * Such a history keeps its verdicts only if a new check returns false, or looks for evidence that is new too.
+   */
   applies(view: ScenarioView): boolean
   /** Why it must be reported as not checked, if that became clear only while the scenario ran. */
   unwatched?(view: ScenarioView): string | undefined

@@ -51,6 +51,7 @@ function session({ access = new MemoryCluster({ target }), healthy = () => true,
     clock: { monotonicNs: String(history.clock.startNs), utc: history.clock.startUtc },
   })
   const system = systemWith({
+    checks: systems.ssm.checks,
     doors: () => [],
     setup: {},
     open: async ({ cluster, story }) => ({

@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest'
 import { unseenOn } from '../../../../app/catalogue/capabilities.ts'
 import { readTargetText } from '../../../../app/targets/target-file.ts'
-import { recordChecks } from '../../../../harness/systems/generic/checks/records.ts'
 import type { Target } from '../../../../harness/target/target.ts'
 
 const hostKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDxpzKQ6Hn0rZGBl8lyzVkPqS8xBCVQ8nYkrnZH8J9nS'
@@ -13,7 +12,15 @@ doors: { web: "http://192.0.2.10/" }
 workload: { prefix: hw, perSecond: 5, cleanUp: keep }
 `
 const read = (rest: string): Target => readTargetText(Buffer.from(head + rest), 'one.yaml')
-const notChecked = (rest: string) => unseenOn(read(rest), { promises: recordChecks.map(({ name }) => name) })
+const recordChecks = [
+  'content-is-intact',
+  'no-record-stored-twice',
+  'records-keep-their-order',
+  'failed-writes-work-when-repeated',
+  'login-works-or-ends',
+  'login-survives',
+]
+const notChecked = (rest: string) => unseenOn(read(rest), { promises: recordChecks })
 
 test('a file that writes only names says that content was not checked', () => {
   const unseen = notChecked('onThisHost: { write: w, read: r }')
