@@ -1,4 +1,4 @@
-# Haywire and the programs that it calls. `haywire container` builds and runs this image; see docs/ci.md.
+# Haywire and the programs that it calls. `haywire container` builds and runs this image; see docs/results/ci.md.
 # BASE must be Debian 13 or newer, which has Compose v2, with Node 24 and npm.
 ARG BASE=node:24-trixie-slim
 FROM ${BASE}

@@ -2,7 +2,10 @@
 import type { Check, Measures, ScenarioView } from '../harness/check.ts'
 import type { Presentation } from '../harness/presentation.ts'
 
-export type GlossaryCheck = Pick<Check, 'name' | 'title' | 'topic' | 'finalState' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'>
+export type GlossaryCheck = Pick<
+  Check,
+  'name' | 'title' | 'topic' | 'finalState' | 'statement' | 'bounds' | 'tolerances' | 'unwatched'
+>
 
 export interface Glossary {
   /** by fault kind: what the fault does, and what it cannot show */

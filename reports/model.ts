@@ -422,8 +422,8 @@ function checksOf(
     return {
       name: check,
       title: titleIn(known, check),
-...topicIn(known, check),
-...(finalState && { finalState }),
+      ...topicIn(known, check),
+      ...(finalState && { finalState }),
       statement,
       verdict,
       why,

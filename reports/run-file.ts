@@ -95,8 +95,8 @@ export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {
   check: string
   /** the check's short name; older runs have none */
   title?: string
-/** the check's topic; older runs have none */
-topic?: Topic
+  /** the check's topic; older runs have none */
+  topic?: Topic
   verdict: 'fail' | 'unknown'
   why: string
   /** `why` in one line, if that is shorter */

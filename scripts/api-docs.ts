@@ -1,9 +1,10 @@
-// `npm run api-docs`: writes the API reference from the entry points in harness/api. With `--check` it writes nothing,
-// and exits 1 if the reference is out of date.
+// `npm run api-docs`: generates the API pages and the tables of docs/reference from the code. With `--check` it writes
+// nothing, and exits 1 if a page is out of date.
 import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { registerHooks } from 'node:module'
 import { dirname } from 'node:path'
 import { parseArgs } from 'node:util'
+import { pagesWithTables } from './api-docs/tables.ts'
 
 const { check } = parseArgs({ options: { check: { type: 'boolean' } } }).values
 
@@ -12,10 +13,10 @@ registerHooks({
   resolve: (specifier, context, next) =>
     next(specifier === 'typescript' ? 'typescript-for-typedoc' : specifier, context),
 })
-const { referencePages } = await import('./api-docs/reference.ts')
+const { apiPages } = await import('./api-docs/api.ts')
 
-const wanted = await referencePages()
-const present = new Map(globSync(['docs/api.md', 'docs/api/*']).map(path => [path, readFileSync(path, 'utf8')]))
+const wanted = new Map([...(await pagesWithTables()), ...(await apiPages())])
+const present = new Map(globSync('docs/reference/**/*.md').map(path => [path, readFileSync(path, 'utf8')]))
 const stale = [...new Set([...wanted.keys(), ...present.keys()])].filter(path => wanted.get(path) !== present.get(path))
 
 for (const path of stale) {

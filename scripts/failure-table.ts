@@ -1,4 +1,4 @@
-// Reads the runnable rows of docs/known-failures.md.
+// Reads the runnable rows of docs/internals/defects.md.
 
 export interface KnownFailure {
   scenario: string
@@ -9,8 +9,11 @@ export interface KnownFailure {
 }
 
 export function failuresIn(page: string): KnownFailure[] {
-  const rows = page.matchAll(
-    /`npx haywire run (?<scenario>\S+) --target (?<cluster>\S+)(?: --defect (?<defect>\S+))?` \| `(?<check>\S+)`/g,
-  )
-  return [...rows].map(({ groups }) => groups as unknown as KnownFailure)
+  const rows = page.matchAll(/\| `(\S+)` \| `(\S+)` \|(?: `(\S+)`)? \| `(\S+)` \|/g)
+  return [...rows].map(([, cluster = '', scenario = '', defect, check = '']) => ({
+    scenario,
+    cluster,
+    check,
+    ...(defect ? { defect: `clusters/${cluster}/defects/${defect}` } : {}),
+  }))
 }

@@ -1,6 +1,7 @@
-// `npm run known-failures`: checks that each command in docs/known-failures.md fails the listed check, and passes
+// `npm run known-failures`: checks that each row of docs/internals/defects.md fails the listed check, and passes
 // without its planted defect. `npm run known-failures -- redis` selects one cluster.
 import { readFileSync } from 'node:fs'
+import { displayId } from '../harness/history/stored-ids.ts'
 import { failuresIn, type KnownFailure } from './failure-table.ts'
 import { script, shown } from './stages.ts'
 import { haywire, setUp } from './steps.ts'
@@ -15,7 +16,7 @@ async function tryOne({ scenario, cluster, defect, check }: KnownFailure): Promi
       stdout: 'pipe',
     })`${haywire} run ${scenario} --target ${cluster} ${how} --rerun 4 --json`
   const { stdout } = await run(defect === undefined ? [] : ['--defect', defect])
-  const shows = checksFailedIn(stdout).includes(check)
+  const shows = checksFailedIn(stdout).some(id => displayId('check', id) === check)
   if (!shows) process.stderr.write(`expected ${check} to fail\n`)
   const counts = { passed: shows ? 1 : 0, failed: shows ? 0 : 1, skipped: 0 }
   if (defect === undefined || ranHealthy.has(`${scenario} ${cluster}`)) return counts
@@ -26,7 +27,7 @@ async function tryOne({ scenario, cluster, defect, check }: KnownFailure): Promi
 
 await script(async () => {
   const asked = process.argv.slice(2)
-  const failures = failuresIn(readFileSync('docs/known-failures.md', 'utf8')).filter(
+  const failures = failuresIn(readFileSync('docs/internals/defects.md', 'utf8')).filter(
     ({ cluster }) => asked.length === 0 || asked.includes(cluster),
   )
   const code = await setUp(...new Set(failures.map(({ cluster }) => cluster)))

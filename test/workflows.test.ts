@@ -149,6 +149,6 @@ test('what is kept of each night is enough to compare the nights', async () => {
 
 test('every cluster with a known failure is in one nightly job', () => {
   const jobs = jobsIn('.github/workflows/nightly.yml').flatMap(({ strategy }) => strategy?.matrix.clusters ?? [])
-  const clusters = new Set(failuresIn(readFileSync('docs/known-failures.md', 'utf8')).map(({ cluster }) => cluster))
+  const clusters = new Set(failuresIn(readFileSync('docs/internals/defects.md', 'utf8')).map(({ cluster }) => cluster))
   expect(jobs.flatMap(job => job.split(' ')).toSorted()).toEqual([...clusters].toSorted())
 })

@@ -113,9 +113,9 @@ async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEnt
   )
 }
 
-/** Throws ExitError 2 if the target sets a limit that no scenario uses. A typo would otherwise be ignored. */
-export async function requireKnownLimits(names: string[], system: string): Promise<void> {
-  const known = [
+/** The limits that a target file of this system may set. */
+export async function knownLimits(system: string): Promise<string[]> {
+  return [
     ...new Set([
       // Valid for every scenario: how busy this host may be, and how long a recovered cluster is watched.
       'hostCrowdedMs',
@@ -125,6 +125,11 @@ export async function requireKnownLimits(names: string[], system: string): Promi
         .flatMap(({ bounds: limits }) => Object.keys(limits)),
     ]),
   ]
+}
+
+/** Throws ExitError 2 if the target sets a limit that no scenario uses. A typo would otherwise be ignored. */
+export async function requireKnownLimits(names: string[], system: string): Promise<void> {
+  const known = await knownLimits(system)
   const strange = names.find(name => !known.includes(name))
   if (strange !== undefined)
     throw new ExitError(

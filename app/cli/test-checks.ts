@@ -3,7 +3,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { Command } from 'commander'
+import { Command, Option } from 'commander'
 import { labelled, openScreen } from '../../reports/terminal/screen.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
 import { inParallel, type ParallelJob } from '../run/in-parallel.ts'
@@ -90,11 +90,10 @@ export function testChecksCommand(): Command {
     .option('--full', 'run every scenario with every defect; repeat the command with the same --out to resume')
     .option('--without <check>', 'disable this check, to see which defects only it catches (repeatable)', collect, [])
     .option('--rerun <n>', rerunHelp, nonNegativeInteger, 0)
-    .option(
-      '--workers <n>',
-      'number of twins to run in parallel; each needs two CPUs',
-      positiveInteger,
-      availableParallelism() < 4 ? 1 : 2,
+    .addOption(
+      new Option('--workers <n>', 'number of twins to run in parallel; each needs two CPUs')
+        .argParser(positiveInteger)
+        .default(availableParallelism() < 4 ? 1 : 2, '1, or 2 with four CPUs or more'),
     )
     .option('--skip-clean', 'skip the control run on a twin without defects')
     .option('--out <dir>', 'output folder for the runs and detect.json')

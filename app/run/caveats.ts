@@ -23,7 +23,7 @@ function durability({ run, events }: ScenarioView): string[] {
   const inContainers = run?.target?.twin === true || run?.target?.power === 'engine'
   const lostPower = events.some(event => event.type === 'fault' && event.fault === powerOffKind.name)
   if (!inContainers || !lostPower || run.target?.dataDirectories) return []
-  const remedy = run.target?.system === 'described' ? ' (see `dataDirectories` in docs/disks.md)' : ''
+  const remedy = run.target?.system === 'described' ? ' (see `dataDirectories` in docs/reference/faults.md)' : ''
   return [
     `durability was not tested: a container that loses power keeps its page cache, so unsynced writes survive${remedy}`,
   ]

@@ -9,7 +9,7 @@ const productChecks: Record<string, Record<string, string>> = {
 }
 
 /** Stored id → plain id. A guarantee has the id of its check. */
-const plainIds = {
+export const plainIds = {
   system: { described: 'generic' },
   scenario: {
     'any/loss-of-the-holder': 'any/primary-power-loss',

@@ -95,7 +95,6 @@ function labels(runs: Pick<AcceptanceRun, 'label'>[]): string {
   return [...new Set(runs.map(({ label }) => label))].join(', ')
 }
 
-
 export function leakedStateSection({ runs }: AcceptanceReport, words: ReportWording): Markup {
   const { t, translate } = words
   const checks = runs.flatMap(({ label, report }) =>

@@ -1,4 +1,4 @@
-// Decides whether the runs justify accepting the cluster. docs/acceptance-report.md has the rules.
+// Decides whether the runs justify accepting the cluster. docs/results/acceptance.md has the rules.
 import { severities, type Severity } from '../../harness/history/history.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { oneLine } from '../redact.ts'

@@ -144,12 +144,7 @@ export function checkList({ tested, runs, words: { t, translate } }: AcceptanceR
   const withoutLimit = recoveryTimesIn(countingIn(tested).map(({ scenario }) => scenario))
     .filter(({ outage }) => outage.ms > 0 && outage.boundMs === undefined)
     .map(({ outage }) => checkOf(outage))
-  const cells = [
-    ...Map.groupBy(
-      all.toSorted(byImportance),
-      ({ title }) => title,
-    ),
-  ].map(([title, checks]): Cell => {
+  const cells = [...Map.groupBy(all.toSorted(byImportance), ({ title }) => title)].map(([title, checks]): Cell => {
     const tone = worst(checks.map(({ verdict }) => verdict))
     if (tone === 'pass' && checks.some(({ name }) => withoutLimit.includes(name)))
       return [{ tone: 'none', text: `${translate(title)} (${t('not-checked')})` }]

@@ -80,9 +80,7 @@ const ranks = ['unhealed', 'fail', 'known', 'unfit', 'inconclusive', 'interrupte
 
 /** Its most important failed check, and preferably a new one: a known failure must not hide another. */
 function causeOf({ id, ending, reasons }: ListedScenario, known: KnownFailure[]): Omit<Entry, 'scenario'> {
-  const failed = reasons
-    .filter(({ verdict }) => verdict === 'fail')
-    .sort(byImportance)
+  const failed = reasons.filter(({ verdict }) => verdict === 'fail').sort(byImportance)
   const fresh = failed.find(({ check }) => !knownAs(known, id, check))
   const isKnown = ending === 'fail' && failed.length > 0 && !fresh
   const cause = ending === 'unhealed' ? reasons.find(({ check }) => !check) : (fresh ?? failed[0])

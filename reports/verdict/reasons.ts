@@ -64,7 +64,9 @@ export function sayReasons(reasons: Reason[]): string {
 }
 
 /** The checks that did not pass. */
-export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title' | 'topic'>)[]): Failure[] {
+export function failuresIn(
+  verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<Failure, 'title' | 'topic'>)[],
+): Failure[] {
   return verdicts.flatMap(({ check, title, topic, verdict, why, short, details, undecided }) =>
     verdict === 'pass'
       ? []
@@ -72,7 +74,7 @@ export function failuresIn(verdicts: readonly (Omit<CheckVerdict, 'at'> & Pick<F
           {
             check,
             ...(title && { title }),
-...(topic && { topic }),
+            ...(topic && { topic }),
             verdict,
             why,
             ...(short && { short }),

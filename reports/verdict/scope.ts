@@ -38,7 +38,7 @@ export type NotChecked = {
   why: string
   /** the target file or the scenario rules it out, and `--strict` accepts it */
   notApplicable?: true
-topic?: Topic
+  topic?: Topic
 } & ({ check: string; title?: string } | { assertion: string })
 
 /** Whether `--strict` refuses a run, and an acceptance report accepts it only with reservations. */

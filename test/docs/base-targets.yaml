@@ -1,7 +1,7 @@
 # One small target file for each system. A block of the manual that shows only some keys is merged into one of them.
-described:
+generic:
   name: lab
-  system: described
+  system: generic
   nodes: &nodes
     - {
         name: node-1,

@@ -58,7 +58,9 @@ beforeAll(() => {
   const project = { extends: resolve('tsconfig.json'), compilerOptions, include: ['**/*.ts'] }
   write(join(folder, 'tsconfig.json'), JSON.stringify(project))
   const tsc = [resolve('node_modules/typescript/bin/tsc'), '--pretty', 'false']
-  compilerLines = spawnSync(process.execPath, tsc, { cwd: folder, encoding: 'utf8' }).stdout.split('\n')
+  compilerLines = spawnSync(process.execPath, tsc, { cwd: folder, encoding: 'utf8' })
+    .stdout.replaceAll(/\n +/g, ' ')
+    .split('\n')
 })
 
 afterAll(() => rmSync(folder, { recursive: true }))
@@ -89,8 +91,13 @@ function fileOf({ page, place, marks }: Block): string {
   return join(folder, page, marks.title ?? `line-${place.split(':')[1]}.ts`)
 }
 
-/** A `body` block is the inside of a scenario: its imports stay on top, and the rest may use `t`. */
+/**
+ * An `in` block imports as if it were in that folder of the project. A `body` block is the inside of a scenario: its
+ * imports stay on top, and the rest may use `t`.
+ */
 function moduleOf({ text, marks }: Block): string {
+  const { in: folder } = marks
+  if (folder) return text.replaceAll(/(?<=from ')\.[^']*/g, path => resolve(folder, path))
   if (marks.body === undefined) return text
   const imports = /^import\b[^]*?'$/gm
   return `${text.match(imports)?.join('\n') ?? ''}

@@ -1,5 +1,5 @@
-// Every relative link and picture in the manual leads to a file, and every anchor to a heading.
-import { existsSync, readFileSync } from 'node:fs'
+// Every link in the manual, and every page that the source names, leads to a file, and every anchor to a heading.
+import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import Slugger from 'github-slugger'
 import type { MarkedToken } from 'marked'
@@ -25,6 +25,31 @@ test('a link to a missing file, picture or heading is found', () => {
     'none.gif',
   ])
 })
+
+test('the index links to every page', () => {
+  const index = readFileSync('docs/README.md', 'utf8')
+  const unlisted = globSync(['*.md', '*/*.md'], { cwd: 'docs' }).filter(path => !index.includes(`(${path})`))
+  expect(unlisted).toEqual(['README.md'])
+})
+
+test('the pages that the source names exist', () => {
+  const folders = '{.ci,.github,app,bench,bin,bootstrap,clusters,containers,examples,harness,reports,scenarios,scripts}'
+  const missing = globSync(['*', `${folders}/**`], { withFileTypes: true })
+    .filter(entry => entry.isFile())
+    .map(entry => join(entry.parentPath, entry.name))
+    .flatMap(path => missingPages(readFileSync(path, 'utf8')).map(page => `${path}: ${page}`))
+  expect(missing).toEqual([])
+})
+
+test('a missing page or heading in the source is found', () => {
+  const source = '// docs/safety.md#deadlines, docs/safety.md#none, (docs/a/none.md), https://example.com/docs/b.md'
+  expect(missingPages(source)).toEqual(['docs/safety.md#none', 'docs/a/none.md'])
+})
+
+function missingPages(source: string): string[] {
+  const named = source.match(/(?<![\w/])docs\/[\w/-]+\.md(?:#[\w-]+)?/g) ?? []
+  return named.filter(link => !resolves(link, parsePage('README.md', '')))
+}
 
 function brokenLinks(page: Page): string[] {
   return page.tokens

@@ -19,12 +19,12 @@ export interface Block {
   text: string
 }
 
-export const pages: Page[] = ['README.md', 'CONTRIBUTING.md', ...globSync('docs/**/*.md').sort()].map(path =>
-  parsePage(path, readFileSync(path, 'utf8')),
-)
+export const pages: Page[] = globSync(['*.md', '{docs,clusters,containers,test/stand-ins}/**/*.md'])
+  .toSorted()
+  .map(path => parsePage(path, readFileSync(path, 'utf8')))
 
 /** The pages that people write: all except the generated API reference. */
-export const writtenPages: Page[] = pages.filter(({ path }) => !/^docs\/api(?:\.md$|\/)/.test(path))
+export const writtenPages: Page[] = pages.filter(({ path }) => !path.startsWith('docs/reference/api'))
 
 export function parsePage(path: string, text: string): Page {
   const marked = new Marked()

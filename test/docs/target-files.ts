@@ -1,7 +1,11 @@
-// Turns a YAML block of the manual into a whole target file.
-import { readFileSync } from 'node:fs'
+// Turns a YAML block of the manual into a whole target file, and plans it.
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { vi } from 'vitest'
 import { parse, stringify } from 'yaml'
+import { printPlan } from '../../app/catalogue/plan.ts'
+import { resolveArguments } from '../../app/cli/run.ts'
 import type { Block } from './pages.ts'
 
 type Mapping = Record<string, unknown>
@@ -9,13 +13,26 @@ type Mapping = Record<string, unknown>
 const bases = parse(readFileSync(join(import.meta.dirname, 'base-targets.yaml'), 'utf8')) as Record<string, Mapping>
 
 /** A block with a `system` key is whole already. Any other is merged into the base target of its system. */
-export function targetFileOf({ text, marks: { system = 'described', under } }: Block): string {
+export function targetFileOf({ text, marks: { system = 'generic', under } }: Block): string {
   const content = parse(text) as Mapping
   if (under === undefined && 'system' in content) return text
   const base = bases[system]
   if (!base) throw new Error(`system=${system} is not one of: ${Object.keys(bases).join(', ')}`)
   const part = (under?.split('.') ?? []).reduceRight((inner, key) => ({ [key]: inner }), content)
   return stringify(merged(base, part))
+}
+
+/** What `haywire run SCENARIOS --target FILE --plan` prints. */
+export async function planOf(block: Block, scenarios = 'any'): Promise<string[]> {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-test-'))
+  const target = join(folder.path, 'target.yaml')
+  const text = targetFileOf(block)
+  writeFileSync(target, text)
+  for (const [, name = ''] of text.matchAll(/\benv:(\w+)/g)) vi.stubEnv(name, 'example')
+  const { usual, all } = await resolveArguments([scenarios], { target, defect: [], without: [] })
+  const lines: string[] = []
+  await printPlan(usual.described, all, line => lines.push(line.trim()))
+  return lines
 }
 
 /** A mapping that names a `driver` replaces the base's, because each driver has its own keys. */

@@ -1,23 +1,29 @@
 import { globSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { readDefect } from '../../app/catalogue/defect.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 import { failuresIn } from '../../scripts/failure-table.ts'
 
-const page = readFileSync('docs/known-failures.md', 'utf8')
+const page = readFileSync('docs/internals/defects.md', 'utf8')
 const failures = failuresIn(page)
 
 test('each row of the page can be tried', () => {
   // Two lines are the head of each of its two tables.
-  expect(failures).toHaveLength(page.split('\n').filter(line => line.startsWith('|')).length - 4)
+  expect(failures).toHaveLength(
+    page
+      .slice(page.indexOf('## Known failures'))
+      .split('\n')
+      .filter(line => line.startsWith('|')).length - 4,
+  )
 })
 
 test("a planted defect's description matches its row", () => {
-  for (const { scenario, check, defect } of failures)
-    if (defect !== undefined)
-      expect(readDefect(defect)).toMatchObject({
-        breaks: expect.arrayContaining([check]),
-        scenarios: expect.arrayContaining([scenario]),
-      })
+  for (const { scenario, check, defect } of failures) {
+    if (defect === undefined) continue
+    const { breaks, scenarios } = readDefect(defect)
+    expect(breaks.map(id => displayId('check', id))).toContain(check)
+    expect(scenarios.map(id => displayId('scenario', id))).toContain(scenario)
+  }
 })
 
 test('every planted defect of a cluster has a row, except those that name no scenario', () => {

@@ -151,7 +151,7 @@ async function offerDisks({ nodes: [node = {}] }: { nodes: Pick<TargetNode, 'con
   const { Mounts } = await dockerAt(socket).getContainer(id).inspect()
   const volumes = Mounts.filter(({ Type }) => Type === 'volume').map(({ Destination }) => Destination)
   return (
-    '# To lose unsynced writes at a power loss, name the directories that hold the data (docs/disks.md):\n' +
+    '# To lose unsynced writes at a power loss, name the directories that hold the data (docs/reference/faults.md):\n' +
     `# dataDirectories: [${volumes.sort().join(', ') || '/data'}]\n`
   )
 }

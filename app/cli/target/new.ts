@@ -58,7 +58,10 @@ export function newCommand(): Command {
     .option('--workload', 'let Haywire write test data during each scenario, and delete it afterwards')
     .option('--yes', 'do not prompt: use the defaults, and the host keys from --host-key')
     .option('--overwrite', 'replace the file if it exists')
-    .addHelpText('after', `\nKeys of each system for --set:\n${ownKeys()}\nSee docs/target-file.md for all keys.`)
+    .addHelpText(
+      'after',
+      `\nKeys of each system for --set:\n${ownKeys()}\nSee docs/reference/target-file.md for all keys.`,
+    )
     .action(async (file: string | undefined, options: NewOptions) => {
       using asker = process.stdin.isTTY && !options.yes ? askAt(process.stdin, process.stderr) : undefined
       await newTarget(file, options, asker, line => void process.stderr.write(`${line}\n`))
@@ -140,7 +143,7 @@ export async function newTarget(
   const yaml = stringify(content, { lineWidth: 0 })
   const variables = new Set([...answers.variables, ...yaml.matchAll(/: env:(\w+)$/gm).map(([, name]) => name)])
   const secrets = variables.size === 0 ? '' : ` Set these environment variables: ${[...variables].join(' ')}`
-  const text = `# Each key is explained in docs/target-file.md.${secrets}\n${yaml}`
+  const text = `# Each key is explained in docs/reference/target-file.md.${secrets}\n${yaml}`
   const target = readTargetText(Buffer.from(text), path)
   say('\nTesting the new target file:')
   await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal: new AbortController().signal })

@@ -99,7 +99,7 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
       password: env:LAB_7_PASSWORD
 `
   expect(text).toBe(`# yaml-language-server: $schema=${pathToFileURL('harness/target.schema.json').href}
-# Each key is explained in docs/target-file.md. Set these environment variables: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
+# Each key is explained in docs/reference/target-file.md. Set these environment variables: LAB_7_PASSWORD LAB_7_GUI_PASSWORD
 name: lab-7
 system: ssm
 blastRadius: single-node

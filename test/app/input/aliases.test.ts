@@ -2,7 +2,6 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { defectAliases, detailsAliases } from '../../../app/aliases.ts'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { readDefect } from '../../../app/catalogue/defect.ts'
 import { readDetails } from '../../../app/cli/acceptance-report/details-file.ts'
@@ -164,16 +163,8 @@ test('every limit of a scenario or a twin has a name', async () => {
   expect(owners.flatMap(({ bounds: limits }) => Object.keys(limits)).filter(id => !limitNames.has(id))).toEqual([])
 })
 
-describe('docs/target-file.md', () => {
-  const page = readFileSync(join(projectRoot, 'docs/target-file.md'), 'utf8')
-
-  test('lists every old name', () => {
-    const renames = [targetAliases, defectAliases, detailsAliases].flatMap(({ keys, values }) => [
-      ...keys.map(([path, name]) => `\`${path.split('.').at(-1)}\` → \`${name}\``),
-      ...values.map(([, was, name]) => `\`${was}\` → \`${name}\``),
-    ])
-    expect(renames.filter(rename => !page.includes(rename))).toEqual([])
-  })
+describe('docs/reference/target-file.md', () => {
+  const page = readFileSync(join(projectRoot, 'docs/reference/target-file.md'), 'utf8')
 
   test('explains every limit', () => {
     expect([...limitNames.values()].filter(name => !page.includes(`\n| \`${name}\` |`))).toEqual([])

@@ -687,25 +687,29 @@ test('every check that reads the probes is among those seen to fail', () => {
       Object.entries(becomes).flatMap(([check, verdict]) => (verdict === 'fail' ? [check] : [])),
     ),
   )
-  const unseen = Object.keys(checks).filter(name => releasedChecks.has(name) && !seen.has(name) && !name.includes('as-documented'))
-expect(new Set(unseen)).toEqual(new Set([
-    // Has stories of its own: commands.test.ts.
-    'commands-return-when-done',
-    // Likewise: again.test.ts.
-    'last-failover-is-like-the-first',
-    // Likewise: records.test.ts and held.test.ts.
-    'content-is-intact',
-    'failed-writes-work-when-repeated',
-    'login-works-or-ends',
-    // Likewise: the tests of what is wrong during a fault.
-    'lost-nodes-are-told',
-    'survivors-answer',
-    'service-clock-is-right',
-    // Likewise: shows-the-same.test.ts.
-    'shows-the-same-as-before',
-    'load-high-enough',
-    'licences-add-up',
-    // Its comparison is tested in inventory.test.ts.
-    'licences-survive',
-  ]))
+  const unseen = Object.keys(checks).filter(
+    name => releasedChecks.has(name) && !seen.has(name) && !name.includes('as-documented'),
+  )
+  expect(new Set(unseen)).toEqual(
+    new Set([
+      // Has stories of its own: commands.test.ts.
+      'commands-return-when-done',
+      // Likewise: again.test.ts.
+      'last-failover-is-like-the-first',
+      // Likewise: records.test.ts and held.test.ts.
+      'content-is-intact',
+      'failed-writes-work-when-repeated',
+      'login-works-or-ends',
+      // Likewise: the tests of what is wrong during a fault.
+      'lost-nodes-are-told',
+      'survivors-answer',
+      'service-clock-is-right',
+      // Likewise: shows-the-same.test.ts.
+      'shows-the-same-as-before',
+      'load-high-enough',
+      'licences-add-up',
+      // Its comparison is tested in inventory.test.ts.
+      'licences-survive',
+    ]),
+  )
 })

@@ -1,0 +1,54 @@
+// Tabulates the faults, checks and tolerances of all systems, by their plain ids.
+import { checkTitle } from '../../harness/check.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { tolerancesOf } from '../../harness/systems/checks.ts'
+import { faultKinds, systems } from '../../harness/systems/index.ts'
+import { limitName } from '../../harness/target/limit-names.ts'
+import { capitalized, code, table } from './markdown.ts'
+
+/** Generic clusters come first, because most readers have one. */
+const bySystem = Object.values(systems)
+  .map(({ name, checks, faults }) => ({ name: displayId('system', name), checks, faults }))
+  .toSorted((a, b) => Number(b.name === 'generic') - Number(a.name === 'generic'))
+
+export function faultTables(): string {
+  const general = Object.values(faultKinds).filter(kind => !bySystem.some(({ faults }) => faults.includes(kind)))
+  return [{ name: 'all', faults: general }, ...bySystem]
+    .map(({ name: system, faults }) => {
+      const rows = faults.map(({ name, what, details, needs }) => [
+        code(displayId('fault', name)),
+        details ? `${what} ${details}` : what,
+        code(...needs),
+      ])
+      return `### Faults for ${system} clusters\n\n${table(['Id', 'What it does', 'Needs'], sorted(rows))}`
+    })
+    .join('\n\n')
+}
+
+export function checkTables(): string {
+  return bySystem
+    .map(({ name: system, checks }) => {
+      const rows = checks.map(check => [
+        code(displayId('check', check.name)),
+        checkTitle(check),
+        check.statement,
+        code(...check.bounds.map(limitName)),
+      ])
+      return `### Checks for ${system} clusters\n\n${table(['Id', 'Title', 'Guarantee', 'Limits'], sorted(rows))}`
+    })
+    .join('\n\n')
+}
+
+export function toleranceTable(): string {
+  const rows = tolerancesOf(bySystem.flatMap(({ checks }) => checks)).map(({ name, allows, reason, checks }) => [
+    code(displayId('tolerance', name)),
+    capitalized(allows),
+    reason,
+    code(...checks.map(check => displayId('check', check))) || 'Any with a time limit',
+  ])
+  return table(['Id', 'Allows', 'Why', 'Checks'], sorted(rows))
+}
+
+function sorted(rows: string[][]): string[][] {
+  return rows.toSorted(([a = ''], [b = '']) => a.localeCompare(b, 'en'))
+}

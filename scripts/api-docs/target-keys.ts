@@ -1,0 +1,132 @@
+// Tabulates the keys of target files from their JSON Schema. A key that several kinds of file share is listed once.
+import { readFileSync } from 'node:fs'
+import { knownLimits } from '../../app/catalogue/catalogue.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
+import { limitName } from '../../harness/target/limit-names.ts'
+import { code, table } from './markdown.ts'
+
+interface Schema {
+  $ref?: string
+  /** requires a key unless its old name is present */
+  allOf?: { else?: Schema }[]
+  description?: string
+  deprecated?: boolean
+  default?: unknown
+  minimum?: number
+  maximum?: number
+  enum?: string[]
+  properties?: Record<string, Schema>
+  required?: string[]
+  additionalProperties?: Schema | boolean
+  items?: Schema
+  anyOf?: Schema[]
+  oneOf?: Schema[]
+}
+
+type Row = [key: string, meaning: string]
+
+const { definitions } = JSON.parse(readFileSync('harness/target.schema.json', 'utf8')) as {
+  definitions: Record<string, Schema>
+}
+const genericForms = { containers: 'containers', clusterFolder: 'a cluster folder' }
+const systems = Object.keys(definitions).filter(name => !(name in genericForms))
+
+export function keyTables(): string {
+  const generic = keysOf('generic')
+  const common = generic.filter(row => systems.every(system => includes(keysOf(system), row)))
+  return [
+    section('every system', common, []),
+    section('a generic cluster', generic, common),
+    ...Object.entries(genericForms).map(([name, title]) => section(title, keysOf(name), generic)),
+    ...systems.filter(name => name !== 'generic').map(name => section(code(name), keysOf(name), common)),
+  ].join('\n\n')
+}
+
+export async function limitTable(): Promise<string> {
+  const known = await Promise.all(systems.map(system => knownLimits(storedId('system', system))))
+  const rows = rowsOf(definitions.generic?.properties?.limits ?? {}).map(([limit, meaning]) => {
+    const names = systems.filter((_, index) => known[index]?.some(id => code(limitName(id)) === limit))
+    return [limit, meaning, names.length === systems.length ? 'All' : code(...names)]
+  })
+  return table(['Limit', 'Meaning', 'Systems'], rows)
+}
+
+/** A row for each key below `path`, at any depth and in any of its forms. */
+export function rowsOf(schema: Schema, path = ''): Row[] {
+  const { properties = {}, additionalProperties, items, anyOf = [], oneOf = [], allOf = [] } = resolved(schema)
+  const required = [resolved(schema), ...allOf.map(rule => rule.else)].flatMap(part => part?.required ?? [])
+  const driver = path === 'power' && properties.driver?.enum?.[0]
+  const own = Object.entries(properties)
+    .filter(([, key]) => !key.deprecated)
+    .flatMap(([name, key]): Row[] => {
+      const below = path ? `${path}.${name}` : name
+      return [[code(below), meaningOf(resolved(key), required.includes(name))], ...rowsOf(key, below)]
+    })
+  return [
+    ...own.map(([key, meaning]): Row => [driver ? `${key} (${driver})` : key, meaning]),
+    ...(typeof additionalProperties === 'object' ? rowsOf(additionalProperties, `${path}.NAME`) : []),
+    ...(items ? rowsOf(items, `${path}[]`) : []),
+    ...[...anyOf, ...oneOf].flatMap(form => rowsOf(form, path)),
+  ].filter((row, index, rows) => !includes(rows.slice(0, index), row))
+}
+
+/** A reference has the form `#/definitions/NAME/properties/KEY`. */
+function resolved(schema: Schema): Schema {
+  if (schema.$ref === undefined) return schema
+  const [, , name = '', , key = ''] = schema.$ref.split('/')
+  const found = definitions[name]?.properties?.[key]
+  if (!found) throw new Error(`The target schema refers to ${schema.$ref}, which is not a top-level key.`)
+  return found
+}
+
+/** Limits have their own table, and the keys of an SSH login are spelled out only for `nodes[].ssh`. */
+function keysOf(definition: string): Row[] {
+  const rows = rowsOf(definitions[definition] ?? {}).filter(([key]) => !key.startsWith('`limits.'))
+  const genericRows = rowsOf(definitions.generic ?? {})
+  return rows.flatMap(([key, meaning]): Row[] => {
+    const [, login, name] = /^`(.*\.(?:ssh|root))\.(\w+)`$/.exec(key) ?? []
+    const isRepeated = login !== 'nodes[].ssh' && genericRows.some(([other]) => other === code(`nodes[].ssh.${name}`))
+    if (!isRepeated) return [[key, meaning]]
+    return name === 'host' ? [[code(`${login}.*`), 'The keys of `nodes[].ssh`.']] : []
+  })
+}
+
+/** The rows that are not `listed` yet. A top-level key with many rows gets a heading of its own. */
+function section(title: string, rows: Row[], listed: Row[]): string {
+  const own = rows.filter(row => !includes(listed, row))
+  const groups = [...Map.groupBy(own, ([key]) => /\w+/.exec(key)?.[0] ?? key)].toSorted(([a], [b]) =>
+    a.localeCompare(b, 'en'),
+  )
+  const { large = [], small = [] } = Object.groupBy(groups, ([, group]) => (group.length > 11 ? 'large' : 'small'))
+  const head = ['Key', 'Meaning']
+  return [
+    `## Keys for ${title}`,
+    table(
+      head,
+      small.flatMap(([, group]) => group),
+    ),
+    ...large.flatMap(([name, group]) => [`### ${code(name)}`, table(head, group)]),
+  ].join('\n\n')
+}
+
+function meaningOf({ description = '', default: fallback, ...key }: Schema, required: boolean): string {
+  const values = valuesOf(key)
+  return [
+    required && 'Required.',
+    description.replace(/\.?$/, '.'),
+    values.some(value => !description.includes(value)) && `Values: ${code(...values)}.`,
+    key.minimum !== undefined && key.maximum !== undefined && `From ${key.minimum} to ${key.maximum}.`,
+    ['string', 'number', 'boolean'].includes(typeof fallback) && `Default: ${code(String(fallback))}.`,
+  ]
+    .filter(Boolean)
+    .join(' ')
+}
+
+function valuesOf({ enum: values = [], deprecated, items, additionalProperties, anyOf = [] }: Schema): string[] {
+  const inner = [items, additionalProperties, ...anyOf].filter(schema => typeof schema === 'object')
+  return deprecated ? [] : [...values, ...inner.flatMap(valuesOf)]
+}
+
+function includes(rows: Row[], [key, meaning]: Row): boolean {
+  return rows.some(row => row[0] === key && row[1] === meaning)
+}
