@@ -74,7 +74,8 @@ export async function askBmc(
 }
 
 function whyUntrusted(socket: TLSSocket, pinned: string | undefined): string | undefined {
-  const { fingerprint256: shown = 'none' }: Partial<PeerCertificate> = socket.getPeerCertificate()
+  const presented: Partial<PeerCertificate> = socket.getPeerCertificate()
+  const shown = presented.fingerprint256 ?? 'none'
   if (pinned === undefined ? socket.authorized : plainHex(pinned) === plainHex(shown)) return undefined
   return pinned === undefined
     ? `an untrusted certificate (${String(socket.authorizationError)}); ` +

@@ -21,7 +21,7 @@ const exported = /^export (?:async )?function\*? (\w+)/gm
 const readers: Readers[] = [
   {
     product: 'ssm',
-    files: 'pages/*.ts',
+    files: 'access/pages/*.ts',
     pattern: /^export function (\w+)\([^)]*: Seen\b/gm,
     through: {
       readAccounts: 'accountList',
@@ -36,7 +36,7 @@ const readers: Readers[] = [
   },
   {
     product: 'ssm',
-    files: '{console,rest}.ts',
+    files: 'access/{console,rest}.ts',
     pattern: method,
     through: { asUser: 'SsmAccounts' },
     leftOut: {
@@ -51,16 +51,21 @@ const readers: Readers[] = [
   },
   {
     product: 'zstack',
-    files: '{web-work,printed-status}.ts',
+    files: 'access/{web-work,printed-status}.ts',
     pattern: exported,
     leftOut: { 'it changes the cluster': ['changeHosts', 'startVm', 'setHaSwitch'] },
   },
-  { product: 'zstack', files: 'gui.ts', pattern: method, leftOut: { 'it shows no state': ['visit', 'close'] } },
+  { product: 'zstack', files: 'access/gui.ts', pattern: method, leftOut: { 'it shows no state': ['visit', 'close'] } },
   { product: 'expressway', files: '**/*.ts', pattern: /(?:'xStatus |\.status(?:OrNone)?\(\w+, ')(\w+)/g },
-  { product: 'expressway', files: 'wire.ts', pattern: exported, leftOut: { 'it shows no state': ['showsLogin'] } },
   {
     product: 'expressway',
-    files: 'pages.ts',
+    files: 'access/api.ts',
+    pattern: exported,
+    leftOut: { 'it shows no state': ['showsLogin'] },
+  },
+  {
+    product: 'expressway',
+    files: 'access/pages.ts',
     pattern: method,
     through: { clustering: 'clusteringLayout', clusteringFields: 'clusteringLayout' },
     leftOut: {
@@ -72,7 +77,10 @@ const readers: Readers[] = [
 test.each(readers)('$product: the readers in $files are in its table', ({ product, files, pattern, ...known }) => {
   const folder = join(import.meta.dirname, '../../../harness/systems', product)
   const text = (file: string): string => readFileSync(join(folder, file), 'utf8')
-  const table = text('readings.ts').replaceAll(/^\s*(?:import |\/\/|\/?\*).*$/gm, '')
+  const table = globSync(['readings.ts', 'readings/*.ts'], { cwd: folder })
+    .map(text)
+    .join('')
+    .replaceAll(/^\s*(?:import |\/\/|\/?\*).*$/gm, '')
   const found = globSync(files, { cwd: folder }).flatMap(file =>
     Array.from(text(file).matchAll(pattern), ([, name = '']) => name),
   )

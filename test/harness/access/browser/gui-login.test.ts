@@ -47,7 +47,10 @@ const visitors = {
   expressway(url: string) {
     const nodes = [{ name: 'expc01', addresses: { public: '127.0.0.1' } }]
     const pages = new PeerPages({ nodes, web: { port: new URL(url).port, ...account } }, 'expc01', browser, 10)
-    return () => pages.overview(untilEnd()).finally(() => pages.leavePage())
+    return async () => {
+      await pages.leavePage()
+      await pages.overview(untilEnd())
+    }
   },
   generic(url: string) {
     const loginSteps = [{ fill: 'Password', with: { secret: account.password } }, { click: 'Login' }]
