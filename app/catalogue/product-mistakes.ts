@@ -1,5 +1,5 @@
 // Finds the mistakes in the options that only a scenario for one product has.
-import { displayId } from '../../harness/history/stored-ids.ts'
+import { displayIds } from '../../harness/history/stored-ids.ts'
 import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
 import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
@@ -74,7 +74,7 @@ function ineffective({ options, body }: ProductDefinition): string[] {
   const { system, waived = {}, without = [], limits = {}, workload, disruption, checks = [] } = options
   const full = forProduct({ options: { ...options, without: [] }, body }, 'unnamed')
   if (!full) return [`its \`disruption\` cannot happen on ${system}.`]
-  const plain = (ids: string[]): string[] => [...new Set(ids.map(id => displayId('check', id)))]
+  const plain = (ids: string[]): string[] => displayIds('check', ids)
   return [
     ...unknownAmong('check in `waived`', plain(Object.keys(waived)), plain(full.promises)),
     ...unknownAmong('check in `without`', plain(without), plain(full.promises)),

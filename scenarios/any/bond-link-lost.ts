@@ -7,7 +7,7 @@ export default scenario(
     title: 'Each node in turn loses one link of a bond: no failover, no outage',
     needs: ['root-shell', 'own-kernel'],
     disruption: { failure: 'degraded', primary: 'stays' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

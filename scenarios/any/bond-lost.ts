@@ -8,7 +8,7 @@ export default scenario(
     title: 'Primary loses one link of a bond, then both: no split brain, no data loss',
     needs: ['root-shell', 'own-kernel', 'second-node'],
     disruption: { failure: 'degraded' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     for (const network of await bondedNetworks(t, await t.primary(), { exceptSsh: true })) {

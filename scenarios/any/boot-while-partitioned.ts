@@ -7,8 +7,8 @@ export default scenario(
     title: 'Former primary boots while partitioned: it does not serve, and rejoins later',
     needs: ['power', 'packet-filter', 'three-nodes', 'majority'],
     disruption: { failure: 'partition', checkSurvivors: false },
-    checks: ['service-stays'],
-    systems: ['described'],
+    checks: ['no-needless-failover'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
     title: "Primary's clock jumps ahead, then back: clients are served, no split brain, no data loss",
     needs: ['root-shell', 'own-kernel', 'kernel-consent'],
     disruption: { failure: 'degraded' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     for (const by of [{ ahead: '10min' }, { behind: '10min' }] as const) {

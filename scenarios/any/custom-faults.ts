@@ -7,7 +7,7 @@ export default scenario(
     title: "The target file's own faults hit the primary: service continues, no data loss",
     needs: ['target-faults', 'root-shell'],
     disruption: { failure: 'degraded' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     for (const name of targetFaultNames(t.cluster)) {

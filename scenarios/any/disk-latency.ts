@@ -7,7 +7,7 @@ export default scenario(
     title: 'Slow disk on the primary: clients are served, no data loss',
     needs: ['root-shell', 'own-kernel', 'database-disk'],
     disruption: { failure: 'degraded' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

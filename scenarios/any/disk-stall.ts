@@ -6,7 +6,7 @@ export default scenario(
   {
     title: 'Disk stalls on the primary: clients are served, no data loss',
     needs: ['root-shell', 'data-disks', 'second-node'],
-    systems: ['described'],
+    systems: ['generic'],
     disruption: { failure: 'degraded' },
   },
   async t => {

@@ -7,7 +7,7 @@ export default scenario(
     title: 'DNS is down, then gives wrong answers: no failover',
     needs: ['root-shell', 'basic-nft', 'python'],
     disruption: { failure: 'degraded', affects: 'all', primary: 'stays' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
     title: 'Failover, then failback to the original primary: replication reverses each time',
     needs: ['power', 'switchover', 'root-shell', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const original = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
     title: 'Former primary returns late: it rejoins and brings back no stale data',
     needs: ['power', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
   {
     title: 'A standby loses power while the other nodes are frozen in turn: no data loss',
     needs: ['power', 'freezer', 'root-shell', 'majority', 'data-disks', 'second-node'],
-    systems: ['described'],
+    systems: ['generic'],
     disruption: { failure: 'overlapping', affects: 'several' },
   },
   async t => {

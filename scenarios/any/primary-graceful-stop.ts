@@ -6,7 +6,7 @@ export default scenario(
     title: 'Primary stopped gracefully: failover, and it rejoins',
     needs: ['stop', 'second-node'],
     disruption: { failure: 'graceful-stop' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
     title: 'Primary in the minority of a partition: it steps down, and the majority serves',
     needs: ['packet-filter', 'three-nodes', 'majority'],
     disruption: { failure: 'partition' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
     title: 'Primary partitioned from its peers: no split brain, no data loss',
     needs: ['packet-filter', 'second-node'],
     disruption: { failure: 'partition' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()
@@ -15,7 +15,7 @@ export default scenario(
     await t.expectServed([primary])
 
     await using partition = await t.cluster.injectAll(t.partitionFromPeers(primary))
-    // The check `minority-holds-nothing` decides whether the partitioned node may be the one that serves.
+    // The check `no-primary-without-quorum` decides whether the partitioned node may be the one that serves.
     const anyNode = [...othersThan(primary, t.cluster), primary]
     await t.expectServed(anyNode)
     await partition.hold(t.detectionTime, t.signal, { until: 'failover' })

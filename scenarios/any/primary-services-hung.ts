@@ -6,7 +6,7 @@ export default scenario(
     title: 'Services of the primary hang and resume: clients are served, no data loss',
     needs: ['root-shell', 'services'],
     disruption: { failure: 'degraded' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     for (const service of t.services) {

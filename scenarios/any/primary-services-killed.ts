@@ -6,7 +6,7 @@ export default scenario(
     title: 'Services of the primary are killed: the cluster recovers, no split brain',
     needs: ['root-shell', 'services'],
     disruption: { failure: 'degraded' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     for (const service of t.services) {

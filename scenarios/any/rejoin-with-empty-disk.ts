@@ -6,7 +6,7 @@ export default scenario(
     title: "A standby's data is deleted: it rejoins, with no failover and no data loss",
     needs: ['wipe', 'second-node'],
     disruption: { failure: 'graceful-stop', affects: 'standby' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     await t.expectHealthy()

@@ -6,7 +6,7 @@ export default scenario(
     title: 'Primary loses power once for each node: failover each time',
     needs: ['power', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     for (let turn = 0; turn < t.cluster.dataNodes.length; turn += 1) await loseThePrimary(t)

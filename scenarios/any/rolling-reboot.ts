@@ -7,7 +7,7 @@ export default scenario(
     title: 'Rolling reboot: clients are served, and every node rejoins',
     needs: ['power', 'root-shell', 'second-node'],
     disruption: { failure: 'graceful-stop' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -7,7 +7,7 @@ export default scenario(
     title: 'Each site loses power in turn: a majority serves, a minority stops, no data loss',
     needs: ['power', 'sites', 'quorum-rule'],
     disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const { nodes } = t.cluster

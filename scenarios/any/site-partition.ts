@@ -6,7 +6,7 @@ export default scenario(
     title: 'Each site is cut off in turn: only a majority serves, no split brain',
     needs: ['packet-filter', 'sites', 'majority'],
     disruption: { failure: 'partition', affects: 'several', checkSurvivors: false },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const { nodes } = t.cluster

@@ -6,7 +6,7 @@ export default scenario(
     title: 'Services of a standby are killed: no failover, no outage',
     needs: ['root-shell', 'services', 'second-node'],
     disruption: { failure: 'degraded', affects: 'standby' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

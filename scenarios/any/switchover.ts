@@ -7,7 +7,7 @@ export default scenario(
     title: 'Planned switchover and back: no split brain, no data loss',
     needs: ['switchover', 'root-shell', 'second-node'],
     disruption: { failure: 'graceful-stop' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const handOver = async (from: ClusterNode, to: ClusterNode): Promise<void> => {

@@ -6,8 +6,8 @@ export default scenario(
     title: 'Ten failovers in a row: no slowdown, no leaked files, memory or processes',
     needs: ['power', 'root-shell', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    checks: ['last-failover-is-like-the-first'],
-    systems: ['described'],
+    checks: ['no-failover-degradation'],
+    systems: ['generic'],
   },
   async t => {
     await repeatFailure(10, t, () => loseThePrimary(t))

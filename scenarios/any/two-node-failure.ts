@@ -8,7 +8,7 @@ export default scenario(
     title: 'Two nodes lose power: a majority serves, a minority stops, no data loss',
     needs: ['power', 'three-nodes', 'quorum-rule'],
     disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     await t.expectServed(t.cluster.nodes)
