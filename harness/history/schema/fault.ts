@@ -1,6 +1,6 @@
 // The events of faults, and of power changes that no fault caused.
 import { z } from 'zod'
-import { messages, t } from './fields.ts'
+import { messages, t, type ObjectOf } from './fields.ts'
 import { effects } from '../vocabulary.ts'
 
 const phase = z.enum(['requested', 'proven', 'healed', 'proven-healed'])
@@ -13,7 +13,7 @@ const dropped = z.strictObject({
   networks: z.array(z.string()).optional(),
 })
 /** The traffic that a network fault drops at its node. An absent list means all. */
-export type Dropped = z.infer<typeof dropped>
+export type Dropped = ObjectOf<typeof dropped>
 
 export const faultEvent = z
   .strictObject({
@@ -34,7 +34,7 @@ export const faultEvent = z
       .describe('With requested, for a network fault: which traffic it drops. An absent list means all.'),
   })
   .describe('A fault: up to four events with the same id.')
-export type FaultEvent = z.infer<typeof faultEvent>
+export type FaultEvent = ObjectOf<typeof faultEvent>
 
 export const powerEvent = z
   .strictObject({
@@ -57,4 +57,4 @@ export const powerEvent = z
       .describe('The ids of the faults that ended when the node was powered on or rebooted.'),
   })
   .describe("A node's power changed other than by one of Haywire's faults, as when the cluster fences it.")
-export type PowerEvent = z.infer<typeof powerEvent>
+export type PowerEvent = ObjectOf<typeof powerEvent>

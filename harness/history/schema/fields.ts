@@ -2,6 +2,9 @@
 import { z } from 'zod'
 import type { Message, NestedText } from '../../message.ts'
 
+/** Like `z.infer`, but editors and the API reference show the type's name instead of all its fields. */
+export type ObjectOf<Schema> = { [Key in keyof z.infer<Schema>]: z.infer<Schema>[Key] }
+
 export const t = z.number().describe("Milliseconds since the run's start, on one monotonic clock.")
 
 export const limitValues = z

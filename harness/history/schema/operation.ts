@@ -1,6 +1,6 @@
 // The events of the clients' operations.
 import { z } from 'zod'
-import { t } from './fields.ts'
+import { t, type ObjectOf } from './fields.ts'
 
 // The published schema does not limit the length.
 const namedContent = z.array(z.string()) as z.ZodType as z.ZodType<[name: string, content: string]>
@@ -53,4 +53,4 @@ export const opEvent = z
     'A client operation: one event for its start and one for its result. fail means that it provably had ' +
       'no effect; info means indeterminate.',
   )
-export type OpEvent = z.infer<typeof opEvent>
+export type OpEvent = ObjectOf<typeof opEvent>

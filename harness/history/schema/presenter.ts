@@ -1,6 +1,6 @@
 // The events of a run that is shown to an audience.
 import { z } from 'zod'
-import { messages, t } from './fields.ts'
+import { messages, t, type ObjectOf } from './fields.ts'
 import { severities } from '../vocabulary.ts'
 
 const endedBy = z.enum(['terminal', 'board', 'limit', 'end of the run'])
@@ -24,7 +24,7 @@ export const pauseEvent = z
     by: endedBy.optional().describe('With end: what ended the pause.'),
   })
   .describe('The run paused for its presenter.')
-export type PauseEvent = z.infer<typeof pauseEvent>
+export type PauseEvent = ObjectOf<typeof pauseEvent>
 
 export const remarkEvent = z
   .strictObject({
@@ -35,4 +35,4 @@ export const remarkEvent = z
     severity: z.enum(severities).optional().describe('The severity of an open issue.'),
   })
   .describe('A remark that someone watching the run put on record.')
-export type RemarkEvent = z.infer<typeof remarkEvent>
+export type RemarkEvent = ObjectOf<typeof remarkEvent>

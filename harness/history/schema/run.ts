@@ -1,6 +1,6 @@
 // The first and the last event of a run.
 import { z } from 'zod'
-import { limitValues, messages, t } from './fields.ts'
+import { limitValues, messages, t, type ObjectOf } from './fields.ts'
 
 const endpoint = z.object({
   name: z.string(),
@@ -16,7 +16,7 @@ const endpoint = z.object({
     .optional()
     .describe('The evidence that counts as service.'),
 })
-export type NotedEndpoint = z.infer<typeof endpoint>
+export type NotedEndpoint = ObjectOf<typeof endpoint>
 
 const node = z.object({
   name: z.string(),
@@ -79,7 +79,7 @@ const plan = z.object({
   without: z.array(z.string()).describe('The checks that the user left out with --without.'),
   strict: z.literal(true).optional().describe('Anything that was not checked makes the run inconclusive.'),
 })
-export type RunPlan = z.infer<typeof plan>
+export type RunPlan = ObjectOf<typeof plan>
 
 export const runEvent = z
   .strictObject({
@@ -96,7 +96,7 @@ export const runEvent = z
       .describe('What the run was asked to do. A history that has a plan is complete only with its end event.'),
   })
   .describe('The first event of a history, which describes the run.')
-export type RunEvent = z.infer<typeof runEvent>
+export type RunEvent = ObjectOf<typeof runEvent>
 
 const ending = z.enum(['pass', 'fail', 'inconclusive', 'skipped', 'unfit', 'unhealed', 'interrupted'])
 /** How a run or a scenario ended. `unfit`: a precondition failed. */
@@ -121,4 +121,4 @@ export const endEvent = z
     ),
   })
   .describe('The run is over, and this is how each scenario ended. Only remarks may follow.')
-export type EndEvent = z.infer<typeof endEvent>
+export type EndEvent = ObjectOf<typeof endEvent>

@@ -1,6 +1,6 @@
 // What the samples of all probes have in common.
 import { z } from 'zod'
-import { t } from './fields.ts'
+import { t, type ObjectOf } from './fields.ts'
 
 export const sample = { t, type: z.literal('sample') }
 
@@ -26,4 +26,4 @@ const anySample = failedSample
   .partial({ error: true })
   .extend({ from: z.string().optional(), value: z.unknown().optional() })
 /** One sample of a probe: a value or an error, never both. `t` is when it began, and `slipMs` how late that was. */
-export type SampleEvent = z.infer<typeof anySample>
+export type SampleEvent = ObjectOf<typeof anySample>

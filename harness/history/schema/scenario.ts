@@ -1,6 +1,6 @@
 // The events that begin and end a scenario, and its verdicts.
 import { z } from 'zod'
-import { limitValues, messages, outcome, t } from './fields.ts'
+import { limitValues, messages, outcome, t, type ObjectOf } from './fields.ts'
 
 const logs = z.strictObject({
   badNews: z.array(
@@ -26,7 +26,7 @@ const mayDiffer = z.strictObject({
  * State that may differ before and after the faults, such as roles, counters and times. It is stored in the history, so
  * that the history can be judged without other input.
  */
-export type MayDiffer = z.infer<typeof mayDiffer>
+export type MayDiffer = ObjectOf<typeof mayDiffer>
 
 export const scenarioEvent = z
   .strictObject({
@@ -75,7 +75,7 @@ export const scenarioEvent = z
     error: z.string().optional().describe('Why its body ended early.'),
   })
   .describe('The beginning or end of a scenario. A history without these events counts as one scenario.')
-export type ScenarioEvent = z.infer<typeof scenarioEvent>
+export type ScenarioEvent = ObjectOf<typeof scenarioEvent>
 
 export const verdictEvent = z
   .strictObject({
@@ -97,4 +97,4 @@ export const verdictEvent = z
     scenario: z.string().optional(),
   })
   .describe('The verdict of one check.')
-export type VerdictEvent = z.infer<typeof verdictEvent>
+export type VerdictEvent = ObjectOf<typeof verdictEvent>

@@ -1,6 +1,6 @@
 // The events of a scenario's steps and assertions.
 import { z } from 'zod'
-import { messages, outcome, t } from './fields.ts'
+import { messages, outcome, t, type ObjectOf } from './fields.ts'
 
 const stage: z.ZodType<string> = z.enum(['steady', 'fault', 'observe', 'heal', 'settle', 'judge'])
 
@@ -9,7 +9,7 @@ const evidence = z.strictObject({
   path: z.string().describe("Relative to the run's folder."),
   contentType: z.string(),
 })
-export type Evidence = z.infer<typeof evidence>
+export type Evidence = ObjectOf<typeof evidence>
 
 export const stepEvent = z
   .strictObject({
@@ -43,4 +43,4 @@ export const stepEvent = z
     evidence: z.array(evidence).optional(),
   })
   .describe('The beginning or end of a step or an assertion.')
-export type StepEvent = z.infer<typeof stepEvent>
+export type StepEvent = ObjectOf<typeof stepEvent>
