@@ -9,7 +9,7 @@ import { ownScenario } from '../../../app/catalogue/own-scenario.ts'
 import { dryRun } from '../../../app/catalogue/dry-run.ts'
 import { explore } from '../../../app/explore/explore.ts'
 import { earliestFirst, failuresOf } from '../../../app/explore/failures.ts'
-import { kindsFor } from '../../../app/explore/kinds.ts'
+import { kindsFor, latestFaultSet } from '../../../app/explore/kinds.ts'
 import { Exploration, isKnown } from '../../../app/explore/exploration.ts'
 import { scenarioFile } from '../../../app/explore/scenario-file.ts'
 import {
@@ -99,7 +99,7 @@ test('a thawed node gets time to give up the primary role, on systems that have 
 test('service faults, splits and noisy neighbours are tried only if the system has guarantees for them', () => {
   const ssm = twins['ssm-twin']?.described()
   if (!ssm) throw new Error('there is no twin of SSM')
-  expect(kindsFor(pair).filter(kind => !kindsFor(ssm).includes(kind))).toEqual([
+  expect(kindsFor(pair, 2).filter(kind => !kindsFor(ssm).includes(kind))).toEqual([
     'split',
     'stop',
     'less-processor',
@@ -131,11 +131,11 @@ test.each([
 test('an exploration keeps the faults that it began with, so that its seed gives the same sequences', () => {
   const kept = join(folder, 'earlier')
   mkdirSync(kept)
-  expect(new Exploration(kept, 1).kept.faultSet).toBe(2)
+  expect(new Exploration(kept, 1).kept.faultSet).toBe(latestFaultSet)
   writeFileSync(join(kept, 'explore.json'), JSON.stringify({ seed: 1, tried: [], found: [] }))
   expect(new Exploration(kept, 1).kept.faultSet).toBeUndefined()
   const target = clusterOf('a', 'b', 'a')
-  expect(kindsFor(target).filter(kind => !kindsFor(target, 1).includes(kind))).toEqual([
+  expect(kindsFor(target, 2).filter(kind => !kindsFor(target, 1).includes(kind))).toEqual([
     'shutdown',
     'two-power-off',
     'site-power-off',
