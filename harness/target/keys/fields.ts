@@ -17,7 +17,7 @@ export const absolutePath = z
   .string()
   .regex(/^\/[\w./-]*$/, 'must be an absolute path of letters, digits, dots, dashes')
 
-/** The working directory of commands. It is stored because other processes, such as `haywire heal`, may start elsewhere. */
+/** Where commands run. It is stored because other processes, such as `haywire heal`, may start elsewhere. */
 export const folder = z
   .string()
   .min(1)
