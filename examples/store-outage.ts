@@ -6,7 +6,7 @@ export default scenario(
     title: 'etcd loses its quorum: the primary stays',
     needs: ['root-shell', 'services'],
     disruption: { failure: 'degraded', affects: 'standby' },
-    systems: ['described'],
+    systems: ['generic'],
   },
   async t => {
     const primary = await t.primary()

@@ -6,6 +6,7 @@ import { endingWords, icons, word, type Tone } from './html/words.ts'
 import { oneLine } from './redact.ts'
 import type { Ending } from './run-file.ts'
 import { count } from './say.ts'
+import { plainRunName, withPlainIds } from './plain-ids.ts'
 
 export interface FleetStatus {
   at: string
@@ -59,7 +60,9 @@ export function fleetText({ workers, labs, batches }: FleetStatus): string {
     ...batches.flatMap(({ name, jobs }) => [
       '',
       `${oneLine(name)}: ${tally(jobs)}`,
-      ...jobs.filter(isListed).map(job => `  ${jobWord(job).padEnd(12)}  ${oneLine(job.name)}  ${jobDetails(job)}`),
+      ...jobs
+        .filter(isListed)
+        .map(job => `  ${jobWord(job).padEnd(12)}  ${oneLine(plainRunName(job.name))}  ${jobDetails(job)}`),
     ]),
     '',
   ].join('\n')
@@ -73,7 +76,7 @@ function isListed({ state, verdict }: FleetJob): boolean {
 /** The most urgent fact comes first. */
 function labLines({ holder, doing, since, bookedBy, bookedUntil, unfit, restsUntil, leftBy }: FleetLab): string[] {
   const lines = [
-    holder !== undefined && `${oneLine(doing ?? 'in use')}, by ${oneLine(holder)} since ${time(since)}`,
+    holder !== undefined && `${oneLine(plainRunName(doing ?? 'in use'))}, by ${oneLine(holder)} since ${time(since)}`,
     bookedBy !== undefined && `reserved by ${oneLine(bookedBy)} until ${time(bookedUntil)}`,
     restsUntil !== undefined && `suspended until ${time(restsUntil)}: ${oneLine(unfit ?? '')}`,
     leftBy !== undefined && `${oneLine(leftBy)} did not finish; the next run heals its faults`,
@@ -97,7 +100,7 @@ function jobDetails({ state, lab, worker, since, run, why, attempts }: FleetJob)
     ...(state === 'running' ? [`since ${time(since)}`] : []),
     ...(attempts > 1 ? [`started ${attempts} times`] : []),
     ...(run === undefined ? [] : [oneLine(run)]),
-    ...(why === undefined ? [] : [oneLine(why)]),
+    ...(why === undefined ? [] : [oneLine(withPlainIds(why))]),
   ].join(', ')
 }
 
@@ -146,7 +149,7 @@ function batchSection({ name, jobs }: FleetBatch): Markup {
 ${
   listed.length > 0 &&
   html`<table><tbody>
-${listed.map(job => html`<tr><td>${word(toneOf(job), job.verdict ? endingWords[job.verdict] : jobWord(job))}</td><td>${job.name}</td><td>${jobDetails(job)}</td></tr>`)}
+${listed.map(job => html`<tr><td>${word(toneOf(job), job.verdict ? endingWords[job.verdict] : jobWord(job))}</td><td>${plainRunName(job.name)}</td><td>${jobDetails(job)}</td></tr>`)}
 </tbody></table>`
 }
 </section>`

@@ -1,6 +1,7 @@
 // Tracks the current state of a run's faults, endpoints and nodes, for the live terminal view and the dashboard.
 import type { FaultEvent, SampleEvent } from '../harness/history/history.ts'
 import type { Lane, Presentation } from '../harness/presentation.ts'
+import { displayId } from '../harness/history/stored-ids.ts'
 
 export interface OpenFault extends Pick<FaultEvent, 'node' | 'phase' | 'effect'> {
   title: string
@@ -32,7 +33,8 @@ export function takeFault(faults: Faults, event: FaultEvent): OpenFault {
   const known = faults.get(event.id)
   const requested = event.phase === 'requested'
   const fault = {
-    title: known?.title ?? (requested && event.detail ? event.detail : `${event.fault} ${event.node}`),
+    title:
+      known?.title ?? (requested && event.detail ? event.detail : `${displayId('fault', event.fault)} ${event.node}`),
     blow: (known ?? [...faults.values()].find(other => event.t - other.requestedT < togetherMs))?.blow ?? event.id,
     node: event.node,
     phase: event.phase,

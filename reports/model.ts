@@ -25,6 +25,7 @@ import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/reco
 import { checkedIn, notCheckedTitle, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
 import { topicIn } from './verdict/topics.ts'
+import { displayId } from '../harness/history/stored-ids.ts'
 
 export { together } from './verdict/figures.ts'
 export type { Glossary, Reason }
@@ -456,7 +457,7 @@ function faultsOf(events: History, glossary: Glossary): FaultReport[] {
       id: event.id,
       fault: event.fault,
       node: event.node,
-      title: `${event.fault} ${event.node}`,
+      title: `${displayId('fault', event.fault)} ${event.node}`,
       what: event.description ?? glossary.faults[event.fault] ?? '',
       phases: {},
     }

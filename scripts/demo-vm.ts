@@ -4,7 +4,7 @@ import { script } from './stages.ts'
 import { codeOf, run, setUp } from './steps.ts'
 
 // Each rerun takes minutes, so allow only one for an overloaded host.
-const failovers = ['any/loss-of-the-holder', 'any/kernel-crash', '--target', 'drbd', '--rerun', '1']
+const failovers = ['any/primary-power-loss', 'any/kernel-crash', '--target', 'drbd', '--rerun', '1']
 
 await script(async () => ({
   code: (await setUp('drbd')) || codeOf(await run('power-off and kernel crash', failovers)),

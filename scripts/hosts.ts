@@ -13,8 +13,8 @@ const stages: Record<string, { command: string; user?: 'root' }> = {
   ssm: { command: `${run} --short --target ssm-twin` },
   zstack: { command: `${run} --short --target zstack-twin` },
   expressway: { command: `${run} --short --target expressway-twin` },
-  pacemaker: { command: `${run} any/cut-from-the-others --target pacemaker` },
-  compose: { command: `${run} any/loss-of-the-holder --target examples/compose/target.yaml --yes compose-etcd` },
+  pacemaker: { command: `${run} any/primary-partitioned --target pacemaker` },
+  compose: { command: `${run} any/primary-power-loss --target examples/compose/target.yaml --yes compose-etcd` },
   contracts: { command: 'npm run contracts -- boot containers compose plain' },
   'own-engine': { command: 'scripts/hosts/beside-docker', user: 'root' },
 }

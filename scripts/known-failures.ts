@@ -1,11 +1,11 @@
 // `npm run known-failures`: checks that each row of docs/internals/defects.md fails the listed check, and passes
 // without its planted defect. `npm run known-failures -- redis` selects one cluster.
 import { readFileSync } from 'node:fs'
-import { displayId } from '../harness/history/stored-ids.ts'
 import { failuresIn, type KnownFailure } from './failure-table.ts'
 import { script, shown } from './stages.ts'
 import { haywire, setUp } from './steps.ts'
 import { checksFailedIn, countScenarios, sum, type Counts } from './summary.ts'
+import { displayId } from '../harness/history/stored-ids.ts'
 
 /** Many rows share one command without a defect, which has to run only once. */
 const ranHealthy = new Set<string>()
@@ -16,7 +16,7 @@ async function tryOne({ scenario, cluster, defect, check }: KnownFailure): Promi
       stdout: 'pipe',
     })`${haywire} run ${scenario} --target ${cluster} ${how} --rerun 4 --json`
   const { stdout } = await run(defect === undefined ? [] : ['--defect', defect])
-  const shows = checksFailedIn(stdout).some(id => displayId('check', id) === check)
+  const shows = checksFailedIn(stdout).includes(displayId('check', check))
   if (!shows) process.stderr.write(`expected ${check} to fail\n`)
   const counts = { passed: shows ? 1 : 0, failed: shows ? 0 : 1, skipped: 0 }
   if (defect === undefined || ranHealthy.has(`${scenario} ${cluster}`)) return counts

@@ -1,5 +1,6 @@
 // Sums up unit tests and scenarios in one plain line.
 import { relative } from 'node:path'
+import { displayId } from '../harness/history/stored-ids.ts'
 
 export interface Counts {
   passed: number
@@ -65,13 +66,13 @@ export function countScenarios(report: string, exitCode: number | null): Counts 
   return withUncounted({ passed, failed: scenarios.length - passed - skipped, skipped }, exitCode)
 }
 
-/** Lists the failed checks in the output of `haywire run --json`. */
+/** Lists the plain ids of the failed checks in the output of `haywire run --json`. */
 export function checksFailedIn(report: string): string[] {
   const { scenarios = [] } = (parse(report) ?? {}) as {
     scenarios?: { failures: { check: string; verdict: string }[] }[]
   }
   return scenarios.flatMap(({ failures }) =>
-    failures.filter(({ verdict }) => verdict === 'fail').map(({ check }) => check),
+    failures.filter(({ verdict }) => verdict === 'fail').map(({ check }) => displayId('check', check)),
   )
 }
 

@@ -62,10 +62,10 @@ export const testStages: TestStage[] = [
     tier: 'scenarios',
     needs: ['containers', 'browser'],
   })),
-  { ...scenarios('keepalived', 'any/losses-in-a-row'), tier: 'nightly' },
-  { ...scenarios('pacemaker', 'any/cut-from-the-others'), tier: 'nightly' },
+  { ...scenarios('keepalived', 'any/repeated-power-loss'), tier: 'nightly' },
+  { ...scenarios('pacemaker', 'any/primary-partitioned'), tier: 'nightly' },
   {
-    ...scenarios('examples/compose/target.yaml', 'any/loss-of-the-holder', '--yes', 'compose-etcd'),
+    ...scenarios('examples/compose/target.yaml', 'any/primary-power-loss', '--yes', 'compose-etcd'),
     tier: 'nightly',
     needs: ['containers', 'compose'],
     // Compose builds it.

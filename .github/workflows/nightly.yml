@@ -38,7 +38,7 @@ jobs:
         id: upgrades
         if: ${{ !cancelled() }}
         timeout-minutes: 25
-        run: timeout --signal=INT 15m npx haywire run any/upgrade any/loss-during-an-upgrade --target ${{ matrix.system }}-twin --rerun 2 --build "${GITHUB_SHA::7}" --out runs/upgrades
+        run: timeout --signal=INT 15m npx haywire run any/upgrade any/power-loss-during-upgrade --target ${{ matrix.system }}-twin --rerun 2 --build "${GITHUB_SHA::7}" --out runs/upgrades
       # The document shows the product twice, at other addresses and in another version: rows SSM-43 to SSM-45.
       - name: The second demonstration
         if: ${{ !cancelled() && matrix.system == 'ssm' }}

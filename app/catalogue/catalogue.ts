@@ -1,8 +1,7 @@
 // Which scenarios exist: every file of scenarios/<system>/ whose default export is a scenario.
-import { globSync } from 'node:fs'
+import { existsSync, globSync } from 'node:fs'
 import { basename, isAbsolute, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { displayId, storedId } from '../../harness/history/stored-ids.ts'
 import { codeEnding } from '../../harness/host/code-ending.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { systems } from '../../harness/systems/index.ts'
@@ -11,6 +10,7 @@ import { projectRoot } from '../project.ts'
 import './import-hook.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 import { idOf, isForAny, perSystem, type Exported } from './per-system.ts'
+import { displayId, displayIds, storedId } from '../../harness/history/stored-ids.ts'
 
 export interface CatalogueEntry extends Scenario {
   /** relative to the project's root; absolute for a user's scenario */
@@ -25,16 +25,22 @@ export function loadableName({ id, file }: CatalogueEntry): string {
 /** Loads only these scenarios, in this order. Loading all of them would take a quarter of a second. */
 export async function loadNamed(names: string[], system: string): Promise<CatalogueEntry[]> {
   const loaded = names.map(async name => {
-    if (!isAbsolute(name)) return loadScenario(`scenarios/${displayId('scenario', name)}${codeEnding}`)
+    if (!isAbsolute(name)) return loadScenario(fileOf(displayId('scenario', name)))
     const { ownScenario } = await import('./own-scenario.ts')
     return (await ownScenario(name)) ?? []
   })
   return (await Promise.all(loaded)).flat().filter(scenario => scenario.system === system)
 }
 
+/** In the order of the stored ids, so that renaming a file does not change the order of a run. */
 export async function catalogue(): Promise<CatalogueEntry[]> {
-  const files = globSync(`scenarios/*/*${codeEnding}`, { cwd: projectRoot }).sort()
-  return (await Promise.all(files.map(loadScenario))).flat()
+  const files = globSync(`scenarios/*/*${codeEnding}`, { cwd: projectRoot })
+  const entries = (await Promise.all(files.map(loadScenario))).flat()
+  return entries.toSorted((a, b) => Number(fileOf(a.id) > fileOf(b.id)) - Number(fileOf(a.id) < fileOf(b.id)))
+}
+
+function fileOf(id: string): string {
+  return `scenarios/${id}${codeEnding}`
 }
 
 async function loadScenario(file: string): Promise<CatalogueEntry[]> {
@@ -60,7 +66,8 @@ export async function chooseScenarios(asked: string[], system: string): Promise<
     if (ofSystem.length === 0)
       throw new ExitError(
         exitCodes.usage,
-        `there are no scenarios for ${system}; systems with scenarios: ${systemsOf(all).join(', ')}`,
+        `there are no scenarios for ${displayId('system', system)}; ` +
+          `systems with scenarios: ${displayIds('system', systemsOf(all)).join(', ')}`,
       )
     return destroyingLast(ofSystem)
   }
@@ -70,7 +77,8 @@ export async function chooseScenarios(asked: string[], system: string): Promise<
     if (own.length === 0 && foreign)
       throw new ExitError(
         exitCodes.usage,
-        `${foreign.id} is a scenario for ${foreign.system}, but the target's system is ${system}`,
+        `${displayId('scenario', foreign.id)} is a scenario for ${displayId('system', foreign.system)}, ` +
+          `but the target's system is ${displayId('system', system)}`,
       )
     return own
   })
@@ -95,9 +103,11 @@ export async function systemsCalled(asked: string[], preferred: string[] = []): 
 async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEntry[]> {
   if (name === 'any') return all.filter(isForAny)
   const file = relative(projectRoot, resolve(name))
+  // A user's project may have a scenarios/any/primary-power-loss.ts too.
+  const isOwnFile = name.endsWith(codeEnding) && existsSync(name) && !all.some(scenario => scenario.file === file)
   const found = all.filter(scenario =>
-    [scenario.id, displayId('scenario', scenario.id)].some(
-      id => [id, basename(id)].includes(name) || [name, file].includes(`scenarios/${id}${codeEnding}`),
+    [scenario.id, ...(isOwnFile ? [] : [displayId('scenario', scenario.id)])].some(
+      id => [id, basename(id)].includes(name) || [name, file].includes(fileOf(id)),
     ),
   )
   // For a short name, a system's own scenario takes precedence over the generic one.
@@ -106,10 +116,17 @@ async function called(name: string, all: CatalogueEntry[]): Promise<CatalogueEnt
   const { ownScenario } = await import('./own-scenario.ts')
   const own = await ownScenario(name)
   if (own) return own
+  const ids = displayIds(
+    'scenario',
+    all.map(({ id }) => id),
+  )
   throw new ExitError(
     exitCodes.usage,
     `unknown scenario ${JSON.stringify(name)}; ` +
-      `available scenarios:\n${[...new Set(all.map(({ id }) => `  ${id}`))].join('\n')}`,
+      `available scenarios:\n${ids
+        .toSorted()
+        .map(id => `  ${id}`)
+        .join('\n')}`,
   )
 }
 
@@ -134,7 +151,8 @@ export async function requireKnownLimits(names: string[], system: string): Promi
   if (strange !== undefined)
     throw new ExitError(
       exitCodes.usage,
-      `the target file sets the limit ${limitName(strange)}, which no ${system} scenario uses; ` +
+      `the target file sets the limit ${limitName(strange)}, ` +
+        `which no ${displayId('system', system)} scenario uses; ` +
         `valid limits: ${known.map(limitName).toSorted().join(', ')}`,
     )
 }

@@ -1,6 +1,7 @@
 // Chooses and orders the scenarios of a run. Destructive ones and the hand-back run last, and only on request.
 import { catalogue, chooseScenarios, type CatalogueEntry } from './catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface ScenarioSelection {
   handBack?: boolean
@@ -42,7 +43,7 @@ export async function chooseFor(
   if (all.length === 0)
     throw new ExitError(
       exitCodes.usage,
-      `--short leaves out all scenarios of ${system}: name some, or run all without it`,
+      `--short leaves out all scenarios of ${displayId('system', system)}: name some, or run all without it`,
     )
   const closing = all.find(({ onlyWith }) => onlyWith)
   if (closing)
@@ -54,14 +55,15 @@ export async function chooseFor(
   const named = names.filter(name => name !== 'any')
   const destroying =
     named.length > 0 ? (await chooseScenarios(named, system)).findLast(({ destroys }) => destroys) : undefined
+  const destroyer = displayId('scenario', destroying?.id ?? '')
   if (destroying?.destroys === 'for good' && handBack)
-    throw new ExitError(exitCodes.usage, `${destroying.id} leaves no cluster to hand back: run it without --hand-back`)
+    throw new ExitError(exitCodes.usage, `${destroyer} leaves no cluster to hand back: run it without --hand-back`)
   if (destroying?.destroys === 'for good' && soak)
-    throw new ExitError(exitCodes.usage, `${destroying.id} leaves no cluster for a second run: run it without --soak`)
+    throw new ExitError(exitCodes.usage, `${destroyer} leaves no cluster for a second run: run it without --soak`)
   if (destroying && real !== undefined && !destroy)
     throw new ExitError(
       exitCodes.usage,
-      `${destroying.id} ${damageOf(destroying)}: to run it on ${real}, ` +
+      `${destroyer} ${damageOf(destroying)}: to run it on ${real}, ` +
         (queued ? 'reserve that cluster and use `haywire run --destroy`' : 'add --destroy'),
     )
   const chosen = all.filter(
@@ -73,7 +75,8 @@ export async function chooseFor(
   if (real !== undefined && repeat > 1 && chosen.some(({ destroys }) => destroys === 'for good'))
     throw new ExitError(
       exitCodes.usage,
-      `after ${chosen.at(-1)?.id ?? ''} there is no cluster for a second run: use --repeat without --destroy`,
+      `after ${displayId('scenario', chosen.at(-1)?.id ?? '')} there is no cluster for a second run: ` +
+        'use --repeat without --destroy',
     )
   return handBack ? [...chosen, await handingBack(system)] : chosen
 }
@@ -86,7 +89,10 @@ export function damageOf({ needs }: Pick<CatalogueEntry, 'needs'>): string {
 async function handingBack(system: string): Promise<CatalogueEntry> {
   const found = (await catalogue()).find(scenario => scenario.system === system && scenario.onlyWith === '--hand-back')
   if (found) return found
-  throw new ExitError(exitCodes.usage, `${system} has no hand-back scenario: run without --hand-back`)
+  throw new ExitError(
+    exitCodes.usage,
+    `${displayId('system', system)} has no hand-back scenario: run without --hand-back`,
+  )
 }
 
 /** The system's scenarios that were not chosen, each with the reason. */

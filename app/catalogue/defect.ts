@@ -1,6 +1,6 @@
 // Loads a planted defect: a folder with defect.json, and with apply.sh or a replacement for the workload module.
 import { existsSync, readdirSync } from 'node:fs'
-import { basename, join, relative, resolve } from 'node:path'
+import { basename, dirname, join, relative, resolve } from 'node:path'
 import { z } from 'zod'
 import { clients } from '../../containers/generic/networks.ts'
 import { hasClientCommands } from '../../containers/generic/twin.ts'
@@ -10,10 +10,11 @@ import type { Target } from '../../harness/target/target.ts'
 import { catalogue } from './catalogue.ts'
 import { defectAliases } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { nearName } from '../input/near.ts'
+import { nearId } from '../input/near.ts'
 import { readAs } from '../input/read.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { projectRoot } from '../project.ts'
+import { displayId, displayIds, storedId } from '../../harness/history/stored-ids.ts'
 
 const schema = z.strictObject({
   name: z.string().min(1),
@@ -55,7 +56,14 @@ export function readDefect(folder: string): Defect {
     kindOf: ([key]) => (key === 'what' ? 'prose' : 'name'),
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${descriptor}:\n${read.mistakes}`)
-  return { ...read.value, dir }
+  const { system, breaks, scenarios } = read.value
+  return {
+    ...read.value,
+    system: storedId('system', system),
+    ...(breaks && { breaks: breaks.map(id => storedId('check', id, system)) }),
+    ...(scenarios && { scenarios: scenarios.map(id => storedId('scenario', id)) }),
+    dir,
+  }
 }
 
 /** Whether it changes the twin's machines. Otherwise it only replaces the workload module. */
@@ -93,7 +101,8 @@ export function checkDefects(defects: Defect[], target: Pick<Target, 'system' | 
     if (defect.system !== system)
       throw new ExitError(
         exitCodes.usage,
-        `${basename(defect.dir)} is a defect for ${defect.system}, but the target's system is ${system}`,
+        `${basename(defect.dir)} is a defect for ${displayId('system', defect.system)}, ` +
+          `but the target's system is ${displayId('system', system)}`,
       )
     if (moduleOf(defect) !== undefined && generic?.workload?.module === undefined)
       throw new ExitError(
@@ -127,14 +136,15 @@ export async function checkNames(defects: Defect[], chosen: readonly string[] = 
     for (const name of breaks) {
       if (knownChecks.some(check => check.name === name)) continue
       const own = knownChecks.filter(({ systems }) => Object.hasOwn(systems, system)).map(check => check.name)
-      refuse('check', name, nearName(name, own), own)
+      refuse('check', name, nearId('check', name, own), displayIds('check', own))
     }
     for (const name of provoking) {
       if (scenarios.includes(name) || chosen.includes(name)) continue
       const own = scenarios.filter(id => id.startsWith(`${system}/`))
-      const near = nearName(name, own) ?? nearName(`${system}/${name}`, own)
+      const near = nearId('scenario', name, own) ?? nearId('scenario', `${system}/${name}`, own)
       // A name that resembles no known one may be a user's scenario in another folder.
-      if (near !== undefined || !name.startsWith(`${system}/`)) refuse('scenario', name, near, own)
+      if (near !== undefined || storedId('system', dirname(name)) !== system)
+        refuse('scenario', name, near, displayIds('scenario', own))
     }
   }
 }

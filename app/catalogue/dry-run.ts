@@ -6,6 +6,7 @@ import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { lackingFor } from './capabilities.ts'
+import { displayId, resolveId } from '../../harness/history/stored-ids.ts'
 
 export class ClusterUsedInDryRun extends Error {
   override name = 'ClusterUsedInDryRun'
@@ -26,14 +27,20 @@ export async function dryRun(
           ? target
           : () => {
               throw new ClusterUsedInDryRun(
-                `${scenario.id} uses cluster.access.${String(name)}() in its dry run. Skip that if \`t.dryRun\` is true.`,
+                `${displayId('scenario', scenario.id)} uses cluster.access.${String(name)}() in its dry run. ` +
+                  'Skip that if `t.dryRun` is true.',
               )
             },
     },
   )
   const leases = new RehearsedLeases(faultKinds, target, tell)
   const cluster = new Cluster(target, unreachable as never, leases)
-  await scenario.body(systemOf(target).rehearse({ cluster, story: new RehearsedStory(scenario.id, tell) }) as never)
+  const system = systemOf(target)
+  const checks = [...(scenario.customChecks ?? []), ...system.checks]
+  const story = new RehearsedStory(scenario.id, event =>
+    tell(event.does === 'expect' ? { ...event, check: resolveId('check', event.check, checks) } : event),
+  )
+  await scenario.body(system.rehearse({ cluster, story }) as never)
   return leases.mostAtOnce
 }
 

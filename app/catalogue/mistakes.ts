@@ -10,10 +10,10 @@ import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { ScenarioDefinition, ScenarioOptions } from '../../harness/scenario/define.ts'
 import { faultKinds, systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
-import { nearName } from '../input/near.ts'
+import { nearId, nearName } from '../input/near.ts'
 import { lackingFor } from './capabilities.ts'
 import { ClusterUsedInDryRun, dryRun } from './dry-run.ts'
-import { displayIds } from '../../harness/history/stored-ids.ts'
+import { displayId, displayIds } from '../../harness/history/stored-ids.ts'
 
 /** Includes the needs that keys of a target file declare. */
 const allNeeds = [
@@ -88,11 +88,12 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
       .filter(({ name, assertedBy }) => assertedBy !== undefined && checkNames.includes(name))
       .filter(() => lackingFor(target, { needs: ['holder'] }) === undefined)
       .flatMap(({ name: check, assertedBy: call }) => {
+        const shown = displayId('check', check)
         if (!asserted.includes(check))
-          return `the scenario never calls ${call}, so the check ${check} could not pass. Add that call.`
+          return `the scenario never calls ${call}, so the check ${shown} could not pass. Add that call.`
         if (faults.length === 0 || assertedInTime(check, steps, disruption, faults)) return []
         return (
-          `the scenario never calls ${call} while a fault is in effect, so the check ${check} would prove nothing. ` +
+          `the scenario never calls ${call} while a fault is in effect, so the check ${shown} would prove nothing. ` +
           'Call it between inject() and heal().'
         )
       }),
@@ -105,10 +106,12 @@ function unknownChecks(names: readonly string[], checks: readonly Check[], asser
   return names
     .filter(name => !ids.includes(name))
     .flatMap(name => {
-      const title = nearName(name, ids) ? undefined : nearName(name.replaceAll('-', ' '), checks.map(checkTitle))
+      const near = nearId('check', name, ids)
+      if (near) return `unknown check ${JSON.stringify(name)}. Did you mean "${near}"?`
+      const title = nearName(name.replaceAll('-', ' '), checks.map(checkTitle))
       const meant = checks.find(check => checkTitle(check) === title)
-      if (!meant) return unknownAmong('check', [name], ids)
-      return `unknown check ${JSON.stringify(name)}. Did you mean "${meant.name}" (${title})?`
+      if (!meant) return unknownAmong('check', [name], displayIds('check', ids))
+      return `unknown check ${JSON.stringify(name)}. Did you mean "${displayId('check', meant.name)}" (${title})?`
     })
 }
 

@@ -11,6 +11,7 @@ import './import-hook.ts'
 import { mistakesInOptions, mistakesOn, unknownAmong } from './mistakes.ts'
 import { idOf, isDefinition, isForProduct, isPlainForAny, perSystem, type Exported } from './per-system.ts'
 import { mistakesForProduct, optionsNeedingSystem } from './product-mistakes.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 
 /** Undefined if there is no such file. Throws ExitError 2 if the file has no valid scenario. */
 export async function ownScenario(path: string): Promise<(Scenario & { file: string })[] | undefined> {
@@ -39,7 +40,7 @@ function mistakesIn(scenario: Exported, name: string): string[] {
   if (isForProduct(scenario)) return mistakesForProduct(scenario)
   const id = idOf(scenario, name)
   const folder = isDefinition(scenario) || isPlainForAny(scenario) ? 'any' : scenario.system
-  if (id !== `${folder}/${name}`)
+  if (id !== `${folder}/${name}` && id !== `${storedId('system', folder)}/${name}`)
     return [`its default export must be a scenario with the id ${folder ?? 'SYSTEM'}/${name}, but is ${id ?? 'none'}`]
   if (isDefinition(scenario)) {
     const misplaced = optionsNeedingSystem(scenario)

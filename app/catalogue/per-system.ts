@@ -1,5 +1,6 @@
 // What a scenario file exports becomes one scenario for each system that it runs on, all with the same id.
 import { genericScenario } from '../../harness/compat/generic-scenario.ts'
+import { withStoredChecks } from '../../harness/compat/stored-checks.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
 import { systems } from '../../harness/systems/index.ts'
@@ -42,7 +43,7 @@ export function idOf(exported: Exported, name: string): string {
 /** `name` is that of its file, without the extension. */
 export function perSystem(exported: Exported, name: string): Scenario[] {
   if (isPlainForAny(exported)) return scenariosOf(definitionOf(exported), name)
-  if (!isDefinition(exported)) return [exported.system === 'described' ? genericScenario(exported) : exported]
+  if (!isDefinition(exported)) return [fromObject(exported)]
   if (isForProduct(exported)) {
     const scenario = forProduct(exported, name)
     return scenario ? [finished(scenario, exported.options)] : []
@@ -53,6 +54,13 @@ export function perSystem(exported: Exported, name: string): Scenario[] {
     ...scenario,
     disruption,
   }))
+}
+
+function fromObject(written: Scenario): Scenario {
+  const system = systems[storedId('system', written.system)]
+  if (!system) return written
+  const scenario = withStoredChecks({ ...written, system: system.name }, system.checks)
+  return system.name === 'described' ? genericScenario(scenario) : scenario
 }
 
 function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {

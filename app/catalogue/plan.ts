@@ -12,6 +12,7 @@ import { checksOn, unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchTitle } from './recovery-watch.ts'
 import { Schedule, type PlannedEvent, type ScheduleOptions } from './schedule.ts'
+import { displayId, displayIds } from '../../harness/history/stored-ids.ts'
 
 type Say = (line: string) => void
 
@@ -25,7 +26,7 @@ export async function printPlan(
   const schedule = new Schedule(target, options)
   const total = { fixedMs: 0, expectedMs: 0 }
   for (const scenario of scenarios) {
-    say(`\n${scenario.id}: ${scenario.title}`)
+    say(`\n${displayId('scenario', scenario.id)}: ${scenario.title}`)
     if (scenario.destroys) say(`warning: ${damageBy(scenario)}`)
     const { refused, events, fixedMs, expectedMs } = await schedule.add(scenario)
     total.fixedMs += fixedMs
@@ -94,9 +95,9 @@ function printLimits(target: Target, scenario: CatalogueEntry, say: Say): void {
 function printChecks(target: Target, scenario: CatalogueEntry, say: Say): void {
   const unchecked = unseenOn(target, scenario)
   const checked = checksOn(target, scenario)
-  say(`checks: ${checked.join(', ') || 'none'}`)
+  say(`checks: ${displayIds('check', checked).join(', ') || 'none'}`)
   for (const [why, checks] of Map.groupBy(unchecked, ([, why]) => why))
-    say(`not checked: ${checks.map(([check]) => check).join(', ')}, because ${why}`)
+    say(`not checked: ${checks.map(([check]) => displayId('check', check)).join(', ')}, because ${why}`)
 }
 
 function lineOf(event: PlannedEvent): string[] {

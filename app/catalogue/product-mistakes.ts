@@ -1,5 +1,4 @@
 // Finds the mistakes in the options that only a scenario for one product has.
-import { displayIds } from '../../harness/history/stored-ids.ts'
 import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
 import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
@@ -7,6 +6,7 @@ import { limitNames } from '../../harness/target/limit-names.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import { forProduct } from './for-product.ts'
 import { isObject, mistakesInOptions, unknownAmong } from './mistakes.ts'
+import { displayIds, plainIdsOf } from '../../harness/history/stored-ids.ts'
 
 type Shape = [fits: (value: unknown) => boolean, wanted: string]
 
@@ -77,6 +77,9 @@ function ineffective({ options, body }: ProductDefinition): string[] {
   const plain = (ids: string[]): string[] => displayIds('check', ids)
   return [
     ...unknownAmong('check in `waived`', plain(Object.keys(waived)), plain(full.promises)),
+    ...Object.entries(plainIdsOf('check', Object.keys(waived)))
+      .filter(([, id]) => id in waived && !full.promises.includes(id))
+      .map(([old, id]) => `\`waived\` has both "${id}" and its old name "${old}". Keep only "${id}".`),
     ...unknownAmong('check in `without`', plain(without), plain(full.promises)),
     // A custom check may read a limit of its own.
     ...(checks.every(isText) ? unknownAmong('limit', Object.keys(limits), [...limitNames.keys()]) : []),

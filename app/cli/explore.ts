@@ -16,6 +16,8 @@ import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { twins } from '../targets/twins.ts'
 import { buildName, collect, minutes, positiveInteger } from './options.ts'
 import { buildHelp, yesHelp } from './help.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { jsonText, withPlainIds } from '../../reports/plain-ids.ts'
 
 interface Options {
   for: number
@@ -79,7 +81,7 @@ async function run(asked: string, options: Options): Promise<void> {
       interrupts,
       screen,
     })
-    process.stdout.write(options.json ? `${JSON.stringify(record.kept, null, 2)}\n` : describe(record, out))
+    process.stdout.write(options.json ? `${jsonText(record.kept)}\n` : describe(record, out))
     const { aborted } = interrupts.interrupted
     process.exitCode = aborted ? exitCodes.interrupted : exitCodeOf(record)
     if (stopped instanceof ExitError)
@@ -132,8 +134,8 @@ function describe(record: Exploration, out: string): string {
   const undecided = tried.filter(one => !isDecided(one)).length
   return [
     ...found.flatMap(found => [
-      `FOUND  ${found.check}: ${sayFaults(found)}`,
-      `       ${oneLine(found.why.split('\n')[0] ?? '')}`,
+      `FOUND  ${displayId('check', found.check)}: ${sayFaults(found)}`,
+      `       ${oneLine(withPlainIds(found.why).split('\n')[0] ?? '')}`,
       `       rerun: ${record.again(join(out, found.file))}`,
       ...(found.run === undefined ? [] : [`       report: ${join(out, found.run, 'report.html')}`]),
     ]),

@@ -19,6 +19,8 @@ import { rejudge } from '../run/rejudge.ts'
 import { strictHelp } from './help.ts'
 import { knownChecks, systemIn } from '../../harness/systems/checks.ts'
 import { systems } from '../../harness/systems/index.ts'
+import { displayIds, storedId } from '../../harness/history/stored-ids.ts'
+import { jsonText, withPlainIds } from '../../reports/plain-ids.ts'
 
 export function judgeCommand(): Command {
   return new Command('judge')
@@ -33,22 +35,26 @@ export function judgeCommand(): Command {
     .option('--json', 'has no effect: the output is always JSON')
     .addHelpText(
       'after',
-      '\nPrints [{scenario, check, verdict, why, at}].\nExit codes: ' +
+      '\nPrints [{scenario, check, verdict, why, at, displayId}].\nExit codes: ' +
         '0 pass, 1 a check failed, 2 history not found, 4 inconclusive (such as an unknown verdict or an incomplete ' +
         'history).',
     )
-    .action((asked: string, { check: names, strict }: { check: string[]; strict?: boolean }) => {
+    .action((asked: string, { check: typed, strict }: { check: string[]; strict?: boolean }) => {
       const path = historyOf(asked)
       const record = read(path, { withFolder: path !== asked && hasResult(dirname(path)) })
       const views = framesOf(record.history.outline)
       const custom = [...new Set(views.flatMap(customChecksIn).map(({ name }) => name))]
       const known = [...knownChecks.map(({ name }) => name), ...custom]
+      const system = systemIn(views[0] ?? { run: undefined })
+      const names = typed.map(name => (known.includes(name) ? name : storedId('check', name, system)))
       const unknownNames = names.filter(name => !known.includes(name))
       if (unknownNames.length > 0) {
         throw new ExitError(
           exitCodes.usage,
           `unknown check ${unknownNames.map(name => JSON.stringify(name)).join(', ')}; available checks:\n` +
-            `${known.map(name => `  ${name}`).join('\n')}`,
+            `${displayIds('check', known)
+              .map(name => `  ${name}`)
+              .join('\n')}`,
         )
       }
       const unknownSystem = views.map(systemIn).find(system => !Object.hasOwn(systems, system))
@@ -56,10 +62,10 @@ export function judgeCommand(): Command {
         throw new ExitError(
           exitCodes.usage,
           `${path}: unknown system ${JSON.stringify(unknownSystem)}. ` +
-            `This version supports ${Object.keys(systems).join(', ')}.`,
+            `This version supports ${displayIds('system', Object.keys(systems)).join(', ')}.`,
         )
       const { rejudged, run } = rejudge(record, { only: names.length > 0 ? names : undefined, strict })
-      process.stdout.write(`${JSON.stringify([...rejudged, ...run.damage.map(asVerdict)], null, 2)}\n`)
+      process.stdout.write(`${jsonText([...rejudged, ...run.damage.map(asVerdict)])}\n`)
       const repeated = custom.filter(name => rejudged.some(({ check }) => check === name))
       if (repeated.length > 0)
         process.stderr.write(`Custom checks are not run again and keep their verdicts: ${plain(repeated.join(', '))}\n`)
@@ -81,7 +87,7 @@ function asVerdict(why: string): CheckVerdict {
 
 function summaryOf(run: RunVerdict): string {
   const reasons = run.reasons.map(reason => plain(sayReasons([reason])))
-  return [headline(run), ...[...reasons, ...scopeLines(run.scope)].map(line => `  ${line}`)].join('\n')
+  return [headline(run), ...[...reasons, ...scopeLines(run.scope)].map(line => `  ${withPlainIds(line)}`)].join('\n')
 }
 
 /** Accepts a history file or a run folder. */

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { Command, Option } from 'commander'
 import { checkTitle } from '../../harness/check.ts'
 import type { FaultKind } from '../../harness/fault.ts'
-import { knownChecks, tolerancesOf, type KnownCheck } from '../../harness/systems/checks.ts'
+import { knownChecks, mergedByName, tolerancesOf, type KnownCheck } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import type { System } from '../../harness/systems/contract/system.ts'
 import { isRunFolder, readConcluded } from '../../reports/index.ts'
@@ -16,19 +16,20 @@ import { acceptanceRows, coverageOf, type CoverageRow } from '../catalogue/cover
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
+import { displayId, displayIds, storedId } from '../../harness/history/stored-ids.ts'
+import { jsonText, withPlainIds } from '../../reports/plain-ids.ts'
 
 export function listCommand(): Command {
+  const names = displayIds('system', Object.keys(systems)).join(', ')
   return new Command('list')
     .option('--json', 'print the list as JSON')
     .option('--coverage', 'list each acceptance requirement with its result and evidence in a run')
-    .option('--system <name>', `${Object.keys(systems).join(', ')} (default: all)`)
+    .option('--system <name>', `${names} (default: all)`)
     .addOption(new Option('--run <dir>', 'run folder for --coverage').default(join(runsDir(), 'latest'), 'runs/latest'))
-    .action(async ({ json = false, coverage, run, system }: Asked) => {
+    .action(async ({ json = false, coverage, run, system: typed }: Asked) => {
+      const system = typed && storedId('system', typed)
       if (system !== undefined && !Object.hasOwn(systems, system))
-        throw new ExitError(
-          exitCodes.usage,
-          `unknown system ${JSON.stringify(system)}; available systems: ${Object.keys(systems).join(', ')}`,
-        )
+        throw new ExitError(exitCodes.usage, `unknown system ${JSON.stringify(system)}; available systems: ${names}`)
       const scenarios = (await catalogue()).filter(scenario => system === undefined || scenario.system === system)
       if (coverage) showCoverage(scenarios, run, json)
       else showCatalogue(scenarios, system === undefined ? undefined : systems[system], json)
@@ -78,12 +79,20 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
   }))
   const tolerances = tolerancesOf((only ? [only] : Object.values(systems)).flatMap(system => system.checks))
   if (json) {
-    print(JSON.stringify({ scenarios, faults, checks, tolerances }, null, 2))
+    print(
+      jsonText({
+        scenarios,
+        faults: faults.map(fault => ({ ...fault, displayId: displayId('fault', fault.name) })),
+        checks: checks.map(check => ({ ...check, displayId: displayId('check', check.name) })),
+        tolerances,
+      }),
+    )
     return
   }
   print('Scenarios')
   // A generic scenario has one entry per system, so remove the duplicates.
-  for (const { id, title, onlyWith, destroys, smoke } of new Map(scenarios.map(each => [each.id, each])).values()) {
+  const byId = new Map(scenarios.map(each => [displayId('scenario', each.id), each]))
+  for (const [id, { title, onlyWith, destroys, smoke }] of [...byId].toSorted(([a], [b]) => a.localeCompare(b, 'en'))) {
     const notes = [
       onlyWith && `with ${onlyWith}`,
       destroys && 'destructive: needs --destroy on a real cluster',
@@ -92,18 +101,20 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
     print(`  ${id}${notes.map(note => (note ? ` (${note})` : '')).join('')}\n      ${title}`)
   }
   print('\nFaults')
-  for (const { name, what } of faults) print(`  ${name}\n      ${what}`)
+  for (const { name, what } of faults) print(`  ${displayId('fault', name)}\n      ${what}`)
   print('\nChecks')
-  for (const { name, title, bounds: limits, systems } of checks) {
+  const shown = mergedByName(checks.map(check => ({ ...check, name: displayId('check', check.name) })))
+  for (const { name, title, bounds: limits, systems } of shown) {
     print(`  ${name}: ${title}${limits.length > 0 ? ` (limits: ${limits.map(limitName).join(', ')})` : ''}`)
     const bySystem = Object.groupBy(Object.entries(systems), ([, statement]) => statement)
     for (const [statement, those = []] of Object.entries(bySystem))
-      print(`      ${those.map(([system]) => system).join(', ')}: ${statement}`)
+      print(`      ${those.map(([system]) => displayId('system', system)).join(', ')}: ${statement}`)
   }
   print('\nTolerances: what checks do not count against a cluster')
   for (const { name, allows, reason, checks: by } of tolerances)
     print(
-      `  ${name} (${by.join(', ') || 'any check with a time limit'})\n      Allows: ${allows}.\n      Why: ${reason}`,
+      `  ${displayId('tolerance', name)} (${displayIds('check', by).join(', ') || 'any check with a time limit'})\n` +
+        `      Allows: ${allows}.\n      Why: ${reason}`,
     )
 }
 
@@ -117,8 +128,8 @@ function showCoverage(scenarios: CatalogueEntry[], run: string, json: boolean): 
       history,
     ),
   )
-  if (json) print(JSON.stringify({ run: history ? run : null, rows }, null, 2))
-  else rows.forEach(row => print(describe(row)))
+  if (json) print(jsonText({ run: history ? run : null, rows }))
+  else rows.forEach(row => print(withPlainIds(describe(row))))
 }
 
 function describe({ id, state, statement, why, evidence }: CoverageRow): string {

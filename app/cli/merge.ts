@@ -3,6 +3,7 @@ import { Command } from 'commander'
 import { endText } from '../../reports/terminal/end-text.ts'
 import { mergeRuns } from '../run/merge.ts'
 import { strictHelp } from './help.ts'
+import { jsonText } from '../../reports/plain-ids.ts'
 
 export function mergeCommand(): Command {
   return new Command('merge')
@@ -12,7 +13,7 @@ export function mergeCommand(): Command {
     .option('--strict', strictHelp)
     .action(async (runs: string[], { json, ...options }: { out?: string; json?: boolean; strict?: boolean }) => {
       const { runDir, concluded } = await mergeRuns(runs, options)
-      process.stdout.write(json ? `${JSON.stringify(concluded, null, 2)}\n` : `${endText(runDir, concluded)}\n`)
+      process.stdout.write(json ? `${jsonText(concluded)}\n` : `${endText(runDir, concluded)}\n`)
       process.exitCode = concluded.exitCode
     })
 }

@@ -4,6 +4,7 @@ import { oneLine } from '../../reports/redact.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
 import { parseAmount } from '../../harness/units.ts'
+import { displayIds, storedId } from '../../harness/history/stored-ids.ts'
 
 /** Collects the values of a repeatable option. */
 export const collect = (value: string, all: string[]): string[] => [...all, value]
@@ -15,12 +16,17 @@ export function buildName(text: string): string {
   return name
 }
 
-/** Throws ExitError 2 for an unknown check. */
-export function requireChecks(names: string[], custom: { name: string }[] = []): void {
+/** The stored ids of the checks that a person named. Throws ExitError 2 for an unknown check. */
+export function resolveChecks(typed: string[], system: string, custom: { name: string }[] = []): string[] {
   const known = [...knownChecks, ...custom].map(({ name }) => name)
-  const unknownName = names.find(name => !known.includes(name))
-  if (unknownName !== undefined)
-    throw new ExitError(exitCodes.usage, `unknown check ${unknownName}; available checks: ${known.join(', ')}`)
+  return typed.map(name => {
+    const id = known.includes(name) ? name : storedId('check', name, system)
+    if (known.includes(id)) return id
+    throw new ExitError(
+      exitCodes.usage,
+      `unknown check ${name}; available checks: ${displayIds('check', known).join(', ')}`,
+    )
+  })
 }
 
 /** Parses an integer of 0 or more. */

@@ -23,8 +23,8 @@ const groups: Record<string, Record<string, Entry>> = {
           .addHelpText(
             'after',
             examples(
-              'run any/loss-of-the-holder --target keepalived --dashboard',
-              'run any/loss-of-the-holder --target my-cluster.yaml --plan',
+              'run any/primary-power-loss --target keepalived --dashboard',
+              'run any/primary-power-loss --target my-cluster.yaml --plan',
               'run --target my-cluster.yaml --yes my-cluster',
             ),
           ),
@@ -37,7 +37,7 @@ const groups: Record<string, Record<string, Entry>> = {
           .addHelpText(
             'after',
             examples(
-              'container run any/loss-of-the-holder --target keepalived',
+              'container run any/primary-power-loss --target keepalived',
               'container --copy ~/.ssh target check my-cluster.yaml',
             ),
           ),
@@ -154,7 +154,7 @@ export async function buildProgram(args?: readonly string[]): Promise<Command> {
     )
     .addHelpText(
       'after',
-      examples('run any/loss-of-the-holder --target keepalived', 'target new', 'run --target my-cluster.yaml --plan'),
+      examples('run any/primary-power-loss --target keepalived', 'target new', 'run --target my-cluster.yaml --plan'),
     )
     .addHelpText(
       'after',

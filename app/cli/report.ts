@@ -16,6 +16,8 @@ import { glossary } from '../run/glossary.ts'
 import { examples, strictHelp } from './help.ts'
 import { parseKnown, unusedKnown } from './report/known.ts'
 import { redactRun } from '../targets/redaction.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { jsonText } from '../../reports/plain-ids.ts'
 
 interface Options {
   compare?: boolean
@@ -91,16 +93,14 @@ function compareBuilds(
   const [before, after] = [sideOf(run), sideOf(other)]
   const comparison = compare(before, after)
   const verdict = buildVerdictOf(comparison)
-  process.stdout.write(
-    `${json ? JSON.stringify({ ...verdict, ...comparison }, null, 2) : compareText(before, after, comparison)}\n`,
-  )
+  process.stdout.write(`${json ? jsonText({ ...verdict, ...comparison }) : compareText(before, after, comparison)}\n`)
   // Without --gate the command only prints, like the report of a failed run.
   if (gate) process.exitCode = exitCodeOf[verdict.verdict]
 }
 
 function together(folder: string | undefined, json: boolean): void {
   const { runs } = sideOf(folder ?? runsDir())
-  process.stdout.write(`${json ? JSON.stringify(runs, null, 2) : repeatSummary(runs)}\n`)
+  process.stdout.write(`${json ? jsonText(runs) : repeatSummary(runs)}\n`)
 }
 
 /** Accepts a path, or a name under runs/ as the report prints it. */
@@ -151,7 +151,9 @@ async function report(run: string | undefined, { json, earlier, strict, known: e
   for (const why of unreadable) process.stderr.write(`not compared with ${oneLine(why)}\n`)
   for (const { id, verdict } of earlier === undefined ? [] : written.run.scenarios)
     if (verdict === 'fail' && !baselines.has(id))
-      process.stderr.write(`--earlier: no run there passed ${oneLine(id)}, so its logs were not compared\n`)
+      process.stderr.write(
+        `--earlier: no run there passed ${oneLine(displayId('scenario', id))}, so its logs were not compared\n`,
+      )
   for (const warning of unusedKnown(known, written.run)) process.stderr.write(`${oneLine(warning)}\n`)
   process.stderr.write([headline(written.run), ...written.run.damage.map(why => `  ${oneLine(why)}`), ''].join('\n'))
   if (strict) process.exitCode = written.run.exitCode

@@ -19,10 +19,12 @@ import { variantFor, partsFor } from '../targets/variant.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { findTwin, startable, systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { withDashboardOptions } from './dashboard-server.ts'
-import { buildName, collect, minutes, requireChecks, positiveInteger, nonNegativeInteger } from './options.ts'
+import { buildName, collect, minutes, resolveChecks, positiveInteger, nonNegativeInteger } from './options.ts'
 import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
+import { displayId, storedId } from '../../harness/history/stored-ids.ts'
+import { jsonText } from '../../reports/plain-ids.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
@@ -81,7 +83,7 @@ export function runCommand(): Command {
 }
 
 async function run(typed: string[], asked: Options): Promise<void> {
-  const { options, usual, names, defects, all, withheld } = await resolveArguments(typed, asked)
+  const { options, usual, names, defects, all, withheld, without } = await resolveArguments(typed, asked)
   const { shard: part, earlier } = options
   if (earlier !== undefined && !part)
     throw new ExitError(exitCodes.usage, '--earlier needs --shard: it balances the shards by earlier durations')
@@ -124,13 +126,14 @@ async function run(typed: string[], asked: Options): Promise<void> {
     leftOut: others,
     askedByName: names.length > 0,
     defects,
+    without,
     workers: workersOf(scenarios, target, options),
     options,
     screen,
     interrupts,
   })
   const printed = runs.length === 1 && options.soak === undefined ? runs[0] : runs
-  if (options.json) process.stdout.write(`${JSON.stringify(printed, null, 2)}\n`)
+  if (options.json) process.stdout.write(`${jsonText(printed)}\n`)
   process.exitCode = gravest([
     ...runs.map(({ exitCode }) => exitCode),
     ...(cutShort ? [exitCodes.interrupted] : []),
@@ -139,10 +142,10 @@ async function run(typed: string[], asked: Options): Promise<void> {
 }
 
 export function printLeftOut(others: { id: string; why: string }[]): void {
-  for (const [why, left] of Map.groupBy(others, ({ why }) => why))
-    process.stderr.write(
-      `left out: ${left.length > 5 ? `${left.length} scenarios` : left.map(({ id }) => id).join(', ')}, ${why}\n`,
-    )
+  for (const [why, left] of Map.groupBy(others, ({ why }) => why)) {
+    const ids = left.map(({ id }) => displayId('scenario', id))
+    process.stderr.write(`left out: ${ids.length > 5 ? `${ids.length} scenarios` : ids.join(', ')}, ${why}\n`)
+  }
 }
 
 function printWarnings({ described: target }: OpenTarget, scenarios: CatalogueEntry[]): void {
@@ -165,6 +168,8 @@ export async function resolveArguments<T extends Choosing>(
   all: CatalogueEntry[]
   /** selected too, but left out for lack of consent */
   withheld: { id: string; why: string }[]
+  /** the stored ids of the checks that `--without` names */
+  without: string[]
 }> {
   const defects = asked.defect.map(readDefect)
   const options = { ...asked, target: asked.target ?? (await ownTwin(typed, defects)) }
@@ -176,15 +181,16 @@ export async function resolveArguments<T extends Choosing>(
         'Haywire never plants a defect in a real cluster.',
     )
   // The system's own name stands for all of its scenarios.
-  const names = typed.length === 1 && typed[0] === usual.system ? [] : typed
+  const names = typed.length === 1 && storedId('system', typed[0] ?? '') === usual.system ? [] : typed
   await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
   const chosen = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
   const { allowed: all, withheld } = await byConsent(chosen, names, usual.real)
-  requireChecks(
+  const without = resolveChecks(
     options.without,
+    usual.system,
     all.flatMap(({ customChecks = [] }) => customChecks),
   )
-  return { options, usual, names, defects, all, withheld }
+  return { options, usual, names, defects, all, withheld, without }
 }
 
 /** Throws ExitError 2 unless the user confirmed a real cluster with --yes. */

@@ -10,7 +10,7 @@ import { inParallel, type ParallelJob } from '../run/in-parallel.ts'
 import { chooseScenarios, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { checkDefects, checkNames, plantedDefects, readDefect, type Defect } from '../catalogue/defect.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { collect, requireChecks, positiveInteger, nonNegativeInteger } from './options.ts'
+import { collect, resolveChecks, positiveInteger, nonNegativeInteger } from './options.ts'
 import { runsDir } from '../project.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
 import { stamp } from '../run/folder.ts'
@@ -21,6 +21,7 @@ import { openTwin } from '../targets/open-target.ts'
 import { systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
 import { examples, rerunHelp } from './help.ts'
+import { jsonText, plainRunName, withPlainIds } from '../../reports/plain-ids.ts'
 
 interface Catch {
   scenario: string
@@ -100,7 +101,7 @@ export function testChecksCommand(): Command {
     .option('--json', 'print the result as JSON')
     .action(async (options: Asked) => {
       const detection = await testChecks(options)
-      if (options.json) process.stdout.write(`${JSON.stringify(detection, null, 2)}\n`)
+      if (options.json) process.stdout.write(`${jsonText(detection)}\n`)
       else process.stdout.write(describe(detection))
       process.exitCode = exitCodeOf(detection)
     })
@@ -114,9 +115,8 @@ async function testChecks(asked: Asked): Promise<Detection> {
       named.map(defect => defect.system),
       '--system',
     )
-  const options: Options = { ...asked, system }
   const twin = twinOf(system)
-  requireChecks(options.without)
+  const options: Options = { ...asked, system, without: resolveChecks(asked.without, system) }
   const short = !options.all && !options.full && options.defect.length === 0
   const defects = named.length > 0 ? named : plantedDefects(options.system).filter(({ long }) => !short || !long)
   checkDefects(defects, twin.described())
@@ -144,7 +144,7 @@ async function testChecks(asked: Asked): Promise<Detection> {
   const runsIn =
     (worker: number): RunOn =>
     (defects, scenarios, name) => {
-      const screen = openScreen(workers > 1 ? labelled(process.stderr, name) : process.stderr)
+      const screen = openScreen(workers > 1 ? labelled(process.stderr, plainRunName(name)) : process.stderr)
       return withReruns(
         scenarios,
         async (chosen, earlier) => {
@@ -371,5 +371,5 @@ function describe({ clean, defects, leftOut }: Detection): string {
   }
   if (leftOut.length > 0)
     lines.push(`not tested: ${leftOut.length} of ${leftOut.length + defects.length} defects; use --all to include them`)
-  return `${lines.join('\n')}\n`
+  return `${withPlainIds(lines.join('\n'))}\n`
 }

@@ -24,6 +24,7 @@ import { earliestFirst, failuresOf, type Failed } from './failures.ts'
 import { scenarioFile } from './scenario-file.ts'
 import { saySequence, sequences, type Sequence } from './sequence.ts'
 import { shrink } from './shrink.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 interface ExploreOptions {
   target: OpenTarget
@@ -136,14 +137,14 @@ async function shrinkToScenario(
   })
   // Use the message of the run that is kept, so that the times match.
   const { check, why } = brokeAgain(last) ?? failure
-  const file = `${check}-${name}.ts`
+  const file = `${displayId('check', check)}-${name}.ts`
   const { tries, isCut } = shortest
   writeFileSync(
     join(out, file),
     scenarioFile(shortest.sequence, {
       mayLose,
       why: [
-        `Found by haywire explore: ${check} failed.`,
+        `Found by haywire explore: ${displayId('check', check)} failed.`,
         tries === 0
           ? `${isCut ? 'There was no time to shrink it' : 'It could not be shrunk'}.`
           : `Shrunk from ${sequence.length} faults in ${count(tries, 'run')}${isCut ? ', until time ran out' : ''}.`,

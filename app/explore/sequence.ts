@@ -3,6 +3,7 @@ import { constantFrom, nat, noShrink, option, record, tuple, type Arbitrary } fr
 import { z } from 'zod'
 import type { Target } from '../../harness/target/target.ts'
 import { isKindName, kindOf, type KindName } from './kinds.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 
 /** The nodes' variable names in a generated scenario: the original primary, then the others in order. */
 export const roles = ['holder', 'another', 'yetAnother'] as const
@@ -12,7 +13,10 @@ export const roles = ['holder', 'another', 'yetAnother'] as const
 export const nextPrimary = 3
 
 const move = z.object({
-  does: z.custom<KindName>(isKindName, 'is not a fault that `explore` supports'),
+  does: z.preprocess(
+    name => (typeof name === 'string' ? storedId('fault', name) : name),
+    z.custom<KindName>(isKindName, 'is not a fault that `explore` supports'),
+  ),
   /** one of `roles`, or `nextPrimary` */
   to: z.int().min(0).max(nextPrimary),
   /** seconds after the previous fault took effect; ignored for the first fault and for one on the next primary */

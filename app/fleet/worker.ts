@@ -5,6 +5,7 @@ import { either } from '../../harness/time/deadline.ts'
 import { exitCodes } from '../exit.ts'
 import type { Fleet, JobOutcome, Performed, LabRest, Taken } from './jobs.ts'
 import { renewEveryMs } from './shared-lab.ts'
+import { plainRunName } from '../../reports/plain-ids.ts'
 
 /** How often a worker polls for a job, or retries an unreachable database. */
 const pollEveryMs = 1000
@@ -81,7 +82,7 @@ async function doOne(
   await database.told(async () => {
     if ('error' in outcome || why !== undefined) await fleet.putBack(taken, why ?? '', rest)
     else if (await fleet.end(taken, outcome, rest)) counted?.(taken, outcome)
-    else say(`${taken.job.name}: another worker has taken over the job, so this result does not count`)
+    else say(`${plainRunName(taken.job.name)}: another worker has taken over the job, so this result does not count`)
   })
   return rest
 }

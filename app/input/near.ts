@@ -1,4 +1,5 @@
 // Finds the name that a typo was meant to be.
+import { displayId, displayIds, type IdKind } from '../../harness/history/stored-ids.ts'
 
 /** The known name that differs in the fewest letters, or undefined if none is close. */
 export function nearName(typed: string, known: readonly string[]): string | undefined {
@@ -8,6 +9,12 @@ export function nearName(typed: string, known: readonly string[]): string | unde
     .filter(({ letters }) => letters <= most)
     .toSorted((a, b) => a.letters - b.letters)
   return nearest?.name
+}
+
+/** The plain id that a typo in either form of one of these stored ids was meant to be. */
+export function nearId(kind: IdKind, typed: string, known: readonly string[]): string | undefined {
+  const near = nearName(typed, [...displayIds(kind, known), ...known])
+  return near && displayId(kind, near)
 }
 
 /**

@@ -26,6 +26,7 @@ import { person, renewEveryMs } from '../fleet/shared-lab.ts'
 import { makeTables } from '../fleet/tables.ts'
 import { withAddressesOf } from '../targets/node-addresses.ts'
 import { healingOf } from './healing.ts'
+import { plainRunName } from '../../reports/plain-ids.ts'
 
 interface HoldOptions {
   /** what runs there, shown to others who want the lab */
@@ -77,7 +78,7 @@ async function take(database: Database, lab: string, { doing }: HoldOptions): Pr
       exitCodes.unfit,
       state?.holder === undefined
         ? `${lab} is reserved by ${state?.bookedBy ?? 'someone else'} until ${time(state?.bookedUntil)}`
-        : `${lab} is held by ${state.holder} (${state.doing ?? 'in use'}). Wait until it is free; ` +
+        : `${lab} is held by ${state.holder} (${plainRunName(state.doing ?? 'in use')}). Wait until it is free; ` +
             'see `haywire fleet status`. If that run has died, its hold expires within ' +
             `${sayMs(holdSeconds * 1000)}.`,
     )

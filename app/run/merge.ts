@@ -8,6 +8,7 @@ import { ExitError, exitCodes } from '../exit.ts'
 import { asUsage, findRun, makeRunFolder } from './folder.ts'
 import { glossary } from './glossary.ts'
 import { conclude, rerunFolder, writeConclusion, type ConcludedRun, type RunAttempt } from './reruns.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 /** Throws ExitError 2 if the runs are not the shards of one test run. */
 export async function mergeRuns(
@@ -67,7 +68,10 @@ function requireAllShards(runs: Shard[]): void {
     for (const { id } of result.scenarios) {
       const other = ranIn.get(id)
       if (other !== undefined)
-        wrong(`${id} ran in both ${other} and ${asked}. To summarize repeated runs, use \`haywire report --summary\`.`)
+        wrong(
+          `${displayId('scenario', id)} ran in both ${other} and ${asked}. ` +
+            'To summarize repeated runs, use `haywire report --summary`.',
+        )
       ranIn.set(id, asked)
     }
   const shards = new Set(runs.flatMap(({ result }) => result.shard ?? []))

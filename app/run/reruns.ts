@@ -10,6 +10,7 @@ import { whileWaiting } from '../../reports/terminal/waiting.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError } from '../exit.ts'
 import { headOf, type RunResult, type ScenarioResult } from '../scenario/result.ts'
+import { jsonText } from '../../reports/plain-ids.ts'
 
 export interface RunAttempt {
   result: ConcludedRun
@@ -135,5 +136,5 @@ export function rerunFolder([first, ...others]: [Pick<RunAttempt, 'runDir'>, ...
 
 /** Saves the combined result next to the first attempt's run.json, for summaries and coverage. */
 export function writeConclusion(runDir: string, run: ConcludedRun): void {
-  writeFileSync(join(runDir, 'conclusion.json'), `${JSON.stringify(run, null, 2)}\n`)
+  writeFileSync(join(runDir, 'conclusion.json'), `${jsonText(run)}\n`)
 }

@@ -37,6 +37,8 @@ import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
 import { redactRun } from '../targets/redaction.ts'
 import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { jsonText } from '../../reports/plain-ids.ts'
 
 export interface RunOptions {
   target: Target
@@ -206,7 +208,7 @@ export async function runOnce(options: RunOptions): Promise<{
   }
   try {
     const result: RunResult = { ...endRun(context, history, results), ...about }
-    await writeFile(join(runDir, 'run.json'), `${JSON.stringify(result, null, 2)}\n`)
+    await writeFile(join(runDir, 'run.json'), `${jsonText(result)}\n`)
     await shown?.end()
     const redacted = redactRun(runDir)
     const { allure } = await writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
@@ -217,7 +219,8 @@ export async function runOnce(options: RunOptions): Promise<{
     }
   } catch (cause) {
     const lines = results.map(
-      ({ id, verdict, why }) => `  ${id}: ${verdict}${why === '' ? '' : `: ${why.split('\n')[0]}`}`,
+      ({ id, verdict, why }) =>
+        `  ${displayId('scenario', id)}: ${verdict}${why === '' ? '' : `: ${why.split('\n')[0]}`}`,
     )
     const ending = gravestEnding(results.map(({ verdict }) => verdict))
     throw new ExitError(

@@ -84,6 +84,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     evidenceDir,
     signal,
     without: [...without, ...Object.keys(target.notApplicable ?? {})],
+    checks: [...(scenario.customChecks ?? []), ...system.checks],
     changed: facts.changed,
     unwatched: needs => lackingFor(target, { needs }),
   })

@@ -26,6 +26,7 @@ import { withProvenDisks } from './data-disks.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { dropDeadHold } from './lock.ts'
 import { requireVmHost } from './vm-host.ts'
+import { displayId, displayIds } from '../../harness/history/stored-ids.ts'
 
 interface TwinUpOptions {
   defects: Defect[]
@@ -102,7 +103,7 @@ export function twinOf(system: string): TwinKind {
   if (!found)
     throw new ExitError(
       exitCodes.usage,
-      `there is no twin of ${JSON.stringify(system)}; systems with a twin: ${Object.values(twins)
+      `there is no twin of ${JSON.stringify(displayId('system', system))}; systems with a twin: ${Object.values(twins)
         .map(twin => twin.system)
         .join(', ')}`,
     )
@@ -118,7 +119,8 @@ export function systemMeant(asked: string[], option: string): string {
   if (more.length === 0) return first
   throw new ExitError(
     exitCodes.usage,
-    `these belong to several systems (${[first, ...more].join(', ')}): run one at a time, or choose with ${option}`,
+    `these belong to several systems (${displayIds('system', asked).join(', ')}): ` +
+      `run one at a time, or choose with ${option}`,
   )
 }
 

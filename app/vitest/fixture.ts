@@ -5,6 +5,7 @@ import type { ScenarioContext } from '../../harness/scenario/context.ts'
 import { withoutHidden } from '../targets/console-secrets.ts'
 import { openContent, openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { startTestRun, testRuns, type TestRun } from './test-run.ts'
+import { withPlainIds } from '../../reports/plain-ids.ts'
 
 /** A running container, as testcontainers returns it from `start()` or from `getContainer()`. */
 export interface StartedContainer {
@@ -54,7 +55,7 @@ function targetOf(options: FixtureOptions, testFile: string): OpenTarget {
   if ('containers' in options) {
     const nodes = Object.entries(options.containers).map(([name, each]) => ({ name, container: each.getId() }))
     const name = `containers-${nodes[0]?.container.slice(0, 12)}`
-    return openContent({ name, system: 'described', ...options.target, nodes }, testFile)
+    return openContent({ name, system: 'generic', ...options.target, nodes }, testFile)
   }
   const target = openTarget(options.target)
   const name = target.real?.name
@@ -70,6 +71,6 @@ async function requirePass(run: TestRun, error: Error | undefined): Promise<void
   if (verdict === 'fail' && failures.length > 0 && unasked.length === 0 && endedEarly === undefined) return
   const reasons = verdict === 'fail' ? unasked.map(({ check, why }) => `${check}: ${why}`) : []
   throw new Error(
-    `Haywire's verdict is ${verdict}: ${withoutHidden(reasons.join('\n') || why)}\nEvidence: ${run.runDir}`,
+    `Haywire's verdict is ${verdict}: ${withPlainIds(withoutHidden(reasons.join('\n') || why))}\nEvidence: ${run.runDir}`,
   )
 }

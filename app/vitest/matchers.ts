@@ -6,6 +6,8 @@ import { readHistory, type History, type LimitValues } from '../../harness/histo
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import { testRuns } from './test-run.ts'
+import { displayId, storedId } from '../../harness/history/stored-ids.ts'
+import { withPlainIds } from '../../reports/plain-ids.ts'
 
 declare module 'vitest' {
   interface Matchers {
@@ -25,30 +27,32 @@ interface Match {
 
 /** The matchers take the fixture's value. They reject if the history proves nothing, even after `.not`. */
 export const haywireMatchers = {
-  toHaveNoSplitBrain: (t: unknown) => match(t, 'one-holder-at-a-time'),
-  toHaveNoDataLoss: (t: unknown) => match(t, 'no-acknowledged-record-lost'),
+  toHaveNoSplitBrain: (t: unknown) => match(t, 'no-split-brain'),
+  toHaveNoDataLoss: (t: unknown) => match(t, 'no-data-loss'),
   toHaveOutageShorterThan: (t: unknown, limit: Duration) =>
-    match(t, 'outage-shorter-than-bound', { outageMs: milliseconds(limit) }),
+    match(t, 'outage-within-limit', { outageMs: milliseconds(limit) }),
 }
 
-async function match(t: unknown, check: string, limits: LimitValues = {}): Promise<Match> {
+async function match(t: unknown, id: string, limits: LimitValues = {}): Promise<Match> {
   const run = testRuns.get(t as object)
   if (!run) throw new TypeError("expected the value of Haywire's fixture: await expect(haywire).toHaveNoSplitBrain()")
   await run.finish()
+  const check = storedId('check', id, run.system)
   // With a limit of its own, it says nothing about the limit in the target.
   if (Object.keys(limits).length === 0) run.asked.add(check)
   const { pass, why } = judged(readHistory(join(run.runDir, 'history.jsonl')), check, limits)
-  return { pass, message: () => `${pass ? `expected ${check} to fail, but: ` : ''}${why}\nEvidence: ${run.runDir}` }
+  return { pass, message: () => `${pass ? `expected ${id} to fail, but: ` : ''}${why}\nEvidence: ${run.runDir}` }
 }
 
 /** Throws unless the check passes or fails. */
 function judged(history: History, check: string, limits: LimitValues): { pass: boolean; why: string } {
   const view = scenariosOf(history).findLast(({ begin }) => begin)
-  if (!view?.begin) throw new Error(`${check} cannot be judged: the scenario did not begin`)
+  if (!view?.begin) throw new Error(`${displayId('check', check)} cannot be judged: the scenario did not begin`)
   const sources = Object.fromEntries(Object.keys(limits).map(name => [name, 'set by the test']))
   const begin = { ...view.begin, boundSources: { ...view.begin.boundSources, ...sources } }
   const unseen = begin.unseen?.find(each => each.check === check)?.why
   const [verdict] = unseen ? [] : judgeScenario({ ...view, begin, bounds: { ...view.bounds, ...limits } }, [check])
-  if (verdict && verdict.verdict !== 'unknown') return { pass: verdict.verdict === 'pass', why: verdict.why }
-  throw new Error(`${check} cannot be judged: ${unseen ?? verdict?.why}`)
+  if (verdict && verdict.verdict !== 'unknown')
+    return { pass: verdict.verdict === 'pass', why: withPlainIds(verdict.why) }
+  throw new Error(withPlainIds(`${check} cannot be judged: ${unseen ?? verdict?.why}`))
 }

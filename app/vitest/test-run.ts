@@ -19,10 +19,12 @@ import { unfinished, type RunResult, type ScenarioResult } from '../scenario/res
 import { openSession } from '../scenario/session.ts'
 import { withoutHidden } from '../targets/console-secrets.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface TestRun {
   t: ScenarioContext
   runDir: string
+  system: string
   /** the checks that matchers have judged */
   asked: Set<string>
   /** Ends the scenario's body, with `error` if the test has failed. Resolves once the reports are written. */
@@ -52,7 +54,7 @@ export async function startTestRun(target: OpenTarget, options: TestOptions): Pr
   const mistakes = mistakesInOptions(definition)
   if (mistakes.length > 0) throw new Error(mistakes.join('\n'))
   const found = perSystem(definition, 'test').find(({ system }) => system === target.system)
-  if (!found) throw new Error(`${target.system} does not support this kind of scenario`)
+  if (!found) throw new Error(`${displayId('system', target.system)} does not support this kind of scenario`)
   await requireKnownLimits(Object.keys(target.described.bounds), target.system)
 
   const runDir = makeRunFolder({ name: 'test', out: options.out })
@@ -62,6 +64,7 @@ export async function startTestRun(target: OpenTarget, options: TestOptions): Pr
   return {
     t,
     runDir,
+    system: target.system,
     asked: new Set(),
     finish(error) {
       if (error) body.reject(error)

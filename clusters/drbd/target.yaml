@@ -1,5 +1,5 @@
 name: drbd
-system: described
+system: generic
 vm: { required: true, disks: [64MiB], bonds: [cluster] }
 nodes:
   - { name: store-1, addresses: { public: 192.0.2.11, cluster: 198.51.100.11 } }

@@ -1,5 +1,5 @@
 name: etcd
-system: described
+system: generic
 nodes:
   - { name: etcd-1, site: east, addresses: { public: 192.0.2.11 } }
   - { name: etcd-2, site: west, addresses: { public: 192.0.2.12 } }
@@ -20,7 +20,7 @@ onNodes:
 faults:
   switchover: etcdctl move-leader "$(etcdctl member list | awk -F', ' -v name="$HAYWIRE_CANDIDATE" '$3 == name { print $1 }')"
 dataDirectories: [/var/lib/etcd]
-guarantees: [minority-holds-nothing, no-automatic-failback, no-stale-reads, reads-are-durable, linearizable]
+guarantees: [no-primary-without-quorum, no-automatic-failback, no-stale-reads, reads-are-durable, linearizable]
 capabilities: { nft: true, recorder: true }
 workload: { module: ./client.mjs, prefix: hw, perSecond: 9, connections: 12, cleanUp: remove }
 # leaderOverlap: a leader notices that it has lost quorum within two election timeouts of 1 s each.

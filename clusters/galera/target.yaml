@@ -1,5 +1,5 @@
 name: galera
-system: described
+system: generic
 activeActive: true
 # After it has lost quorum, Galera waits for every member of its last primary component.
 quorumReturnsWith: all-members
@@ -39,7 +39,7 @@ clientCommands:
   remove: |
     sql "delete from haywire where name like '$HAYWIRE_PREFIX%';
       delete from registers where name like '$HAYWIRE_PREFIX%'"
-guarantees: [minority-holds-nothing, no-record-stored-twice, no-stale-reads, reads-are-durable]
+guarantees: [no-primary-without-quorum, no-record-stored-twice, no-stale-reads, reads-are-durable]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 2, cleanUp: remove }
 limits:

@@ -1,5 +1,5 @@
 name: keepalived-two-vips
-system: described
+system: generic
 nodes:
   - { name: web-1, addresses: { public: 192.0.2.11 } }
   - { name: web-2, addresses: { public: 192.0.2.12 } }

@@ -1,5 +1,5 @@
 name: nats
-system: described
+system: generic
 nodes:
   - { name: nats-1, addresses: { public: 192.0.2.11 } }
   - { name: nats-2, addresses: { public: 192.0.2.12 } }
@@ -16,7 +16,7 @@ onNodes:
 faults:
   switchover: stream hand-over "$HAYWIRE_CANDIDATE"
 dataDirectories: [/var/lib/nats]
-guarantees: [minority-holds-nothing, no-record-stored-twice, records-keep-their-order]
+guarantees: [no-primary-without-quorum, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { module: ./client.mjs, prefix: hw, perSecond: 5, connections: 12, cleanUp: remove }
 # An election takes 4 to 9 s. A leader checks every 10 s whether it has been without quorum for 10 s.

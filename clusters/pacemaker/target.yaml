@@ -1,5 +1,5 @@
 name: pacemaker
-system: described
+system: generic
 nodes:
   - { name: db-1, addresses: { public: 192.0.2.11 } }
   - { name: db-2, addresses: { public: 192.0.2.12 } }
@@ -59,7 +59,7 @@ checks:
   quorum-loss-page: { page: http://NODE/, login: *status-login, expect: partition WITHOUT quorum, when: no-quorum }
   no-move-left: { command: cibadmin --query --scope constraints, absent: cli-prefer-db-clone }
 guarantees:
-  [always-fences, minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
+  [always-fences, no-primary-without-quorum, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 3, cleanUp: remove }
 limits: { convergence: 2min }

@@ -1,5 +1,5 @@
 name: patroni
-system: described
+system: generic
 nodes:
   - { name: pg-1, addresses: { public: 192.0.2.11 } }
   - { name: pg-2, addresses: { public: 192.0.2.12 } }
@@ -48,7 +48,13 @@ faults:
       curl -sSf -X PATCH -d '{"synchronous_node_count": null}' http://$HAYWIRE_ADDRESS:8008/config
 dataDirectories: [/var/lib/postgresql]
 guarantees:
-  [minority-holds-nothing, no-automatic-failback, no-record-stored-twice, records-keep-their-order, reads-are-durable]
+  [
+    no-primary-without-quorum,
+    no-automatic-failback,
+    no-record-stored-twice,
+    records-keep-their-order,
+    reads-are-durable,
+  ]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 2, cleanUp: remove }
 # If the synchronous standby is lost, writes stall until Patroni has chosen another.

@@ -1,5 +1,5 @@
 name: postgres
-system: described
+system: generic
 nodes:
   - { name: db, addresses: { public: 192.0.2.11 } }
 endpoints: { sql: 'tcp://192.0.2.11:5432' }

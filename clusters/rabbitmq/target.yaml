@@ -1,5 +1,5 @@
 name: rabbitmq
-system: described
+system: generic
 nodes:
   - { name: rabbit-1, addresses: { public: 192.0.2.11 } }
   - { name: rabbit-2, addresses: { public: 192.0.2.12 } }
@@ -34,7 +34,7 @@ checks:
     command: curl -sS -m 5 http://127.0.0.1:15672/
     exitCode: 7
     when: no-quorum
-guarantees: [minority-holds-nothing]
+guarantees: [no-primary-without-quorum]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 5, cleanUp: remove }
 limits: { convergence: 3min }

@@ -1,5 +1,5 @@
 name: redis
-system: described
+system: generic
 nodes:
   - { name: redis-1, addresses: { public: 192.0.2.11 } }
   - { name: redis-2, addresses: { public: 192.0.2.12 } }
@@ -25,7 +25,7 @@ clientCommands:
   useLogin: user=$(redis-master get "$HAYWIRE_LOGIN") && echo "${user:-no such session}" && test "$user" = haywire
   loginEnded: no such session
   logOut: redis-master del "$HAYWIRE_LOGIN"
-guarantees: [minority-holds-nothing, no-automatic-failback, login-survives, lost-nodes-are-told]
+guarantees: [no-primary-without-quorum, no-automatic-failback, login-survives, lost-nodes-reported]
 capabilities: { nft: true, recorder: true }
 workload: { prefix: hw, perSecond: 5, cleanUp: remove }
 limits: { convergence: 2min, failureDetection: 20s }

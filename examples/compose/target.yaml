@@ -1,5 +1,5 @@
 name: compose-etcd
-system: described
+system: generic
 compose: docker-compose.yml
 nodes: [{ service: etcd-1 }, { service: etcd-2 }, { service: etcd-3 }]
 endpoints: { health: 'http://NODE:2379/health' }
@@ -10,5 +10,5 @@ onNodes:
   logs: { failOn: 'panic|corrupt' }
 dataDirectories: [/data]
 workload: { module: client.mjs, prefix: hw, perSecond: 5, cleanUp: remove }
-guarantees: [minority-holds-nothing, no-automatic-failback]
+guarantees: [no-primary-without-quorum, no-automatic-failback]
 limits: { outage: 10s, convergence: 60s, leaderOverlap: 2s }

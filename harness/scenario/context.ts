@@ -124,7 +124,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
   const { cluster, story, detectionTime, upgrades, services = [] } = driver
   const unavailable = (name: keyof ServiceFaults): never => {
     throw new Error(
-      `t.${name}() works only on a generic cluster (\`system: described\`), not on ${cluster.target.system}`,
+      `t.${name}() works only on a generic cluster (\`system: generic\`), not on ${cluster.target.system}`,
     )
   }
   return {

@@ -20,7 +20,8 @@ export const knownChecks: readonly KnownCheck[] = mergedByName(
   ),
 )
 
-function mergedByName(all: KnownCheck[]): KnownCheck[] {
+/** Joins the checks that have the same name. */
+export function mergedByName(all: KnownCheck[]): KnownCheck[] {
   const merged = new Map<string, KnownCheck>()
   for (const { name, title, statement, bounds: limits, systems } of all) {
     const known = merged.get(name) ?? { name, title, statement, bounds: [], systems: {} }

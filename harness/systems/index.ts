@@ -19,6 +19,7 @@ import type { SystemName } from '../target/system-name.ts'
 import { ssm } from './ssm/system.ts'
 import type { System } from './contract/system.ts'
 import { zstack } from './zstack/system.ts'
+import { displayIds } from '../history/stored-ids.ts'
 
 export const systems: Readonly<Record<string, System>> = { ssm, zstack, expressway, described } satisfies Record<
   SystemName,
@@ -28,7 +29,8 @@ export const systems: Readonly<Record<string, System>> = { ssm, zstack, expressw
 /** Throws if no system has that name. */
 export function systemOf({ system }: Pick<Target, 'system'>): System {
   const found = systems[system]
-  if (!found) throw new Error(`unknown system ${system}; valid systems: ${Object.keys(systems).join(', ')}`)
+  if (!found)
+    throw new Error(`unknown system ${system}; valid systems: ${displayIds('system', Object.keys(systems)).join(', ')}`)
   return found
 }
 

@@ -10,6 +10,7 @@ import type { AcceptancePhrase } from './phrases.ts'
 import { fact, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { scenarioRecord } from './scenario.ts'
 import { evidence, results } from './tables.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface AnnexVolume {
   /** `annex`, `annex-2`, … */
@@ -108,6 +109,6 @@ ${fact(t('held-broken-not-known'), t('check-judged-by-all'))}
 ${fact(t('fault'), t('it-counts-only-once-something-independent'))}
 ${fact(t('time-without-service'), t('from-first-attempt-of-client'))}
 ${fact(t('several-attempts'), t('worst-counts-unless-later-one'))}
-${[...kinds].map(([kind, what]) => fact(kind, translate(what)))}
+${[...kinds].map(([kind, what]) => fact(displayId('fault', kind), translate(what)))}
 </dl>`
 }

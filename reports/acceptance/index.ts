@@ -16,6 +16,7 @@ import { signedPages } from './signed-pages.ts'
 import { readRuns, testedIn } from './runs.ts'
 import { fingerprint, digestOfRecord, signedBy, withDigest, type Record, type Sealed } from './digest.ts'
 import { openIssuesIn, acceptanceDecisionOf } from './decision.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 export interface AcceptanceOptions {
   details: Details
@@ -111,7 +112,7 @@ export function renderAcceptanceReport(
   return {
     html: withDigest(page, seal),
     decision,
-    reasons: report.verdict.findings.map(finding => findingLine(finding, words)),
+    reasons: report.verdict.findings.map(finding => withPlainIds(findingLine(finding, words))),
     sealed: pdf => {
       const made: Sealed = { record, pdf: pdf ? sha256(pdf) : null }
       return {

@@ -28,6 +28,7 @@ import { grouped } from './digest.ts'
 import type { Logo } from './logo.ts'
 import type { AcceptanceReport, Paper } from './report.ts'
 import { signedPages } from './signed-pages.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 // Word measures lengths in twentieths of a point, fonts in half points, and borders in eighths.
 const papers: Record<Paper, { width: number; height: number }> = {
@@ -243,5 +244,5 @@ function logoOf({ type, data, width, height }: Logo): Paragraph {
 
 /** Word refuses a file with a character that XML forbids. */
 function clean(text: string): string {
-  return oneLine(text).replaceAll(/[\uFFFE\uFFFF]/g, '')
+  return withPlainIds(oneLine(text)).replaceAll(/[\uFFFE\uFFFF]/g, '')
 }

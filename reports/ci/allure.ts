@@ -22,6 +22,8 @@ import { sayScope } from '../verdict/scope.ts'
 import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
 import { stableTarget } from './stable-names.ts'
 import { unpackAllureHistory } from './allure-history.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 const statusOf: Record<Ending, Status> = {
   pass: Status.PASSED,
@@ -62,11 +64,11 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
     verdict: report.ending,
     scope: oneLine(sayScope(report.scope)),
     target: report.target.name,
-    system: report.target.system,
+    system: displayId('system', report.target.system),
     ...Object.fromEntries(report.target.doors.map(({ name, address }) => [name, address])),
     seed: String(report.seed),
     run: report.run,
-    again: report.again,
+    again: withPlainIds(report.again),
     ...report.versions,
   })
   writer.writeCategoriesDefinitions(categories)
@@ -82,19 +84,19 @@ function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: E
     testCaseId: idOf(scenario.id),
     fullName: scenario.id,
     name: oneLine(scenario.title),
-    description: descriptionOf(scenario),
+    description: withPlainIds(descriptionOf(scenario)),
     status: statusOf[scenario.ending],
-    statusDetails: scenario.reasons.length === 0 ? {} : { message: plain(sayReasons(scenario.reasons)) },
+    statusDetails: scenario.reasons.length === 0 ? {} : { message: withPlainIds(plain(sayReasons(scenario.reasons))) },
     stage: Stage.FINISHED,
     start: at(scenario.from),
     stop: at(scenario.to),
     labels: [
-      label('epic', scenario.system),
+      label('epic', displayId('system', scenario.system)),
       label('feature', scenario.title),
       ...scenario.rows.map(({ id }) => label('story', id)),
       ...scenario.rows.map(({ id }) => label('tag', id)),
-      label('parentSuite', scenario.system),
-      label('suite', scenario.id),
+      label('parentSuite', displayId('system', scenario.system)),
+      label('suite', displayId('scenario', scenario.id)),
       label('host', target),
       label('framework', 'haywire'),
       label('severity', 'critical'),
@@ -124,7 +126,7 @@ function skippedResults(scenario: ScenarioReport, report: Report, result: TestRe
     historyId: idOf(`${result.historyId} ${name}`),
     testCaseId: idOf(`${scenario.id} ${name}`),
     fullName: `${scenario.id} ${oneLine(name)}`,
-    name: oneLine(name),
+    name: oneLine(displayId('check', name)),
     description: '',
     status: Status.SKIPPED,
     statusDetails: { message: plain(why) },
@@ -189,7 +191,7 @@ function stepOf(one: StepReport, at: (t: number) => number, attach: (evidence: E
     parameters: [
       ...(one.expected === undefined ? [] : [{ name: 'expected', value: oneLine(one.expected) }]),
       ...(observed === '' ? [] : [{ name: 'observed', value: oneLine(observed).slice(0, 1000) }]),
-      ...(one.check === undefined ? [] : [{ name: 'check', value: one.check }]),
+      ...(one.check === undefined ? [] : [{ name: 'check', value: displayId('check', one.check) }]),
       ...(one.rows.length === 0 ? [] : [{ name: 'requirements', value: one.rows.join(' ') }]),
     ],
     attachments: one.evidence.flatMap(attach),
@@ -202,11 +204,16 @@ function judgement(scenario: ScenarioReport, at: (t: number) => number): StepRes
     {
       ...step('judge', worst(scenario.checks.map(({ verdict }) => verdict)), at(scenario.to), at(scenario.to)),
       steps: scenario.checks.map(check => ({
-        ...step(sayCheck({ check: check.name, title: check.title }), check.verdict, at(scenario.to), at(scenario.to)),
-        statusDetails: { message: plain(check.why) },
+        ...step(
+          sayCheck({ check: displayId('check', check.name), title: check.title }),
+          check.verdict,
+          at(scenario.to),
+          at(scenario.to),
+        ),
+        statusDetails: { message: plain(withPlainIds(check.why)) },
         parameters: [
           ...(check.statement ? [{ name: 'statement', value: check.statement }] : []),
-          { name: 'why', value: oneLine(check.why).slice(0, 1000) },
+          { name: 'why', value: oneLine(withPlainIds(check.why)).slice(0, 1000) },
         ],
       })),
     },

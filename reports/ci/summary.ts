@@ -8,6 +8,7 @@ import { scopeLines } from '../terminal/scope-lines.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
 import type { JudgedScenario } from '../verdict/verdict.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 /** GitHub drops a summary of more than 1 MiB, so long lists and long lines are cut. */
 const mostLines = 200
@@ -46,7 +47,9 @@ export function markdownSummary(run: JudgedRun, target: string): string {
     ...section('Why it did not pass', run.verdict === 'pass' ? [] : reasons.map(sayReason)),
     ...section('Scope', [...planted, ...scopeLines(run.scope)]),
     // An indented block has no fence that its content could close.
-    ...(run.verdict === 'pass' || run.again === undefined ? [] : ['To run it again:', `    ${oneLine(run.again)}`]),
+    ...(run.verdict === 'pass' || run.again === undefined
+      ? []
+      : ['To run it again:', `    ${withPlainIds(oneLine(run.again))}`]),
   ]
   return `${blocks.join('\n\n')}\n`
 }
@@ -80,7 +83,7 @@ function section(title: string, lines: string[]): string[] {
 
 /** Text from nodes must not become markup, HTML or a table cell. */
 function text(raw: string): string {
-  const line = oneLine(raw)
+  const line = withPlainIds(oneLine(raw))
   const cut = line.length > longestLine ? `${line.slice(0, longestLine).toWellFormed()}…` : line
   return cut.replaceAll(/[\\`*_[\]<>&|~#$]|^[-+]|(?<=^\d+)[.)](?= )/g, String.raw`\$&`)
 }

@@ -18,6 +18,7 @@ import { inShort } from '../say.ts'
 import { titleIn } from '../verdict/check-titles.ts'
 import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface DashboardSystem extends Pick<Presentation, 'present' | 'allWrites'> {
   checks: readonly Pick<Check, 'name' | 'title' | 'statement'>[]
@@ -123,7 +124,8 @@ export class ChangeBuilder {
         const checks = [...customChecksIn({ begin: this.#begin }), ...(this.#system?.checks ?? [])]
         const statement = checks.find(({ name }) => name === check)?.statement ?? ''
         const title = titleIn(checks, check)
-        return [{ t, of: 'verdict', check, title, statement, verdict, why: inShort({ why, short }), undecided }]
+        const ids = { check, displayId: displayId('check', check) }
+        return [{ t, of: 'verdict', ...ids, title, statement, verdict, why: inShort({ why, short }), undecided }]
       }
       case 'pause': {
         const { type: _, ...pause } = event

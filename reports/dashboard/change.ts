@@ -101,6 +101,7 @@ export interface StallChange {
 }
 export interface VerdictChange {
   of: 'verdict'
+  displayId: string
   check: string
   /** the check's short name */
   title: string

@@ -6,6 +6,7 @@ import { count, precise } from '../say.ts'
 import { leadsAfter, type Lead } from './logs/leads.ts'
 import type { LogLine } from './logs/read.ts'
 import { shortened } from './words.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface FailureMoment {
   check: string
@@ -112,7 +113,11 @@ function proofOf(event: HistoryEvent, { rows, lost }: Recorded): Proof | undefin
         ? { t, source: event.title, observed: event.seenLast ?? event.observed ?? '', step: event.step }
         : undefined
     case 'fault':
-      return { t, source: `${event.fault} on ${event.node}`, observed: `${event.phase}: ${event.detail ?? ''}` }
+      return {
+        t,
+        source: `${displayId('fault', event.fault)} on ${event.node}`,
+        observed: `${event.phase}: ${event.detail ?? ''}`,
+      }
     case 'power':
       return { t, source: `power of ${event.node}`, observed: event.detail }
     default:

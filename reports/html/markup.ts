@@ -1,6 +1,7 @@
 // HTML templates that escape every inserted value, so that output from a node can never become markup.
 import { createHash } from 'node:crypto'
 import { plain } from '../redact.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 export class Markup {
   readonly source: string
@@ -23,10 +24,17 @@ type Insertable = Markup | string | number | undefined | false | null | Insertab
 
 /**
  * `` html`<p>${text}</p>` ``: strings are stripped of control characters and escaped, markup and lists of it are
- * inserted as they are.
+ * inserted as they are. Text shows plain ids. Attributes keep the stored ones, so that links stay valid, and a `<pre>`
+ * holds evidence, which is never reworded.
  */
 export function html(parts: TemplateStringsArray, ...values: Insertable[]): Markup {
-  return new Markup(parts.map((part, index) => (index === 0 ? part : insert(values[index - 1]) + part)).join(''))
+  let template = ''
+  const filled = parts.map((part, index) => {
+    template += part
+    const lastTag = template.slice(Math.max(0, template.lastIndexOf('<')))
+    return part + insert(values[index], /^<(?:pre\b|[^>]*$)/.test(lastTag) ? String : withPlainIds)
+  })
+  return new Markup(filled.join(''))
 }
 
 /** Shows the parts of a sentence that stand between backticks as code. */
@@ -34,11 +42,11 @@ export function withCode(text: string): Markup {
   return html`${text.split(/`([^`\n]+)`/).map((part, index) => (index % 2 === 1 ? html`<code>${part}</code>` : part))}`
 }
 
-function insert(value: Insertable): string {
+function insert(value: Insertable, shown: (text: string) => string): string {
   if (value instanceof Markup) return value.source
-  if (Array.isArray(value)) return value.map(insert).join('')
+  if (Array.isArray(value)) return value.map(item => insert(item, shown)).join('')
   if (value === undefined || value === null || value === false) return ''
-  return escaped(String(value))
+  return escaped(shown(String(value)))
 }
 
 function escaped(text: string): string {

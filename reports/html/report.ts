@@ -19,6 +19,7 @@ import { packScenario, type PackedScenario } from './pack.ts'
 import { runChecksSection, scenarioSection } from './scenario.ts'
 import { scopeSection } from './scope.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface PageOptions {
   /** the result of all parts of the run */
@@ -244,6 +245,6 @@ The last phase ends with the clients' outage.</dd></div>
 <div><dt>Acknowledged, refused, unknown</dt><dd>An acknowledged write was confirmed by the cluster. A refused write certainly had no effect. If there was no response, the write may or may not exist, and both are accepted.</dd></div>
 <div><dt>Verified requirement</dt><dd>A requirement from the vendor's documentation is verified only by an assertion that passed in this run.</dd></div>
 <div><dt>Times</dt><dd>All times are in seconds since the start of the run, on the same clock as <code>history.jsonl</code> and the console output.</dd></div>
-${kinds.map(([kind, what]) => html`<div><dt>${kind}</dt><dd>${what}</dd></div>`)}
+${kinds.map(([kind, what]) => html`<div><dt>${displayId('fault', kind)}</dt><dd>${what}</dd></div>`)}
 </dl></section>`
 }

@@ -224,9 +224,9 @@ function exhibitPart(exhibit: Exhibit): Markup {
   return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5><pre tabindex="0">${textOf(exhibit)}</pre></div>`
 }
 
-function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): Markup {
+function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): (string | Markup)[] {
   const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript: ${fileLink(path, path)} …</span>`
-  return html`${head}${leftOutBytes > 0 && html`${gap}${tail}`}`
+  return leftOutBytes > 0 ? [head, gap, tail] : [head]
 }
 
 /** Relative and percent-encoded, so that it can only point to a file next to the report. */

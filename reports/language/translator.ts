@@ -11,6 +11,7 @@ import type { Glossary } from '../glossary.ts'
 import { glossaryMessages, scenarioTitle } from './keyed.ts'
 import { catalogueOf, type Catalogue, type Language } from './language.ts'
 import { oldMessage, type OldTextKind } from './old-texts.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 /** Formats one of a report's own phrases, by its key. */
 export type Translate<Key extends string> = (key: Key, values?: Record<string, string | number>) => string
@@ -55,10 +56,10 @@ export class Translator {
   }
 
   /** A title, statement or state. A nested part without a translation stays English. */
-  readonly translate = (text: string): string => this.#render({ text }, 'title') ?? text
+  readonly translate = (text: string): string => withPlainIds(this.#render({ text }, 'title') ?? text)
 
   /** What was expected or observed, or why something did not pass. It is translated whole, or not at all. */
-  readonly translateReason = (text: string): string => this.#render({ text }, 'reason') ?? text
+  readonly translateReason = (text: string): string => withPlainIds(this.#render({ text }, 'reason') ?? text)
 
   readonly messageOf = (text: string, kind: OldTextKind): Message | undefined => {
     const isOld = this.#hasIds.values().some(hasIds => !hasIds)

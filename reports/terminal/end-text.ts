@@ -14,6 +14,7 @@ import { figureLines } from './figure-lines.ts'
 import { LogQuotes } from './log-quotes.ts'
 import { atMost, findingIn, reasonLines } from './reason-lines.ts'
 import { noteLines } from './scope-lines.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -41,7 +42,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
   const why = whyLines(run, room, glossary && new LogQuotes(runDir, run, glossary))
   const notes = passed ? noteLines(run.scope, room) : []
-  return [...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n')
+  return withPlainIds([...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n'))
 }
 
 /** `PASSED: 7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */

@@ -5,6 +5,7 @@ import { oneLine } from '../redact.ts'
 import { count, precise, sayCounted, sayFirst, sayOutage, triedIn } from '../say.ts'
 import { sayBreakdown } from '../verdict/figures.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export function figureLines(run: RunVerdict): string[] {
   const isDoubted = run.reasons.some(({ topic }) => topic === 'data loss')
@@ -27,9 +28,9 @@ function sayLongestOutage({ outages, sightings }: RunVerdict): string {
 
 /** A partition is injected as one `isolate` on each node, but to the reader it is one fault. */
 function sayFaults({ fault, node, alsoFaults = [] }: RunVerdict['outages'][number]): string {
-  if (alsoFaults.length === 0) return `${fault} on ${node}`
+  if (alsoFaults.length === 0) return `${displayId('fault', fault)} on ${node}`
   if (fault === 'isolate') return `a partition involving ${node}`
-  return `${fault} on ${node} and ${count(alsoFaults.length, 'simultaneous fault')}`
+  return `${displayId('fault', fault)} on ${node} and ${count(alsoFaults.length, 'simultaneous fault')}`
 }
 
 /** "None lost" would contradict a check of data loss that did not pass for another reason. */

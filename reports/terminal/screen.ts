@@ -2,6 +2,7 @@
 import { createRequire } from 'node:module'
 import { styleText } from 'node:util'
 import type * as LogUpdate from 'log-update'
+import { withPlainIds } from '../plain-ids.ts'
 
 /** The part of a stream that is needed; process.stderr is one. */
 export interface ScreenStream {
@@ -18,7 +19,7 @@ export interface Screen {
   live: boolean
   /** returns the text unchanged if colours are disabled */
   paint: Paint
-  /** prints one or more permanent lines */
+  /** prints one or more permanent lines, with plain ids */
   say(text: string): void
   /**
    * Like `say`, after Ctrl-C. The terminal then drops pending output, so the cursor may be anywhere, and erasing the
@@ -40,7 +41,7 @@ export function openScreen(stream: ScreenStream): Screen {
     live && !process.env.NO_COLOR
       ? (format, text) => styleText(format, text, { validateStream: false })
       : (_format, text) => text
-  const write = (text: string): void => void stream.write(`${text}\n`)
+  const write = (text: string): void => void stream.write(`${withPlainIds(text)}\n`)
   if (!live) return { live, paint, say: write, sayInterrupted: write, show: () => undefined }
   // It is slow to load, and only a terminal needs it.
   const { createLogUpdate } = createRequire(import.meta.url)('log-update') as typeof LogUpdate
@@ -60,7 +61,7 @@ export function openScreen(stream: ScreenStream): Screen {
       if (shown !== '') block(shown)
     },
     show(lines) {
-      shown = lines.join('\n')
+      shown = withPlainIds(lines.join('\n'))
       if (shown !== '') return block(shown)
       block.clear()
       block.done()

@@ -1,6 +1,7 @@
 // Collects the trend of one scenario over nightly runs: its results, outages and recovery times.
 import { buildOf, type Ending, type RunFile } from '../run-file.ts'
 import { median, timesIn, type MeasuredTimes } from './spread.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface ScenarioNights {
   nights: Night[]
@@ -98,7 +99,7 @@ function measuredOf(
           ] as const,
         ]
   return shown.map(([fault, times]) => ({
-    title: `${what} ${fault}`,
+    title: `${what} ${displayId('fault', fault)}`,
     limitMs,
     spreads: nights.map((_, night) => {
       const own = times.filter(({ run }) => runs[run]?.night === night)

@@ -6,6 +6,7 @@ import { count, precise, sayOutage } from '../say.ts'
 import { buildOf } from '../run-file.ts'
 import type { Spread } from './spread.ts'
 import { textTable } from './text-table.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 interface BuildVerdict {
   verdict: 'worse' | 'not worse' | 'unknown'
@@ -78,7 +79,7 @@ export function compareText(before: Side, after: Side, comparison: Comparison): 
   const { verdict, why } = buildVerdictOf(comparison)
   return [
     headings[verdict](after.name, before.name),
-    ...why.slice(0, shownWhy).map(line => `  ${oneLine(line)}`),
+    ...why.slice(0, shownWhy).map(line => `  ${withPlainIds(oneLine(line))}`),
     ...(why.length > shownWhy ? [`  and ${why.length - shownWhy} more`] : []),
     '',
     ...textTable(

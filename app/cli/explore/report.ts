@@ -6,6 +6,7 @@ import { ExitError, exitCodes } from '../../exit.ts'
 import { Exploration, fileName } from '../../explore/exploration.ts'
 import { summaryOf, pageOf, type Explored } from '../../explore/summary.ts'
 import { collect, positiveInteger } from '../options.ts'
+import { jsonText, withPlainIds } from '../../../reports/plain-ids.ts'
 
 interface Options {
   earlier: string[]
@@ -40,7 +41,7 @@ export function exploreReportCommand(): Command {
         throw new ExitError(exitCodes.usage, `no ${fileName} found in ${folder}`)
       })
       const summary = summaryOf(explored, earlier.flatMap(explorationsIn), expected)
-      process.stdout.write(json ? `${JSON.stringify(summary, null, 2)}\n` : pageOf(summary))
+      process.stdout.write(json ? `${jsonText(summary)}\n` : withPlainIds(pageOf(summary)))
       process.exitCode = summary.found.some(({ isNew }) => isNew)
         ? exitCodes.failed
         : summary.unseen.length === 0

@@ -8,6 +8,7 @@ import { reserveLab, freeLab, handOver, labStates, type LabState } from '../../f
 import { person } from '../../fleet/shared-lab.ts'
 import { minutes } from '../options.ts'
 import { withFleet } from './open.ts'
+import { plainRunName } from '../../../reports/plain-ids.ts'
 
 /** How often to check whether the run on a lab has ended. */
 const pollEveryMs = 1000
@@ -68,7 +69,10 @@ async function reserveWhenFree(
     if (!reserved) throw await notYours(database, lab, reservation.person)
     if (reserved.free) return
     const { doing, holder } = await stateOf(database, lab)
-    if (!told) process.stderr.write(`${lab} is in use by ${holder} (${doing ?? 'a run'}); waiting until it is free\n`)
+    if (!told)
+      process.stderr.write(
+        `${lab} is in use by ${holder} (${plainRunName(doing ?? 'a run')}); waiting until it is free\n`,
+      )
     await pause(pollEveryMs, undefined, { signal: enough.signal }).catch(() => undefined)
   }
 }

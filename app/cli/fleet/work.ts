@@ -10,6 +10,7 @@ import { readTargetFile } from '../../targets/target-file.ts'
 import { healRuns } from '../heal.ts'
 import { withFleet } from './open.ts'
 import { perform } from './perform.ts'
+import { plainRunName, withPlainIds } from '../../../reports/plain-ids.ts'
 
 const twins = 'twins'
 
@@ -42,9 +43,12 @@ export function workCommand(): Command {
             signal,
             say,
             async perform(taken, until) {
-              say(`${taken.job.name} started`)
+              say(`${plainRunName(taken.job.name)} started`)
               const performed = await perform(taken, { files, out: resolve(out), signal: until, abandoned })
-              say(`${taken.job.name}: exit code ${performed.exitCode}${performed.why ? `, ${performed.why}` : ''}`)
+              say(
+                `${plainRunName(taken.job.name)}: exit code ${performed.exitCode}` +
+                  (performed.why ? `, ${withPlainIds(performed.why)}` : ''),
+              )
               return performed
             },
           })

@@ -11,7 +11,7 @@ export function parseKnown(entry: string): KnownFailure {
   if (check === undefined || ticket === '')
     throw new ExitError(
       exitCodes.usage,
-      '--known takes CHECK=TICKET or SCENARIO:CHECK=TICKET, such as one-holder-at-a-time=OPS-1234, ' +
+      '--known takes CHECK=TICKET or SCENARIO:CHECK=TICKET, such as no-split-brain=OPS-1234, ' +
         `but got ${JSON.stringify(entry)}`,
     )
   return { check, ticket, ...(scenario !== undefined && { scenario }) }

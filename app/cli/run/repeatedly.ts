@@ -33,6 +33,8 @@ interface Asked {
   leftOut: RunResult['leftOut']
   askedByName: boolean
   defects: Defect[]
+  /** stored ids, while `options.without` is as it was typed */
+  without: string[]
   /** number of clusters that run in parallel */
   workers: number
   options: Options
@@ -115,7 +117,7 @@ export async function runRepeatedly(
       strict: options.strict,
       ...(options.shard ? { shard: `${options.shard.number}/${options.shard.of}` } : {}),
       defects,
-      without: options.without,
+      without: asked.without,
       seed: options.seed ?? randomInt(2 ** 31),
       ...(options.build === undefined ? {} : { build: options.build }),
       runDir,

@@ -25,7 +25,7 @@ export class Answers {
   constructor(given: string[], asker: Asker | undefined) {
     this.asker = asker
     this.#given = new Map(given.map(settingOf))
-    for (const [key, value] of this.#given) this.set(key, listKeys.includes(key) ? listed(value) : value)
+    for (const [key, value] of this.#given) this.set(key, listKeys.includes(key) ? listOf(key, value) : value)
   }
 
   get(key: string): unknown {
@@ -81,6 +81,10 @@ export class Answers {
         ['prompts are off (--yes, or no terminal), so these are required:', ...this.missing].join('\n  '),
       )
   }
+}
+
+function listOf(key: string, text: string): unknown {
+  return (withCurrentNames({ [key]: listed(text) }, targetAliases) as Content)[key]
 }
 
 /** Splits KEY=VALUE, and replaces old names: `bounds.outageMs=40000` becomes `limits.outage` and `40s`. */

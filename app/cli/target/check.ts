@@ -18,6 +18,8 @@ import { accessTo } from '../../../harness/systems/index.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './accept.ts'
 import { askAt } from './ask.ts'
+import { displayIds } from '../../../harness/history/stored-ids.ts'
+import { jsonText } from '../../../reports/plain-ids.ts'
 
 export function checkCommand(): Command {
   return new Command('check')
@@ -83,7 +85,7 @@ async function check(
   if (json) {
     const works = broken.length === 0
     const result = { target: target.name, works, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }
-    process.stdout.write(`${JSON.stringify(result, null, 2)}\n`)
+    process.stdout.write(`${jsonText(result)}\n`)
   }
   if (broken.length > 0)
     throw new ExitError(
@@ -133,7 +135,9 @@ function called({ what, node }: TargetFinding): string {
 }
 
 export function describeFinding(finding: TargetFinding): string {
-  const refusals = (finding.hazards ?? []).map(({ faults, why }) => `will not inject ${faults.join(', ')}: ${why}`)
+  const refusals = (finding.hazards ?? []).map(
+    ({ faults, why }) => `will not inject ${displayIds('fault', faults).join(', ')}: ${why}`,
+  )
   const details = [finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')
   return `${finding.works ? 'works' : 'FAILS'}  ${called(finding)}: ${details}`
 }
@@ -173,12 +177,14 @@ function describeReach({ runs, skipped }: RunnableScenarios, wouldAdd: Addition[
   const [first, ...more] = wouldAdd.map(({ things, scenarios, promises: checks }) => {
     const added = [
       ...(scenarios.length > 0 ? [count(scenarios.length, 'scenario')] : []),
-      ...(checks.length > 0 ? [`the check${checks.length === 1 ? '' : 's'} ${checks.join(', ')}`] : []),
+      ...(checks.length > 0
+        ? [`the check${checks.length === 1 ? '' : 's'} ${displayIds('check', checks).join(', ')}`]
+        : []),
     ]
     return `${things.join(' and ')} would add ${added.join(' and ')}`
   })
   const scenarios = count(runs.length + skipped.length, 'scenario')
-  const list = runs.length > 0 ? `: ${runs.join(', ')}` : ''
+  const list = runs.length > 0 ? `: ${displayIds('scenario', runs).join(', ')}` : ''
   return [
     broken.length === 0
       ? `${runs.length} of ${scenarios} can run${list}`

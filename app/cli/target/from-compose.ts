@@ -46,7 +46,7 @@ export async function newFromCompose(
   const { signal } = new AbortController()
   const nodes = (services.length > 0 ? services : replicasIn(readCompose(file), file)).map(service => ({ service }))
   say(`nodes: ${nodes.map(({ service }) => service).join(', ')}`)
-  const head = { name, system: 'described', compose: relative(dirname(path), file), nodes }
+  const head = { name, system: 'generic', compose: relative(dirname(path), file), nodes }
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
   const dataDirectories = answers.get('dataDirectories')
   const bare = { ...head, dataDirectories, endpoints: { none: { command: ':' } } }

@@ -27,8 +27,8 @@ export async function meetInventory(
   { group, user, root }: InventoryOptions,
   say: Say,
 ): Promise<void> {
-  if (answers.get('system') !== 'described' || ![undefined, 'sudo', 'none'].includes(root))
-    throw new ExitError(exitCodes.usage, '--inventory needs `--system described`, and --root can only be sudo or none')
+  if (answers.get('system') !== 'generic' || ![undefined, 'sudo', 'none'].includes(root))
+    throw new ExitError(exitCodes.usage, '--inventory needs `--system generic`, and --root can only be sudo or none')
   const hosts = await readInventory(path, group)
   for (const ignored of new Set(hosts.flatMap(host => host.ignored || [])))
     say(`These SSH options of the inventory are not used; put what you need in ~/.ssh/config: ${ignored}`)
@@ -73,7 +73,7 @@ function loginOf(
 
 /** A target with only these nodes. Its endpoint is never probed. */
 function targetOf(nodes: WrittenNode[], path: string): Target {
-  const read = readTargetContent({ name: 'new', system: 'described', nodes, endpoints: { none: 'tcp://NODE:1' } })
+  const read = readTargetContent({ name: 'new', system: 'generic', nodes, endpoints: { none: 'tcp://NODE:1' } })
   if ('value' in read) return read.value
   const named = read.mistakes.replaceAll(/line \d+: (?:nodes\.(\d+)\.?)?/g, (_, index?: string) =>
     index === undefined ? '' : `${JSON.stringify(nodes[Number(index)]?.name)}: `,

@@ -23,6 +23,7 @@ import { chooseTopics } from './topics.ts'
 import { trustPages } from './trust.ts'
 import { tryOut } from './try-out.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
+import { displayId, displayIds, storedId } from '../../../harness/history/stored-ids.ts'
 
 interface NewOptions extends NodeOptions, InventoryOptions {
   system?: string
@@ -38,7 +39,7 @@ export function newCommand(): Command {
   return new Command('new')
     .description('write a target file for an existing cluster, by asking questions and inspecting the cluster')
     .argument('[file]', 'the file to write (default: NAME.yaml)')
-    .option('--system <system>', Object.keys(systems).join(', '))
+    .option('--system <system>', displayIds('system', Object.keys(systems)).join(', '))
     .option('--name <name>', 'the name of the cluster, as `run --yes` takes it')
     .option(
       '--node <name=address>',
@@ -89,16 +90,17 @@ export async function newTarget(
       exitCodes.usage,
       '--group needs --inventory, which replaces --node, --host-key, --login and --console',
     )
-  const system = await askSystem(answers, options.system ?? ((inventory ?? options.compose) && 'described'))
-  const usual = file === undefined ? `my-${system.name}` : basename(file, extname(file))
+  const system = await askSystem(answers, options.system ?? ((inventory ?? options.compose) && 'generic'))
+  const systemId = displayId('system', system.name)
+  const usual = file === undefined ? `my-${systemId}` : basename(file, extname(file))
   const name = options.name ?? (await answers.text('Cluster name (you confirm each run with it)', '--name', usual))
   const path = file ?? `${name}.yaml`
   await requireRoom(path, options, asker)
   if (options.compose !== undefined) {
-    if (system.name !== 'described') throw new ExitError(exitCodes.usage, '--compose needs --system described')
+    if (systemId !== 'generic') throw new ExitError(exitCodes.usage, '--compose needs --system generic')
     return newFromCompose({ file: options.compose, services: options.node, name, path }, answers, say)
   }
-  for (const [key, value] of Object.entries({ name, system: system.name, blastRadius: 'single-node' }))
+  for (const [key, value] of Object.entries({ name, system: systemId, blastRadius: 'single-node' }))
     if (answers.get(key) === undefined) answers.set(key, value)
   const askOwn = async (
     told: Record<string, string> = {},
@@ -139,7 +141,7 @@ export async function newTarget(
   answers.requireAll()
 
   const { nodes, ...rest } = answers.content
-  const content = { name, system: system.name, blastRadius: 'single-node', nodes, ...rest }
+  const content = { name, system: systemId, blastRadius: 'single-node', nodes, ...rest }
   const yaml = stringify(content, { lineWidth: 0 })
   const variables = new Set([...answers.variables, ...yaml.matchAll(/: env:(\w+)$/gm).map(([, name]) => name)])
   const secrets = variables.size === 0 ? '' : ` Set these environment variables: ${[...variables].join(' ')}`
@@ -172,11 +174,11 @@ async function askLimit(answers: Answers, say: (line: string) => void): Promise<
 }
 
 async function askSystem(answers: Answers, asked: string | undefined): Promise<System> {
-  const names = Object.keys(systems)
+  const names = displayIds('system', Object.keys(systems))
   const name = asked ?? (await answers.text(`System (${names.join(', ')})`, `--system ${names.join('|')}`))
   if (answers.missing.length > 0) answers.missing.push('--node NAME=ADDRESS, for each node')
   answers.requireAll()
-  const system = systems[name.toLowerCase()]
+  const system = systems[storedId('system', name.toLowerCase())]
   if (system) return system
   throw new ExitError(exitCodes.usage, `unknown system ${JSON.stringify(name)}; valid systems: ${names.join(', ')}`)
 }

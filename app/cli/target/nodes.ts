@@ -13,6 +13,7 @@ import type { SshAccess, Target, TargetNode } from '../../../harness/target/targ
 import { limited } from '../../../harness/time/deadline.ts'
 import type { Answers } from './answers.ts'
 import { askHow, loginOf } from './login.ts'
+import { displayId } from '../../../harness/history/stored-ids.ts'
 
 /** Timeout for identifying one node. */
 const limitMs = 30_000
@@ -169,7 +170,8 @@ async function introduced(
   }
   throw new ExitError(
     exitCodes.unfit,
-    `${ssh.user} can log in to ${called}, but gets no ${system.name} console: ${explainError(trouble)}\n` +
+    `${ssh.user} can log in to ${called}, but gets no ${displayId('system', system.name)} console: ` +
+      `${explainError(trouble)}\n` +
       'If a command opens the console, pass it with --console',
     { cause: trouble },
   )

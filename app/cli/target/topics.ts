@@ -6,6 +6,7 @@ import { limited } from '../../../harness/time/deadline.ts'
 import type { Answers } from './answers.ts'
 import type { Asker } from './ask.ts'
 import { readAnswers, trialLimitMs } from './try-out.ts'
+import { displayIds } from '../../../harness/history/stored-ids.ts'
 
 type Say = (line: string) => void
 
@@ -93,7 +94,8 @@ function dialogueWith(asker: Asker, answers: Answers, say: Say): Dialogue {
       say([`${heading}:`, ...names.map(name => `  ${name.padEnd(width)}  ${offered[name]}`)].join('\n'))
       for (;;) {
         const typed = await asker.ask('Names of those that apply (Enter for none)', '')
-        const words: string[] = typed.toLowerCase().match(/[^\s,]+/g) ?? []
+        // A guarantee may be typed with its stored id.
+        const words = displayIds('check', typed.toLowerCase().match(/[^\s,]+/g) ?? [])
         const unknown = words.filter(word => !names.includes(word))
         if (unknown.length === 0) return names.filter(name => words.includes(name))
         say(`  not in the list: ${unknown.join(', ')}`)

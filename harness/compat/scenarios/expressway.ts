@@ -6,6 +6,8 @@ import {
   type ExpresswayScenario,
 } from '../../systems/expressway/scenario.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import { withStoredChecks } from '../stored-checks.ts'
+import { expresswayChecks } from '../../systems/expressway/checks/index.ts'
 
 export type { ExpresswayScenario }
 
@@ -26,7 +28,7 @@ export function plainScenario(
   options: OptionsFor<Fields>,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  return withBasicChecks({ id, system: 'expressway', ...fieldsOf(options), body })
+  return withBasicChecks({ id, system: 'expressway', ...withStoredChecks(fieldsOf(options), expresswayChecks), body })
 }
 
 /**
@@ -39,7 +41,12 @@ export function administeredScenario(
   { cutsCalls, ...options }: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  const scenario = withFaultChecks({ id, system: 'expressway', ...fieldsOf(options), body })
+  const scenario = withFaultChecks({
+    id,
+    system: 'expressway',
+    ...withStoredChecks(fieldsOf(options), expresswayChecks),
+    body,
+  })
   return cutsCalls ? withoutCalls(scenario) : scenario
 }
 
@@ -53,7 +60,12 @@ export function expresswayScenario(
   { cutsCalls, ...options }: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  const scenario = withDefaultChecks({ id, system: 'expressway', ...fieldsOf(options), body })
+  const scenario = withDefaultChecks({
+    id,
+    system: 'expressway',
+    ...withStoredChecks(fieldsOf(options), expresswayChecks),
+    body,
+  })
   return cutsCalls ? withoutCalls(scenario) : scenario
 }
 

@@ -1,6 +1,8 @@
 // The released builders of SSM scenarios.
 import { withDefaultChecks, type SsmScenario } from '../../systems/ssm/scenario.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import { withStoredChecks } from '../stored-checks.ts'
+import { ssmChecks } from '../../systems/ssm/checks/index.ts'
 
 export { underLoad } from '../../systems/ssm/scenario.ts'
 export type { SsmScenario }
@@ -17,5 +19,5 @@ export function ssmScenario(
   options: OptionsFor<Fields>,
   body: SsmScenario['body'],
 ): SsmScenario {
-  return withDefaultChecks({ id, system: 'ssm', ...fieldsOf(options), body })
+  return withDefaultChecks({ id, system: 'ssm', ...withStoredChecks(fieldsOf(options), ssmChecks), body })
 }

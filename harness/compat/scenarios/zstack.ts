@@ -1,6 +1,8 @@
 // The released builders of ZStack scenarios.
 import { steadyServiceChecks, withDefaultChecks, type ZstackScenario } from '../../systems/zstack/scenario.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
+import { withStoredChecks } from '../stored-checks.ts'
+import { zstackChecks } from '../../systems/zstack/checks/index.ts'
 
 export type { ZstackScenario }
 
@@ -23,7 +25,7 @@ export function plainScenario(
   options: OptionsFor<Fields>,
   body: ZstackScenario['body'],
 ): ZstackScenario {
-  return { id, system: 'zstack', ...fieldsOf(options), body }
+  return { id, system: 'zstack', ...withStoredChecks(fieldsOf(options), zstackChecks), body }
 }
 
 /**

@@ -7,6 +7,7 @@ import { EvidenceFolder } from './evidence-folder.ts'
 import type { Evidence, HistoryWriter, Outcome, StepEvent } from '../../history/history.ts'
 import { message, nested, type NestedText } from '../../message.ts'
 import { NoteTaker } from './notes.ts'
+import { resolveId } from '../../history/stored-ids.ts'
 
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
 
@@ -54,6 +55,7 @@ export class Story {
   readonly #evidence: EvidenceFolder
   readonly #scenario: string
   readonly #without: ReadonlySet<string>
+  readonly #checks: readonly { name: string }[]
   #stage: Stage = 'steady'
   readonly #changed: ((signal: AbortSignal) => Promise<void>) | undefined
   readonly #unchecked: (needs: string[]) => string | undefined
@@ -66,6 +68,8 @@ export class Story {
     evidenceDir: string
     signal: AbortSignal
     without: string[]
+    /** the checks that an assertion may name by their plain ids */
+    checks?: readonly { name: string }[]
     /** resolves when a probe sees a fact change */ changed?: (signal: AbortSignal) => Promise<void>
     /** why one of these readings is unavailable on this cluster, if any is */
     unwatched?: (needs: string[]) => string | undefined
@@ -74,6 +78,7 @@ export class Story {
     this.#history = options.history
     this.#evidence = new EvidenceFolder(options.evidenceDir, options.scenario)
     this.#without = new Set(options.without)
+    this.#checks = options.checks ?? []
     this.signal = options.signal
     this.#changed = options.changed
     this.#unchecked = options.unwatched ?? (() => undefined)
@@ -127,7 +132,8 @@ export class Story {
    * hold. If its check is left out or a reading is unavailable, it records that and asserts nothing.
    */
   async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
-    const { check, expected, rows, within, for: duration, needs = [], action } = expectation
+    const check = resolveId('check', expectation.check, this.#checks)
+    const { expected, rows, within, for: duration, needs = [], action } = expectation
     const step = this.#next()
     const common = {
       type: 'step' as const,

@@ -4,6 +4,7 @@ import type { Capability, Remedy } from '../contract/capability.ts'
 import { byOwnCommands } from '../shared/rolling-upgrade.ts'
 import { guaranteeNames } from './keys.ts'
 import { statusCommandKeys, type DescribedTarget, type Guarantee } from './target.ts'
+import { displayId } from '../../history/stored-ids.ts'
 
 type Described = Capability<DescribedTarget>
 
@@ -116,9 +117,9 @@ function wording(what: string, path: string, apply: Remedy<DescribedTarget>['app
 function guaranteeing(guarantee: Guarantee, says: string): Described {
   return {
     has: ({ promises: guarantees }) => guarantees.includes(guarantee),
-    called: `guarantee that ${says} (add \`${guarantee}\` to \`guarantees\`)`,
+    called: `guarantee that ${says} (add \`${displayId('check', guarantee)}\` to \`guarantees\`)`,
     remedy: {
-      name: `the guarantee that ${says} (\`guarantees: [${guarantee}]\`)`,
+      name: `the guarantee that ${says} (\`guarantees: [${displayId('check', guarantee)}]\`)`,
       apply: target => ({
         ...target,
         promises: guaranteeNames.filter(each => each === guarantee || target.promises.includes(each)),

@@ -1,6 +1,7 @@
 // What `target new` asks about `guarantees`.
 import type { Dialogue, SetupTopic } from '../contract/setup.ts'
 import type { Guarantee } from './target.ts'
+import { displayId, displayIds } from '../../history/stored-ids.ts'
 
 export const guaranteesTopic: SetupTopic = {
   name: 'guarantees',
@@ -19,11 +20,12 @@ export const guaranteesTopic: SetupTopic = {
 }
 
 export async function askGuarantees(dialogue: Dialogue, offered: Partial<Record<Guarantee, string>>): Promise<void> {
-  addGuarantees(dialogue, await dialogue.choose('Guarantees', offered))
+  const shown = Object.entries(offered).map(([id, says]) => [displayId('check', id), says] as const)
+  addGuarantees(dialogue, await dialogue.choose('Guarantees', Object.fromEntries(shown)))
 }
 
 /** Adds the chosen ones to those that are already stated. */
 export function addGuarantees(dialogue: Dialogue, chosen: string[]): void {
   const stated = (dialogue.get('guarantees') ?? []) as string[]
-  if (chosen.length > 0) dialogue.set('guarantees', [...new Set([...stated, ...chosen])])
+  if (chosen.length > 0) dialogue.set('guarantees', displayIds('check', [...stated, ...chosen]))
 }

@@ -40,7 +40,7 @@ function fit(place) {
 function checkLists(verdicts) {
   const of = (/** @type {string} */ outcome) =>
     verdicts.filter(({ verdict, undecided }) => verdict === outcome && undecided === undefined)
-  const wrong = [...of('fail'), ...of('unknown')].map(one => checkLine(one, `${one.check}: ${one.why}`))
+  const wrong = [...of('fail'), ...of('unknown')].map(one => checkLine(one, `${one.displayId}: ${one.why}`))
   const open = verdicts.filter(({ undecided }) => undecided !== undefined)
   return [
     list(wrong),

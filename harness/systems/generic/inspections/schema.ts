@@ -35,7 +35,7 @@ export function targetMistakes(target: DescribedTarget): Mistake[] {
     ...mistakeIf(
       entry.when?.includes('no-quorum') && !promises.includes('minority-holds-nothing'),
       [...path, 'when'],
-      '`no-quorum` needs `minority-holds-nothing` in `guarantees`',
+      '`no-quorum` needs `no-primary-without-quorum` in `guarantees`',
     ),
   ])
 }

@@ -23,10 +23,10 @@ export const quorum: Feature = {
     if (onNodes.wipe !== undefined && lacking.length > 0)
       wrong(['onNodes', 'wipe'], `needs ${lacking.map(([, name]) => `\`onNodes.${name}\``).join(' and ')}`)
     if (quorumReturnsWith !== undefined && !guarantees.includes('minority-holds-nothing'))
-      wrong(['quorumReturnsWith'], 'needs `minority-holds-nothing` in `guarantees`')
+      wrong(['quorumReturnsWith'], 'needs `no-primary-without-quorum` in `guarantees`')
     if (!guarantees.includes('last-node-serves')) return
     if (guarantees.includes('minority-holds-nothing'))
-      wrong(['promises'], '`last-node-serves` contradicts `minority-holds-nothing`: remove one of them')
+      wrong(['promises'], '`last-node-serves` contradicts `no-primary-without-quorum`: remove one of them')
     else if (dataNodesOf(nodes).length < nodes.length)
       wrong(['promises'], '`last-node-serves` cannot hold if the last node is a witness')
   },
@@ -35,7 +35,7 @@ export const quorum: Feature = {
     'quorum-rule': {
       has: ({ promises: guarantees }) =>
         guarantees.includes('minority-holds-nothing') || guarantees.includes('last-node-serves'),
-      called: 'rule for a minority (add `minority-holds-nothing` or `last-node-serves` to `guarantees`)',
+      called: 'rule for a minority (add `no-primary-without-quorum` or `last-node-serves` to `guarantees`)',
     },
     'three-nodes': {
       has: ({ nodes }) => nodes.length >= 3,

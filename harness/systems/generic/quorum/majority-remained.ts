@@ -1,4 +1,4 @@
-// A loss of power that leaves a majority gives `minority-holds-nothing` nothing to judge.
+// A loss of power that leaves a majority gives `no-primary-without-quorum` nothing to judge.
 import type { Check } from '../../../check.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
