@@ -29,7 +29,13 @@ export const normalAfter = 20
 export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[] {
   const runs = stream.failures.filter(run => !isOnFaultedNode(view, stream, run) && !isInFlaps(view, run))
   return [...Map.groupBy(runs, run => faultBefore(view, run))].flatMap(([faultAt, own]) =>
-    split(own, (chain, run) => isNormalIn(stream, { from: spanOf(chain).to, to: run.from }) || isRelapse(chain, run))
+    split(
+      own,
+      (chain, run) =>
+        isNormalIn(stream, { from: spanOf(chain).to, to: run.from }) ||
+        isRelapse(chain, run) ||
+        isCausedByHeal(view, stream, chain, run),
+    )
       .flatMap(chain => (isPartial(stream, chain) ? [chain] : aroundLongest(chain)))
       .map(chain => {
         const span = spanOf(chain)
@@ -103,6 +109,13 @@ function split(runs: FailureRun[], beginsAnew: (chain: FailureRun[], run: Failur
 /** Everything fails again after the service had come back. */
 function isRelapse(chain: FailureRun[], run: FailureRun): boolean {
   return isTotal(run) && run.from > ((chain.find(isTotal) ?? chain.at(-1))?.to ?? Infinity) + settlesMs
+}
+
+/** A slow client makes too few attempts during a short fault to separate its outage from that of the heal by count. */
+function isCausedByHeal(view: ScenarioView, stream: Stream, chain: FailureRun[], { from }: FailureRun): boolean {
+  const calmSince = spanOf(chain).to + settlesMs
+  const heals = faultsOf(view).map(ended)
+  return heals.some(t => calmSince < t && t <= from && from <= t + settlesMs) && !isPartial(stream, chain)
 }
 
 /** Failures away from the longest run are too many to be lost packets, and more than before the first fault. */

@@ -138,8 +138,8 @@ export interface Overlap {
 /** Finds samples in which one node was primary that lie entirely within a span of another node. */
 export function overlapsOf(held: RoleSamples, limitMs: number | undefined, skewMs: number): Overlap[] {
   const spans = spansOf(held, limitMs)
-  return [...held].flatMap(([node, readings]) => {
-    const holding = readings.filter(({ value }) => value)
+  const terms = [...held].flatMap(([node, readings]) => termsIn(readings).map(holding => ({ node, holding })))
+  return terms.flatMap(({ node, holding }) => {
     return spans.flatMap(span => {
       if (span.node === node) return []
       const inside = holding.filter(({ t, end }) => t >= span.first.end + skewMs && end <= span.last.t - skewMs)
@@ -147,4 +147,16 @@ export function overlapsOf(held: RoleSamples, limitMs: number | undefined, skewM
       return first ? [{ a: span.node, b: node, from: first.t, to: (inside.at(-1) ?? first).end }] : []
     })
   })
+}
+
+/** A node's samples as primary, split wherever it said that it was not. Missing samples do not end a term. */
+function termsIn(readings: ProbeReading<boolean>[]): ProbeReading<boolean>[][] {
+  const terms: ProbeReading<boolean>[][] = []
+  let wasPrimaryBefore = false
+  for (const reading of answersIn(readings)) {
+    if (reading.value && !wasPrimaryBefore) terms.push([])
+    if (reading.value) terms.at(-1)?.push(reading)
+    wasPrimaryBefore = reading.value === true
+  }
+  return terms
 }

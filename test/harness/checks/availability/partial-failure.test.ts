@@ -17,6 +17,7 @@ const third = (from: number, to: number) => ({ from, to, every: 3 })
 const limits = { outageMs: 20_000 }
 const flaky = { from: 0, to: 100, every: 10, refused: true as const }
 const partition = [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60 }]
+const briefly: Served = { limits, faults: [{ ...partition[0]!, to: 24 }], writeEveryMs: 1000 }
 const standbyLost: Served = { scenario: 'any/loss-of-another-node', eachNode: true, writeEveryMs: 1000 }
 
 test.each<[string, Served, failing: string[]]>([
@@ -36,6 +37,22 @@ test.each<[string, Served, failing: string[]]>([
       ],
     },
     [],
+  ],
+  [
+    'a slow client is refused once at a short fault, and once at its heal',
+    {
+      ...briefly,
+      writes: [
+        { from: 11, to: 12, refused: true },
+        { from: 25, to: 26, refused: true },
+      ],
+    },
+    [],
+  ],
+  [
+    'it is refused now and then until that heal',
+    { ...briefly, writes: [{ from: 10, to: 26, every: 5, refused: true }] },
+    [writes],
   ],
   ['a balancer never drops it', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
   [

@@ -62,3 +62,38 @@ test('a gap beyond the resolution of a flight record is missing evidence', () =>
     'unknown',
   ])
 })
+
+test.each([
+  [61, 'pass'],
+  [63, 'fail'],
+])('a leader that overlaps at both ends of its term has two overlaps: stepping down at %d s is a %s', (to, verdict) => {
+  const thereAndBack: Primaries = {
+    limits: { stepDownMs: 2000 },
+    faults: [
+      ['cut-off', 'n1', 10, 20],
+      ['cut-off', 'n2', 56, 70],
+    ],
+    primary: {
+      n1: [
+        [0, 15],
+        [60, until],
+      ],
+      n2: [[14, to]],
+    },
+  }
+  expect(verdictOn(splitBrain, thereAndBack).verdict).toBe(verdict)
+})
+
+test('a deposed leader that claims the role again is a split brain', () => {
+  const again = {
+    ...overlap(15),
+    primary: {
+      n1: [
+        [0, 15],
+        [30, 31],
+      ],
+      n2: [[14, until]],
+    },
+  }
+  expect(verdictOn(splitBrain, again).verdict).toBe('fail')
+})
