@@ -16,9 +16,8 @@ export default scenario(
       const primary = await t.primary()
       await using partition = await t.cluster.inject(isolate(primary))
       await t.expectServed(othersThan(primary, t.cluster))
-      // After a brief isolation, the old primary returns before it has noticed anything. The first one lasts until it
-      // has stepped down and tried to be elected again.
-      if (turn === 0) await partition.hold(t.detectionTime, t.signal, { until: 'failover' })
+      // A fast cluster has failed over before its old primary steps down and tries to be elected again.
+      await partition.hold('5s', t.signal)
 
       await partition.heal()
       await t.expectHealthy()
