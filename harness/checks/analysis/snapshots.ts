@@ -114,7 +114,7 @@ export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], a
 }
 
 /** Each fact that differs from what the same reading showed before, except for those that may differ. */
-function changesIn(before: StateSnapshot[], later: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
+export function changesIn(before: StateSnapshot[], later: StateSnapshot[], allowed: MayDiffer[]): Difference[] {
   return later.flatMap(snapshot => {
     const earlier = before.find(one => idOf(one) === idOf(snapshot))?.facts
     if (!earlier || !snapshot.facts) return []
