@@ -16,6 +16,15 @@ function importsOf(file: string): string[] {
   )
 }
 
+const imports = new Map(sources.map(file => [file, importsOf(file)]))
+
+/** The file and all that it imports, directly or not, types included. */
+function reachedFrom(file: string): Set<string> {
+  const reached = new Set([file])
+  for (const each of reached) for (const path of imports.get(each) ?? []) reached.add(path)
+  return reached
+}
+
 function packagesOf(file: string): string[] {
   const text = readFileSync(join(root, file), 'utf8')
   return [...text.matchAll(/^(?:import|export)[^'\n]*from '([^.'][^']*)'/gm)].map(([, name]) => name ?? '')
@@ -102,6 +111,21 @@ describe('arrows', () => {
         .map(path => `${file} → ${path}`)
     })
     expect(wrong).toEqual([])
+  })
+
+  test('no import circle has more than five files, even through types', () => {
+    const reached = new Map(sources.map(file => [file, reachedFrom(file)]))
+    const large = [...reached]
+      .map(([file, paths]) => [...paths].filter(path => reached.get(path)?.has(file)))
+      .filter(circle => circle.length > 5)
+    expect([...new Set(large.map(circle => circle.toSorted().join(', ')))]).toEqual([])
+  })
+
+  test('neither a system nor anything else below the registry of systems imports it', () => {
+    const registry = 'harness/systems/index.ts'
+    const below = reachedFrom(registry).union(new Set(sources.filter(file => /^harness\/systems\/.+\//.test(file))))
+    expect(sources).toContain(registry)
+    expect([...below].filter(file => imports.get(file)?.includes(registry))).toEqual([])
   })
 
   test('scenarios import only entry points and node, so that each can be copied by itself', () => {
