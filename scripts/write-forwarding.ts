@@ -1,5 +1,4 @@
-// Writes the modules that `haywire/PATH` leads to in an installed package, one for each of today's and released paths.
-import { globSync } from 'node:fs'
+// Writes the modules that `haywire/PATH` leads to in an installed package, one for each released path.
 import { mkdir, writeFile } from 'node:fs/promises'
 import { dirname, join, relative } from 'node:path'
 import { forwardingModule, releasedPaths } from '../app/catalogue/library-paths.ts'
@@ -7,8 +6,7 @@ import { forwardingModule, releasedPaths } from '../app/catalogue/library-paths.
 /** `dist` holds the compiled harness/, and gets forwarding/ beside it. */
 export async function writeForwarding(dist: string): Promise<void> {
   const library = join(dist, 'harness')
-  const today = globSync('**/*.d.ts', { cwd: library }).map(file => file.slice(0, -'.d.ts'.length))
-  for (const path of new Set([...today, ...Object.keys(releasedPaths)])) {
+  for (const path of Object.keys(releasedPaths)) {
     const file = join(dist, 'forwarding', path)
     const specifierOf = (module: string): string => relative(dirname(file), join(library, `${module}.js`))
     await mkdir(dirname(file), { recursive: true })

@@ -15,6 +15,8 @@ const forwarded = `${pathToFileURL(library).href}/compat/forwarded${codeEnding}?
 const ownFolders = ['app', 'bench', 'containers', 'harness', 'reports', 'scripts', 'test'].map(
   folder => `${pathToFileURL(join(projectRoot, folder)).href}/`,
 )
+/** Scenarios have no use for `haywire/vitest`, but a user's tests may load it after this hook is registered. */
+const importable: Readonly<Record<string, string>> = { ...entryPoints, 'haywire/vitest': '../app/vitest/index' }
 
 registerHooks({
   resolve(specifier, context, next) {
@@ -35,10 +37,14 @@ registerHooks({
   },
 })
 
-/** The library path of `haywire/faults` or `haywire/faults/power-off`. */
+/** The library path of `haywire/faults` or `haywire/faults/power-off`. Throws for a path that is not public. */
 function byPackageName(specifier: string): string | undefined {
-  if (Object.hasOwn(entryPoints, specifier)) return entryPoints[specifier]
-  return specifier === 'haywire/package.json' ? undefined : /^haywire\/(.+?)(?:\.[jt]s)?$/.exec(specifier)?.[1]
+  if (Object.hasOwn(importable, specifier)) return importable[specifier]
+  const path = specifier === 'haywire/package.json' ? undefined : /^haywire\/(.+?)(?:\.[jt]s)?$/.exec(specifier)?.[1]
+  if (path === undefined || Object.hasOwn(releasedPaths, path)) return path
+  throw new Error(
+    `${specifier} is not part of Haywire's API. Import from one of: ${Object.keys(importable).join(', ')}`,
+  )
 }
 
 /** The library path of `../../harness/faults/node/power-off.ts` in a user's file, as the first releases had it written. */

@@ -14,6 +14,7 @@ export interface Forwarding {
   types?: Record<string, string>
 }
 
+/** Every released path. The list is closed: newer modules are public only through the entry points. */
 export const releasedPaths: Readonly<Record<string, Forwarding>> = table
 
 /** The module under harness/ of each entry point. package.json and tsconfig.json list them too. */

@@ -1,12 +1,13 @@
 // Every library path of every release can still be imported, with all the values and types that it exported.
 import { spawnSync } from 'node:child_process'
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import { globSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
 import { forwardingModule, releasedPaths } from '../../app/catalogue/library-paths.ts'
 import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
+import { writeForwarding } from '../../scripts/write-forwarding.ts'
 import { importsOfReleases, releasedExports } from './exports.ts'
 
 const root = resolve(import.meta.dirname, '../..')
@@ -46,9 +47,29 @@ test('every type is there', { timeout: 300_000 }, () => {
   expect({ status, stdout }).toEqual({ status: 0, stdout: '' })
 })
 
-test('the table forwards only paths that were released', () => {
-  const released = new Set(releasedExports.map(([path]) => path))
-  expect(Object.keys(releasedPaths).filter(path => !released.has(path))).toEqual([])
+test('the table lists exactly the released paths', () => {
+  expect(Object.keys(releasedPaths).toSorted()).toEqual(releasedExports.map(([path]) => path).toSorted())
+})
+
+test('the package publishes only those paths', async () => {
+  write('dist/harness/later.d.ts', 'export {}')
+  await writeForwarding(join(folder, 'dist'))
+  expect(globSync('**/*.js', { cwd: join(folder, 'dist/forwarding') }).toSorted()).toEqual(
+    releasedExports.map(([path]) => `${path}.js`).toSorted(),
+  )
+})
+
+test.each(['haywire/history/stored-ids', 'haywire/history/stored-ids.ts', 'haywire/../app/exit', 'haywire/fautls'])(
+  '%s is refused, with the entry points to use instead',
+  async specifier => {
+    await expect(import(specifier)).rejects.toThrow(
+      `${specifier} is not part of Haywire's API. Import from one of: haywire, haywire/faults, haywire/checks,`,
+    )
+  },
+)
+
+test('haywire/vitest is the running module', async () => {
+  expect(await import('haywire/vitest')).toBe(await import('../../app/vitest/index.ts'))
 })
 
 symlinkSync(join(root, 'harness'), join(folder, 'harness'))
