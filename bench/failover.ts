@@ -15,7 +15,7 @@ export async function failover(run: Watched): Promise<Figure> {
   const beganAt = now(run.clock)
   const ping = fping(endpoint, run.clock)
   await using _loss = await new Leases({ ...run, kinds: faultKinds }).inject(powerOff(active))
-  await run.untilDoor(true, '60s')
+  await run.untilEndpoint(true, '60s')
   const view = await run.seenSince(beganAt)
   const pingSaidMs = await ping.stop()
   const seen = scenarioOutagesByObserver(view).find(({ seenBy }) => seenBy === `${endpoint.name}-tcp from harness`)

@@ -53,8 +53,8 @@ async function outage(active: string, id: string, run: Watched): Promise<Round> 
   const beganAt = now(clock)
   const ping = fping(endpoint, clock)
   const wokenAfterSilence = async (): Promise<number> => {
-    await run.untilDoor(false, '10s')
-    await run.untilDoor(true, '10s')
+    await run.untilEndpoint(false, '10s')
+    await run.untilEndpoint(true, '10s')
     return now(clock)
   }
   const [wokenAt, start] = await Promise.all([

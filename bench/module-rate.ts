@@ -10,7 +10,7 @@ import { HistoryWriter, readHistory } from '../harness/history/history.ts'
 import { runHere, sayEnded } from '../harness/host/commands.ts'
 import { Journal } from '../harness/leases/journal.ts'
 import { writerOf } from '../harness/systems/generic/registers/writer.ts'
-import type { DescribedTarget } from '../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../harness/systems/generic/target.ts'
 import { startClock } from '../harness/time/clock.ts'
 import { contentOf } from '../harness/workload/content.ts'
 import { Workload } from '../harness/workload/workload.ts'
@@ -26,8 +26,8 @@ export async function moduleRate(say: (line: string) => void, signal: AbortSigna
   try {
     const [byModule, byPgbench]: [number[], number[]] = [[], []]
     for (let round = 0; round < rounds; round += 1) {
-      byModule.push(1e6 / (await rateOfModule(target as DescribedTarget, signal)))
-      byPgbench.push(1e6 / (await rateOfPgbench(target as DescribedTarget, signal)))
+      byModule.push(1e6 / (await rateOfModule(target as GenericTarget, signal)))
+      byPgbench.push(1e6 / (await rateOfPgbench(target as GenericTarget, signal)))
     }
     return {
       name: `1000 writes by a workload module on ${connections} connections`,
@@ -42,7 +42,7 @@ export async function moduleRate(say: (line: string) => void, signal: AbortSigna
 }
 
 /** Acknowledged writes per second. Like pgbench's figure, it leaves out the time to start. */
-async function rateOfModule(patroni: DescribedTarget, signal: AbortSignal): Promise<number> {
+async function rateOfModule(patroni: GenericTarget, signal: AbortSignal): Promise<number> {
   const module = join(projectRoot, 'examples/workloads/postgres.ts')
   const workload = { prefix: 'hw', perSecond: 100_000, cleanUp: 'keep', module, connections } as const
   const target = { ...patroni, workload }
@@ -66,7 +66,7 @@ async function rateOfModule(patroni: DescribedTarget, signal: AbortSignal): Prom
 }
 
 /** pgbench runs on the cluster's client machine. Like the module, it sends its values as parameters. */
-async function rateOfPgbench({ onThisHost }: DescribedTarget, signal: AbortSignal): Promise<number> {
+async function rateOfPgbench({ onThisHost }: GenericTarget, signal: AbortSignal): Promise<number> {
   const content = contentOf(2, { longest: 2000 })
   const pgbench =
     "echo 'insert into haywire (name, content) values (:name, :content)' | " +

@@ -28,7 +28,7 @@ export interface Watched extends Bench {
   history: HistoryWriter
   journal: Journal
   /** Resolves when the probe reports the endpoint as up or down. It checks only when a fact changes. */
-  untilDoor(answers: boolean, within: Duration): Promise<void>
+  untilEndpoint(answers: boolean, within: Duration): Promise<void>
   /** Returns what was recorded since that time. */
   seenSince(t: number): Promise<ScenarioView>
 }
@@ -90,11 +90,11 @@ function seeing(
   historyPath: string,
   { changed, lastLook }: Facts,
   clock: RunClock,
-): Pick<Watched, 'untilDoor' | 'seenSince'> {
+): Pick<Watched, 'untilEndpoint' | 'seenSince'> {
   const { signal } = bench
   const probe = `${mainEndpoint(bench).name}-tcp`
   return {
-    async untilDoor(answers, within) {
+    async untilEndpoint(answers, within) {
       const after = endOfHistory(historyPath)
       await eventually(
         `the endpoint is ${answers ? 'up' : 'down'}`,

@@ -5,10 +5,10 @@ import { Cluster } from '../harness/cluster.ts'
 import { Leases } from '../harness/leases/lease.ts'
 import { FlightRecorders } from '../harness/probes/flight-record.ts'
 import { Story } from '../harness/scenario/steps/story.ts'
-import { Described } from '../harness/systems/generic/expectations.ts'
+import { GenericDriver } from '../harness/systems/generic/expectations.ts'
 import { sharedStatus } from '../harness/systems/generic/sampler/status.ts'
-import { described } from '../harness/systems/generic/system.ts'
-import type { DescribedTarget } from '../harness/systems/generic/target.ts'
+import { generic } from '../harness/systems/generic/system.ts'
+import type { GenericTarget } from '../harness/systems/generic/target.ts'
 import { accessTo, faultKinds } from '../harness/systems/index.ts'
 import { rehearsedLoad } from '../harness/systems/contract/system.ts'
 import type { Bench } from './bench.ts'
@@ -24,7 +24,7 @@ const tickMs = 10
 /** All processes of the node count, less what they use unwatched. So the SSH server and the fault count too. */
 export async function watchingCost(say: (line: string) => void, signal: AbortSignal): Promise<Figure> {
   const lab = await knownTwin('keepalived').up({ defects: [], say, signal })
-  const plain = lab.target as DescribedTarget
+  const plain = lab.target as GenericTarget
   const { holds, whole: healthCheck } = plain.onNodes
   const onNodes = { ...plain.onNodes, holds: `${burn}; ${holds}`, whole: `${burn}; ${healthCheck}` }
   const target = { ...plain, onNodes }
@@ -58,10 +58,15 @@ async function percentDuring({ target, access, signal }: Bench, work: () => Prom
 
 async function stopOfThePrimary(run: Watched): Promise<void> {
   const { target, access, history, signal } = run
-  const recorders = described.record && new FlightRecorders({ ...run, record: described.record })
-  const cluster = new Cluster(target, access, new Leases({ ...run, kinds: faultKinds })) as Cluster<DescribedTarget>
+  const recorders = generic.record && new FlightRecorders({ ...run, record: generic.record })
+  const cluster = new Cluster(target, access, new Leases({ ...run, kinds: faultKinds })) as Cluster<GenericTarget>
   const story = new Story({ scenario: 'bench', history, evidenceDir: run.runDir, signal, without: [] })
-  const given = new Described({ cluster, story, workload: rehearsedLoad, status: sharedStatus(run.facts, run.clock) })
+  const given = new GenericDriver({
+    cluster,
+    story,
+    workload: rehearsedLoad,
+    status: sharedStatus(run.facts, run.clock),
+  })
   try {
     await recorders?.start(signal)
     const primary = await given.primary()

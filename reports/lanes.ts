@@ -17,7 +17,9 @@ export interface Row {
 }
 
 /** `from` and `to` are in ms since the start of the run. */
-export interface Stretch extends Pick<Lane, 'style' | 'holder' | 'upstream' | 'marked'> {
+export interface Stretch extends Pick<Lane, 'style' | 'upstream' | 'marked'> {
+  /** the node that is primary during it */
+  primary?: string
   from: number
   to: number
   text: string
@@ -116,7 +118,7 @@ function stretchesOf(samples: SampleEvent[], lanes: (Lane | 'unclear' | undefine
             style: lane.style,
             text: oneLine([lane.text, lane.more].filter(Boolean).join(', ')).slice(0, longestText),
             // A server may report a name that is not the name of a node.
-            ...(lane.about !== 'node' && nodes.includes(lane.holder ?? '') ? { holder: lane.holder } : {}),
+            ...(lane.about !== 'node' && nodes.includes(lane.holder ?? '') ? { primary: lane.holder } : {}),
             ...(nodes.includes(lane.upstream ?? '') ? { upstream: lane.upstream } : {}),
             ...(lane.marked ? { marked: true } : {}),
           }
@@ -124,7 +126,7 @@ function stretchesOf(samples: SampleEvent[], lanes: (Lane | 'unclear' | undefine
     const same =
       last?.style === said.style &&
       last.text === said.text &&
-      last.holder === said.holder &&
+      last.primary === said.primary &&
       last.marked === said.marked
     if (same && t <= last.to + 0.01) last.to = to
     else found.push({ from: t, to, ...said })
@@ -144,7 +146,7 @@ function longestPause(samples: SampleEvent[]): number {
 export function primariesIn(rows: Row[]): { name: string; nodes: string[] } | undefined {
   for (const { name, stretches } of rows) {
     const nodes = stretches
-      .flatMap(({ holder: primary }) => primary ?? [])
+      .flatMap(({ primary }) => primary ?? [])
       .filter((node, index, all) => node !== all[index - 1])
     if (nodes.length > 0) return { name, nodes }
   }

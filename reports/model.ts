@@ -47,7 +47,7 @@ export interface Report {
     twin: boolean
     simulator?: boolean
     /** the endpoints that clients connect to */
-    doors: { name: string; address: string }[]
+    endpoints: { name: string; address: string }[]
     nodes: { name: string; addresses: Record<string, string> }[]
   }
   versions: Record<string, string>
@@ -61,7 +61,7 @@ export interface Report {
   scenarios: ScenarioReport[]
   made: Tally[]
   /** the successive primaries, if the service moves between nodes */
-  holders: { name: string; nodes: string[] } | undefined
+  primaries: { name: string; nodes: string[] } | undefined
   /**
    * Reads the events of a period, and what each observer saw in and just around it. A whole run may not fit in memory,
    * so call it for one scenario at a time and keep neither.
@@ -94,7 +94,7 @@ export interface ScenarioReport {
   faults: FaultReport[]
   outages: OutageReport[]
   made: Tally[]
-  bounds: LimitReport[]
+  limits: LimitReport[]
 }
 
 interface LimitReport {
@@ -155,7 +155,7 @@ export interface CheckReport extends Pick<GlossaryCheck, 'topic' | 'finalState'>
   /** why the check is inconclusive despite `told` */
   undecided?: 'ended early' | 'late host'
   at: number[]
-  bounds: LimitReport[]
+  limits: LimitReport[]
 }
 
 export interface FaultReport {
@@ -206,13 +206,13 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     reasons: reasonsOfRun(run, all),
     scope: run.scope,
     damage: run.damage,
-    runChecks: checksOf(run.runChecks, { bounds: [], known: known.checks }),
+    runChecks: checksOf(run.runChecks, { limits: [], known: known.checks }),
     target: {
       name: run.target,
       system,
       twin: begin?.target.twin ?? false,
       ...(begin?.target.simulator && { simulator: true }),
-      doors: (begin && presentation?.addresses(begin.target)) ?? [],
+      endpoints: (begin && presentation?.addresses(begin.target)) ?? [],
       nodes,
     },
     versions: run.versions,
@@ -225,7 +225,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     leftOut: run.leftOut ?? [],
     scenarios: all,
     made: run.made,
-    holders: primariesIn(rows),
+    primaries: primariesIn(rows),
     read: period => {
       const around = history.between(period.from - aroundMs, period.to + aroundMs)
       const events = around.filter(event => isIn(period, event))
@@ -261,7 +261,7 @@ function neverBegun(run: JudgedRun, begun: ScenarioReport[], glossary: Glossary)
       faults: [],
       outages: [],
       made: [],
-      bounds: [],
+      limits: [],
     }))
 }
 
@@ -284,7 +284,7 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
   const events = history.outline.filter(event => isIn(view, event))
   const verdicts = worstOfEach(known.verdicts.get(id) ?? [])
   const judged = checksOf(checkedIn(view, verdicts), {
-    bounds: limits,
+    limits,
     known: [...customChecksIn(view), ...known.checks],
   })
   const steps = stepsOf(events, judged)
@@ -317,7 +317,7 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
     faults,
     outages: outagesOf(run, faults, rows),
     made: inRun.made ?? [],
-    bounds: limits,
+    limits,
   }
 }
 
@@ -333,7 +333,7 @@ function readable(reason: Reason, checks: CheckReport[], limits: LimitReport[]):
 /** If there are several scenarios, each has one line here and the rest in its own section. */
 function reasonsOfRun({ reasons }: JudgedRun, scenarios: ScenarioReport[]): Reason[] {
   const [only] = scenarios.length === 1 ? scenarios : []
-  if (only) return reasons.map(reason => readable(reason, only.checks, only.bounds))
+  if (only) return reasons.map(reason => readable(reason, only.checks, only.limits))
   return reasons.flatMap((reason, index) => {
     const scenario = scenarios.find(({ id }) => id === reason.scenario)
     if (!scenario) return [reason]
@@ -414,7 +414,7 @@ function rowsProven(ids: string[], steps: StepReport[], glossary: Glossary): Row
 
 function checksOf(
   verdicts: CheckVerdict[],
-  { bounds: limits, known }: { bounds: LimitReport[]; known: Known['checks'] },
+  { limits, known }: { limits: LimitReport[]; known: Known['checks'] },
 ): CheckReport[] {
   return verdicts.map(event => {
     const { check, verdict, why, short, at } = event
@@ -432,7 +432,7 @@ function checksOf(
       told: withoutSources(told, limits),
       ...(undecided === undefined ? {} : { undecided }),
       at,
-      bounds: limits.filter(({ name }) => names.includes(name)),
+      limits: limits.filter(({ name }) => names.includes(name)),
     }
   })
 }

@@ -3,12 +3,12 @@ import { jsonSchemaOf, type JsonSchema } from '../app/input/content.ts'
 import { fenceDevicesSchema } from '../app/targets/fence-devices.ts'
 import { vmSchema } from '../app/targets/vm-settings.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
-import { containerTargetSchema, describedTargetSchema } from '../harness/systems/generic/target-schema.ts'
+import { containerTargetSchema, genericTargetSchema } from '../harness/systems/generic/target-schema.ts'
 import { systems } from '../harness/systems/index.ts'
 import { asWritten } from './editor-schema.ts'
 
 export function targetJsonSchema(): JsonSchema {
-  const generic = jsonSchemaOf(describedTargetSchema)
+  const generic = jsonSchemaOf(genericTargetSchema)
   const names = Object.fromEntries(Object.keys(systems).map(id => [id, displayId('system', id)]))
   const kinds: Record<string, JsonSchema> = {
     generic,

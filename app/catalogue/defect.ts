@@ -5,7 +5,7 @@ import { z } from 'zod'
 import { clients } from '../../containers/generic/networks.ts'
 import { hasClientCommands } from '../../containers/generic/twin.ts'
 import { knownChecks } from '../../harness/systems/checks.ts'
-import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { catalogue } from './catalogue.ts'
 import { defectAliases } from '../aliases.ts'
@@ -95,7 +95,7 @@ export function plantedDefects(system: string): Defect[] {
 /** Refuses a defect for another system, or for nodes that the twin does not have. */
 export function checkDefects(defects: Defect[], target: Pick<Target, 'system' | 'nodes'>): void {
   const { system, nodes } = target
-  const generic = 'onThisHost' in target ? (target as DescribedTarget) : undefined
+  const generic = 'onThisHost' in target ? (target as GenericTarget) : undefined
   const names = [...nodes.map(({ name }) => name), ...(generic && hasClientCommands(generic) ? [clients] : [])]
   for (const defect of defects) {
     if (defect.system !== system)

@@ -14,7 +14,7 @@ export function announce(
   scenario: Scenario,
   { context, system, history }: Session,
   steadyMs: number,
-): { promises: string[]; bounds: LimitValues } {
+): { checks: string[]; limits: LimitValues } {
   const { target, without } = context
   const hostCrowdedMs = hasContainers(target) ? hostCrowdedByContainers : hostCrowded
   const common = { hostCrowdedMs, ...recoveryWatchOf(target, scenario)?.limits }
@@ -59,5 +59,5 @@ export function announce(
       title: message('step.some-of-it-left-out', 'partly skipped: {why}', { why: nested(lacking) }),
       stage: 'steady',
     })
-  return { promises: checks, bounds }
+  return { checks, limits: bounds }
 }

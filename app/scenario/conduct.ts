@@ -132,7 +132,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const blind = await readInPeace(scenario, session, signal)
   if (blind) return blind
   await noteProductVersions(session, signal)
-  const { promises: checks, bounds: limits } = announce(scenario, session, performance.now() - asked)
+  const { checks, limits } = announce(scenario, session, performance.now() - asked)
   history.append(...(session.calibrated?.samples ?? []).map(sample => ({ type: 'sample' as const, ...sample })))
   const decisive = { checks, expected: context.expectedFailures, destroys: scenario.destroys }
   using baseline = new Baseline(session)
@@ -156,7 +156,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     leftovers,
     losses,
     power,
-    promises: checks,
+    checks,
     snapshots: stateSnapshotsFor(scenario, session),
     live,
     limit,

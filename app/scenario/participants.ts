@@ -58,7 +58,7 @@ interface Around {
   losses: Losses
   power: PowerWatch | undefined
   /** the checks that judge the scenario on this target */
-  promises: string[]
+  checks: string[]
   snapshots: StateSnapshots
   live: LiveView
   /** the scenario's time limit */
@@ -98,11 +98,11 @@ export function participantsIn(around: Around): Participant[] {
   ]
 }
 
-function isWanted(evidence: ExtraEvidence, { session, promises: judged }: Around): boolean {
+function isWanted(evidence: ExtraEvidence, { session, checks: judged }: Around): boolean {
   return session.system.checks.some(check => judged.includes(check.name) && check.evidence?.includes(evidence))
 }
 
-function observers({ session, facts, story, losses, promises: checks }: Around): Participant[] {
+function observers({ session, facts, story, losses, checks }: Around): Participant[] {
   const { system, access, browser, history, journal, ownership, context, calibrated } = session
   const changes = new Leases({ access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) })
   return system.observers({ changes, access, browser, history, facts, story, checks, calibrated }).map(observer => {

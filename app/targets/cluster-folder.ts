@@ -4,7 +4,7 @@ import { basename, join, resolve } from 'node:path'
 import { clusterTwin } from '../../containers/generic/twin.ts'
 import { beginningOf } from '../../containers/generic/networks.ts'
 import type { Twin } from '../../containers/twin.ts'
-import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'
@@ -33,7 +33,7 @@ export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | un
   requireNetworks(target, file)
   refuseMisspeltFolders(target, folder)
   const vm = vmSettingsOf(labKeys.vm, target, file)
-  return clusterTwin(basename(folder), folder, target as DescribedTarget, {
+  return clusterTwin(basename(folder), folder, target as GenericTarget, {
     devices: fenceDevicesOf(labKeys.fenceDevices, target, file),
     vm: asVms || vm.required ? vm : undefined,
   })
@@ -53,7 +53,7 @@ function withLogins(content: unknown): unknown {
 }
 
 /** The node would start without the files in such a folder. */
-function refuseMisspeltFolders({ nodes }: Pick<DescribedTarget, 'nodes'>, folder: string): void {
+function refuseMisspeltFolders({ nodes }: Pick<GenericTarget, 'nodes'>, folder: string): void {
   const present = readdirSync(folder)
   const names = nodes.map(({ name }) => name)
   const plain = (name: string): string => name.toLowerCase().replaceAll(/[^a-z\d]/g, '')
@@ -64,7 +64,7 @@ function refuseMisspeltFolders({ nodes }: Pick<DescribedTarget, 'nodes'>, folder
   }
 }
 
-function requireNetworks({ nodes }: Pick<DescribedTarget, 'nodes'>, file: string): void {
+function requireNetworks({ nodes }: Pick<GenericTarget, 'nodes'>, file: string): void {
   const beginnings = new Map<string, string | undefined>()
   for (const { name, addresses } of nodes)
     for (const [network, address] of Object.entries(addresses)) {

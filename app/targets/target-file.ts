@@ -6,7 +6,7 @@ import { z } from 'zod'
 import { allTwins } from '../../containers/index.ts'
 import { namesContainers } from '../../harness/systems/generic/container-schema.ts'
 import { containerTargetSchema } from '../../harness/systems/generic/target-schema.ts'
-import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
@@ -63,7 +63,7 @@ function withComposeFound(target: Target, path: string): Target {
 }
 
 /** A workload module's path is relative to the target file. Other processes of a run may start elsewhere. */
-function withModuleFound(target: Target & Partial<Pick<DescribedTarget, 'workload'>>, path: string): Target {
+function withModuleFound(target: Target & Partial<Pick<GenericTarget, 'workload'>>, path: string): Target {
   if (target.workload?.module === undefined) return target
   const workload = { ...target.workload, module: resolve(dirname(path), target.workload.module) }
   if (existsSync(workload.module)) return { ...target, workload }

@@ -1,13 +1,13 @@
 // Decides when a generic cluster has formed: every endpoint answers, and the health check passes on all nodes.
 import type { Access, Shell } from '../../harness/access.ts'
 import { closedEndpoints, health } from '../../harness/systems/generic/health.ts'
-import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import type { Forming, Lab, Progress } from '../twin.ts'
 
 /** How often to check for failed systemd units while an endpoint is down. */
 const pollEveryMs = 10_000
 
-export function forming(lab: Lab, target: DescribedTarget, limitMs: number): Forming {
+export function forming(lab: Lab, target: GenericTarget, limitMs: number): Forming {
   const access = fromInside(lab, target)
   let failed = ''
   let polledAt = performance.now()
@@ -35,18 +35,18 @@ export function forming(lab: Lab, target: DescribedTarget, limitMs: number): For
 }
 
 /** Runs the health check's commands through the lab. They fail until sshd is up, which the run will need. */
-function fromInside(lab: Lab, target: DescribedTarget): Access<DescribedTarget> {
+function fromInside(lab: Lab, target: GenericTarget): Access<GenericTarget> {
   const root = (node: string): Pick<Shell, 'run'> => ({
     async run(command) {
       const { code, output } = await lab.execute(node, ['sh', '-c', `systemctl -q is-active ssh || exit\n${command}`])
       return { code, stdout: output, stderr: '', tookMs: 0 }
     },
   })
-  return { target, root } as Access<DescribedTarget>
+  return { target, root } as Access<GenericTarget>
 }
 
 /** The systemd units that failed, each with its last log lines. */
-async function failedUnits(lab: Lab, { nodes }: DescribedTarget): Promise<string> {
+async function failedUnits(lab: Lab, { nodes }: GenericTarget): Promise<string> {
   const sample = `systemctl --failed --plain --no-legend | while read -r unit _; do
   echo "$unit has failed:"; journalctl -q -o cat -n 5 -u "$unit"; done`
   const said = await Promise.all(

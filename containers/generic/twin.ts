@@ -7,7 +7,7 @@ import { ownDiskNeeds } from '../../harness/engine/disks/programs.ts'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { InjectedFile } from '../../harness/engine/archives.ts'
 import { probedEndpointsOf } from '../../harness/systems/generic/probed-endpoints.ts'
-import type { DescribedTarget } from '../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { bmcTlsScript } from '../bmc/bmc.ts'
 import { filesOf } from '../folder-files.ts'
@@ -44,7 +44,7 @@ const formingLimitMs = { containers: 240_000, vms: 900_000 }
 export function clusterTwin(
   name: string,
   folder: string,
-  written: DescribedTarget,
+  written: GenericTarget,
   { devices, vm }: { devices: readonly FenceDevice[]; vm: VmSettings | undefined },
 ): Twin {
   const target = vm ? asMachines(written) : { ...written, twin: true }
@@ -89,7 +89,7 @@ export function clusterTwin(
       fence.checked(lab, forming(lab, placed(target, folder, lab), formingLimitMs[vm ? 'vms' : 'containers'])),
     target: lab => placed(target, folder, lab),
     describe: (up, { key }) => [
-      ...probedEndpointsOf(up as DescribedTarget).map(
+      ...probedEndpointsOf(up as GenericTarget).map(
         ({ name, host, port, node }) =>
           `endpoint ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
       ),
@@ -100,7 +100,7 @@ export function clusterTwin(
 }
 
 /** A virtual machine has its own clock and loses unsynced writes by itself, so a run treats it as a real one. */
-function asMachines({ dataDirectories: _, ...target }: DescribedTarget): DescribedTarget {
+function asMachines({ dataDirectories: _, ...target }: GenericTarget): GenericTarget {
   return { ...target, twin: false }
 }
 
@@ -129,8 +129,8 @@ function clientsMachine(files: LabFile[]): SmallMachine {
 }
 
 /** The target with the addresses and logins of this running twin. */
-function placed(target: DescribedTarget, folder: string, lab: Lab): DescribedTarget {
-  const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as DescribedTarget
+function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget {
+  const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as GenericTarget
   const byClients = (command: string): string =>
     `ssh -nF ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(command)}`
   return {
@@ -152,7 +152,7 @@ function placed(target: DescribedTarget, folder: string, lab: Lab): DescribedTar
 }
 
 /** Whether the lab has a client machine. */
-export function hasClientCommands(target: DescribedTarget): boolean {
+export function hasClientCommands(target: GenericTarget): boolean {
   return (
     Object.keys(commandsOf(target)).length > 0 ||
     inspectsFromClient(target) ||
@@ -160,7 +160,7 @@ export function hasClientCommands(target: DescribedTarget): boolean {
   )
 }
 
-function commandsOf({ onThisHost }: DescribedTarget): Record<string, string> {
+function commandsOf({ onThisHost }: GenericTarget): Record<string, string> {
   const { once, write, read, readContent, remove, logIn, useLogin, logOut, set, get } = onThisHost
   return Object.fromEntries(
     Object.entries({ once, write, read, readContent, remove, logIn, useLogin, logOut, set, get }).filter(

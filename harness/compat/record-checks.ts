@@ -1,11 +1,11 @@
 // Each system's `recordChecks`, as released.
 import type { Check } from '../check.ts'
-import { describedChecks } from '../systems/generic/checks/index.ts'
+import { genericChecks } from '../systems/generic/checks/index.ts'
 import { expresswayChecks } from '../systems/expressway/checks/index.ts'
 import { ssmChecks } from '../systems/ssm/checks/index.ts'
 import { zstackChecks } from '../systems/zstack/checks/index.ts'
 
-export const described: Check[] = among(describedChecks, [
+export const generic: Check[] = among(genericChecks, [
   'no-record-stored-twice',
   'records-keep-their-order',
   'login-works-or-ends',

@@ -10,7 +10,7 @@ import { defaultTimeoutMs } from '../scenario/scenario.ts'
 import { hasContainers, type Target } from '../target/target.ts'
 import { eventually, NotObserved } from '../time/eventually.ts'
 import type { Writer } from '../workload/workload.ts'
-import { described } from './generic/system.ts'
+import { generic } from './generic/system.ts'
 import { expressway } from './expressway/system.ts'
 import { openHealth } from './shared/health.ts'
 import { machineReadings } from './shared/machine.ts'
@@ -21,10 +21,12 @@ import type { System } from './contract/system.ts'
 import { zstack } from './zstack/system.ts'
 import { displayIds } from '../history/stored-ids.ts'
 
-export const systems: Readonly<Record<string, System>> = { ssm, zstack, expressway, described } satisfies Record<
-  SystemName,
-  System
->
+export const systems: Readonly<Record<string, System>> = {
+  ssm,
+  zstack,
+  expressway,
+  described: generic,
+} satisfies Record<SystemName, System>
 
 /** Throws if no system has that name. */
 export function systemOf({ system }: Pick<Target, 'system'>): System {

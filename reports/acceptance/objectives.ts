@@ -58,14 +58,14 @@ export function checkOf(outage: OutageReport): string {
 }
 
 /** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */
-function withOtherKind(outage: OutageReport, { bounds }: ScenarioReport): OutageReport[] {
+function withOtherKind(outage: OutageReport, { limits }: ScenarioReport): OutageReport[] {
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
   const [other] = outage.sightings
     .filter(({ affects, ms }) => affects === kind && ms <= outage.ms)
     .toSorted((a, b) => b.ms - a.ms)
   if (!other) return [outage]
   const { ms, errorMs, affects, countedFrom, limitName = 'outageMs' } = other
-  const limit = bounds.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
+  const limit = limits.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
   return [outage, { ...outage, ms, errorMs, affects, countedFrom, boundMs: limit?.limit }]
 }
 

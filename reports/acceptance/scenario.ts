@@ -95,7 +95,7 @@ function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): M
         .toSorted((a, b) => byGravity.indexOf(a.verdict) - byGravity.indexOf(b.verdict))
         .map(
           check =>
-            html`<tr><td>${checkHeading(check, words)}${whyNotPassed(check, words)}</td><td>${check.bounds.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
+            html`<tr><td>${checkHeading(check, words)}${whyNotPassed(check, words)}</td><td>${check.limits.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
         ),
       ...unseen.map(
         check =>

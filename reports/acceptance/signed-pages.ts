@@ -70,8 +70,8 @@ function clusters({ runs, details, words: { t } }: AcceptanceReport): Block[] {
   return [...targets.values()].flatMap((target): Block[] => [
     subheading(`${stableTarget(target)} (${t(clusterKinds[clusterKindOf(target)])})`),
     paragraph(
-      target.doors.length > 0 &&
-        `${t('clients-come')} ${target.doors.map(({ name, address }) => `${address} (${name})`).join(', ')}`,
+      target.endpoints.length > 0 &&
+        `${t('clients-come')} ${target.endpoints.map(({ name, address }) => `${address} (${name})`).join(', ')}`,
     ),
     {
       kind: 'table',

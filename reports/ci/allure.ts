@@ -65,7 +65,7 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
     scope: oneLine(sayScope(report.scope)),
     target: report.target.name,
     system: displayId('system', report.target.system),
-    ...Object.fromEntries(report.target.doors.map(({ name, address }) => [name, address])),
+    ...Object.fromEntries(report.target.endpoints.map(({ name, address }) => [name, address])),
     seed: String(report.seed),
     run: report.run,
     again: withPlainIds(report.again),
@@ -105,7 +105,7 @@ function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: E
     parameters: [
       { name: 'target', value: target },
       { name: 'seed', value: String(report.seed), excluded: true },
-      ...scenario.bounds.map(({ name, limit }) => ({ name, value: String(limit), excluded: true })),
+      ...scenario.limits.map(({ name, limit }) => ({ name, value: String(limit), excluded: true })),
     ],
     steps: [
       ...scenario.stages.map(stage => ({

@@ -49,7 +49,7 @@ export function entriesOf(
     faults: [],
     outages: [],
     made: [],
-    bounds: [],
+    limits: [],
   }
   return [...counting, { report, scenario, path: '.' }]
 }

@@ -191,7 +191,7 @@ function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
 ${checks > 0 && html`<div><dt>Checks passed</dt><dd class="${failed > 0 && 'alarm'}">${passed} of ${checks}${notChecked.length > 0 && html`<small>${notChecked.length} not checked</small>`}</dd></div>`}
 ${longest && html`<div><dt>Longest outage</dt><dd class="${longest.boundMs !== undefined && longest.ms > longest.boundMs && 'alarm'}">${longest.ms === 0 ? 'none observed' : precise(longest.ms)}<small>${[`± ${precise(longest.errorMs)}${sayCounted(longest)}`, longest.boundMs === undefined ? 'no limit set' : `limit ${sayMs(longest.boundMs)}`, ...(breakdown ? [breakdown] : []), ...(outages.length > 1 ? [`${outages.length} faults measured`] : [])].join('; ')}</small></dd></div>`}
 ${report.made.map(tally => html`<div><dt>Acknowledged ${tally.thing}s lost</dt><dd class="${losesTooMuch(tally) && 'alarm'}">${sayLost(tally)}${tally.dataLoss && html`<small>${sayDataLoss(tally.dataLoss)}</small>`}</dd></div>`)}
-${report.holders && html`<div><dt>Nodes that had the ${report.holders.name}</dt><dd class="names">${sayPrimaries(report.holders.nodes)}</dd></div>`}
+${report.primaries && html`<div><dt>Nodes that had the ${report.primaries.name}</dt><dd class="names">${sayPrimaries(report.primaries.nodes)}</dd></div>`}
 ${faults.length > 0 && html`<div><dt>Faults injected</dt><dd>${proven} of ${faults.length}<small>${healed === faults.length ? 'all healed' : `${healed} healed`}</small></dd></div>`}
 ${ids.size > 0 && html`<div><dt>Requirements verified</dt><dd>${provenRows} of ${ids.size}</dd></div>`}
 </dl>`
@@ -220,7 +220,7 @@ function aboutTheRun(report: Report): Markup {
       .join(' · ') || '–'
   }</dd></div>
 <div><dt>Run and seed</dt><dd><span class="mono">${report.run}</span>, ${String(report.seed)}</dd></div>
-<div class="wide"><dt>Addresses</dt><dd><ul>${target.doors.map(({ name, address }) => html`<li>${name}: <span class="mono">${address}</span></li>`)}${target.nodes.map(
+<div class="wide"><dt>Addresses</dt><dd><ul>${target.endpoints.map(({ name, address }) => html`<li>${name}: <span class="mono">${address}</span></li>`)}${target.nodes.map(
     node =>
       html`<li>${node.name}: <span class="mono">${Object.entries(node.addresses)
         .map(([network, address]) => `${address} (${network})`)

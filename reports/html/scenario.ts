@@ -140,12 +140,12 @@ ${sightings.map(({ seenBy, ms, errorMs }) => html`<tr><td>${seenBy}</td><td clas
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']
 
 function checkPart(
-  { checks, unseen, bounds: limits, endedEarly, to }: ScenarioReport,
+  { checks, unseen, limits, endedEarly, to }: ScenarioReport,
   anchors: Map<string, string>,
   beside: (check: CheckReport) => Markup | false,
 ): Markup {
   const sorted = checks.toSorted((a, b) => outcomesByGravity.indexOf(a.verdict) - outcomesByGravity.indexOf(b.verdict))
-  const used = limits.filter(({ name }) => checks.some(check => check.bounds.some(limit => limit.name === name)))
+  const used = limits.filter(({ name }) => checks.some(check => check.limits.some(limit => limit.name === name)))
   return html`<h3>Checks</h3>
 ${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are inconclusive.</p>`}
 ${checkTable([...sorted.map(check => checkRow(check, anchors, beside(check))), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`)])}
@@ -165,14 +165,14 @@ const undecidedWords = {
 
 function checkCell(
   { name, title, statement }: Pick<CheckReport, 'name' | 'title' | 'statement'>,
-  limits: CheckReport['bounds'] = [],
+  limits: CheckReport['limits'] = [],
 ): Markup {
   const applied = limits.map(({ name, limit }) => `${limitName(name)} ${sayLimit(name, limit)}`).join(', ')
   return html`<td><b>${title}</b><small>${withCode(statement)}</small><small><span class="mono">${name}</span>${applied && ` · limits: ${applied}`}</small></td>`
 }
 
 function checkRow(check: CheckReport, anchors: Map<string, string>, more?: Markup | false): Markup {
-  const { verdict, told, assertions, undecided, bounds: limits } = check
+  const { verdict, told, assertions, undecided, limits } = check
   return html`<tr class="${verdict}"><td>${word(verdict, checkWords[verdict])}</td>
 ${checkCell(check, limits)}
 <td class="told">${undecided && html`<span class="muted">${undecidedWords[undecided]}</span>`}${assertions ? assertionPart(assertions, anchors) : told}${more}</td></tr>`

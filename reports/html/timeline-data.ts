@@ -158,7 +158,7 @@ function packedRow(row: Row, above: Row | undefined, nodes: string[]): PackedRow
 }
 
 /** `active`, `active+marked`, or `node1` for a stretch that names the primary or an upstream. */
-function styleOf({ style, holder: primary, upstream, marked }: Stretch, nodes: string[]): string {
+function styleOf({ style, primary, upstream, marked }: Stretch, nodes: string[]): string {
   const node = primary ?? upstream
   return `${node === undefined ? style : `node${nodes.indexOf(node)}`}${marked ? '+marked' : ''}`
 }

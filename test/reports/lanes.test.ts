@@ -13,7 +13,7 @@ const sample = (t: number, probe: string, more: Partial<SampleEvent>): HistoryEv
 const told = (rows: Row[]): string[] =>
   rows.map(
     ({ name, by, every, samples, stretches }) =>
-      `${[name, by].filter(Boolean).join(' ')}: ${every ? `${samples.length} looks` : stretches.map(({ from, to, style, text, holder: primary }) => `${from}-${to} ${style} ${text}${primary ? ` (${primary})` : ''}`).join(' | ')}`,
+      `${[name, by].filter(Boolean).join(' ')}: ${every ? `${samples.length} looks` : stretches.map(({ from, to, style, text, primary }) => `${from}-${to} ${style} ${text}${primary ? ` (${primary})` : ''}`).join(' | ')}`,
   )
 
 test('a machine that moves between nodes', () => {

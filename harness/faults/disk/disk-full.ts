@@ -99,25 +99,25 @@ export const diskFullKind: FaultKind<DiskFull> = {
     if (!found) return
     const remove = `rm -f ${fileOf(found, context.lease)} || exit 1`
     await asRoot(node, `${remove}\n${disarm(context.lease)}`, context)
-    const holder = await nodeWithDisk(found, node, context)
-    if (holder !== undefined && holder !== node) await asRoot(holder, remove, context)
+    const owner = await nodeWithDisk(found, node, context)
+    if (owner !== undefined && owner !== node) await asRoot(owner, remove, context)
   },
 
   async proveHealed({ found }, node, context): Promise<Proof> {
     if (!found) return { proven: true, evidence: 'it was never injected' }
     const armed = await asRoot(node, whetherArmed(context.lease), context)
     if (armed.trim() !== '') return { proven: false, why: `the undo on ${node} is still armed` }
-    const holder = await nodeWithDisk(found, node, context)
-    if (holder === undefined)
+    const owner = await nodeWithDisk(found, node, context)
+    if (owner === undefined)
       return {
         proven: false,
         why: `${found.mountPoint} is no longer mounted on ${node}, and no other node has that disk`,
       }
     return proofOf(
       eventually(
-        `${found.mountPoint} of ${holder} can be written to`,
+        `${found.mountPoint} of ${owner} can be written to`,
         async () => {
-          const { end, ourMiB, said } = await inspect(found, holder, context)
+          const { end, ourMiB, said } = await inspect(found, owner, context)
           return { value: end, satisfied: end === 'written' && ourMiB === 0, observed: said }
         },
         { within: freeWithin, every: '200ms', signal: context.signal },

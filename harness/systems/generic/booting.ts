@@ -5,7 +5,7 @@ import { shellOn } from '../../own-commands.ts'
 import { dataNodesOf, hasContainers } from '../../target/target.ts'
 import type { Feature } from './feature.ts'
 import { serviceCalled } from './services.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
 /** Red Hat and SUSE document leaving it disabled, so it is looked for even if `onNodes.services` does not list it. */
 const oftenDisabled = 'pacemaker'
@@ -23,7 +23,7 @@ async function tryReadingBoots(access: Access, signal: AbortSignal): Promise<str
 }
 
 /** Only a warning, because a cluster manager starts its resources, whose units must not be enabled. */
-async function warnOfDisabled(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function warnOfDisabled(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   const { nodes, onNodes } = access.target
   const units = new Set([...(onNodes.services ?? []).flatMap(name => serviceCalled(name).names), oftenDisabled])
   const script = `for unit in ${[...units].map(quote).join(' ')}; do

@@ -3,15 +3,15 @@ import { hasContainers } from '../../target/target.ts'
 import type { Capability, Remedy } from '../contract/capability.ts'
 import { byOwnCommands } from '../shared/rolling-upgrade.ts'
 import { guaranteeNames } from './keys.ts'
-import { statusCommandKeys, type DescribedTarget, type Guarantee } from './target.ts'
+import { statusCommandKeys, type GenericTarget, type Guarantee } from './target.ts'
 import { displayId } from '../../history/stored-ids.ts'
 
-type Described = Capability<DescribedTarget>
+type GenericCapability = Capability<GenericTarget>
 
 const primary = onNodes('holds', 'command that identifies the primary')
 const healthCheck = onNodes('whole', 'health check')
 
-export const capabilities: Record<string, Described> = {
+export const capabilities: Record<string, GenericCapability> = {
   primary,
   'health-check': healthCheck,
   // The earlier names, which histories store. They have no remedy, so that it is suggested only once.
@@ -91,30 +91,30 @@ export const capabilities: Record<string, Described> = {
   ),
 }
 
-function onNodes(key: 'holds' | 'whole', what: string): Described {
+function onNodes(key: 'holds' | 'whole', what: string): GenericCapability {
   const path = `\`onNodes.${statusCommandKeys[key]}\``
-  const apply: Remedy<DescribedTarget>['apply'] = target => ({
+  const apply: Remedy<GenericTarget>['apply'] = target => ({
     ...target,
     onNodes: { ...target.onNodes, [key]: ':' },
   })
   return { has: target => target.onNodes[key] !== undefined, ...wording(what, path, apply) }
 }
 
-function onThisHost(key: 'readContent' | 'logIn', what: string): Described {
+function onThisHost(key: 'readContent' | 'logIn', what: string): GenericCapability {
   const path = `\`clientCommands.${key}\``
-  const apply: Remedy<DescribedTarget>['apply'] = target => ({
+  const apply: Remedy<GenericTarget>['apply'] = target => ({
     ...target,
     onThisHost: { ...target.onThisHost, [key]: ':' },
   })
   return { has: target => target.onThisHost[key] !== undefined, ...wording(what, path, apply) }
 }
 
-function wording(what: string, path: string, apply: Remedy<DescribedTarget>['apply']): Omit<Described, 'has'> {
+function wording(what: string, path: string, apply: Remedy<GenericTarget>['apply']): Omit<GenericCapability, 'has'> {
   return { called: `${what} (add ${path})`, remedy: { name: `a ${what} (${path})`, apply } }
 }
 
 /** A guarantee that not every cluster gives, so the target file has to state it. */
-function guaranteeing(guarantee: Guarantee, says: string): Described {
+function guaranteeing(guarantee: Guarantee, says: string): GenericCapability {
   return {
     has: ({ promises: guarantees }) => guarantees.includes(guarantee),
     called: `guarantee that ${says} (add \`${displayId('check', guarantee)}\` to \`guarantees\`)`,

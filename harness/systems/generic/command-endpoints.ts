@@ -15,7 +15,7 @@ import { addressOf } from '../../target/target.ts'
 import type { SlowProbe } from '../contract/system.ts'
 import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 import { displayed } from '../../text/displayed-text.ts'
 
 /** Each run starts processes on this host. */
@@ -28,7 +28,7 @@ export interface EndpointCommand extends CommandEndpoint {
 }
 
 /** A command that names HAYWIRE_NODE or HAYWIRE_ADDRESS is one endpoint for each node. */
-export function commandsOf({ doors: endpoints, nodes }: Pick<DescribedTarget, 'doors' | 'nodes'>): EndpointCommand[] {
+export function commandsOf({ doors: endpoints, nodes }: Pick<GenericTarget, 'doors' | 'nodes'>): EndpointCommand[] {
   return Object.entries(endpoints).flatMap(([name, endpoint]): EndpointCommand[] => {
     if ('url' in endpoint) return []
     if (!isOnEachNode(endpoint)) return [{ ...endpoint, name, env: {} }]
@@ -41,7 +41,7 @@ export function commandsOf({ doors: endpoints, nodes }: Pick<DescribedTarget, 'd
   })
 }
 
-export function measuredEndpoints(target: DescribedTarget): RepeatedCommand[] {
+export function measuredEndpoints(target: GenericTarget): RepeatedCommand[] {
   return commandsOf(target).map(({ name, command, expect = '', env }) => ({
     key: `endpoints.${name}`,
     node: undefined,
@@ -53,7 +53,7 @@ export function measuredEndpoints(target: DescribedTarget): RepeatedCommand[] {
 }
 
 /** They are slow probes because a process would inherit the raised priority of the others. */
-export function commandProbes(target: DescribedTarget): SlowProbe<DescribedTarget>[] {
+export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[] {
   return commandsOf(target).map(endpoint => ({
     probe: `${endpoint.name}-command`,
     ...(endpoint.node === undefined ? {} : { node: endpoint.node }),
@@ -64,7 +64,7 @@ export function commandProbes(target: DescribedTarget): SlowProbe<DescribedTarge
 
 export function commandSampler(
   { name, node, command, expect = '', env }: EndpointCommand,
-  { onThisHost: { folder } }: Pick<DescribedTarget, 'onThisHost'>,
+  { onThisHost: { folder } }: Pick<GenericTarget, 'onThisHost'>,
   { signal, ...recording }: Recording & { signal?: AbortSignal },
 ): Sampler {
   const run = async (): Promise<RequestOutcome | undefined> => {

@@ -7,15 +7,15 @@ import { sayMs } from '../../time/duration.ts'
 import type { CommandInspection } from '../contract/setup.ts'
 import { heldLogins } from './login.ts'
 import { CommandWriter, readMs, recordsOn } from './records.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
-type Test = CommandInspection<DescribedTarget>['see']
+type Test = CommandInspection<GenericTarget>['see']
 
 /** No record needs to have this prefix: a command that lists none must still exit 0. */
 export const prefix = 'haywire-check-'
 
 /** One test for each of these keys that the target has. None of them writes a record. */
-export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandInspection<DescribedTarget>[] {
+export function commandTests({ onNodes, onThisHost }: GenericTarget): CommandInspection<GenericTarget>[] {
   const tests: [key: `${string}.${string}`, configured: string | undefined, see: Test][] = [
     ['onNodes.logs.files', onNodes.logs?.files[0], findLogFiles],
     ['onThisHost.read', onThisHost.read, listing(listRecords)],
@@ -28,7 +28,7 @@ export function commandTests({ onNodes, onThisHost }: DescribedTarget): CommandI
 }
 
 /** A file that only some nodes have may belong to the primary. One that no node has is probably a typo. */
-async function findLogFiles(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function findLogFiles(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   const nodes = access.target.nodes.map(({ name }) => name)
   const lines: string[] = []
   const problems: string[] = []
@@ -63,12 +63,12 @@ function timed(test: Test): Test {
   }
 }
 
-async function listRecords({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function listRecords({ target }: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   await new CommandWriter(target).names(prefix, signal)
   return 'it exits 0'
 }
 
-async function readContent({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function readContent({ target }: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   await new CommandWriter(target).printedContents(prefix, signal)
   return 'it exits 0'
 }
@@ -90,7 +90,7 @@ function readOnNodes(key: 'read' | 'readContent'): Test {
   }
 }
 
-async function logInAndOut({ target }: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function logInAndOut({ target }: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   for (const login of heldLogins(target)) {
     try {
       await login.take(signal)

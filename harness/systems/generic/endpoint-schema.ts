@@ -4,7 +4,7 @@ import { z } from 'zod'
 import { jumpPattern } from '../../access/ssh/openssh/host.ts'
 import { secretRef } from '../../access/secrets.ts'
 import { longestMs, tooLong } from '../../time/duration.ts'
-import { eachNode, type DescribedEndpoint } from './endpoint.ts'
+import { eachNode, type GenericEndpoint } from './endpoint.ts'
 import { command, pattern } from '../../target/keys/fields.ts'
 
 const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, or udp://HOST:PORT'
@@ -135,7 +135,7 @@ export const endpointsSchema = z
           .superRefine((endpoint, context) => {
             for (const [path, message] of mistakesIn(endpoint)) context.addIssue({ code: 'custom', path, message })
           })
-          .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as DescribedEndpoint),
+          .transform(endpoint => (endpoint.url ? { serves: [], ...endpoint } : endpoint) as GenericEndpoint),
       )
       .meta({ shortForm: 'text' }),
     { error: ({ code }) => (code === 'invalid_type' ? needsEndpoint : undefined) },

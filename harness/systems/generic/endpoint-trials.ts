@@ -11,7 +11,7 @@ import { startClock } from '../../time/clock.ts'
 import { commandSampler, commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
 import { adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
 export interface EndpointTrial {
   name: string
@@ -20,7 +20,7 @@ export interface EndpointTrial {
   whyClosed(): Promise<string | undefined>
 }
 
-export function endpointTrials(target: DescribedTarget): EndpointTrial[] {
+export function endpointTrials(target: GenericTarget): EndpointTrial[] {
   return [
     ...probedEndpointsOf(target).map(endpoint =>
       trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint),

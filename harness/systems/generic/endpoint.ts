@@ -2,7 +2,7 @@
 import { dataNodesOf, type TargetNode } from '../../target/target.ts'
 import type { EndpointKeys } from './endpoint-schema.ts'
 
-export type DescribedEndpoint = NetworkEndpoint | CommandEndpoint
+export type GenericEndpoint = NetworkEndpoint | CommandEndpoint
 
 export interface NetworkEndpoint extends Omit<EndpointKeys, 'command'> {
   url: string
@@ -27,7 +27,7 @@ export type MaybeSecret = NonNullable<EndpointKeys['body']>
 export const eachNode = /^(\w+:\/\/)NODE(?=[:/]|$)/
 
 /** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
-export function isOnEachNode(endpoint: DescribedEndpoint): boolean {
+export function isOnEachNode(endpoint: GenericEndpoint): boolean {
   return 'url' in endpoint ? eachNode.test(endpoint.url) : namesItsNode(endpoint.command)
 }
 
@@ -37,6 +37,6 @@ export function namesItsNode(text: string): boolean {
 }
 
 /** The nodes that have an endpoint of which each node has its own. */
-export function nodesWith({ nodes: only }: DescribedEndpoint, nodes: readonly TargetNode[]): TargetNode[] {
+export function nodesWith({ nodes: only }: GenericEndpoint, nodes: readonly TargetNode[]): TargetNode[] {
   return dataNodesOf(nodes).filter(({ name }) => only?.includes(name) ?? true)
 }

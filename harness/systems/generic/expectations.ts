@@ -27,7 +27,7 @@ import { wipeNode } from './quorum/wipe-node.ts'
 import { primariesAmong } from './sampler/primaries.ts'
 import { askedStatus, noAnswer, type Status } from './sampler/status.ts'
 import { onService } from './services.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 import { shutDown } from '../../faults/node/shut-down.ts'
 
 /** A busy node may answer late. */
@@ -36,15 +36,15 @@ const primaryWithin = '30s'
 export type Which = Parameters<ClusterDriver['primary']>[0]
 
 interface Parts {
-  cluster: Cluster<DescribedTarget>
+  cluster: Cluster<GenericTarget>
   story: Story
   workload: Load
   returnedEarly?: () => string[]
   status?: Status
 }
 
-export class Described implements ClusterDriver, ServiceFaults {
-  readonly cluster: Cluster<DescribedTarget>
+export class GenericDriver implements ClusterDriver, ServiceFaults {
+  readonly cluster: Cluster<GenericTarget>
   readonly story: Story
   readonly workload: Load
   readonly detectionTime: ClusterDriver['detectionTime']
@@ -287,7 +287,7 @@ export class Described implements ClusterDriver, ServiceFaults {
 }
 
 /** For dry runs: no node is asked, and the first one counts as the primary. */
-export class RehearsedDescribed extends Described {
+export class RehearsedGenericDriver extends GenericDriver {
   override async primary(which?: Which): Promise<ClusterNode> {
     const [first] = this.meaningOf(which).among
     if (!first) throw new Error('the cluster has no nodes')

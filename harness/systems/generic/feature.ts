@@ -11,7 +11,7 @@ import type { Observer, ObserverParts } from '../contract/observer.ts'
 import type { CommandInspection, SetupTopic } from '../contract/setup.ts'
 import type { SlowProbe } from '../contract/system.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
 export interface Feature {
   /** its keys at the top level of the target file */
@@ -21,20 +21,20 @@ export interface Feature {
   /** its keys below `clientCommands` */
   clientCommands?: z.core.$ZodLooseShape
   /** Reports keys that contradict each other. */
-  validate?(target: DescribedTarget, wrong: (path: (string | number)[], message: string) => void): void
-  capabilities?: Record<string, Capability<DescribedTarget>>
+  validate?(target: GenericTarget, wrong: (path: (string | number)[], message: string) => void): void
+  capabilities?: Record<string, Capability<GenericTarget>>
   /** what `target new` offers */
   topics?: SetupTopic[]
   /** what `target check` tries */
-  trials?(target: DescribedTarget): CommandInspection<DescribedTarget>[]
+  trials?(target: GenericTarget): CommandInspection<GenericTarget>[]
   /** its commands that are measured before the first fault */
-  commands?(target: DescribedTarget, primary: TargetNode | undefined): RepeatedCommand[]
+  commands?(target: GenericTarget, primary: TargetNode | undefined): RepeatedCommand[]
   /** what the history records about the target, for checks and reports */
-  noted?(target: DescribedTarget): Partial<RunEvent['target']>
-  probes?(target: DescribedTarget): SlowProbe<DescribedTarget>[]
+  noted?(target: GenericTarget): Partial<RunEvent['target']>
+  probes?(target: GenericTarget): SlowProbe<GenericTarget>[]
   /** how the samples of its probes are drawn, by probe */
   presenters?: Record<string, (sample: SampleEvent) => Lane>
-  observers?(parts: ObserverParts<DescribedTarget>): Observer[]
+  observers?(parts: ObserverParts<GenericTarget>): Observer[]
   faults?: FaultKind[]
   checks?: Check[]
   /** the defaults of its limits */

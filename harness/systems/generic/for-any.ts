@@ -4,7 +4,7 @@ import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum } from '../../scenario/disruption.ts'
 import { merged } from './features.ts'
 import { limits, readGap, writeGap } from './limits.ts'
-import { describedChecks } from './checks/index.ts'
+import { genericChecks } from './checks/index.ts'
 import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
 export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): Scenario {
@@ -13,7 +13,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     system: 'described',
     title,
     covers: [],
-    promises: [...checksJudging(facts, describedChecks), ...checks],
+    promises: [...checksJudging(facts, genericChecks), ...checks],
     bounds: {
       ...limits,
       ...merged(feature => feature.limits),

@@ -6,11 +6,11 @@ import { lacking } from './checks/health.ts'
 import { endpointTrials } from './endpoint-trials.ts'
 import { adviceOnPrimaries, holdsService, withFailures, type NodeWord } from './on-nodes.ts'
 import { answersOf, askedStatus, noAnswer } from './sampler/status.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
 /** Rejects if nothing is known to be wrong, but a node gave no answer. */
 export async function health(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   signal: AbortSignal,
   status = askedStatus(access),
 ): Promise<PollResult<string | undefined>> {
@@ -41,12 +41,12 @@ export async function health(
 }
 
 /** The reason for each endpoint that gives no good answer. */
-export async function closedEndpoints(target: DescribedTarget): Promise<string[]> {
+export async function closedEndpoints(target: GenericTarget): Promise<string[]> {
   return (await Promise.all(endpointTrials(target).map(one => one.whyClosed()))).flatMap(why => why ?? [])
 }
 
 /** The endpoints that fail on all of these nodes. A node that has lost its peers may close its own endpoint. */
-export async function closedEverywhere(target: DescribedTarget, of: readonly { name: string }[]): Promise<string[]> {
+export async function closedEverywhere(target: GenericTarget, of: readonly { name: string }[]): Promise<string[]> {
   const endpoints = endpointTrials(target).filter(
     ({ node }) => node === undefined || of.some(({ name }) => name === node),
   )

@@ -5,10 +5,10 @@ import { signalTargets } from '../../faults/process/processes.ts'
 import { shellOn } from '../../own-commands.ts'
 import { dataNodesOf, hasContainers } from '../../target/target.ts'
 import { serviceCalled } from './services.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
 /** Finds processes as the faults do. A service that runs on only some nodes may belong to the primary. */
-export async function inspectServices(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+export async function inspectServices(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   const { onNodes } = access.target
   const nodes = dataNodesOf(access.target.nodes)
   const lines: string[] = []
@@ -30,7 +30,7 @@ export async function inspectServices(access: Access<DescribedTarget>, signal: A
 async function describeOn(
   node: string,
   name: string,
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   // `target new` asks for the services before it has found a root shell, and any user can list processes.

@@ -3,13 +3,13 @@ import type { Held } from '../../workload/held.ts'
 import { heldLogin } from '../../workload/held-login.ts'
 import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { required } from './records.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 import { displayed } from '../../text/displayed-text.ts'
 
 const limitMs = 10_000
 
 /** None if the file has no `logIn`. */
-export function heldLogins({ onThisHost }: Pick<DescribedTarget, 'onThisHost'>): Held[] {
+export function heldLogins({ onThisHost }: Pick<GenericTarget, 'onThisHost'>): Held[] {
   const { logIn, useLogin = '', loginEnded, logOut, folder } = onThisHost
   if (logIn === undefined) return []
   let token: string | undefined

@@ -1,9 +1,9 @@
 // The logs of a generic cluster. Only lines that match `failOn` fail a run, since any fault makes peers log errors.
 import type { ProductLog } from '../../logs.ts'
 import { meaningsOf } from '../../text/pattern-dialects.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
-export function productLog({ onNodes: { logs } }: DescribedTarget): ProductLog {
+export function productLog({ onNodes: { logs } }: GenericTarget): ProductLog {
   return {
     units: logs?.units ?? [],
     identifiers: [],

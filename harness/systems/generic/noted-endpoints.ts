@@ -2,10 +2,10 @@
 import type { Endpoint, EndpointEvidence, NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf, inUrl } from './probed-endpoints.ts'
-import type { DescribedEndpoint } from './endpoint.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericEndpoint } from './endpoint.ts'
+import type { GenericTarget } from './target.ts'
 
-export function notedEndpoints(target: DescribedTarget): NotedEndpoint[] {
+export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
   return [
     ...probedEndpointsOf(target).map(noted),
     ...commandsOf(target).map(({ name, node }): NotedEndpoint => ({
@@ -19,7 +19,7 @@ export function notedEndpoints(target: DescribedTarget): NotedEndpoint[] {
 }
 
 /** For a plan, which reads no secret: `http://192.0.2.10/ (expects "Sign in")`. */
-export function sayEndpoint(endpoint: DescribedEndpoint): string {
+export function sayEndpoint(endpoint: GenericEndpoint): string {
   const { expect } = endpoint
   const expects = expect === undefined ? '' : ` (expects ${JSON.stringify(expect)})`
   if (!('url' in endpoint)) return `the command \`${endpoint.command}\`${expects}`

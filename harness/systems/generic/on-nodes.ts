@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access, type Shell } from '../../access.ts'
 import { nodeOf, userShellOn } from '../../own-commands.ts'
 import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
-import { statusCommandKeys, type DescribedTarget } from './target.ts'
+import { statusCommandKeys, type GenericTarget } from './target.ts'
 import { gistOf } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 
@@ -39,14 +39,14 @@ export interface ExplainedWord extends NodeWord {
 }
 
 /** Without what the commands printed. */
-export async function askNode(access: Access<DescribedTarget>, name: string, signal: AbortSignal): Promise<NodeWord> {
+export async function askNode(access: Access<GenericTarget>, name: string, signal: AbortSignal): Promise<NodeWord> {
   const { failures: _, ...word } = await explainedWord(access, name, signal)
   return word
 }
 
 /** Each node's answers, by node name. */
 export function askNodes(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   signal: AbortSignal,
   asked: readonly { name: string }[] = access.target.nodes,
 ): Promise<(readonly [string, ExplainedWord])[]> {
@@ -104,7 +104,7 @@ export function adviceOnPrimaries(words: readonly (readonly [string, NodeWord | 
 }
 
 export async function explainedWord(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   name: string,
   signal: AbortSignal,
   timeoutMs = leastTimeoutMs,
@@ -168,7 +168,7 @@ export async function runIn(
 }
 
 /** `results` are in the order of `questionsFor`, and may end before the health check. */
-export function wordFrom(target: DescribedTarget, node: string, results: readonly Ran[]): ExplainedWord {
+export function wordFrom(target: GenericTarget, node: string, results: readonly Ran[]): ExplainedWord {
   const word: ExplainedWord = { failures: {}, ...givenBy(target, node) }
   for (const [index, { key, service }] of questionsFor(target, node).entries()) {
     const ran = results[index]
@@ -200,7 +200,7 @@ export function sayWord({ holds, whole: healthy, services, failures }: Explained
 }
 
 /** The first answer for a key is the node's answer, so `holds` is that of the first service. */
-export function questionsFor(target: DescribedTarget, node: string): Question[] {
+export function questionsFor(target: GenericTarget, node: string): Question[] {
   const { onNodes, onWitnesses, services } = target
   const question = (key: StatusCommand, command: string | undefined): Question[] =>
     command === undefined ? [] : [{ key, command }]
@@ -244,7 +244,7 @@ function failureKey(key: StatusCommand, service: string | undefined): keyof Expl
 }
 
 /** What is known about a node without asking it. */
-function givenBy({ nodes, onNodes, activeActive }: DescribedTarget, node: string): NodeWord {
+function givenBy({ nodes, onNodes, activeActive }: GenericTarget, node: string): NodeWord {
   if (nodeOf({ nodes }, node)?.role !== 'witness') return activeActive ? { activeActive } : {}
   return { witness: true, ...(onNodes.holds !== undefined && { holds: false }) }
 }

@@ -8,7 +8,7 @@ import { messageOf } from '../../text/error-text.ts'
 import { addressOf, dataNodesOf, type TargetNode } from '../../target/target.ts'
 import { jumpHostOf } from './endpoint-route.ts'
 import { eachNode, isOnEachNode, nodesWith, type MaybeSecret, type NetworkEndpoint, type Payload } from './endpoint.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
 /** Probe intervals in ms. A request costs about ten times as much as a connection. */
 const everyMs = { tcp: 100, request: 500 }
@@ -24,7 +24,7 @@ export function probedEndpointsOf({
   doors: endpoints,
   nodes,
   bounds: limits,
-}: Pick<DescribedTarget, 'doors' | 'nodes'> & Partial<Pick<DescribedTarget, 'bounds'>>): Endpoint[] {
+}: Pick<GenericTarget, 'doors' | 'nodes'> & Partial<Pick<GenericTarget, 'bounds'>>): Endpoint[] {
   const clientTimeoutMs = Math.min((limits?.outageMs ?? 0) + timeoutMs, longestMs)
   return Object.entries(endpoints).flatMap(([name, written]) => {
     if (!('url' in written)) return []

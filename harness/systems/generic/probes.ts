@@ -7,14 +7,14 @@ import type { SlowProbe } from '../contract/system.ts'
 import type { NodeWord } from './on-nodes.ts'
 import { statusCommandsOn } from './sampler/commands.ts'
 import { NodeWatch } from './sampler/watch.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 
-type Probe = SlowProbe<DescribedTarget>
+type Probe = SlowProbe<GenericTarget>
 
 /** How often the samples are collected from each node, in ms. */
 const collectEveryMs = 250
 
-export function slowProbes(target: DescribedTarget): Probe[] {
+export function slowProbes(target: GenericTarget): Probe[] {
   const commands = target.nodes.flatMap(({ name }) => statusCommandsOn(target, name))
   if (commands.length === 0) return []
   const shared = { awaited: true, start: () => undefined }

@@ -3,12 +3,12 @@ import { quote } from '../../access.ts'
 import { userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target/target.ts'
 import type { ReadingResult, Reader, Reading } from '../contract/reading.ts'
-import { statusCommandKeys, type DescribedTarget } from './target.ts'
+import { statusCommandKeys, type GenericTarget } from './target.ts'
 
 /** Much longer than the probes wait: status commands often run into a timeout of their own for the lost node. */
 const limitS = 30
 
-export function readings({ nodes, onNodes }: DescribedTarget): Reading<DescribedTarget>[] {
+export function readings({ nodes, onNodes }: GenericTarget): Reading<GenericTarget>[] {
   return (['holds', 'whole'] as const).flatMap(key => {
     const command = onNodes[key]
     if (command === undefined) return []
@@ -17,7 +17,7 @@ export function readings({ nodes, onNodes }: DescribedTarget): Reading<Described
       called: `the command \`onNodes.${statusCommandKeys[key]}\``,
       source: 'the target file',
       node,
-      read: (reader: Reader<DescribedTarget>) => run(command, node, reader),
+      read: (reader: Reader<GenericTarget>) => run(command, node, reader),
     }))
   })
 }
@@ -32,7 +32,7 @@ const noAnswer: Record<number, string> = {
 }
 
 /** Any other exit code is an answer. */
-async function run(command: string, node: string, { access, signal }: Reader<DescribedTarget>): Promise<ReadingResult> {
+async function run(command: string, node: string, { access, signal }: Reader<GenericTarget>): Promise<ReadingResult> {
   const limited = `$(command -v timeout >/dev/null && echo timeout ${limitS}) sh -c ${quote(command)}`
   const { code } = await userShellOn(access, node).run(`${limited} </dev/null >/dev/null 2>&1`, {
     signal,

@@ -15,7 +15,7 @@ import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
 import { clientVariables, userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target/target.ts'
 import { BaselineTimeout } from './baseline-timeout.ts'
-import { removesOne, type DescribedTarget } from './target.ts'
+import { removesOne, type GenericTarget } from './target.ts'
 import { records } from './writes.ts'
 import { displayed } from '../../text/displayed-text.ts'
 
@@ -34,8 +34,8 @@ export const usualLongestContent = 2000
 export class CommandWriter implements Writer {
   readonly writes = records
   readonly field: ContentField | undefined
-  readonly #commands: DescribedTarget['onThisHost']
-  readonly #onNodes: DescribedTarget['onNodes']
+  readonly #commands: GenericTarget['onThisHost']
+  readonly #onNodes: GenericTarget['onNodes']
   readonly #addresses: Record<string, string>
   readonly #writeTimeout = new BaselineTimeout(writeMs)
   /** by prefix: records that `read` does not list. They exist if `read` is the faulty command. */
@@ -45,7 +45,7 @@ export class CommandWriter implements Writer {
     onThisHost,
     onNodes,
     nodes = [],
-  }: Pick<DescribedTarget, 'onThisHost'> & Partial<Pick<DescribedTarget, 'onNodes' | 'nodes'>>) {
+  }: Pick<GenericTarget, 'onThisHost'> & Partial<Pick<GenericTarget, 'onNodes' | 'nodes'>>) {
     this.#addresses = clientVariables({ nodes })
     const { readContent, longestContent = usualLongestContent } = onThisHost
     this.field = readContent === undefined ? undefined : { longest: longestContent }
@@ -176,7 +176,7 @@ type ListRecords = NonNullable<RecordReader['readContent']>
 export function withNodeReaders(
   clients: RecordReader,
   contents: ListRecords | undefined,
-  onNodes: DescribedTarget['onNodes'],
+  onNodes: GenericTarget['onNodes'],
   access: Access | undefined,
 ): RecordReader[] {
   // The nodes are compared with the same list, which is read once.

@@ -12,14 +12,14 @@ import { askNode, askNodes, sayAnswers, type NodeWord } from './on-nodes.ts'
 import { CommandWriter } from './records.ts'
 import { calibrationTrials } from './sampler/calibration.ts'
 import { inspectServices } from './inspect-services.ts'
-import type { DescribedTarget } from './target.ts'
+import type { GenericTarget } from './target.ts'
 import { roleIn } from './topology/roles.ts'
 
 const nothing = (): string => ''
 /** The test record that `target new` writes and removes. Its name is unique: an earlier one may still exist. */
 const triedName = `haywire-tried-${Date.now().toString(36)}`
 
-const asks: SetupQuestion<DescribedTarget>[] = [
+const asks: SetupQuestion<GenericTarget>[] = [
   {
     key: 'endpoints.service.url',
     asks: 'Endpoint that clients connect to: an http or https URL, tcp://HOST:PORT, or udp://HOST:53',
@@ -109,21 +109,21 @@ const asks: SetupQuestion<DescribedTarget>[] = [
   },
 ]
 
-export const setup: Setup<DescribedTarget> = {
+export const setup: Setup<GenericTarget> = {
   user: 'root',
   entries: [undefined],
   networks: ['public'],
   asks,
   topics: [guaranteesTopic, ...features.flatMap(feature => feature.topics ?? [])],
-  looks: described => [
-    ...Object.entries(described.doors).map(([name, endpoint]) => ({
+  looks: target => [
+    ...Object.entries(target.doors).map(([name, endpoint]) => ({
       key: `endpoints.${name}` as const,
-      see: ({ target }: Access<DescribedTarget>) => served({ ...target, doors: { [name]: endpoint } }),
+      see: ({ target }: Access<GenericTarget>) => served({ ...target, doors: { [name]: endpoint } }),
     })),
-    ...(described.onNodes.services ? [{ key: 'onNodes.services', see: inspectServices } as const] : []),
-    ...calibrationTrials(described),
-    ...commandTests(described),
-    ...features.flatMap(feature => feature.trials?.(described) ?? []),
+    ...(target.onNodes.services ? [{ key: 'onNodes.services', see: inspectServices } as const] : []),
+    ...calibrationTrials(target),
+    ...commandTests(target),
+    ...features.flatMap(feature => feature.trials?.(target) ?? []),
   ],
   async introduce(access, node, signal) {
     const { stdout } = await access.console(node).run('uname -n', { signal })
@@ -136,7 +136,7 @@ export const setup: Setup<DescribedTarget> = {
 }
 
 /** Rejects if an endpoint gives no good answer; otherwise says what its probes will not notice. */
-async function served(target: DescribedTarget): Promise<string> {
+async function served(target: GenericTarget): Promise<string> {
   const closed = await closedEndpoints(target)
   if (closed.length > 0) throw new Error(closed.join('; '))
   const caveats = endpointCaveatsOf(notedEndpoints(target)).map(({ says, remedy }) => `${says} (${remedy})`)
@@ -153,11 +153,7 @@ function sayWord(word: NodeWord): string {
 }
 
 /** Each data node's answer to that command. Rejects if the answers together cannot be right. */
-async function saidBy(
-  access: Access<DescribedTarget>,
-  command: 'holds' | 'whole',
-  signal: AbortSignal,
-): Promise<string> {
+async function saidBy(access: Access<GenericTarget>, command: 'holds' | 'whole', signal: AbortSignal): Promise<string> {
   const { nodes, activeActive } = access.target
   const words = await askNodes(access, signal, dataNodesOf(nodes))
   return sayAnswers(

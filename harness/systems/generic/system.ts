@@ -3,10 +3,10 @@ import { join } from 'node:path'
 import { rehearsedLoad, systemWith } from '../contract/system.ts'
 import { capabilities } from './capabilities.ts'
 import { doubtingFlickers } from './checks/flickers.ts'
-import { describedChecks } from './checks/index.ts'
+import { genericChecks } from './checks/index.ts'
 import { commandProbes } from './command-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
-import { Described, RehearsedDescribed } from './expectations.ts'
+import { GenericDriver, RehearsedGenericDriver } from './expectations.ts'
 import { killServiceKind } from './faults/kill-service.ts'
 import { stopNodeKind } from './faults/stop-node.ts'
 import { dropFromPeerKind } from './faults/drop-from-peer.ts'
@@ -24,17 +24,17 @@ import { healthWithReplication } from './replication/expectation.ts'
 import { calibrate } from './sampler/calibration.ts'
 import { askedStatus, sharedStatus } from './sampler/status.ts'
 import { setup } from './setup.ts'
-import { describedTargetSchema } from './target-schema.ts'
-import type { DescribedTarget } from './target.ts'
+import { genericTargetSchema } from './target-schema.ts'
+import type { GenericTarget } from './target.ts'
 import { ActiveActive } from './topology/active-active.ts'
 import { commandsCanFail, doubtingWrites } from './checks/commands-can-fail.ts'
 import { plannedChanges } from './inspections/change.ts'
 
-export const described = systemWith<Described, DescribedTarget>({
+export const generic = systemWith<GenericDriver, GenericTarget>({
   name: 'described',
-  checks: [...describedChecks.map(doubtingWrites).map(doubtingFlickers), commandsCanFail],
+  checks: [...genericChecks.map(doubtingWrites).map(doubtingFlickers), commandsCanFail],
   ...presentation,
-  targetSchema: describedTargetSchema,
+  targetSchema: genericTargetSchema,
   setup,
   consoleLook: ':',
   unixLogin: true,
@@ -63,7 +63,7 @@ export const described = systemWith<Described, DescribedTarget>({
   async open({ cluster, story, workload, returnedEarly, sampled }) {
     const status = sampled ? sharedStatus(sampled.facts, sampled.clock) : askedStatus(cluster.access)
     return {
-      given: new (cluster.target.activeActive ? ActiveActive : Described)({
+      given: new (cluster.target.activeActive ? ActiveActive : GenericDriver)({
         cluster,
         story,
         workload,
@@ -76,5 +76,8 @@ export const described = systemWith<Described, DescribedTarget>({
   },
   forAny,
   rehearse: parts =>
-    new (parts.cluster.target.activeActive ? ActiveActive : RehearsedDescribed)({ ...parts, workload: rehearsedLoad }),
+    new (parts.cluster.target.activeActive ? ActiveActive : RehearsedGenericDriver)({
+      ...parts,
+      workload: rehearsedLoad,
+    }),
 })

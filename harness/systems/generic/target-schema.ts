@@ -7,7 +7,7 @@ import { jumpHostOf } from './endpoint-route.ts'
 import { endpointsSchema } from './endpoint-schema.ts'
 import { features, merged } from './features.ts'
 import { clientCommandKeys, guarantee, logs, onNodesKeys } from './keys.ts'
-import { removesOne, type DescribedTarget } from './target.ts'
+import { removesOne, type GenericTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
 import { displayId } from '../../history/stored-ids.ts'
 
@@ -29,7 +29,7 @@ const nodeKeys = {
   site: name.optional().describe("The node's data center, room or rack."),
 }
 
-export const describedTargetSchema = schemaWith(
+export const genericTargetSchema = schemaWith(
   {
     nodes: nodes({
       count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
@@ -52,8 +52,8 @@ export const containerTargetSchema = schemaWith(
   .superRefine(requireComposeForServices)
   .overwrite(target => ({ ...target, power: { driver: 'engine', socket: '', containers: {}, sidecars: true } }))
 
-function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.ZodType<DescribedTarget> {
-  return targetSchema<DescribedTarget>([], {
+function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.ZodType<GenericTarget> {
+  return targetSchema<GenericTarget>([], {
     system: z.literal('described').meta({
       keywords: { described: displayId('system', 'described') },
       description: '`generic` is any cluster that you describe with endpoints and commands.',

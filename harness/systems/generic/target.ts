@@ -1,6 +1,6 @@
 // The target of a generic cluster: its endpoints, and the user's commands that query it, write to it and read from it.
 import type { Target } from '../../target/target.ts'
-import type { DescribedEndpoint, NetworkEndpoint } from './endpoint.ts'
+import type { GenericEndpoint, NetworkEndpoint } from './endpoint.ts'
 import type { InspectionKeys } from './inspections/keys.ts'
 import type { OperationKeys } from './operations/keys.ts'
 import type { QuorumKeys } from './quorum/keys.ts'
@@ -10,7 +10,7 @@ import type { TopologyKeys } from './topology/keys.ts'
 import type { ValuesOf } from '../../target/keys/fields.ts'
 import type { clientCommandKeys, guaranteeNames, logs, onNodesKeys } from './keys.ts'
 
-export type DescribedTarget = BasicKeys &
+export type GenericTarget = BasicKeys &
   InspectionKeys &
   OperationKeys &
   QuorumKeys &
@@ -20,9 +20,9 @@ export type DescribedTarget = BasicKeys &
 
 interface BasicKeys extends Target {
   /** `endpoints`, by name */
-  doors: Record<string, DescribedEndpoint>
+  doors: Record<string, GenericEndpoint>
   /** commands that run on each node, as root if possible, with the node's HAYWIRE_NODE and HAYWIRE_ADDRESS */
-  onNodes: ValuesOf<typeof onNodesKeys> & { logs?: DescribedLogs }
+  onNodes: ValuesOf<typeof onNodesKeys> & { logs?: GenericLogs }
   /** `clientCommands`: they run on this host. HAYWIRE_NAME names a record; all names start with HAYWIRE_PREFIX */
   onThisHost: ValuesOf<typeof clientCommandKeys>
   /** `guarantees`: the ids of the optional checks that this cluster should pass */
@@ -32,9 +32,9 @@ interface BasicKeys extends Target {
 /** What a target file calls the two status commands of `onNodes`. */
 export const statusCommandKeys = { holds: 'isPrimary', whole: 'healthCheck' } as const
 
-export type DescribedNetworkEndpoint = NetworkEndpoint
+export type GenericNetworkEndpoint = NetworkEndpoint
 
-export type DescribedLogs = ValuesOf<typeof logs.shape>
+export type GenericLogs = ValuesOf<typeof logs.shape>
 
 export type Guarantee = (typeof guaranteeNames)[number]
 

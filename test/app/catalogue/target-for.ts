@@ -2,7 +2,7 @@
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { variantFor } from '../../../app/targets/variant.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
-import type { DescribedTarget } from '../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import type { ZstackTarget } from '../../../harness/systems/zstack/target.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { clusterOf, pair } from '../../harness/systems/generic/pair.ts'
@@ -16,7 +16,7 @@ export const complete = {
   faults,
   power: { driver: 'engine', socket: '', containers: {} },
   dataDirectories: ['/data'],
-} as DescribedTarget
+} as GenericTarget
 
 /** The keys that turn a target in containers into one on machines. */
 export const onMachines = {

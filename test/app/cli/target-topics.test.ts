@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Answers } from '../../../app/cli/target/answers.ts'
 import { chooseTopics } from '../../../app/cli/target/topics.ts'
 import { readAnswers } from '../../../app/cli/target/try-out.ts'
-import { described } from '../../../harness/systems/generic/system.ts'
+import { generic } from '../../../harness/systems/generic/system.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 
 const basics = { name: 'lab', system: 'described', nodes: pair.nodes, endpoints: { web: 'http://127.0.0.1/' } }
@@ -21,12 +21,12 @@ async function answered(typed: (string | boolean)[], more: object = { onNodes },
   const answers = new Answers(flags, { ask: next, confirm: next } as never)
   Object.assign(answers.content, structuredClone({ ...basics, ...more }))
   const looks = target =>
-    described.setup.looks(target).map(({ key }) => ({
+    generic.setup.looks(target).map(({ key }) => ({
       key,
       see: async () => (JSON.stringify(target).includes('"wrong"') ? Promise.reject(new Error('exit 1')) : key),
     }))
-  const ask = await chooseTopics({ ...described.setup, looks } as never, answers, line => said.push(line))
-  for (const { key } of described.setup.asks) await ask(key)
+  const ask = await chooseTopics({ ...generic.setup, looks } as never, answers, line => said.push(line))
+  for (const { key } of generic.setup.asks) await ask(key)
   await ask()
   expect(left).toEqual([])
   expect(readAnswers(answers)).toHaveProperty('value')

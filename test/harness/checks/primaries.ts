@@ -1,4 +1,4 @@
-// The history of a described cluster of three nodes, told by who is primary when. All times are in seconds.
+// The history of a generic cluster of three nodes, told by who is primary when. All times are in seconds.
 import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
 import type { NamedVerdict } from '../../../harness/checks/judge.ts'
 import type { LimitValues, Effect, HistoryEvent } from '../../../harness/history/history.ts'

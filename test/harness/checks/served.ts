@@ -1,4 +1,4 @@
-// A described cluster as its clients saw it, with the limits and checks of a real scenario. All times are in seconds.
+// A generic cluster as its clients saw it, with the limits and checks of a real scenario. All times are in seconds.
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
 import type { Effect, HistoryEvent } from '../../../harness/history/history.ts'

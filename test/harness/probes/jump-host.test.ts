@@ -9,7 +9,7 @@ import type { Sample } from '../../../harness/probes/samples.ts'
 import { closedEndpoints } from '../../../harness/systems/generic/health.ts'
 import { notedEndpoints } from '../../../harness/systems/generic/noted-endpoints.ts'
 import { probedEndpointsOf } from '../../../harness/systems/generic/probed-endpoints.ts'
-import type { DescribedTarget } from '../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { now, startClock } from '../../../harness/time/clock.ts'
 import { missingPrograms } from '../../../scripts/test-programs.ts'
 import { startOpenSshLab } from '../access/ssh/openssh-lab.ts'
@@ -18,13 +18,13 @@ import { certificate, key, nobody } from './misbehaving-server.ts'
 
 const missing = missingPrograms(['ssh'])
 
-function targetWith(endpoints: object): DescribedTarget {
+function targetWith(endpoints: object): GenericTarget {
   const content = { name: 'lab', system: 'described', nodes: [{ name: 'node', ssh: 'node' }], endpoints }
-  return readTargetText(Buffer.from(JSON.stringify(content)), 'lab.yaml') as DescribedTarget
+  return readTargetText(Buffer.from(JSON.stringify(content)), 'lab.yaml') as GenericTarget
 }
 
 /** Returns a function that makes one attempt with each probe of the first endpoint. */
-function probesOf(target: DescribedTarget, samples: Sample[]): () => Promise<unknown> {
+function probesOf(target: GenericTarget, samples: Sample[]): () => Promise<unknown> {
   const [clock, over] = [startClock(), new AbortController()]
   onTestFinished(() => over.abort())
   const samplers = probedEndpointsOf(target).flatMap(endpoint =>

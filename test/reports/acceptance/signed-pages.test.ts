@@ -103,7 +103,7 @@ test('an outage over its limit is not hidden by a longer write stall that is wit
   const reads = { ms: 17_000, affects: 'reads' }
   const scenario = {
     outages: [{ ms: 18_000, boundMs: 20_000, affects: 'writes', sightings: [reads] }],
-    bounds: [{ name: 'outageMs', limit: 15_000, source: 'the target file' }],
+    limits: [{ name: 'outageMs', limit: 15_000, source: 'the target file' }],
     checks: [
       { name: 'outage-shorter-than-bound', verdict: 'fail' },
       { name: 'writes-stall-shorter-than-bound', verdict: 'pass' },

@@ -123,7 +123,7 @@ const general = generalChecks({
   },
 })
 
-export const describedChecks: Check[] = [
+export const genericChecks: Check[] = [
   ...general,
   primaryTakesOver,
   noNeedlessFailover,

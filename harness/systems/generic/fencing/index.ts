@@ -6,7 +6,7 @@ import type { Lane } from '../../../presentation.ts'
 import { powerProbe, requireBoot, type PowerSample } from '../../../leases/boot.ts'
 import { ofThePrimary } from '../checks/needing.ts'
 import type { Feature } from '../feature.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { fencedBeforeTakeover } from './fenced-before-takeover.ts'
 import { noHealthyNodeFenced } from './no-healthy-node-fenced.ts'
 import { noMutualFencing } from './no-mutual-fencing.ts'
@@ -21,7 +21,7 @@ export const fencing: Feature = {
   checks: [ofThePrimary(fencedBeforeTakeover, { except: 'spared' }), noHealthyNodeFenced, noMutualFencing],
 }
 
-function fences({ promises: guarantees }: DescribedTarget): boolean {
+function fences({ promises: guarantees }: GenericTarget): boolean {
   return guarantees.includes('fencing') || guarantees.includes('always-fences')
 }
 

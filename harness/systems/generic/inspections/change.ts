@@ -11,7 +11,7 @@ import { messageOf } from '../../../text/error-text.ts'
 import { eventually, type PollResult } from '../../../time/eventually.ts'
 import { askNodes } from '../on-nodes.ts'
 import { mostTimeoutMs } from '../sampler/pace.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { statusLag } from './checks.ts'
 import { mismatchesOf, type Fingerprint, type ItemReader } from './fingerprint.ts'
 import type { ItemChange } from './keys.ts'
@@ -48,7 +48,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
   },
 
   async proveHealed(change, origin, context) {
-    const access = context.access as Access<DescribedTarget>
+    const access = context.access as Access<GenericTarget>
     const { item: name, original } = change
     const item = access.target.inSync?.[name]
     if (!item || !original) return { proven: true, evidence: '`undo` exited 0; the item was not read, so check it' }
@@ -72,7 +72,7 @@ export const inSyncChangeKind: FaultKind<Change> = {
 }
 
 /** For `--plan`. */
-export function plannedChanges({ inSync = {} }: DescribedTarget): string[] {
+export function plannedChanges({ inSync = {} }: GenericTarget): string[] {
   return Object.entries(inSync).flatMap(([name, { change }]) =>
     change
       ? [
@@ -107,7 +107,7 @@ export async function requireValidSyntax(change: Change, node: string, context: 
 async function undoOnPrimary(change: Change, origin: string, { access, signal }: Context): Promise<void> {
   let firstTry: number | undefined
   const undo = async (signal: AbortSignal): Promise<PollResult<undefined>> => {
-    const node = await writableNode(origin, access as Access<DescribedTarget>, signal)
+    const node = await writableNode(origin, access as Access<GenericTarget>, signal)
     if (node === undefined) return { value: undefined, satisfied: false, observed: 'not exactly one node is primary' }
     firstTry ??= performance.now()
     const failure = await runChange('undo', change, node, { access, signal }).then(() => undefined, messageOf)
@@ -132,7 +132,7 @@ function proveOriginal(original: Fingerprint, reader: ItemReader, signal: AbortS
 
 async function writableNode(
   origin: string,
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   signal: AbortSignal,
 ): Promise<string | undefined> {
   const { nodes, onNodes, activeActive } = access.target

@@ -2,7 +2,7 @@
 import type { Capability } from '../../contract/capability.ts'
 import type { Feature } from '../feature.ts'
 import { sharedStatus } from '../sampler/status.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { checkByMoment, nodesStayInSync, statusLag } from './checks.ts'
 import type { Moment } from './keys.ts'
 import { measuredCommands } from './measured.ts'
@@ -55,7 +55,7 @@ export const inspections: Feature = {
   limits: { viewsAgreeMs: statusLag },
 }
 
-function checkedAt(...moments: Moment[]): Capability<DescribedTarget> {
+function checkedAt(...moments: Moment[]): Capability<GenericTarget> {
   return {
     has: ({ checks = {} }) => Object.values(checks).some(check => momentsOf(check).some(one => moments.includes(one))),
     called: `GUI or CLI check with \`when: ${moments[0]}\` (add one to \`checks\`)`,

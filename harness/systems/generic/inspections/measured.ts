@@ -3,7 +3,7 @@ import { secretsOf } from '../../../access/secrets.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import type { Ran } from '../on-nodes.ts'
 import type { RepeatedCommand } from '../sampler/commands.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import type { NamedCheck } from './keys.ts'
 import { problemIn } from './named-check.ts'
 import type { Output } from './output.ts'
@@ -13,7 +13,7 @@ import { placesOf } from './sources.ts'
 import { linesOf } from './synced-lines.ts'
 
 /** A command that is meant only for a fault, or for another role, may not be harmless on a healthy node. */
-export function measuredCommands(target: DescribedTarget, primary: TargetNode | undefined): RepeatedCommand[] {
+export function measuredCommands(target: GenericTarget, primary: TargetNode | undefined): RepeatedCommand[] {
   const { inSync = {}, checks = {}, nodes } = target
   const secrets = secretsOf(target).filter(secret => secret !== '')
   const redacted = (text: string): string => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)

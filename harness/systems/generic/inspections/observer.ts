@@ -11,7 +11,7 @@ import { closedEverywhere } from '../health.ts'
 import { timeoutsFor } from '../limits.ts'
 import { timeoutFor, type Calibration } from '../sampler/pace.ts'
 import type { Status } from '../sampler/status.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { checkByMoment, statusLag } from './checks.ts'
 import { confirmed, finalAfter } from './confirmed.ts'
 import { ItemWatch } from './item-watch.ts'
@@ -24,7 +24,7 @@ import { Sources } from './sources.ts'
 
 export class Inspector implements Observer {
   readonly name = 'GUI and CLI checks'
-  readonly #parts: ObserverParts<DescribedTarget>
+  readonly #parts: ObserverParts<GenericTarget>
   readonly #sources: Sources
   readonly #items: ItemWatch[]
   /** `MOMENT NAME` of each check that was asserted */
@@ -32,7 +32,7 @@ export class Inspector implements Observer {
   /** the last assertion on a page */
   #lastOnPage: Promise<unknown> = Promise.resolve()
 
-  constructor(parts: ObserverParts<DescribedTarget>, status?: Status) {
+  constructor(parts: ObserverParts<GenericTarget>, status?: Status) {
     this.#parts = parts
     this.#sources = new Sources(parts.access, parts.browser, status, key => limitSOf(key, parts.calibrated))
     const shared = { ...parts, sources: this.#sources, expect: this.#expect.bind(this) }

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto'
 import { quote, type Access } from '../../../access.ts'
 import { runHere } from '../../../host/commands.ts'
 import { userShellOn } from '../../../own-commands.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import type { Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
@@ -54,7 +54,7 @@ bash --posix -o pipefail -c ${command}; code=$?; [ $code = 141 ] || exit $code`,
 export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,
-  { onThisHost: { folder } }: DescribedTarget,
+  { onThisHost: { folder } }: GenericTarget,
   { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {

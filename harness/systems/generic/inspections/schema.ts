@@ -1,7 +1,7 @@
 // The schemas of `inSync` and `checks`, and the mistakes that show only in the whole target file.
 import { z } from 'zod'
 import { httpFields, httpMistakes, type Mistake } from '../endpoint-schema.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { namedCheck, syncedItem, type NamedCheck, type Source, type SyncedItem } from './keys.ts'
 import { isOnEachNode, placeholderNames, refersToPrimary, usesPrimary } from './placeholders.ts'
 
@@ -13,7 +13,7 @@ export const inSyncSchema = byName<SyncedItem>(syncedItem, itemMistakes)
 export const checksSchema = byName<NamedCheck>(namedCheck, checkMistakes)
 
 /** The mistakes that depend on other keys of the file. */
-export function targetMistakes(target: DescribedTarget): Mistake[] {
+export function targetMistakes(target: GenericTarget): Mistake[] {
   const { inSync = {}, checks = {}, nodes, onNodes, services, activeActive, promises } = target
   const entries = Object.entries({ inSync, checks }).flatMap(([key, all]) =>
     Object.entries<NamedCheck>(all).map(([name, entry]) => ({ path: [key, name], entry })),

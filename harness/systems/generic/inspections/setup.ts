@@ -4,7 +4,7 @@ import { NoteTaker } from '../../../scenario/steps/notes.ts'
 import { eventually, NotObserved, type PollResult } from '../../../time/eventually.ts'
 import type { CommandInspection } from '../../contract/setup.ts'
 import { mostTimeoutMs } from '../sampler/pace.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { lookAtItem } from './in-sync.ts'
 import type { NamedCheck, Source, SyncedItem } from './keys.ts'
 import { lookAtCheck } from './named-check.ts'
@@ -13,9 +13,9 @@ import { isOnEachNode, momentsOf } from './placeholders.ts'
 import { placesOf, Sources } from './sources.ts'
 import { requireValidSyntax } from './change.ts'
 
-type Trial = CommandInspection<DescribedTarget>['see']
+type Trial = CommandInspection<GenericTarget>['see']
 
-export function trials({ inSync = {}, checks = {} }: DescribedTarget): CommandInspection<DescribedTarget>[] {
+export function trials({ inSync = {}, checks = {} }: GenericTarget): CommandInspection<GenericTarget>[] {
   return [
     ...Object.entries(inSync).map(([name, item]) => ({ key: `inSync.${name}` as const, see: tryItem(name, item) })),
     ...Object.entries(checks).map(([name, check]) => ({ key: `checks.${name}` as const, see: tryCheck(name, check) })),

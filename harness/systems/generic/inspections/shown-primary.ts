@@ -24,7 +24,7 @@ import type { SlowProbe } from '../../contract/system.ts'
 import { byMajority } from '../checks/endpoints.ts'
 import { answerers, wordsOf } from '../checks/readings.ts'
 import { restAfterMs } from '../sampler/pace.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { firstServiceView } from '../topology/each-service.ts'
 import type { NamedCheck } from './keys.ts'
 import { readLimitS } from './output.ts'
@@ -48,7 +48,7 @@ const periodMs = { page: 10_000, other: 3000 }
 const gapMs = 2 * readLimitS * 1000
 
 /** The checks that can be sampled without knowing the primary, and that must hold during faults too. */
-export function sampledChecks({ checks = {} }: Pick<DescribedTarget, 'checks'>): [string, NamedCheck][] {
+export function sampledChecks({ checks = {} }: Pick<GenericTarget, 'checks'>): [string, NamedCheck][] {
   return Object.entries(checks).filter(
     ([, check]) =>
       check.primary !== undefined &&
@@ -59,9 +59,9 @@ export function sampledChecks({ checks = {} }: Pick<DescribedTarget, 'checks'>):
   )
 }
 
-export function shownPrimaryProbes(target: DescribedTarget): SlowProbe<DescribedTarget>[] {
+export function shownPrimaryProbes(target: GenericTarget): SlowProbe<GenericTarget>[] {
   return sampledChecks(target).flatMap(([name, check]) =>
-    placesOf(check, target.nodes).map((place): SlowProbe<DescribedTarget> => {
+    placesOf(check, target.nodes).map((place): SlowProbe<GenericTarget> => {
       const who = { probe: shownPrimaryProbe, ...(place.node && { node: place.node.name }) }
       return {
         ...who,

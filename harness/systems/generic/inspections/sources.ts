@@ -6,7 +6,7 @@ import { NoteTaker } from '../../../scenario/steps/notes.ts'
 import { dataNodesOf, type TargetNode } from '../../../target/target.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { isOnEachNode, urlAt, type Place } from './placeholders.ts'
@@ -18,8 +18,8 @@ import { readUrl } from './read-url.ts'
 const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
 
 export class Sources {
-  readonly target: DescribedTarget
-  readonly #access: Access<DescribedTarget>
+  readonly target: GenericTarget
+  readonly #access: Access<GenericTarget>
   readonly #browser: KeptBrowser
   readonly #sessions: Map<string, PageSession>
   readonly #status: Status
@@ -28,7 +28,7 @@ export class Sources {
   readonly limitS: (key: string) => number
 
   constructor(
-    access: Access<DescribedTarget>,
+    access: Access<GenericTarget>,
     browser: KeptBrowser,
     status = askedStatus(access),
     limitS: Sources['limitS'] = () => readLimitS,

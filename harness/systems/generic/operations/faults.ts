@@ -5,7 +5,7 @@ import { customKind, faultEffects, inShell, longestTimeoutMs, type CustomFault }
 import { message } from '../../../message.ts'
 import { introduction, nodeOf } from '../../../own-commands.ts'
 import { addressOf, type Target, type TargetNode } from '../../../target/target.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import type { CommandFault } from './keys.ts'
 
 export const switchoverName = 'switchover'
@@ -30,7 +30,7 @@ export function targetFault(name: string, node: NodeLike, cluster: Pick<Cluster,
  * Healing does not move the role back. Needs `switchover` and `root-shell`.
  */
 export function switchover(primary: NodeLike, candidate: NodeLike, cluster: Pick<Cluster, 'target'>): Fault {
-  const { onNodes } = cluster.target as DescribedTarget
+  const { onNodes } = cluster.target as GenericTarget
   const next = nodeIn(cluster.target, candidate)
   const defined = definitionOf(switchoverName, cluster)
   return faultOf(switchoverName, nodeIn(cluster.target, primary), {
@@ -43,7 +43,7 @@ export function switchover(primary: NodeLike, candidate: NodeLike, cluster: Pick
 }
 
 function faultsOf({ target }: Pick<Cluster, 'target'>): Record<string, CommandFault> {
-  return (target as DescribedTarget).faults ?? {}
+  return (target as GenericTarget).faults ?? {}
 }
 
 function definitionOf(name: string, cluster: Pick<Cluster, 'target'>): CommandFault {

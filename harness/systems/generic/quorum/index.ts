@@ -5,7 +5,7 @@ import { withNodes } from '../../contract/capability.ts'
 import type { Dialogue } from '../../contract/setup.ts'
 import type { Feature } from '../feature.ts'
 import { addGuarantees } from '../guarantees-topic.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { leaderOverlapTrials } from './leader-overlap.ts'
 import { noWriteWithoutQuorum } from './no-write-without-quorum.ts'
 import { partitionAtPeersKind } from './partition-at-peers.ts'
@@ -90,7 +90,7 @@ async function askWipe(dialogue: Dialogue): Promise<void> {
     )
 }
 
-async function everyNodeHasData(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function everyNodeHasData(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   const { isEmpty = '' } = access.target.onNodes
   const names = dataNodesOf(access.target.nodes).map(({ name }) => name)
   const answers = await Promise.all(names.map(name => isEmptyNode(name, isEmpty, { access, signal })))

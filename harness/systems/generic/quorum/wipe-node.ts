@@ -8,14 +8,14 @@ import { runFor } from '../../../own-commands.ts'
 import { hasRootShell, dataNodesOf } from '../../../target/target.ts'
 import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
 import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
 type OnCluster = Pick<FaultContext, 'access' | 'signal'>
 
 export function wipeNode(
   node: NodeLike,
-  { onNodes, nodes }: Pick<DescribedTarget, 'onNodes' | 'nodes'>,
+  { onNodes, nodes }: Pick<GenericTarget, 'onNodes' | 'nodes'>,
 ): Fault<WipeNode> {
   const { stop, wipe, isEmpty, start, services = [] } = onNodes
   if (!stop || !wipe || !isEmpty || !start) throw new Error('the target has no `onNodes.wipe`')
@@ -72,9 +72,9 @@ export async function isEmptyNode(node: string, command: string, context: OnClus
 
 /** Throws unless the cluster can do without the node's data. Health checks may fail once the node is stopped. */
 async function requireSpare(node: string, { access, signal }: OnCluster, state: 'running' | 'stopped'): Promise<void> {
-  const { nodes, services } = access.target as DescribedTarget
+  const { nodes, services } = access.target as GenericTarget
   const asked = state === 'running' ? nodes : nodes.filter(({ name }) => name !== node)
-  const words = await askNodes(access as Access<DescribedTarget>, signal, asked)
+  const words = await askNodes(access as Access<GenericTarget>, signal, asked)
   const wrongRoles = (services ? Object.keys(services) : [undefined]).flatMap(service => {
     const primaries = words.flatMap(([name, word]) => (holdsService(word, service) ? name : []))
     const of = service === undefined ? '' : ` of ${service}`

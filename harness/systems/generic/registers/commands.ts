@@ -4,11 +4,11 @@ import { answerWith, type Place, type RegisterStore } from '../../../workload/re
 import { BaselineTimeout } from '../baseline-timeout.ts'
 import { namesItsNode } from '../endpoint.ts'
 import { writeAnswerOf, writeMs } from '../records.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { endpointPlaces, nodePlaces } from './places.ts'
 
 /** Undefined if the target has no such commands. */
-export function commandRegisters(target: DescribedTarget): RegisterStore | undefined {
+export function commandRegisters(target: GenericTarget): RegisterStore | undefined {
   const { set, get, refused, folder } = target.onThisHost
   if (set === undefined || get === undefined) return undefined
   const commands = { set, get }
@@ -27,7 +27,7 @@ export function commandRegisters(target: DescribedTarget): RegisterStore | undef
   }
 }
 
-function placesOf(command: string, target: DescribedTarget): Place[] {
+function placesOf(command: string, target: GenericTarget): Place[] {
   if (!namesItsNode(command)) return [undefined]
   // An endpoint has an address, but no node's name.
   return [...nodePlaces(target), ...(/\bHAYWIRE_NODE\b/.test(command) ? [] : endpointPlaces(target))]

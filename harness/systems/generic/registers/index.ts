@@ -5,7 +5,7 @@ import type { Capability } from '../../contract/capability.ts'
 import { capabilities } from '../capabilities.ts'
 import type { Feature } from '../feature.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
-import type { DescribedTarget, Guarantee } from '../target.ts'
+import type { GenericTarget, Guarantee } from '../target.ts'
 import { validate } from './schema.ts'
 import { topics } from './topics.ts'
 import { trials } from './trials.ts'
@@ -25,7 +25,7 @@ export const registers: Feature = {
   checks: Object.values(checksOfRegisters(lossWindowsOf)),
 }
 
-function stating(guarantee: Guarantee): Capability<DescribedTarget> {
+function stating(guarantee: Guarantee): Capability<GenericTarget> {
   return {
     has: target => target.promises.includes(guarantee),
     called: `guarantee about reads (add \`${guarantee}\` to \`guarantees\`)`,
@@ -33,6 +33,6 @@ function stating(guarantee: Guarantee): Capability<DescribedTarget> {
 }
 
 /** A workload module gives the same capability as the client commands. */
-function orByModule(byCommands: Capability<DescribedTarget> | undefined): Capability<DescribedTarget> {
+function orByModule(byCommands: Capability<GenericTarget> | undefined): Capability<GenericTarget> {
   return { ...byCommands, has: target => target.workload?.module !== undefined || byCommands?.has(target) === true }
 }

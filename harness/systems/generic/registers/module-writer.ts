@@ -5,7 +5,7 @@ import { answerWith, type RegisterStore } from '../../../workload/register-store
 import { unlistedTrialWrites } from '../../../workload/trial-writes.ts'
 import type { CreateAnswer, RecordReader, StoredRecord, Writer } from '../../../workload/workload.ts'
 import { askAgain, readBackBy, readMs, usualLongestContent, withNodeReaders, writeMs } from '../records.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { records } from '../writes.ts'
 import type { Call, ModuleOutline } from './module-messages.ts'
 import { ModuleThread } from './module-thread.ts'
@@ -14,12 +14,12 @@ import { endpointPlaces, nodePlaces } from './places.ts'
 export class ModuleWriter implements Writer {
   readonly writes = records
   readonly clients: number | undefined
-  readonly #target: DescribedTarget
+  readonly #target: GenericTarget
   readonly #thread: ModuleThread
   /** known after the login */
   #outline: ModuleOutline | undefined
 
-  constructor(target: DescribedTarget, path: string) {
+  constructor(target: GenericTarget, path: string) {
     this.#target = target
     this.clients = target.workload?.connections
     this.#thread = new ModuleThread({ path, nodes: nodePlaces(target) })

@@ -4,13 +4,13 @@ import type { WorkloadEndpoint } from '../../../workload/module-definition.ts'
 import type { NamedPlace } from '../../../workload/register-store.ts'
 import { isOnEachNode } from '../endpoint.ts'
 import { hostAndPortOf } from '../probed-endpoints.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 
-export function nodePlaces({ nodes }: DescribedTarget): NamedPlace[] {
+export function nodePlaces({ nodes }: GenericTarget): NamedPlace[] {
   return dataNodesOf(nodes).map(node => ({ name: node.name, address: addressOf(node) }))
 }
 
-export function endpointPlaces(target: DescribedTarget): NamedPlace[] {
+export function endpointPlaces(target: GenericTarget): NamedPlace[] {
   const chosen = target.workload?.readAt
   return sharedEndpointsOf(target)
     .filter(({ name }) => chosen?.includes(name) ?? true)
@@ -18,7 +18,7 @@ export function endpointPlaces(target: DescribedTarget): NamedPlace[] {
 }
 
 /** The endpoints that have an address of their own, such as a VIP or a load balancer. */
-export function sharedEndpointsOf({ doors: endpoints }: DescribedTarget): WorkloadEndpoint[] {
+export function sharedEndpointsOf({ doors: endpoints }: GenericTarget): WorkloadEndpoint[] {
   return Object.entries(endpoints).flatMap(([name, endpoint]) => {
     if (!('url' in endpoint) || isOnEachNode(endpoint)) return []
     const { host, port } = hostAndPortOf(new URL(endpoint.url))

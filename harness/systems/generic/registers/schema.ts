@@ -2,7 +2,7 @@
 import { registerChecks } from '../../../workload/register-ops.ts'
 import { mostPerSecond } from '../../../target/keys/common.ts'
 import type { Feature } from '../feature.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { sharedEndpointsOf } from './places.ts'
 
 /** The client commands that a module replaces, as the target stores them and as its file names them. */
@@ -18,7 +18,7 @@ const replaced = Object.entries({
 })
 
 /** The guarantees about reads that the target states. */
-export function statedGuarantees({ promises: guarantees }: DescribedTarget): string[] {
+export function statedGuarantees({ promises: guarantees }: GenericTarget): string[] {
   return Object.values(registerChecks).filter(name => guarantees.includes(name))
 }
 

@@ -2,19 +2,19 @@
 import { readEverywhere, type RegisterStore } from '../../../workload/register-store.ts'
 import type { CommandInspection } from '../../contract/setup.ts'
 import { afterSetup, prefix as trialPrefix } from '../command-tests.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { commandRegisters } from './commands.ts'
 import { ModuleWriter } from './module-writer.ts'
 import { statedGuarantees } from './schema.ts'
 
-export function trials(target: DescribedTarget): CommandInspection<DescribedTarget>[] {
+export function trials(target: GenericTarget): CommandInspection<GenericTarget>[] {
   const module = target.workload?.module
   if (module !== undefined) return [{ key: 'workload.module', see: (_, signal) => tryModule(target, module, signal) }]
   const store = commandRegisters(target)
   return store ? [{ key: 'onThisHost.get', see: afterSetup(() => tryGet(target, store)) }] : []
 }
 
-async function tryModule(target: DescribedTarget, path: string, signal: AbortSignal): Promise<string> {
+async function tryModule(target: GenericTarget, path: string, signal: AbortSignal): Promise<string> {
   const writer = new ModuleWriter(target, path)
   try {
     const store = await writer.registers()
@@ -29,7 +29,7 @@ async function tryModule(target: DescribedTarget, path: string, signal: AbortSig
 }
 
 /** Reads a register that does not exist. */
-async function tryGet(target: DescribedTarget, store: RegisterStore): Promise<string> {
+async function tryGet(target: GenericTarget, store: RegisterStore): Promise<string> {
   const { values, failed, observed } = await readEverywhere(store, `${trialPrefix}register`)
   if (values.length === 0 || values.some(value => value !== null))
     throw new Error(`expected success and no value for a name that does not exist; ${observed}`)

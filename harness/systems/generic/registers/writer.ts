@@ -2,11 +2,11 @@
 import { hasRegisterLeft, isRegisterPrefix } from '../../../workload/register-store.ts'
 import type { Writer } from '../../../workload/workload.ts'
 import { CommandWriter } from '../records.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { commandRegisters } from './commands.ts'
 import { ModuleWriter } from './module-writer.ts'
 
-export function writerOf(target: DescribedTarget): Writer {
+export function writerOf(target: GenericTarget): Writer {
   const module = target.workload?.module
   return withRegistersRemoved(
     module === undefined

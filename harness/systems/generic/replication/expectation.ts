@@ -9,14 +9,14 @@ import type { PollResult } from '../../../time/eventually.ts'
 import { health } from '../health.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { directionCheck, sayDirection, wrongIn } from './direction.ts'
 
 type Primary = PollResult<string | undefined>
 
 /** A fault on a cluster that does not replicate could destroy the only copy, so such a cluster is not ready. */
 export async function healthWithReplication(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   signal: AbortSignal,
   status: Status,
 ): Promise<Primary> {
@@ -27,7 +27,7 @@ export async function healthWithReplication(
 }
 
 export async function expectReplication(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   story: Story,
   within: Duration,
   status: Status,
@@ -43,7 +43,7 @@ export async function expectReplication(
 }
 
 export async function directionNow(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   signal: AbortSignal,
   status = askedStatus(access),
 ): Promise<Primary> {

@@ -8,7 +8,7 @@ import type { Observer, ObserverParts } from '../../contract/observer.ts'
 import type { Dialogue } from '../../contract/setup.ts'
 import { wordProbe } from '../checks/readings.ts'
 import type { Feature } from '../feature.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { directionCheck, upstreamProbe } from './direction.ts'
 import { directionNow } from './expectation.ts'
 import { presentUpstream } from './lane.ts'
@@ -61,14 +61,14 @@ async function askReplication(dialogue: Dialogue): Promise<void> {
   )
 }
 
-async function tryDirection(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> {
+async function tryDirection(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
   const { satisfied, observed } = await directionNow(access, signal)
   if (!satisfied) throw new Error(observed)
   return observed
 }
 
 /** Holds the first fault back until the history has the direction from before it. */
-function firstAnswers({ access, facts, history }: ObserverParts<DescribedTarget>): Observer {
+function firstAnswers({ access, facts, history }: ObserverParts<GenericTarget>): Observer {
   return {
     name: 'replication before the first fault',
     start(signal) {

@@ -5,13 +5,13 @@ import { sayEnded } from '../../../host/commands.ts'
 import { isOnEachNode } from '../endpoint.ts'
 import { oneLine, runOnNode, timedOut, type Ran } from '../on-nodes.ts'
 import { leastTimeoutMs } from '../sampler/pace.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import type { Upstream } from './direction.ts'
 
 const keptCharacters = 120
 
 export async function upstreamOf(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   node: string,
   signal: AbortSignal,
   timeoutMs = leastTimeoutMs,
@@ -24,7 +24,7 @@ export async function upstreamOf(
 /** Rejects if the command failed. Exit code 1 with nothing but warnings means "no upstream", as it does for `grep`. */
 export async function upstreamFrom(
   { code, stdout, stderr }: Ran,
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   node: string,
   signal: AbortSignal,
 ): Promise<Upstream> {
@@ -62,7 +62,7 @@ function hostIn(printed: string): string {
 }
 
 /** An address that several nodes share identifies none of them. */
-function find(hosts: string[], { nodes, doors: endpoints, services = {} }: DescribedTarget): Upstream | undefined {
+function find(hosts: string[], { nodes, doors: endpoints, services = {} }: GenericTarget): Upstream | undefined {
   const isMeant = (host: string): boolean => hosts.includes(hostIn(host))
   const [node, ...others] = nodes.filter(({ name, addresses, ssh }) =>
     [name, ssh?.host ?? name, ...Object.values(addresses)].some(isMeant),

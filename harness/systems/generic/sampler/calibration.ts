@@ -6,14 +6,14 @@ import type { CommandInspection } from '../../contract/setup.ts'
 import type { Calibrated } from '../../contract/system.ts'
 import { measuredEndpoints } from '../command-endpoints.ts'
 import { features } from '../features.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { costCaveats } from './caveats.ts'
 import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
 import { calibrationProbe, paceFor, type Calibration, type Cost } from './pace.ts'
 
-export async function calibrate(access: Access<DescribedTarget>, signal: AbortSignal): Promise<Calibrated> {
+export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access
   const [status, endpoints] = await Promise.all([
     measureAll(access, statusCommandsOf(target), signal),
@@ -32,8 +32,8 @@ export async function calibrate(access: Access<DescribedTarget>, signal: AbortSi
 }
 
 /** Shows each command's cost on the node where it is highest. */
-export function calibrationTrials(target: DescribedTarget): CommandInspection<DescribedTarget>[] {
-  const see = async (access: Access<DescribedTarget>, signal: AbortSignal): Promise<string> => {
+export function calibrationTrials(target: GenericTarget): CommandInspection<GenericTarget>[] {
+  const see = async (access: Access<GenericTarget>, signal: AbortSignal): Promise<string> => {
     const { problems, samples } = await calibrate(access, signal)
     if (problems.length > 0) throw new Error(problems.join('\n'))
     const byNode = [...Map.groupBy(samples, ({ node }) => node).values()].map(all =>
@@ -48,16 +48,16 @@ export function calibrationTrials(target: DescribedTarget): CommandInspection<De
   return commands.length > 0 ? [{ key: 'commands.calibration', see }] : []
 }
 
-function statusCommandsOf(target: DescribedTarget): RepeatedCommand[] {
+function statusCommandsOf(target: GenericTarget): RepeatedCommand[] {
   return target.nodes.flatMap(({ name }) => statusCommandsOn(target, name))
 }
 
-function featureCommandsOf(target: DescribedTarget, primary: TargetNode | undefined): RepeatedCommand[] {
+function featureCommandsOf(target: GenericTarget, primary: TargetNode | undefined): RepeatedCommand[] {
   return features.flatMap(feature => feature.commands?.(target, primary) ?? [])
 }
 
 /** The only node that was primary in every run. Of several services, the first counts. */
-function primaryIn(status: Measurement[], { nodes, activeActive }: DescribedTarget): TargetNode | undefined {
+function primaryIn(status: Measurement[], { nodes, activeActive }: GenericTarget): TargetNode | undefined {
   const [primary, other] = nodes.filter(
     ({ name }) => status.find(({ node, probe }) => node === name && probe === 'flight')?.succeeds,
   )
@@ -66,7 +66,7 @@ function primaryIn(status: Measurement[], { nodes, activeActive }: DescribedTarg
 
 /** One command at a time on or for each node, so that they do not slow each other down. */
 async function measureAll(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   all: RepeatedCommand[],
   signal: AbortSignal,
 ): Promise<Measurement[]> {

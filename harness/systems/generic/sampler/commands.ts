@@ -1,7 +1,7 @@
 // Lists the user's commands that run again and again on a node.
 import { nodeOf } from '../../../own-commands.ts'
 import { questionsFor, type Ran } from '../on-nodes.ts'
-import { statusCommandKeys, type DescribedTarget } from '../target.ts'
+import { statusCommandKeys, type GenericTarget } from '../target.ts'
 import type { StatusProbe } from './pace.ts'
 
 /** A command that changes nothing, and whose answer stays the same on a healthy cluster. */
@@ -24,7 +24,7 @@ export interface RepeatedCommand {
 
 type NodeCommand = RepeatedCommand & { node: string }
 
-export function statusCommandsOn(target: DescribedTarget, node: string): NodeCommand[] {
+export function statusCommandsOn(target: GenericTarget, node: string): NodeCommand[] {
   const isWitness = nodeOf(target, node)?.role === 'witness'
   const upstream = isWitness ? undefined : target.onNodes.replicatesFrom
   const section = isWitness ? 'onWitnesses' : 'onNodes'

@@ -3,11 +3,11 @@ import { quote, type Access, type Shell } from '../../../access.ts'
 import { runHere } from '../../../host/commands.ts'
 import { userShellOn } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target/target.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { mostTimeoutMs } from './pace.ts'
 
 /** One problem for each command that cannot be tried, because it changes the cluster or needs `setup`. */
-export async function notInstalled(access: Access<DescribedTarget>, signal: AbortSignal): Promise<string[]> {
+export async function notInstalled(access: Access<GenericTarget>, signal: AbortSignal): Promise<string[]> {
   const { nodes, onNodes, onThisHost, workload } = access.target
   const problems = new Map<string, string>()
   const found = (key: string, place: string, absent: string | undefined): void => {

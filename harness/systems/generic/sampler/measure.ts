@@ -6,7 +6,7 @@ import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { mostCharacters } from '../inspections/output.ts'
 import { describeEnd, oneLine, runIn, saidBy, type Ran } from '../on-nodes.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import type { RepeatedCommand } from './commands.ts'
 import { absentIn, sayAbsent } from './installed.ts'
 import { mostTimeoutMs, type Cost } from './pace.ts'
@@ -31,7 +31,7 @@ const mostSeries = 4
 const flickerChanges = 3
 
 export async function measureCommand(
-  access: Access<DescribedTarget>,
+  access: Access<GenericTarget>,
   asked: RepeatedCommand,
   signal: AbortSignal,
 ): Promise<Measurement> {
@@ -54,7 +54,7 @@ export async function measureCommand(
   }
 }
 
-function shellFor(access: Access<DescribedTarget>, { node, env = {} }: RepeatedCommand): Pick<Shell, 'run'> {
+function shellFor(access: Access<GenericTarget>, { node, env = {} }: RepeatedCommand): Pick<Shell, 'run'> {
   const exports = Object.entries(env).map(([name, value]) => `export ${name}=${quote(value)}\n`)
   if (node !== undefined)
     return { run: (script, options) => userShellOn(access, node).run(exports.join('') + script, options) }

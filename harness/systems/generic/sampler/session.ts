@@ -10,7 +10,7 @@ import { NodeClock } from '../../../probes/node-clock.ts'
 import { runFromStdin, withOptions } from '../../../probes/on-node.ts'
 import { withEnvAsInput } from '../../../user-environment.ts'
 import type { Ran } from '../on-nodes.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { statusCommandsOn } from './commands.ts'
 import { cpuShare, leastTimeoutMs, paces, type StatusProbe } from './pace.ts'
 
@@ -40,7 +40,7 @@ const lingerS = 120
 const clockAnswers = 40
 
 export class SamplerSession {
-  readonly #access: Access<DescribedTarget>
+  readonly #access: Access<GenericTarget>
   readonly #node: string
   readonly #record: string
   readonly #socket = `haywire-${randomUUID()}`
@@ -51,7 +51,7 @@ export class SamplerSession {
   #asked: bigint | undefined
 
   /** `record` is the path of the flight record on the node, which need not exist. */
-  constructor(access: Access<DescribedTarget>, node: string, record: string) {
+  constructor(access: Access<GenericTarget>, node: string, record: string) {
     this.#access = access
     this.#node = node
     this.#record = record

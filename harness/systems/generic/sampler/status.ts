@@ -9,7 +9,7 @@ import { eventually } from '../../../time/eventually.ts'
 import { explainedWord, sayWord, type ExplainedWord } from '../on-nodes.ts'
 import type { Upstream } from '../replication/direction.ts'
 import { upstreamOf } from '../replication/upstream.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { mostTimeoutMs, paces, type StatusProbe } from './pace.ts'
 
 /** Each question rejects if the node gave no answer. */
@@ -25,7 +25,7 @@ export interface Status {
 export type Words = (readonly [node: string, word: ExplainedWord])[]
 
 /** Outside a run there are no samples, so each question runs the commands. */
-export function askedStatus(access: Access<DescribedTarget>): Status {
+export function askedStatus(access: Access<GenericTarget>): Status {
   const word: Status['word'] = (node, signal) => explainedWord(access, node, signal, mostTimeoutMs)
   return {
     afterFault: () => false,

@@ -6,7 +6,7 @@ import { shortly, type Sampling } from '../../../probes/sampling.ts'
 import { now, sinceStart } from '../../../time/clock.ts'
 import { explainedWord, wordFrom, type ExplainedWord } from '../on-nodes.ts'
 import { upstreamFrom, upstreamOf } from '../replication/upstream.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 import { statusCommandsOn } from './commands.ts'
 import { calibrationProbe, leastTimeoutMs, paces, restAfterMs, type Calibration, type StatusProbe } from './pace.ts'
 import { SamplerSession, type NodeSample, type Request } from './session.ts'
@@ -19,7 +19,7 @@ const reconnectMs = { unreachable: 500, otherwise: 2000 }
 const withoutSamplerMs = 30_000
 
 export class NodeWatch {
-  readonly #access: Access<DescribedTarget>
+  readonly #access: Access<GenericTarget>
   readonly #node: string
   readonly #sampling: Sampling
   readonly #session: SamplerSession
@@ -35,7 +35,7 @@ export class NodeWatch {
   #unreachableAt = -Infinity
   #failure: string | undefined
 
-  constructor(access: Access<DescribedTarget>, node: string, record: string, sampling: Sampling) {
+  constructor(access: Access<GenericTarget>, node: string, record: string, sampling: Sampling) {
     this.#access = access
     this.#node = node
     this.#sampling = sampling

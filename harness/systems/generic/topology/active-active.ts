@@ -1,10 +1,10 @@
 // The assertions of a scenario on an active-active cluster, where one node stands in for the primary.
 import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
-import { Described, type Which } from '../expectations.ts'
+import { GenericDriver, type Which } from '../expectations.ts'
 import { closedEverywhere } from '../health.ts'
 
-export class ActiveActive extends Described {
+export class ActiveActive extends GenericDriver {
   #turn = 0
   #picked: ClusterNode | undefined
   /** the node that was picked last, until the others have had the time to notice its loss */

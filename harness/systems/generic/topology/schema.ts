@@ -1,8 +1,8 @@
 // Completes a target whose services each have their own primary.
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 
 /** Whatever asks for the primary without naming a service gets that of the first. */
-export function withFirstService(target: DescribedTarget): DescribedTarget {
+export function withFirstService(target: GenericTarget): GenericTarget {
   const [first] = Object.values(target.services ?? {})
   return first ? { ...target, onNodes: { holds: first.isPrimary, ...target.onNodes } } : target
 }

@@ -3,7 +3,7 @@ import type { Access } from '../../../access.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import type { CommandInspection } from '../../contract/setup.ts'
 import { askNodes, holdsService, sayAnswers, type ExplainedWord } from '../on-nodes.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 
 export function topologyTrials({
   nodes,
@@ -11,7 +11,7 @@ export function topologyTrials({
   onWitnesses,
   activeActive,
   onNodes,
-}: DescribedTarget): CommandInspection<DescribedTarget>[] {
+}: GenericTarget): CommandInspection<GenericTarget>[] {
   const witnesses = nodes.filter(({ role }) => role === 'witness')
   return [
     ...Object.keys(services).map(service => ({
@@ -30,7 +30,7 @@ export function topologyTrials({
   ]
 }
 
-function saySites(nodes: DescribedTarget['nodes']): string {
+function saySites(nodes: GenericTarget['nodes']): string {
   const lines = [...Map.groupBy(nodes, ({ site }) => site)].map(([site, members]) => {
     const names = members.map(({ name }) => name).join(', ')
     if (site === undefined) return `no site: ${names}; scenarios about sites need one for every node`
@@ -40,10 +40,10 @@ function saySites(nodes: DescribedTarget['nodes']): string {
 }
 
 function asking(
-  nodes: DescribedTarget['nodes'],
+  nodes: GenericTarget['nodes'],
   answerIn: (word: ExplainedWord) => boolean | null | undefined,
   right: Parameters<typeof sayAnswers>[2],
-): CommandInspection<DescribedTarget>['see'] {
-  return async (access: Access<DescribedTarget>, signal) =>
+): CommandInspection<GenericTarget>['see'] {
+  return async (access: Access<GenericTarget>, signal) =>
     sayAnswers(await askNodes(access, signal, nodes), answerIn, right)
 }

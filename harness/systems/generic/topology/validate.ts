@@ -1,24 +1,24 @@
 // Refuses a topology whose keys contradict each other.
 import { dataNodesOf } from '../../../target/target.ts'
 import { isOnEachNode } from '../endpoint.ts'
-import type { DescribedTarget } from '../target.ts'
+import type { GenericTarget } from '../target.ts'
 
 type Wrong = (path: (string | number)[], message: string) => void
 
-export function validate(target: DescribedTarget, wrong: Wrong): void {
+export function validate(target: GenericTarget, wrong: Wrong): void {
   validateNodes(target, wrong)
   validateEndpoints(target, wrong)
   validateServices(target, wrong)
   validateActiveActive(target, wrong)
 }
 
-function validateNodes({ nodes, onWitnesses }: DescribedTarget, wrong: Wrong): void {
+function validateNodes({ nodes, onWitnesses }: GenericTarget, wrong: Wrong): void {
   const dataNodes = dataNodesOf(nodes)
   if (nodes.length > 0 && dataNodes.length === 0) wrong(['nodes'], 'needs at least one node that is not a witness')
   if (onWitnesses && dataNodes.length === nodes.length) wrong(['onWitnesses'], 'needs a node with `role: witness`')
 }
 
-function validateEndpoints({ nodes, doors: endpoints }: DescribedTarget, wrong: Wrong): void {
+function validateEndpoints({ nodes, doors: endpoints }: GenericTarget, wrong: Wrong): void {
   const names = dataNodesOf(nodes).map(({ name }) => name)
   for (const [name, endpoint] of Object.entries(endpoints)) {
     if (!endpoint.nodes) continue
@@ -29,12 +29,12 @@ function validateEndpoints({ nodes, doors: endpoints }: DescribedTarget, wrong: 
   }
 }
 
-function validateActiveActive({ activeActive, onNodes }: DescribedTarget, wrong: Wrong): void {
+function validateActiveActive({ activeActive, onNodes }: GenericTarget, wrong: Wrong): void {
   if (activeActive && onNodes.replicatesFrom !== undefined)
     wrong(['onNodes', 'replicatesFrom'], 'needs one primary, so it cannot be combined with `activeActive`')
 }
 
-function validateServices({ services, activeActive, onNodes, doors }: DescribedTarget, wrong: Wrong): void {
+function validateServices({ services, activeActive, onNodes, doors }: GenericTarget, wrong: Wrong): void {
   if (!services) return
   if (activeActive) wrong(['activeActive'], 'cannot be combined with `services`, each of which has one primary')
   if (onNodes.holds !== Object.values(services)[0]?.isPrimary)

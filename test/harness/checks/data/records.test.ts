@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { judgeBy } from '../../../../harness/checks/judge.ts'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
-import { describedChecks } from '../../../../harness/systems/generic/checks/index.ts'
+import { genericChecks } from '../../../../harness/systems/generic/checks/index.ts'
 import { ssmChecks } from '../../../../harness/systems/ssm/checks/index.ts'
 import { viewOf } from '../literal.ts'
 import { checkOf, create, judge, operation, readBack, readRepeated, repeat, said, write } from '../operations.ts'
@@ -11,7 +11,7 @@ type Row = [what: string, events: HistoryEvent[][], verdict: string]
 
 function table(name: string, before: HistoryEvent[][], rows: Row[]): void {
   test.each(rows)('%s', (_, events, verdict) => {
-    expect(said(judge(checkOf(describedChecks, name), ...before, ...events))).toBe(verdict)
+    expect(said(judge(checkOf(genericChecks, name), ...before, ...events))).toBe(verdict)
   })
 }
 
@@ -111,7 +111,7 @@ describe('no-record-stored-twice', () => {
   )
 
   test('a queue that delivers twice loses nothing', () => {
-    const lost = checkOf(describedChecks, 'no-acknowledged-record-lost')
+    const lost = checkOf(genericChecks, 'no-acknowledged-record-lost')
     expect(judge(lost, write(1, 'a'), readBack(9, 'clients', 'a', 'a')).verdict).toBe('pass')
   })
 })
@@ -179,7 +179,7 @@ describe('failed-writes-work-when-repeated', () => {
     const retry = repeat(10, 'b', 'fail').map(event => ('error' in event ? { ...event, error } : event))
     const host: HistoryEvent = { t: 10_100, type: 'sample', probe: 'host', value: { lateMs } }
     const events = [write(2, 'b', 'fail'), readBack(9, 'clients'), retry, [host], readRepeated(11)].flat()
-    expect(judgeBy(describedChecks, viewOf({}, events), ['failed-writes-work-when-repeated'])).toMatchObject([
+    expect(judgeBy(genericChecks, viewOf({}, events), ['failed-writes-work-when-repeated'])).toMatchObject([
       { verdict },
     ])
   })

@@ -122,7 +122,7 @@ test.each<[string, Primaries, string]>([
   expect(verdictOn('minority-holds-nothing', told).verdict).toBe(verdict)
 })
 
-test('every scenario that partitions the primary of a described cluster checks the minority', async () => {
+test('every scenario that partitions the primary of a generic cluster checks the minority', async () => {
   const scenarios = (await catalogue()).filter(({ system }) => system === 'described')
   expect(
     scenarios.filter(({ promises: checks }) => checks.includes('minority-holds-nothing')).map(({ id }) => id),

@@ -1,14 +1,14 @@
 // The edges of the tolerances for records, logins and held calls.
 import { expect, test } from 'vitest'
 import { loginSurvives } from '../../../../harness/checks/availability/login-survives-or-ends.ts'
-import { describedChecks } from '../../../../harness/systems/generic/checks/index.ts'
+import { genericChecks } from '../../../../harness/systems/generic/checks/index.ts'
 import { noStuckCalls } from '../../../../harness/systems/expressway/checks/no-stuck-calls.ts'
 import { ssmChecks } from '../../../../harness/systems/ssm/checks/index.ts'
 import { fault } from '../literal.ts'
 import { applied, checkOf, create, held, judge, readBack, readRepeated, repeat, write } from '../operations.ts'
 
 test('a write without an answer may be stored or not, but not on some replicas only', () => {
-  const check = checkOf(describedChecks, 'no-acknowledged-record-lost')
+  const check = checkOf(genericChecks, 'no-acknowledged-record-lost')
   const verdict = (outcome: 'info' | 'ok', first: string[], second: string[]) =>
     applied(
       judge(
@@ -26,7 +26,7 @@ test('a write without an answer may be stored or not, but not on some replicas o
 })
 
 test('a repeated write may be refused if an attempt without an answer has stored it', () => {
-  const check = checkOf(describedChecks, 'failed-writes-work-when-repeated')
+  const check = checkOf(genericChecks, 'failed-writes-work-when-repeated')
   const verdict = (first: 'info' | 'fail', ...stored: string[]) =>
     applied(
       judge(check, write(1, 'a', first), readBack(9, 'clients'), repeat(10, 'a', 'fail'), readRepeated(11, ...stored)),

@@ -7,7 +7,7 @@ import { findProcessScript } from '../../../../harness/faults/own-program.ts'
 import { pauseProcess, pauseProcessKind } from '../../../../harness/faults/process/pause-process.ts'
 import { runsAs } from '../../../../harness/faults/process/processes.ts'
 import { setup } from '../../../../harness/systems/generic/setup.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { memoryTarget } from '../../../memory-cluster.ts'
 import { runFiles } from '../../../run-files.ts'
 import { untilEnd } from '../../../until-end.ts'
@@ -23,7 +23,7 @@ function describedNode(...services: string[]): Promise<Sandbox> {
 }
 
 async function targetCheck({ access }: Sandbox): Promise<string | undefined> {
-  const described = access as Access as Access<DescribedTarget>
+  const described = access as Access as Access<GenericTarget>
   const sample = setup.looks?.(described.target).find(({ key }) => key === 'onNodes.services')
   return sample?.see(described, untilEnd())
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Access, Shell } from '../../../../harness/access.ts'
 import { booting } from '../../../../harness/systems/generic/booting.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../local-shell.ts'
 import { untilEnd } from '../../../until-end.ts'
 import { pair } from './pair.ts'
@@ -18,6 +18,6 @@ test.each([
   [{ services: ['db'], afterBoot: 'false' }, 'it will run after each boot of a node (not run now)'],
 ])('%j', async (onNodes, expected) => {
   const target = { ...pair, onNodes }
-  const access = { target, root: () => shell, console: () => shell } as unknown as Access<DescribedTarget>
+  const access = { target, root: () => shell, console: () => shell } as unknown as Access<GenericTarget>
   expect(await booting.trials?.(target)[0]?.see(access, untilEnd())).toContain(expected)
 })

@@ -5,17 +5,17 @@ import { expect, test } from 'vitest'
 import type { Access } from '../../../../harness/access.ts'
 import { messageOf } from '../../../../harness/text/error-text.ts'
 import { commandTests } from '../../../../harness/systems/generic/command-tests.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../local-shell.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { pair } from './pair.ts'
 
-type Commands = Partial<DescribedTarget['onThisHost']>
+type Commands = Partial<GenericTarget['onThisHost']>
 
-async function results(commands: Commands, onNodes: DescribedTarget['onNodes'] = {}): Promise<string[]> {
+async function results(commands: Commands, onNodes: GenericTarget['onNodes'] = {}): Promise<string[]> {
   const target = { ...pair, onNodes, onThisHost: { folder: '/', ...commands } }
-  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
   return Promise.all(
     commandTests(target).map(({ see }) =>
       see(access, new AbortController().signal).catch((error: unknown) => `fails: ${messageOf(error)}`),

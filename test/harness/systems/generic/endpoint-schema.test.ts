@@ -6,7 +6,7 @@ import { endpointCaveatsOf } from '../../../../harness/endpoints/caveats.ts'
 import { forClientMachine } from '../../../../harness/probes/from-client.ts'
 import { probedEndpointsOf } from '../../../../harness/systems/generic/probed-endpoints.ts'
 import { notedEndpoints } from '../../../../harness/systems/generic/noted-endpoints.ts'
-import { described } from '../../../../harness/systems/generic/system.ts'
+import { generic } from '../../../../harness/systems/generic/system.ts'
 import { targetWith } from './endpoint-target.ts'
 
 test.each([
@@ -43,7 +43,7 @@ test('secrets are redacted, and reach no plan, history, written file or client m
     c: { url: "http://127.0.0.1/", body: env:BODY }`)
   expect(secretsOf(target)).toEqual(['sesame-PASSWORD', 'sesame-TOKEN', 'sesame-BODY'])
   const written = targetFileText(target)
-  expect(JSON.stringify([described.described(target), described.noted(target), written])).not.toContain('sesame')
+  expect(JSON.stringify([generic.described(target), generic.noted(target), written])).not.toContain('sesame')
   expect(probedEndpointsOf(target).flatMap(forClientMachine)).toEqual(
     ['a', 'b', 'c'].map(name => ({ name, host: '127.0.0.1', port: 80, everyMs: 100 })),
   )
@@ -61,7 +61,7 @@ test.each([
   ['{ command: pg_isready }', 'the command `pg_isready`', []],
 ])('%s is planned as %s, with the caveats %j', (endpoint, planned, caveats) => {
   const target = targetWith(`a: ${endpoint}`)
-  expect(described.described(target)).toBe(`1 nodes, ${planned}`)
+  expect(generic.described(target)).toBe(`1 nodes, ${planned}`)
   expect(endpointCaveatsOf(notedEndpoints(target)).map(({ name }) => name)).toEqual(caveats)
 })
 

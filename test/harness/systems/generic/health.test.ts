@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { createServer, type AddressInfo } from 'node:net'
 import { expect, onTestFinished, test } from 'vitest'
 import { closedEndpoints, closedEverywhere } from '../../../../harness/systems/generic/health.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 
 test('clients are served where one of the nodes answers', async () => {
   const server = createServer(socket => socket.on('error', () => undefined).end('hello')).listen(0, '127.0.0.1')
@@ -15,7 +15,7 @@ test('clients are served where one of the nodes answers', async () => {
   const target = {
     nodes: [open, closed],
     doors: { service: { url: `tcp://NODE:${port}`, serves: [] } },
-  } as unknown as DescribedTarget
+  } as unknown as GenericTarget
   expect(await closedEndpoints(target)).toEqual([
     expect.stringContaining('the endpoint service of closed gives no answer'),
   ])

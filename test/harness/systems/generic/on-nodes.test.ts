@@ -4,7 +4,7 @@ import type { Access } from '../../../../harness/access.ts'
 import { notedShell } from '../../../../harness/access/noted-shell.ts'
 import { NoteTaker } from '../../../../harness/scenario/steps/notes.ts'
 import { askNode, askNodes, withFailures } from '../../../../harness/systems/generic/on-nodes.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../local-shell.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { untilEnd } from '../../../until-end.ts'
@@ -13,8 +13,8 @@ import { pair } from './pair.ts'
 const [first = '', second = ''] = pair.nodes.map(({ name }) => name)
 const onFirst = `[ $HAYWIRE_NODE = ${first} ]`
 
-function accessWith(onNodes: DescribedTarget['onNodes'], root = localShell): Access<DescribedTarget> {
-  return new MemoryCluster({ root, target: { ...pair, onNodes } }) as Access as Access<DescribedTarget>
+function accessWith(onNodes: GenericTarget['onNodes'], root = localShell): Access<GenericTarget> {
+  return new MemoryCluster({ root, target: { ...pair, onNodes } }) as Access as Access<GenericTarget>
 }
 
 test.each([

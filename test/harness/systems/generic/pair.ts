@@ -1,6 +1,6 @@
 // A target of two nodes whose owner has told all that there is to tell.
-import { describedTargetSchema } from '../../../../harness/systems/generic/target-schema.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import { genericTargetSchema } from '../../../../harness/systems/generic/target-schema.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 
 const hostKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDxpzKQ6Hn0rZGBl8lyzVkPqS8xBCVQ8nYkrnZH8J9nS'
 const node = (name: string, address: string) => ({
@@ -9,7 +9,7 @@ const node = (name: string, address: string) => ({
   ssh: { host: address, user: 'root', hostKey, agent: true },
 })
 
-export const pair: DescribedTarget = describedTargetSchema.parse({
+export const pair: GenericTarget = genericTargetSchema.parse({
   name: 'pair',
   system: 'described',
   nodes: [node('n1', '192.0.2.1'), node('n2', '192.0.2.2')],
@@ -32,7 +32,7 @@ export const pair: DescribedTarget = describedTargetSchema.parse({
 })
 
 /** The same target with one node in each of these sites. */
-export function clusterOf(...sites: string[]): DescribedTarget {
+export function clusterOf(...sites: string[]): GenericTarget {
   const nodes = sites.map((site, index) => ({ ...node(`n${index + 1}`, `192.0.2.${index + 1}`), site }))
-  return describedTargetSchema.parse({ ...pair, nodes })
+  return genericTargetSchema.parse({ ...pair, nodes })
 }

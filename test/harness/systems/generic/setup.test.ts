@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { Answers } from '../../../../app/cli/target/answers.ts'
 import { tryOut } from '../../../../app/cli/target/try-out.ts'
-import { described } from '../../../../harness/systems/generic/system.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import { generic } from '../../../../harness/systems/generic/system.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { servePlain } from '../../probes/misbehaving-server.ts'
 import { targetWith } from './endpoint-target.ts'
 import { pair } from './pair.ts'
@@ -11,7 +11,7 @@ import { pair } from './pair.ts'
 const question = {
   key: 'onNodes.isPrimary',
   asks: 'Who holds it',
-  async tried({ target }: { target: DescribedTarget }) {
+  async tried({ target }: { target: GenericTarget }) {
     if (target.onNodes.holds === 'wrong') throw new Error('n1 no, n2 no')
     return 'n1 yes, n2 no'
   },
@@ -49,14 +49,14 @@ test.each([
   [['endpoints.sql.command=pg_isready'], []],
 ])('a script that gives %j still has to give %j', async (given, missing) => {
   const answers = new Answers(given, undefined)
-  for (const one of described.setup.asks) await answers.ask(one as never)
+  for (const one of generic.setup.asks) await answers.ask(one as never)
   expect(answers.missing).toEqual(missing)
 })
 
 test('`target check` asks each endpoint, and says what its probes will not notice', async () => {
   await using server = await servePlain(socket => socket.write('hello'))
   const target = targetWith(`sql: "tcp://NODE:${server.port}", client: { command: "false" }`)
-  const seen = described.setup
+  const seen = generic.setup
     .looks?.(target)
     .filter(({ key }) => key.startsWith('endpoints.'))
     .map(({ see }) => see({ target } as never, new AbortController().signal))

@@ -5,13 +5,13 @@ import { additionsTo, reachOf } from '../../../../app/catalogue/would-add.ts'
 import { lackingFor } from '../../../../app/catalogue/capabilities.ts'
 import { chooseScenarios } from '../../../../app/catalogue/catalogue.ts'
 import { probedEndpointsOf } from '../../../../harness/systems/generic/probed-endpoints.ts'
-import { described } from '../../../../harness/systems/generic/system.ts'
-import type { DescribedTarget } from '../../../../harness/systems/generic/target.ts'
+import { generic } from '../../../../harness/systems/generic/system.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 
 const hostKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIDxpzKQ6Hn0rZGBl8lyzVkPqS8xBCVQ8nYkrnZH8J9nS'
 const node = (name: string, address: string) =>
   `  - { name: ${name}, addresses: { public: ${address} }, ssh: { host: ${address}, user: root, hostKey: ${hostKey}, agent: true } }`
-const read = (...lines: string[]): DescribedTarget =>
+const read = (...lines: string[]): GenericTarget =>
   readTargetText(
     Buffer.from(
       ['name: pair', 'system: described', 'nodes:', node('n1', '192.0.2.1'), node('n2', '192.0.2.2'), ...lines].join(
@@ -19,7 +19,7 @@ const read = (...lines: string[]): DescribedTarget =>
       ),
     ),
     'pair.yaml',
-  ) as DescribedTarget
+  ) as GenericTarget
 
 const bare = ['doors: { web: "http://192.0.2.10/" }']
 const power = 'power: { driver: commands, status: s, on: o, off: f }'
@@ -43,7 +43,7 @@ test("root's login is a root shell, and NODE in an endpoint is each node's own a
 
 test('reports say where clients come in', () => {
   const target = read('doors: { web: "https://[2001:db8::1]/up", redis: "tcp://NODE:6379" }')
-  expect(described.addresses(described.noted?.(target as never) as never)).toEqual([
+  expect(generic.addresses(generic.noted?.(target as never) as never)).toEqual([
     { name: 'web', address: '[2001:db8::1]:443' },
     { name: 'redis of n1', address: '192.0.2.1:6379' },
     { name: 'redis of n2', address: '192.0.2.2:6379' },

@@ -1,12 +1,12 @@
 // Any cluster is judged by what its owner's commands say, and a command that is late never says no.
 import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
-import { describedChecks } from '../../../../../harness/systems/generic/checks/index.ts'
+import { genericChecks } from '../../../../../harness/systems/generic/checks/index.ts'
 import { fault, heal, sample, sampleSeries } from '../../../checks/literal.ts'
 import { endpoint, record, viewOf } from '../literal.ts'
 
 function judge(name: string, lacks: string[], ...events: HistoryEvent[][]) {
-  const check = describedChecks.find(check => check.name === name)
+  const check = genericChecks.find(check => check.name === name)
   if (!check) throw new Error(`no check is called ${name}`)
   return check.judge(viewOf(lacks, ...events))
 }
@@ -86,7 +86,7 @@ test('a failback is allowed unless the target file guarantees that there is none
   ]
   const off = [...fault(10, 'off', 'power-off', 'n1'), ...heal(30, 'off', 'power-off', 'n1')]
   expect(judge('no-automatic-failback', ['majority'], off, ...back)).toMatchObject({ verdict: 'fail' })
-  expect(describedChecks.find(({ name }) => name === 'no-automatic-failback')?.needs).toContain('no-failback')
+  expect(genericChecks.find(({ name }) => name === 'no-automatic-failback')?.needs).toContain('no-failback')
 })
 
 test('a takeover may come late after a short fault, unless the primary had recovered', () => {
@@ -107,7 +107,7 @@ test('a thawed node has taken the service back only where the other one gives wa
   const verdict = (first: (seconds: number) => boolean, second: (seconds: number) => boolean) => {
     const woken = [...record('n1', 0, 10, () => true), ...record('n1', 30, 60, first)]
     const view = viewOf(['majority'], freeze, woken, record('n2', 0, 60, second))
-    const check = describedChecks.find(({ name }) => name === 'no-automatic-failback')
+    const check = genericChecks.find(({ name }) => name === 'no-automatic-failback')
     return check?.judge({ ...view, bounds: { ...view.bounds, letGoMs: 60_000 } }).verdict
   }
   const untilItKnows = (seconds: number) => seconds < 31
@@ -142,7 +142,7 @@ test('a fault may come before the cluster is healthy again, unless recovery is c
     ),
   )
   const view = viewOf(['majority'], cut, again, endpoint(0, 50), words)
-  const check = describedChecks.find(({ name }) => name === 'cluster-converges')
+  const check = genericChecks.find(({ name }) => name === 'cluster-converges')
   const promising = (checks: string[]) => check?.judge({ ...view, begin: { t: 0, promises: checks } as never }).verdict
   expect([promising(['cluster-converges']), promising([])]).toEqual(['unknown', 'pass'])
 })

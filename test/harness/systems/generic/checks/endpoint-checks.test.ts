@@ -4,7 +4,7 @@ import type { ScenarioView } from '../../../../../harness/check.ts'
 import type { NotedEndpoint } from '../../../../../harness/endpoints/endpoint.ts'
 import { endpointCaveats } from '../../../../../harness/endpoints/caveats.ts'
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
-import { describedChecks } from '../../../../../harness/systems/generic/checks/index.ts'
+import { genericChecks } from '../../../../../harness/systems/generic/checks/index.ts'
 import { presentation } from '../../../../../harness/systems/generic/presentation.ts'
 import { fault, heal, sampleSeries } from '../../../checks/literal.ts'
 import { viewOf } from '../literal.ts'
@@ -44,7 +44,7 @@ function viewWith(endpoint: Omit<NotedEndpoint, 'name'>, ...samples: HistoryEven
 }
 
 const outage = (view: ScenarioView): unknown =>
-  describedChecks.find(({ name }) => name === 'outage-shorter-than-bound')?.judge(view)
+  genericChecks.find(({ name }) => name === 'outage-shorter-than-bound')?.judge(view)
 
 const failsBy = (observer: string): unknown => ({
   verdict: 'fail',
@@ -100,7 +100,7 @@ test.each([
 ])('a command that needs 2 s to start is refused %s', (_, seconds, tolerances) => {
   const refusal = { error: 'exit code 1', value: undefined }
   const samples = probe('command', slowStart).map(one => (one.t === seconds * 1000 ? { ...one, ...refusal } : one))
-  const check = describedChecks.find(({ name }) => name === 'no-read-refused-in-service')
+  const check = genericChecks.find(({ name }) => name === 'no-read-refused-in-service')
   const judged = check?.judge(viewWith({ request: 'command' }, samples))
   expect([judged?.verdict, judged?.tolerances]).toEqual(['pass', tolerances])
 })

@@ -8,10 +8,10 @@ import { followFacts } from '../../../../../harness/history/facts.ts'
 import { HistoryWriter, readHistory } from '../../../../../harness/history/history.ts'
 import { everyPeriod } from '../../../../../harness/probes/schedule.ts'
 import { Story } from '../../../../../harness/scenario/steps/story.ts'
-import { Described } from '../../../../../harness/systems/generic/expectations.ts'
+import { GenericDriver } from '../../../../../harness/systems/generic/expectations.ts'
 import type { NodeWord } from '../../../../../harness/systems/generic/on-nodes.ts'
 import { sharedStatus } from '../../../../../harness/systems/generic/sampler/status.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { rehearsedLoad } from '../../../../../harness/systems/contract/system.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
@@ -23,9 +23,9 @@ import { pair } from '../pair.ts'
 type Says = (node: string, nth: number) => NodeWord | 'timeout' | 'nothing'
 
 const assertions = {
-  stays: (given: Described) => given.expectPrimaryStays(given.cluster.node('n1')),
-  served: (given: Described) => given.expectServed(given.cluster.nodes),
-  healthy: (given: Described) => given.expectHealthy(),
+  stays: (given: GenericDriver) => given.expectPrimaryStays(given.cluster.node('n1')),
+  served: (given: GenericDriver) => given.expectServed(given.cluster.nodes),
+  healthy: (given: GenericDriver) => given.expectHealthy(),
 }
 
 test.each<[keyof typeof assertions, string, string, Says]>([
@@ -60,8 +60,8 @@ test.each<[keyof typeof assertions, string, string, Says]>([
   everyPeriod(2000, sample, { clock, signal })
   const { workload: _workload, ...target } = { ...pair, doors: {}, bounds: { outageMs: 5000, convergenceMs: 5000 } }
   // It has no root shell, so no command can run.
-  const access = new MemoryCluster({ target }) as Access as Access<DescribedTarget>
-  const given = new Described({
+  const access = new MemoryCluster({ target }) as Access as Access<GenericTarget>
+  const given = new GenericDriver({
     cluster: new Cluster(access.target, access, { inject: () => Promise.reject(new Error('no faults')) }),
     story: new Story({ scenario: 'test', history, evidenceDir, signal, without: [] }),
     workload: rehearsedLoad,

@@ -11,7 +11,7 @@ import { Journal, leftOpen } from '../../../../../harness/leases/journal.ts'
 import { Leases } from '../../../../../harness/leases/lease.ts'
 import { ItemWatch } from '../../../../../harness/systems/generic/inspections/item-watch.ts'
 import { Sources } from '../../../../../harness/systems/generic/inspections/sources.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { faultKinds } from '../../../../../harness/systems/index.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
@@ -41,7 +41,7 @@ async function changed({
     'endpoints: { web: "http://127.0.0.1/" }',
     `onNodes: { isPrimary: grep -q $HAYWIRE_NODE ${folder}/primary }`,
   )
-  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
   const history = new HistoryWriter(join(folder, 'history'), startClock())
   const parts = { access, history, journal: new Journal(join(folder, 'journal')), kinds: faultKinds }
   const problems: string[] = []

@@ -11,21 +11,21 @@ import { lookAtCheck } from '../../../../../harness/systems/generic/inspections/
 import { trials } from '../../../../../harness/systems/generic/inspections/setup.ts'
 import { placesOf, Sources } from '../../../../../harness/systems/generic/inspections/sources.ts'
 import { hasWords, nodeIn } from '../../../../../harness/systems/generic/inspections/text.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
 import { untilEnd } from '../../../../until-end.ts'
 import { trioWith } from '../trio.ts'
 import { confirmed } from '../../../../../harness/systems/generic/inspections/confirmed.ts'
 
-function accessWith(key: 'checks' | 'inSync', entry: object): Access<DescribedTarget> {
+function accessWith(key: 'checks' | 'inSync', entry: object): Access<GenericTarget> {
   const target = trioWith(
     'endpoints: { web: "http://127.0.0.1/" }',
     'onNodes: { isPrimary: test $HAYWIRE_NODE = n1 }',
     'guarantees: [minority-holds-nothing]',
     `${key}: { it: ${JSON.stringify(entry)} }`,
   )
-  return new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  return new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
 }
 
 /** What `target check` prints. */

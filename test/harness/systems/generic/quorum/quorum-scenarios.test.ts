@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { chooseScenarios } from '../../../../../app/catalogue/catalogue.ts'
 import { chooseFor } from '../../../../../app/catalogue/choose.ts'
 import { dryRun, refusedBy } from '../../../../../app/catalogue/dry-run.ts'
-import { describedTargetSchema } from '../../../../../harness/systems/generic/target-schema.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import { genericTargetSchema } from '../../../../../harness/systems/generic/target-schema.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import type { ScenarioContext } from '../../../../../harness/scenario/context.ts'
 import rejoin from '../../../../../scenarios/any/rejoin-with-empty-disk.ts'
 import switchover from '../../../../../scenarios/any/switchover.ts'
@@ -13,7 +13,7 @@ import { clusterOf, pair } from '../pair.ts'
 const scenarioOf = async (name: string) => (await chooseScenarios([`any/${name}`], 'described'))[0]
 
 /** `-n1` breaks a node, `+n1` heals it, and `(n2 or n3)` must serve. */
-async function plan(name: string, target: DescribedTarget): Promise<string> {
+async function plan(name: string, target: GenericTarget): Promise<string> {
   const steps: string[] = []
   await dryRun(target, await scenarioOf(name), step => {
     if ('fault' in step && step.fault.kind !== 'unheard-node')
@@ -48,7 +48,7 @@ test.each(['isolation-after-a-loss', 'primary-in-minority'])(
 
 test('the survivors must serve if they are a majority, or if the cluster needs none', async () => {
   expect(await plan('two-node-failure', clusterOf(...'aaaaa'))).toMatch(/^-n1 -n2 \(n3 or n4 or n5\) \+n2/)
-  const withoutQuorum: DescribedTarget = { ...clusterOf(...'aaa'), promises: ['last-node-serves'] }
+  const withoutQuorum: GenericTarget = { ...clusterOf(...'aaa'), promises: ['last-node-serves'] }
   expect(await plan('two-node-failure', withoutQuorum)).toMatch(/^-n1 -n2 \(n3\) \+n2/)
 })
 
@@ -86,7 +86,7 @@ test.each([
   [{ promises: ['minority-holds-nothing', 'last-node-serves'] }, 'contradicts'],
   [{ promises: [], quorumReturnsWith: 'all-members' }, 'needs `minority-holds-nothing`'],
 ])('a target with %j is refused', (keys, why) => {
-  expect(() => describedTargetSchema.parse({ ...pair, ...keys })).toThrow(why)
+  expect(() => genericTargetSchema.parse({ ...pair, ...keys })).toThrow(why)
 })
 
 const trio = clusterOf(...'aaa')
@@ -98,12 +98,12 @@ test.each(['site-partition', 'site-loss', 'primary-in-minority', 'two-node-failu
 
 test('a witness is no candidate for a switchover', async () => {
   const nodes = pair.nodes.map((node, index) => (index === 0 ? node : { ...node, role: 'witness' as const }))
-  const target: DescribedTarget = { ...pair, nodes, faults: { switchover: { do: ':' } } }
+  const target: GenericTarget = { ...pair, nodes, faults: { switchover: { do: ':' } } }
   expect(await refusedBy(target, await scenarioOf('switchover'))).toContain('no standby')
 })
 
 /** The nodes that a scenario hits, if n1 is always the primary, and n2 that of the service `files`. */
-async function hitBy(definition: typeof rejoin, keys: Partial<DescribedTarget>): Promise<string[]> {
+async function hitBy(definition: typeof rejoin, keys: Partial<GenericTarget>): Promise<string[]> {
   const { nodes } = trio
   const hit: string[] = []
   const nothing = async (): Promise<void> => undefined

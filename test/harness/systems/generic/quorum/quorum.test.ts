@@ -1,7 +1,7 @@
 // Without a majority no write may be acknowledged, and that time is no outage.
 import { expect, test } from 'vitest'
 import { nobodyStates } from '../../../../../harness/scenario/scenario.ts'
-import { describedChecks } from '../../../../../harness/systems/generic/checks/index.ts'
+import { genericChecks } from '../../../../../harness/systems/generic/checks/index.ts'
 import { noWriteWithoutQuorum as check } from '../../../../../harness/systems/generic/quorum/no-write-without-quorum.ts'
 import { withoutQuorum } from '../../../../../harness/systems/generic/quorum/outages.ts'
 import { fault, heal, sample } from '../../../checks/literal.ts'
@@ -32,7 +32,7 @@ test('each long loss of quorum needs a write of its own', () => {
 
 test('quorum is reported as not checked if a majority remained, except in an old history', () => {
   const view = viewOf([twoOff, write(30, 31, 'ok'), [sample(1, 'boot', { boot: 'b' }, { node: 'n1' })]], { size: 5 })
-  const both = describedChecks.filter(({ name }) => [check.name, 'minority-holds-nothing'].includes(name))
+  const both = genericChecks.filter(({ name }) => [check.name, 'minority-holds-nothing'].includes(name))
   expect(both.map(each => each.unwatched?.(view))).toEqual(Array(2).fill(expect.stringContaining('a majority')))
   const old = viewOf([twoOff], { size: 5 })
   expect(both.find(({ name }) => name !== check.name)?.unwatched?.(old)).toBeUndefined()
@@ -52,7 +52,7 @@ test.each([
     record('n2', 0, 80, seconds => seconds > 8),
     record('n3', 0, 80, () => false),
   ])
-  expect(describedChecks.find(({ name }) => name === 'minority-holds-nothing')?.judge(view)).toMatchObject({ verdict })
+  expect(genericChecks.find(({ name }) => name === 'minority-holds-nothing')?.judge(view)).toMatchObject({ verdict })
 })
 
 test('a loss of quorum that is too short for a write is not checked', () => {

@@ -8,7 +8,7 @@ import { perSystem } from '../../../../../app/catalogue/per-system.ts'
 import { Leases } from '../../../../../harness/leases/lease.ts'
 import { scenario } from '../../../../../harness/api/index.ts'
 import { wipeNode, wipeNodeKind } from '../../../../../harness/systems/generic/quorum/wipe-node.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { faultKinds } from '../../../../../harness/systems/index.ts'
 import { faultContract, type Subject } from '../../../faults/contract.ts'
 import { localShell } from '../../../../local-shell.ts'
@@ -22,7 +22,7 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const isFirst = 'test $HAYWIRE_NODE = primary-node'
 
-function open(commands: DescribedTarget['onNodes'] = {}, more: Partial<DescribedTarget> = {}): Subject {
+function open(commands: GenericTarget['onNodes'] = {}, more: Partial<GenericTarget> = {}): Subject {
   writeFileSync(data, '')
   const onNodes = {
     holds: isFirst,

@@ -11,7 +11,7 @@ import { HistoryWriter, readHistory, type OpEvent } from '../../../../../harness
 import { removeMade } from '../../../../../harness/leases/heal.ts'
 import { Journal } from '../../../../../harness/leases/journal.ts'
 import { writerOf } from '../../../../../harness/systems/generic/registers/writer.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
 import { Registers } from '../../../../../harness/workload/registers.ts'
 
@@ -30,8 +30,8 @@ nodes: [${node(1)}, ${node(2)}, ${node(3, 'role: witness,')}]
 endpoints: { web: "http://192.0.2.10/" }
 `
 
-function targetIn(folder: string, rest: string): DescribedTarget {
-  return readTargetText(Buffer.from(head + rest), join(folder, 'target.yaml')) as DescribedTarget
+function targetIn(folder: string, rest: string): GenericTarget {
+  return readTargetText(Buffer.from(head + rest), join(folder, 'target.yaml')) as GenericTarget
 }
 
 function newFolder(): string {

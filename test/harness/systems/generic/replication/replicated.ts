@@ -1,7 +1,7 @@
 // Histories of three nodes that replicate. Times are in seconds.
 import { scenariosOf, type Verdict, type ScenarioView } from '../../../../../harness/check.ts'
 import type { HistoryEvent, LimitValues } from '../../../../../harness/history/history.ts'
-import { describedChecks } from '../../../../../harness/systems/generic/checks/index.ts'
+import { genericChecks } from '../../../../../harness/systems/generic/checks/index.ts'
 import { fault, heal, sample, sampleSeries } from '../../../checks/literal.ts'
 import { checkOf, readBack, write } from '../../../checks/operations.ts'
 
@@ -27,7 +27,7 @@ export function viewWith(limits: LimitValues, ...events: Events): ScenarioView {
 }
 
 export const judged = (check: string, limits: LimitValues, ...events: Events): Verdict =>
-  checkOf(describedChecks, check).judge(viewWith(limits, ...events))
+  checkOf(genericChecks, check).judge(viewWith(limits, ...events))
 
 export const primary = (from: number, to: number, name: string): HistoryEvent[] =>
   nodes.flatMap(node => sampleSeries(from, to, 1000, t => sample(t, 'word', { holds: node === name }, { node })))

@@ -4,7 +4,7 @@ import type { Access } from '../../../../../harness/access.ts'
 import { CommandWriter } from '../../../../../harness/systems/generic/records.ts'
 import { directionNow } from '../../../../../harness/systems/generic/replication/expectation.ts'
 import { upstreamOf } from '../../../../../harness/systems/generic/replication/upstream.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
 import { untilEnd } from '../../../../until-end.ts'
@@ -17,11 +17,11 @@ const nodes = [
   { name: 'db-1', addresses: { public: '192.0.2.1', replication: '2001:db8::1' }, host: 'one.example.com' },
   { name: 'db-2', addresses: { public: '127.0.0.1' }, host: '192.0.2.99' },
   { name: 'voter', addresses: { public: '192.0.2.3' }, host: '192.0.2.99', role: 'witness' },
-].map(({ host, ...node }) => ({ ...model, ...node, ssh: { ...model?.ssh, host } })) as DescribedTarget['nodes']
+].map(({ host, ...node }) => ({ ...model, ...node, ssh: { ...model?.ssh, host } })) as GenericTarget['nodes']
 
-function accessWith(onNodes: DescribedTarget['onNodes']): Access<DescribedTarget> {
+function accessWith(onNodes: GenericTarget['onNodes']): Access<GenericTarget> {
   const target = { ...single, nodes, onNodes }
-  return new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  return new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
 }
 
 const ask = (replicatesFrom: string) => upstreamOf(accessWith({ replicatesFrom }), 'db-2', untilEnd())
@@ -92,6 +92,6 @@ test.each([
     onNodes: { replicatesFrom: `echo ${name}` },
     services: { db: { isPrimary: ':', endpoints: [] }, files: { isPrimary: ':', endpoints: ['files'] } },
   }
-  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
   expect(await upstreamOf(access, 'db-2', untilEnd())).toEqual({ kind, name })
 })

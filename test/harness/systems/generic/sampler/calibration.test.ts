@@ -7,7 +7,7 @@ import { finalAfter } from '../../../../../harness/systems/generic/inspections/c
 import { costCaveats } from '../../../../../harness/systems/generic/sampler/caveats.ts'
 import { calibrate } from '../../../../../harness/systems/generic/sampler/calibration.ts'
 import { paceFor } from '../../../../../harness/systems/generic/sampler/pace.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
 import { temporaryFolder } from '../../../../reports/literal.ts'
@@ -22,7 +22,7 @@ function calibrated(holds: string, { start = ':', write = ':', more = {} } = {})
     onThisHost: { write, folder: '.' },
     ...more,
   }
-  return calibrate(new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>, untilEnd())
+  return calibrate(new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>, untilEnd())
 }
 
 /** Fails in the runs for which the arithmetic condition holds. */

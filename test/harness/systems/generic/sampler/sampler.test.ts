@@ -7,7 +7,7 @@ import type { Sample } from '../../../../../harness/probes/samples.ts'
 import { everyPeriod } from '../../../../../harness/probes/schedule.ts'
 import { SamplerSession, type NodeSample } from '../../../../../harness/systems/generic/sampler/session.ts'
 import { NodeWatch } from '../../../../../harness/systems/generic/sampler/watch.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
@@ -16,14 +16,14 @@ import { temporaryFolder } from '../../../../reports/literal.ts'
 import { until, untilEnd } from '../../../../until-end.ts'
 import { pair } from '../pair.ts'
 
-type Commands = DescribedTarget['onNodes']
+type Commands = GenericTarget['onNodes']
 
-function accessWith(commands: Commands, program: string, root = localShell): Access<DescribedTarget> {
+function accessWith(commands: Commands, program: string, root = localShell): Access<GenericTarget> {
   const onNodes = { ...commands, env: { PATH: pathWith(temporaryFolder(), program) } }
-  return new MemoryCluster({ root, target: { ...pair, onNodes } }) as Access as Access<DescribedTarget>
+  return new MemoryCluster({ root, target: { ...pair, onNodes } }) as Access as Access<GenericTarget>
 }
 
-function watched(access: Access<DescribedTarget>, signal = untilEnd(), record = ''): (probe: string) => Sample[] {
+function watched(access: Access<GenericTarget>, signal = untilEnd(), record = ''): (probe: string) => Sample[] {
   const samples: Sample[] = []
   const sampling = { clock: startClock(), emit: (sample: Sample) => void samples.push(sample), signal }
   const watch = new NodeWatch(access, 'n2', record, sampling)

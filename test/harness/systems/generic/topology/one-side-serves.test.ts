@@ -1,7 +1,7 @@
 // Both sides of a partitioned active-active cluster may accept writes until they notice it, and no longer.
 import { expect, test } from 'vitest'
 import type { Verdict } from '../../../../../harness/check.ts'
-import { described } from '../../../../../harness/systems/generic/system.ts'
+import { generic } from '../../../../../harness/systems/generic/system.ts'
 import { record, viewOf } from '../literal.ts'
 import { fault, heal } from '../../../checks/literal.ts'
 
@@ -16,7 +16,7 @@ function judged(healedAt: number, n1: Accepts, bounds = {}): Verdict | undefined
     record('n1', 0, 60, n1),
     record('n2', 0, 60, () => true),
   )
-  return described.checks.find(({ name }) => name === 'one-side-serves')?.judge({ ...view, bounds })
+  return generic.checks.find(({ name }) => name === 'one-side-serves')?.judge({ ...view, bounds })
 }
 
 test.each([

@@ -9,9 +9,9 @@ import { health as healthNow } from '../../../../../harness/systems/generic/heal
 import { primariesAmong } from '../../../../../harness/systems/generic/sampler/primaries.ts'
 import { askedStatus } from '../../../../../harness/systems/generic/sampler/status.ts'
 import { askNode } from '../../../../../harness/systems/generic/on-nodes.ts'
-import { described } from '../../../../../harness/systems/generic/system.ts'
-import { describedTargetSchema } from '../../../../../harness/systems/generic/target-schema.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import { generic } from '../../../../../harness/systems/generic/system.ts'
+import { genericTargetSchema } from '../../../../../harness/systems/generic/target-schema.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { fault, heal, sample, sampleSeries } from '../../../checks/literal.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
@@ -24,14 +24,14 @@ const on = (node: string): string => `test $HAYWIRE_NODE = ${node}`
 const servicesBy = (one: string, two: string): string =>
   `services: { one: { isPrimary: ${one}, endpoints: [one] }, two: { isPrimary: ${two}, endpoints: [two] } }`
 
-function accessWith(...lines: string[]): Access<DescribedTarget> {
+function accessWith(...lines: string[]): Access<GenericTarget> {
   const target = trioWith(endpoints, ...lines)
-  return new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  return new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
 }
 
 function judge(name: string, topology: Partial<RunEvent['target']>, ...events: HistoryEvent[][]): Verdict | undefined {
   const { run, ...view } = viewOf(['majority'], ...events)
-  const check = described.checks.find(check => check.name === name)
+  const check = generic.checks.find(check => check.name === name)
   return check?.judge({ ...view, run: run && { ...run, target: { ...run.target, ...topology } } })
 }
 
@@ -48,7 +48,7 @@ describe('the target file', () => {
 
   test('a target with services can be written and read again', () => {
     const target = trioWith(endpoints, servicesBy('a', 'b'))
-    expect(describedTargetSchema.parse(target)).toEqual(target)
+    expect(genericTargetSchema.parse(target)).toEqual(target)
   })
 
   test('an active-active cluster has its own split brain check, and neither is reported as not checked', () => {
@@ -87,7 +87,7 @@ test.each([
 
 test("the timeline names a node's services", async () => {
   const value = await askNode(accessWith(servicesBy(on('n1'), on('n2'))), 'n2', untilEnd())
-  expect(described.present(sample(0, 'word', value, { node: 'n2' }) as SampleEvent)?.text).toBe('primary of two')
+  expect(generic.present(sample(0, 'word', value, { node: 'n2' }) as SampleEvent)?.text).toBe('primary of two')
 })
 
 describe('with two services', () => {
@@ -152,7 +152,7 @@ describe('with two services', () => {
 
 test('a node that cannot be asked is left out only if another is the primary of that service', async () => {
   const target = trioWith(endpoints, servicesBy(on('n2'), on('n1')))
-  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
   const shell = access.root('n1')
   access.root = node => (node === 'n1' ? shell : { ...shell, run: () => Promise.reject(new Error('it is off')) })
   const ask = (service: string) =>

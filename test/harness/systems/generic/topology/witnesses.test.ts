@@ -6,7 +6,7 @@ import { othersThan } from '../../../../../harness/scenario/define.ts'
 import { lacking } from '../../../../../harness/systems/generic/checks/health.ts'
 import { notedEndpoints } from '../../../../../harness/systems/generic/noted-endpoints.ts'
 import { askNodes } from '../../../../../harness/systems/generic/on-nodes.ts'
-import type { DescribedTarget } from '../../../../../harness/systems/generic/target.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
 import { untilEnd } from '../../../../until-end.ts'
@@ -44,7 +44,7 @@ test.each([
     'onNodes: { isPrimary: test $HAYWIRE_NODE != n2, healthCheck: test $HAYWIRE_NODE != w }',
     line,
   )
-  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<DescribedTarget>
+  const access = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
   expect(lacking(await askNodes(access, untilEnd()))).toBe(why)
 })
 
