@@ -30,7 +30,7 @@ export interface MissedLimit {
 
 /** A guarantee that Haywire verifies after a scenario, as a pure function of the recorded history. */
 export interface Check {
-  /** its id, worded as a statement that should be true: `one-active-at-a-time` */
+  /** its id, which says what should be true: `no-split-brain` */
   name: string
   /** a short name, such as `No split brain`; `checkTitle` supplies the default */
   title?: string

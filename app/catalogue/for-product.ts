@@ -6,7 +6,7 @@ import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import { repeats } from '../../harness/workload/repeats.ts'
 import { withStrictCalls } from './strict-context.ts'
-import { resolveId } from '../../harness/history/stored-ids.ts'
+import { resolveId, storedId } from '../../harness/history/stored-ids.ts'
 
 /** `name` is that of its file, without the extension. Undefined if its disruption cannot happen on the product. */
 export function forProduct({ options, body }: ProductDefinition, name: string): Scenario | undefined {
@@ -25,7 +25,7 @@ export function forProduct({ options, body }: ProductDefinition, name: string): 
   const known = [...checks.filter(check => typeof check !== 'string'), ...system.checks]
   const stored = (id: string): string => resolveId('check', id, known)
   const inapplicable = [
-    ...(options.destroys ? ['shows-the-same-as-before', repeats.check, ...own.heldChecks] : []),
+    ...(options.destroys ? [storedId('check', 'same-output-after-recovery'), repeats.check, ...own.heldChecks] : []),
     ...(workload ? [] : (own.workloadChecks ?? [])),
   ]
   const isKept = (check: string): boolean => !without.map(stored).includes(check)

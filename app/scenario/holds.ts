@@ -16,6 +16,7 @@ import { afterFailoverMs, hasOneRole } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
 import { primariesAt } from './roles.ts'
 import type { Session } from './session.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 
 /** The longest wait for a slow cluster's reaction. It is well within the shortest deadline of a fault. */
 const longestMs = 180_000
@@ -77,7 +78,9 @@ export class Holds {
     const { context, system } = this.#session
     const { name, from = 0, episode } = timelineOf(view).phases.at(-1) ?? {}
     if (name !== 'failed-over' || !episode || evidenceOf(view).last - from < afterFailoverMs) return false
-    const told = system.checks.find(check => check.name === 'lost-nodes-are-told' && isJudged(view, check.name))
+    const told = system.checks.find(
+      check => check.name === storedId('check', 'lost-nodes-reported') && isJudged(view, check.name),
+    )
     return (
       hasOneRole(context.target) &&
       hasSteppedDown(view, episode) &&
@@ -120,7 +123,7 @@ function isPartlyServed(view: ScenarioView): boolean {
   const { faults, steps } = evidenceOf(view)
   const since = faults.at(-1)?.t ?? Infinity
   const passed = steps.filter(({ t, outcome }) => outcome === 'pass' && t > since)
-  const wasServed = passed.some(({ check }) => check === 'outage-shorter-than-bound')
+  const wasServed = passed.some(({ check }) => check === storedId('check', 'outage-within-limit'))
   const { requests = [] } = healthOf(view)
   const done = operationsOf(view).filter(({ invoked, completed }) => invoked > since && completed < Infinity)
   const successes = [

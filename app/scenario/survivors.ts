@@ -14,6 +14,7 @@ import { now } from '../../harness/time/clock.ts'
 import { limited } from '../../harness/time/deadline.ts'
 import type { Degraded } from './state-snapshots.ts'
 import type { Session } from './session.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 
 /** The list must end well before the fault's own limit of 5 min. */
 const attemptLimitMs = 70_000
@@ -73,7 +74,7 @@ function inForce(view: ScenarioView): FaultTimeline[] {
 }
 
 function noticeOf(view: ScenarioView, { checks }: Pick<System, 'checks'>): Degraded['notice'] {
-  const limit = checks.find(({ name }) => name === 'lost-nodes-are-told')?.bounds[0] ?? ''
+  const limit = checks.find(({ name }) => name === storedId('check', 'lost-nodes-reported'))?.bounds[0] ?? ''
   const ms = limitOf(view, limit)?.limit
   const down = inForce(view).flatMap(({ node, effect }) => (isDown(effect) ? node : []))
   return ms === undefined ? undefined : { down, limit, ms }

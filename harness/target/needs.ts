@@ -53,7 +53,7 @@ const generic = [
   'no-failback',
   'no-stale-reads', // the guarantee of that name
   'primary', // `onNodes.isPrimary`
-  'quorum-rule', // the guarantee `minority-holds-nothing` or `last-node-serves`
+  'quorum-rule', // the guarantee `no-primary-without-quorum` or `last-node-serves`
   'read-back',
   'reads-are-durable', // the guarantee of that name
   'replica-records', // `onNodes.read`

@@ -5,6 +5,7 @@ import type { Outcome } from '../../harness/history/history.ts'
 import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 
 /** `none`: there is no limit, or nothing was checked. */
 export type Result = Outcome | 'none'
@@ -54,7 +55,7 @@ export function isOfWrites({ affects }: Pick<OutageReport, 'affects'>): boolean 
 
 /** The check that compares the outage with its limit. */
 export function checkOf(outage: OutageReport): string {
-  return isOfWrites(outage) ? 'writes-stall-shorter-than-bound' : 'outage-shorter-than-bound'
+  return isOfWrites(outage) ? storedId('check', 'write-stall-within-limit') : storedId('check', 'outage-within-limit')
 }
 
 /** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */

@@ -16,7 +16,7 @@ export function withTitles<T extends { check: string }>(
   return items.map(item => ({ ...item, title: titleIn(checks, item.check), ...topicIn(checks, item.check) }))
 }
 
-/** `No split brain (one-active-at-a-time)` */
+/** `No split brain (no-split-brain)` */
 export function sayCheck({ check, title }: { check: string; title?: string }): string {
   return title === undefined ? check : `${title} (${check})`
 }

@@ -68,7 +68,7 @@ export default scenario(
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-by-moved-vm', 'the migrated VM accepts new zones'),
       {
-        check: 'no-acknowledged-zone-lost',
+        check: 'no-data-loss',
         rows: ['ZST-84'],
       },
     )

@@ -25,7 +25,7 @@ import {
   type Zstack,
 } from 'haywire/zstack'
 
-const kept = 'no-acknowledged-zone-lost'
+const kept = 'no-data-loss'
 
 export default scenario(
   {

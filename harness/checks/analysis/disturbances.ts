@@ -10,6 +10,7 @@ import { fromTo, type AppliedLimit } from './say.ts'
 import { during } from './sorted.ts'
 import { hasFailed, isGap, isRefused, isTotal, type Attempt, type FailureRun, type Stream } from './streams.ts'
 import type { TimeWindow } from './watch.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface Disturbance extends TimeWindow {
   stream: Stream
@@ -48,7 +49,7 @@ export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[
 
 /** Partial failure counts as an outage, unless the scenario degrades the cluster on purpose, as with packet loss. */
 export function partialOutagesOf(view: ScenarioView, stream: Stream): Disturbance[] {
-  if (view.begin?.promises?.includes('no-read-refused-in-service') === false) return []
+  if (view.begin?.promises?.includes(storedId('check', 'no-sporadic-read-errors')) === false) return []
   return disturbancesOf(view, stream).filter(one => one.isPartial && one.faultAt > -Infinity)
 }
 

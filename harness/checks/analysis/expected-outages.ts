@@ -11,6 +11,7 @@ import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
 import { isGap, isRefused, isTotal, type FailureRun, type Stream } from './streams.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
 export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
@@ -89,6 +90,6 @@ function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolea
 function mustNotNotice(view: ScenarioView, { surface, node }: Stream): boolean {
   if (!surface) return false
   if ((limitOf(view, 'outageMs')?.limit ?? 0) <= packetMs) return true
-  const guaranteed = view.begin?.promises?.includes('reads-see-no-gap') === true && node === undefined
+  const guaranteed = view.begin?.promises?.includes(storedId('check', 'no-read-outage')) === true && node === undefined
   return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
 }

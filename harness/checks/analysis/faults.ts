@@ -4,6 +4,7 @@ import { sayMs } from '../../time/duration.ts'
 import { effects, type Dropped, type Effect, type FaultPhase } from '../../history/history.ts'
 import { evidenceOf, memoized } from './evidence.ts'
 import { droppedInOldHistory, healMsInOldHistory } from './old-faults.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface FaultTimeline {
   id: string
@@ -69,7 +70,7 @@ export function unheard({ effect }: FaultTimeline): boolean {
 
 export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): string {
   // Ids cannot change, and this one means nothing to a reader. Its node is a peer of the partitioned one.
-  return fault === 'unheard-node' ? 'the partition' : `${fault} on ${node}`
+  return fault === storedId('fault', 'drop-from-peer') ? 'the partition' : `${fault} on ${node}`
 }
 
 /** When a fault was healed; Infinity if it was not. */

@@ -20,6 +20,7 @@ import { lateUnlessRefused } from '../analysis/refusals.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
 import { watchOf } from '../analysis/watch.ts'
 import { primaryStays } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** A page that a probe loads repeatedly through the endpoints. */
 export interface PageFacts {
@@ -43,7 +44,7 @@ export function noReadOutage({
   page?: PageFacts
 }): Check {
   return {
-    name: 'reads-see-no-gap',
+    name: storedId('check', 'no-read-outage'),
     title: 'No read outage',
     topic: 'failed reads',
     judges: primaryStays,

@@ -18,6 +18,7 @@ import { longestPauseMs, outagesAmong, stallsOf } from '../analysis/write-stalls
 import { isOnFaultedNode, whileOthersServe } from '../tolerances/faulted-node.ts'
 import { faultedNode, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. With `writes`, a write stall is an interruption too. */
 export function noRecoveryOutage({
@@ -30,7 +31,7 @@ export function noRecoveryOutage({
   writes?: Writes
 }): Check {
   return {
-    name: 'recovery-interrupts-nobody',
+    name: storedId('check', 'no-recovery-outage'),
     title: 'No outage during recovery',
     topic: 'outage during recovery',
     judges: always,

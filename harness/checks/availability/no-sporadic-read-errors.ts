@@ -9,6 +9,7 @@ import { fromTo } from '../analysis/say.ts'
 import { probeStreams, registerStreams } from '../analysis/streams.ts'
 import { linkFlaps, lostPacket, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 import { servesCleanly } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** `door` names the endpoints in the statement: `the VIP`. */
 export function noSporadicReadErrors({
@@ -19,7 +20,7 @@ export function noSporadicReadErrors({
   doors: EndpointAnalysis
 }): Check {
   return {
-    name: 'no-read-refused-in-service',
+    name: storedId('check', 'no-sporadic-read-errors'),
     title: 'No failed reads outside an outage',
     topic: 'failed reads',
     judges: servesCleanly,

@@ -10,6 +10,7 @@ import { limitOf } from '../analysis/say.ts'
 import { hasFailed, registerStreams, writeStream } from '../analysis/streams.ts'
 import { faultedNode, linkFlaps, lostPacket, oneInterruption } from '../tolerances/outages.ts'
 import { servesCleanly } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface WritersFacts {
   statement: string
@@ -20,7 +21,7 @@ export interface WritersFacts {
 
 export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }: WritersFacts): Check {
   return {
-    name: 'no-write-refused-in-service',
+    name: storedId('check', 'no-sporadic-write-errors'),
     title: 'No failed writes outside an outage',
     topic: 'failed writes',
     judges: servesCleanly,

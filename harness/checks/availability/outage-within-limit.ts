@@ -26,9 +26,10 @@ import { refusalIn } from '../analysis/refusals.ts'
 import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
 import { gapsIn } from '../analysis/watch.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export function outageWithinLimit({
-  name = 'outage-shorter-than-bound',
+  name = storedId('check', 'outage-within-limit'),
   limit = 'outageMs',
   title = 'Outage duration',
   statement,

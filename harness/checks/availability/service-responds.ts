@@ -6,6 +6,7 @@ import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
 import type { TimeWindow } from '../analysis/watch.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface RunningFacts {
   statement: string
@@ -20,7 +21,7 @@ export interface RunningFacts {
 
 export function serviceResponds({ statement, what, door: endpoint, told, answered }: RunningFacts): Check {
   return {
-    name: 'what-runs-answers',
+    name: storedId('check', 'service-responds'),
     title: 'Running service responds',
     topic: 'failed reads',
     statement,

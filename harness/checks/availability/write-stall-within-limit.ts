@@ -17,6 +17,7 @@ import { watchOf, type TimeWindow } from '../analysis/watch.ts'
 import { stallsOf } from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface StallFacts {
   statement: string
@@ -36,7 +37,7 @@ export interface StallFacts {
 export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): Check {
   const { thing } = writes
   return {
-    name: 'writes-stall-shorter-than-bound',
+    name: storedId('check', 'write-stall-within-limit'),
     title: 'Write stall duration',
     topic: 'failed writes',
     judges: always,

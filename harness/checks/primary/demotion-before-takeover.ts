@@ -15,6 +15,7 @@ import { atTime, limitOf } from '../analysis/say.ts'
 import { notRunning, samplingTolerances } from '../analysis/watch.ts'
 import type { Writes } from '../../presentation.ts'
 import { losesThePrimary } from '../../scenario/disruption.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface LettingGoFacts {
   statement: string
@@ -36,7 +37,7 @@ export function demotionBeforeTakeover({
 }: LettingGoFacts): Check {
   const deaf = (fault: FaultTimeline): boolean => unheard(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
   return {
-    name: 'gives-up-before-takeover',
+    name: storedId('check', 'demotion-before-takeover'),
     title: 'Old primary steps down first',
     topic: 'failover',
     judges: facts => facts.failure === 'partition' && losesThePrimary(facts),

@@ -7,6 +7,7 @@ import type { RoleHistory } from '../analysis/primaries.ts'
 import { atTime } from '../analysis/say.ts'
 import { takeoversOf } from '../analysis/takeovers.ts'
 import { servesCleanly } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface StartsFacts {
   statement: string
@@ -20,7 +21,7 @@ export interface StartsFacts {
 
 export function noNeedlessRestarts({ statement, what, answers, primaries }: StartsFacts): Check {
   return {
-    name: 'one-start-for-each-fault',
+    name: storedId('check', 'no-needless-restarts'),
     title: 'No needless restarts',
     topic: 'needless restarts',
     judges: servesCleanly,

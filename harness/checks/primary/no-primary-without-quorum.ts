@@ -13,6 +13,7 @@ import { minoritiesOf, steppedDownAt, type Minority } from '../analysis/minoriti
 import { fromTo, listed, sayAgainstLimit } from '../analysis/say.ts'
 import { samplingTolerances } from '../analysis/watch.ts'
 import { losesNodes, losesQuorum } from '../../scenario/disruption.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface MinorityFacts {
   statement: string
@@ -28,7 +29,7 @@ export interface MinorityFacts {
 export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
   const { statement, what } = facts
   return {
-    name: 'minority-holds-nothing',
+    name: storedId('check', 'no-primary-without-quorum'),
     title: 'No primary without quorum',
     topic: 'quorum',
     judges: facts =>

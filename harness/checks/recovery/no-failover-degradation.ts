@@ -7,6 +7,7 @@ import { isRecord, nodesOf, readingsOf } from '../analysis/evidence.ts'
 import { faultsOf } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { limitOf } from '../analysis/say.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** With fewer rounds, a trend cannot be told from the nodes' alternating roles. */
 const fewestTurns = 6
@@ -38,7 +39,7 @@ const resourceVariation: Tolerance = {
  */
 export function noFailoverDegradation({ doors: endpoints }: { doors: EndpointAnalysis }): Check {
   return {
-    name: 'last-failover-is-like-the-first',
+    name: storedId('check', 'no-failover-degradation'),
     title: 'Repeated failovers do not degrade',
     topic: 'repeated failovers',
     statement:

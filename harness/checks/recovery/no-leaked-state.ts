@@ -9,6 +9,7 @@ import { atTime, limitOf, listed, type AppliedLimit } from '../analysis/say.ts'
 import { watchOf } from '../analysis/watch.ts'
 import { clockCorrection, clockSetAtBoot, clockToleranceFor, isClockUnclear } from '../tolerances/moved-clock.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export interface LeakedStateFacts {
   statement: string
@@ -32,7 +33,7 @@ export interface Section<T = unknown> {
 
 export function noLeakedState(facts: LeakedStateFacts): Check {
   return {
-    name: 'nothing-left-behind',
+    name: storedId('check', 'no-leaked-state'),
     title: 'No leaked state',
     topic: 'leaked state',
     judges: always,

@@ -12,6 +12,7 @@ import { floodsIn, logVolume } from '../analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from '../analysis/logs.ts'
 import { atTime, fromTo } from '../analysis/say.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** A log that begins this soon after the scenario, or after its node booted, has missed nothing. */
 const soonMs = 5000
@@ -33,7 +34,7 @@ const kernelErrors: Tolerance = {
 }
 
 export const noLogErrors: Check = {
-  name: 'logs-tell-no-bad-news',
+  name: storedId('check', 'no-log-errors'),
   title: 'No unexpected errors in logs',
   topic: 'errors in logs',
   judges: always,

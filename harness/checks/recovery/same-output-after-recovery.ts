@@ -17,6 +17,7 @@ import {
   type StateSnapshot,
 } from '../analysis/snapshots.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** A reason spells out this many differences, and counts the rest. */
 const shown = 12
@@ -25,7 +26,7 @@ const named = 3
 
 /** The scenario's begin event lists them with their reasons, as `mayDiffer`. */
 export const changingFacts: Tolerance = {
-  name: 'changing-facts',
+  name: storedId('tolerance', 'volatile-values'),
   allows: 'a change in a fact that the system or the scenario lists as changing, or in the listed part of its value',
   reason: 'Roles move, counters count, time passes, and the scenario creates records of its own.',
 }
@@ -42,7 +43,7 @@ const readAgain: Tolerance = {
 }
 
 export const sameOutputAfterRecovery: Check = {
-  name: 'shows-the-same-as-before',
+  name: storedId('check', 'same-output-after-recovery'),
   title: 'Same output after recovery',
   topic: 'changes after recovery',
   judges: always,

@@ -11,6 +11,7 @@ import { runsOf, sampleOf, takenIn, type SampleRun } from '../analysis/samples.t
 import { limitOf, fromTo, missingLimit, type AppliedLimit } from '../analysis/say.ts'
 import { missingFrom, type TimeWindow } from '../analysis/watch.ts'
 import { always } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /**
  * One surface's answers to one question. `says` is null if it responded without an answer, and undefined if it did not
@@ -30,7 +31,7 @@ export interface ViewQuestion {
 }
 
 export interface ViewsFacts {
-  /** the check's id; default: `views-agree` */
+  /** the check's id; default: `consistent-status` */
   name?: string
   title?: string
   statement: string
@@ -49,7 +50,7 @@ export interface ViewsFacts {
 }
 
 export function consistentStatus({
-  name = 'views-agree',
+  name = storedId('check', 'consistent-status'),
   title = 'Consistent status',
   statement,
   agreed,

@@ -9,6 +9,7 @@ import { classify, confirmedBad, runsOf, takenIn, type Sample } from '../analysi
 import { atTime, limitOf, isStated, missingLimit, type AppliedLimit } from '../analysis/say.ts'
 import { limitName } from '../../target/limit-names.ts'
 import { hasSurvivors } from '../rules.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** A loss of this length must have a sample: status is polled every few seconds, and a poll may be slow. */
 const unaskedMs = 30_000
@@ -35,7 +36,7 @@ interface Account {
 
 export function lostNodesReported({ statement, bound: limit = 'toldMs', summary, tellers }: TellersFacts): Check {
   return {
-    name: 'lost-nodes-are-told',
+    name: storedId('check', 'lost-nodes-reported'),
     title: 'Lost nodes are reported',
     topic: 'status reporting',
     judges: hasSurvivors,

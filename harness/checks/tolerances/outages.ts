@@ -2,6 +2,7 @@
 import { noOutage } from '../../scenario/scenario.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** Attempts may fail for this long before and after a service goes down or comes back. */
 export const settlesMs = 3000
@@ -34,7 +35,7 @@ export const lostPacket: Tolerance = {
 }
 
 export const noMajority: Tolerance = {
-  name: 'nobody-may-serve',
+  name: storedId('tolerance', 'no-eligible-primary'),
   allows: 'no service while the faults leave no node that may serve; the outage is counted from the end of that time',
   reason: 'A cluster without a majority, or with only a stale standby, has to refuse clients to protect its data.',
 }
@@ -48,7 +49,7 @@ export const faultedNode: Tolerance = {
 }
 
 export const lateDuringAudits: Tolerance = {
-  name: 'late-during-audits',
+  name: storedId('tolerance', 'late-during-collection'),
   allows: 'answers that come late after the watch has ended and clients have stopped; a missing answer still counts',
   reason: 'Haywire itself loads the nodes then, as it collects logs and searches for leaked state.',
 }

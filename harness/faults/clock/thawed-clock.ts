@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { asRoot, type NodeAccess } from '../on-node.ts'
 
-/** Half of what `nothing-left-behind` accepts. A time daemon slews away less than this. */
+/** Half of what `no-leaked-state` accepts. A time daemon slews away less than this. */
 const negligibleLagMs = 250
 /** The fastest sample counts: the first may have to open the connection, and a node that has just resumed is busy. */
 const readingsEach = 5

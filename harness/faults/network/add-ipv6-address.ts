@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { message } from '../../message.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 interface AddIpv6Address {
   /** with its prefix length */
@@ -17,7 +18,7 @@ const ownAddress = '3fff::5/64'
 /** Makes the node reachable over IPv6 as well as IPv4. */
 export function addIpv6Address(node: NodeLike): Fault<AddIpv6Address> {
   return {
-    kind: 'second-family',
+    kind: storedId('fault', 'add-ipv6-address'),
     node: nameOf(node),
     parameters: { address: ownAddress },
     title: message('fault.has-ipv6-address-beside-its-ipv4', 'add an IPv6 address to {node}', {
@@ -27,7 +28,7 @@ export function addIpv6Address(node: NodeLike): Fault<AddIpv6Address> {
 }
 
 export const addIpv6AddressKind: FaultKind<AddIpv6Address> = {
-  name: 'second-family',
+  name: storedId('fault', 'add-ipv6-address'),
   what: "Adds an IPv6 address to a node's interface on the public network.",
   details: 'Nothing is routed to it: the product only has to cope with two addresses.',
   effect: () => 'unharmed',

@@ -11,6 +11,7 @@ import { arm, disarm, disarmByHand, onlyIfArmed } from '../armed-undo.ts'
 import { deleteTable, ifTable } from './nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { endProgram, endProgramByHand, proveProgramEnded, startProgram } from '../own-program.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** How DNS fails: queries time out (`gone`), resolve to a wrong address, or return NXDOMAIN (`no such name`). */
 export type DnsFailure = 'gone' | 'wrong address' | 'no such name'
@@ -32,7 +33,7 @@ interface BrokenDns {
 export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<BrokenDns> {
   const name = nameOf(node)
   return {
-    kind: 'name-server',
+    kind: storedId('fault', 'break-dns'),
     node: name,
     parameters: { failure },
     title: {
@@ -50,7 +51,7 @@ export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<Br
 }
 
 export const breakDnsKind: FaultKind<BrokenDns> = {
-  name: 'name-server',
+  name: storedId('fault', 'break-dns'),
   what: "DNS failure: a node's queries time out or get wrong answers.",
   details:
     'Wrong answers come from a small program on the node. Names in /etc/hosts or in a cache still resolve, and ' +

@@ -10,6 +10,7 @@ import { lockFile, parseBlips, resultFile, rulesFile, timedCuts } from './partit
 import { goneAndPassing, takeAway } from './partition/undoing.ts'
 import { asRoot, unlessOff } from '../on-node.ts'
 import { hasFirewall } from './partition/ports.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** A flap that overruns by more than this is not proven, in ms: the host was too busy to end it. */
 const slackMs = 250
@@ -34,7 +35,7 @@ export function flapLinks(
   { pauseMs = 700 }: { pauseMs?: number } = {},
 ): Fault<LinkFlaps> {
   return {
-    kind: 'blips',
+    kind: storedId('fault', 'flap-links'),
     node: nameOf(node),
     parameters: { widthsMs, pauseMs },
     title: message(
@@ -46,7 +47,7 @@ export function flapLinks(
 }
 
 export const flapLinksKind: FaultKind<LinkFlaps> = {
-  name: 'blips',
+  name: storedId('fault', 'flap-links'),
   what: 'Link flaps: cuts all network links of a node several times, for some milliseconds each.',
   details: 'Each flap is timed on the node. The minimum is about 5 ms, which nft needs to load and remove a table.',
   effect: () => 'blips',

@@ -9,6 +9,7 @@ import { type PollResult, eventually } from '../../time/eventually.ts'
 import { beginNeighbour, neighbour, ofNeighbour } from '../neighbour.ts'
 import { asRoot, proofOf, type NodeAccess } from '../on-node.ts'
 import { findProcessScript } from '../own-program.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** In ms. Every page has to be written once; on an overloaded host, 150 MiB took 24 s. */
 const startsMs = 60_000
@@ -35,7 +36,7 @@ interface MemoryLimit {
 export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit> {
   const name = nameOf(node)
   return {
-    kind: 'less-memory',
+    kind: storedId('fault', 'limit-memory'),
     node: name,
     parameters: { percent },
     title: message(
@@ -51,7 +52,7 @@ export function limitMemory(node: NodeLike, percent: number): Fault<MemoryLimit>
 
 export const limitMemoryKind: FaultKind<MemoryLimit> = {
   ...neighbour,
-  name: 'less-memory',
+  name: storedId('fault', 'limit-memory'),
   what: "Memory pressure: a process takes most of the node's memory.",
   details:
     'The process writes to all the memory that it takes, and releases some if less than half of the remainder is ' +

@@ -4,6 +4,7 @@ import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
 import { message } from '../../message.ts'
 import type { OwnUpgrade } from '../../target/target.ts'
 import { install, sayCommand, untilInstalled, upgradeLimitMs, versionOf } from './upgrade.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 interface RestoreVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> {
   /** the node's version, set by `prepare` */
@@ -12,7 +13,7 @@ interface RestoreVersion extends Required<Pick<OwnUpgrade, 'version' | 'back'>> 
 
 export function restoreVersion(node: NodeLike, { version, back }: RestoreVersion): Fault<RestoreVersion> {
   return {
-    kind: 'former-version',
+    kind: storedId('fault', 'restore-version'),
     node: nameOf(node),
     parameters: { version, back },
     title: message('fault.let-have-another-version-for-while', 'record the version of {node}, to restore it later', {
@@ -25,7 +26,7 @@ export function restoreVersion(node: NodeLike, { version, back }: RestoreVersion
 export const restoreVersionKind = (
   untilHealthy: (context: FaultContext) => Promise<void>,
 ): FaultKind<RestoreVersion> => ({
-  name: 'former-version',
+  name: storedId('fault', 'restore-version'),
   what: "Records a node's version before an upgrade, and restores it at the end.",
   details: 'If the version has changed, healing runs `upgrade.rollback` from the target file.',
   effect: () => 'unharmed',

@@ -7,6 +7,7 @@ import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from '
 import { orByEngine } from './container-cpu.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { whyNotThrottle } from './real-time.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** The slice in which systemd runs services. Haywire's own shell is outside it. */
 const slice = 'system.slice'
@@ -29,7 +30,7 @@ interface CpuThrottle {
 export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle> {
   const name = nameOf(node)
   return {
-    kind: 'less-processor',
+    kind: storedId('fault', 'throttle-cpu'),
     node: name,
     parameters: { percent },
     title: message('fault.services-share-of-processor', 'throttle the services of {node} to {share} % of one CPU', {
@@ -40,7 +41,7 @@ export function throttleCpu(node: NodeLike, percent: number): Fault<CpuThrottle>
 }
 
 export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
-  name: 'less-processor',
+  name: storedId('fault', 'throttle-cpu'),
   what: 'CPU throttling: limits all services of a node to a share of one CPU.',
   details:
     `Sets a systemd CPU quota on ${slice}. Shells and virtual machines are in other slices and not affected. ` +

@@ -13,11 +13,12 @@ import {
   viewsAgree,
 } from './limits.ts'
 import type { Expressway } from './expectations/expectations.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export type ExpresswayScenario = Scenario<(expressway: Expressway) => Promise<void>>
 
 /** The checks of what clients keep open across a fault. */
-export const heldChecks = ['calls-go-on-or-are-released']
+export const heldChecks = [storedId('check', 'no-stuck-calls')]
 
 /** Adds the checks for leaked state, unintended changes and fatal log lines. */
 export function withBasicChecks(scenario: ExpresswayScenario): ExpresswayScenario {
@@ -25,9 +26,9 @@ export function withBasicChecks(scenario: ExpresswayScenario): ExpresswayScenari
     ...scenario,
     promises: [
       ...scenario.promises,
-      'nothing-left-behind',
-      ...(scenario.destroys ? [] : ['shows-the-same-as-before']),
-      'logs-tell-no-bad-news',
+      storedId('check', 'no-leaked-state'),
+      ...(scenario.destroys ? [] : [storedId('check', 'same-output-after-recovery')]),
+      storedId('check', 'no-log-errors'),
     ],
     bounds: { hostLateMs: hostLate, ...scenario.bounds },
   }
@@ -40,12 +41,12 @@ export function withFaultChecks(scenario: ExpresswayScenario): ExpresswayScenari
     promises: [
       'alarms-as-documented',
       'configuration-follows-the-primary',
-      'outage-shorter-than-bound',
-      'recovery-interrupts-nobody',
-      'no-read-refused-in-service',
+      storedId('check', 'outage-within-limit'),
+      storedId('check', 'no-recovery-outage'),
+      storedId('check', 'no-sporadic-read-errors'),
       'endpoints-are-served',
-      'running-calls-go-on',
-      'views-agree',
+      storedId('check', 'no-dropped-calls'),
+      storedId('check', 'consistent-status'),
       'one-cluster-configuration',
       'cluster-converges',
       'every-fault-proven-and-healed',
@@ -76,9 +77,9 @@ export function withDefaultChecks(scenario: ExpresswayScenario): ExpresswayScena
 
 export function workloadChecks(scenario: Pick<Scenario, 'destroys'>): string[] {
   return [
-    'alarms-come-once',
+    storedId('check', 'no-spurious-alarms'),
     'joined-peers-keep-up',
-    'no-acknowledged-setting-lost',
+    storedId('check', 'no-data-loss', 'expressway'),
     ...checksOnRecords(scenario, heldChecks),
   ]
 }

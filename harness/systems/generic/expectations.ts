@@ -29,6 +29,7 @@ import { askedStatus, noAnswer, type Status } from './sampler/status.ts'
 import { onService } from './services.ts'
 import type { GenericTarget } from './target.ts'
 import { shutDown } from '../../faults/node/shut-down.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** A busy node may answer late. */
 const primaryWithin = '30s'
@@ -96,7 +97,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   async expectPrimaryStays(primary: ClusterNode): Promise<void> {
     if (this.cluster.target.onNodes.holds === undefined && this.cluster.target.activeActive) return
     await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
-      check: 'service-stays',
+      check: storedId('check', 'no-needless-failover'),
       expected: primary.name,
       for: this.timeouts.noticed,
       every: '1s',
@@ -191,7 +192,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
     let returned: ClusterNode | undefined
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
-        check: 'service-is-held',
+        check: storedId('check', 'primary-takes-over'),
         expected: by.join(' or '),
         within: this.timeouts.held,
         every: '500ms',
@@ -239,7 +240,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
 
   protected async expectAnswers(closedEndpoints: () => Promise<string[]>): Promise<void> {
     await this.story.expect(message('step.clients-answered', 'clients are served'), {
-      check: 'outage-shorter-than-bound',
+      check: storedId('check', 'outage-within-limit'),
       expected: message('reason.answer-at-every-endpoint', 'every endpoint answers'),
       within: this.timeouts.held,
       every: '500ms',
@@ -266,7 +267,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   async #expectHeld(service: string, by: ClusterNode[]): Promise<void> {
     const others = this.cluster.dataNodes.filter(node => !by.includes(node))
     await this.story.expect(message('step.primary-of-service', 'find the primary of {service}', { service }), {
-      check: 'service-is-held',
+      check: storedId('check', 'primary-takes-over'),
       expected: message('reason.one-node', 'one node'),
       within: this.timeouts.held,
       every: '500ms',

@@ -4,6 +4,7 @@ import type { Duration } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import type { Story } from '../../scenario/steps/story.ts'
 import type { Load } from '../contract/system.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** Options of an expectation. Without `within` or `for`, its default limit applies. */
 export interface ExpectOptions {
@@ -60,7 +61,13 @@ export async function expectAcknowledged(watched: Watched, asked: Acknowledging)
 /** Only waits for a write to be acknowledged. Use it while lists may still be stale. */
 export async function expectWritten(
   { story, workload }: Omit<Watched, 'cluster'>,
-  { title, thing, check = 'writes-stall-shorter-than-bound', within, rows }: Omit<Acknowledging, 'list' | 'lossCheck'>,
+  {
+    title,
+    thing,
+    check = storedId('check', 'write-stall-within-limit'),
+    within,
+    rows,
+  }: Omit<Acknowledging, 'list' | 'lossCheck'>,
 ): Promise<void> {
   await story.expect(title, {
     check,

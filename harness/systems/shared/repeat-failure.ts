@@ -6,7 +6,7 @@ import type { Story } from '../../scenario/steps/story.ts'
 import { hasRootShell, type Target } from '../../target/target.ts'
 
 /**
- * Repeats a failover and its heal, for the check `last-failover-is-like-the-first`:
+ * Repeats a failover and its heal, for the check `no-failover-degradation`:
  *
  *     await repeatFailure(10, { cluster, story }, async () => {
  *       await using loss = await cluster.inject(powerOff(active))

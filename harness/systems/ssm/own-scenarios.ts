@@ -3,14 +3,15 @@ import type { OwnScenarios } from '../../scenario/product-scenario.ts'
 import { driverOf } from './driver.ts'
 import type { Ssm } from './expectations/expectations.ts'
 import { heldChecks, underLoad, withDefaultChecks } from './scenario.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** The limits that depend on the disruption, each with the check that reads it. */
 const readBy: Record<string, string> = {
-  outageMs: 'outage-shorter-than-bound',
-  readGapMs: 'reads-see-no-gap',
-  writeStallMs: 'writes-stall-shorter-than-bound',
+  outageMs: storedId('check', 'outage-within-limit'),
+  readGapMs: storedId('check', 'no-read-outage'),
+  writeStallMs: storedId('check', 'write-stall-within-limit'),
   convergenceMs: 'cluster-converges',
-  letGoMs: 'one-active-at-a-time',
+  letGoMs: storedId('check', 'no-split-brain', 'ssm'),
 }
 
 export const ownScenarios: OwnScenarios<Ssm> = {

@@ -4,6 +4,7 @@ import type { ScenarioLimit, Scenario } from '../../scenario/scenario.ts'
 import { convergence, diskGrowth, hostLate, load, recoveryGap, viewsAgree } from './limits.ts'
 import { changedByLicensing } from './readings.ts'
 import type { Ssm } from './expectations/expectations.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
 
@@ -15,21 +16,21 @@ export const underLoad = [
   'console-as-documented',
   'gui-as-documented',
   'standby-serves-no-gui',
-  'one-active-at-a-time',
-  'no-acknowledged-account-lost',
-  'writes-stall-shorter-than-bound',
+  storedId('check', 'no-split-brain', 'ssm'),
+  storedId('check', 'no-data-loss', 'ssm'),
+  storedId('check', 'write-stall-within-limit'),
   'replication-runs-from-active-to-standby',
   'every-fault-proven-and-healed',
-  'nothing-left-behind',
+  storedId('check', 'no-leaked-state'),
   'load-high-enough',
 ]
 
 /** The default limits of these checks. */
 const usual: Record<string, Record<string, ScenarioLimit>> = {
-  'views-agree': { viewsAgreeMs: viewsAgree },
+  [storedId('check', 'consistent-status')]: { viewsAgreeMs: viewsAgree },
   'cluster-converges': { convergenceMs: convergence },
   'load-high-enough': { loadPerSecond: load, hostLateMs: hostLate },
-  'nothing-left-behind': { diskGrowthMb: diskGrowth },
+  [storedId('check', 'no-leaked-state')]: { diskGrowthMb: diskGrowth },
 }
 
 const licensingNeeds = new Set(['surroundings', 'local-account', 'licences-in-use', 'product-instance', 'cisco-login'])
@@ -45,11 +46,11 @@ export function withDefaultChecks(scenario: SsmScenario): SsmScenario {
     ...(licenses && { changes: [...(scenario.changes ?? []), changedByLicensing] }),
     promises: [
       ...checks,
-      ...(interrupts ? ['recovery-interrupts-nobody'] : []),
-      ...(interrupts || limits.readGapMs !== undefined ? ['no-read-refused-in-service'] : []),
-      ...(scenario.destroys ? [] : ['shows-the-same-as-before']),
-      'logs-tell-no-bad-news',
-      ...(checks.includes('no-acknowledged-account-lost') ? checksOnRecords(scenario, heldChecks) : []),
+      ...(interrupts ? [storedId('check', 'no-recovery-outage')] : []),
+      ...(interrupts || limits.readGapMs !== undefined ? [storedId('check', 'no-sporadic-read-errors')] : []),
+      ...(scenario.destroys ? [] : [storedId('check', 'same-output-after-recovery')]),
+      storedId('check', 'no-log-errors'),
+      ...(checks.includes(storedId('check', 'no-data-loss', 'ssm')) ? checksOnRecords(scenario, heldChecks) : []),
     ],
     bounds: {
       ...(interrupts ? { recoveryGapMs: recoveryGap } : {}),

@@ -5,6 +5,7 @@ import { withAddress, withNodes, type Capability } from '../contract/capability.
 import { askConsole } from './access/console.ts'
 import type { Zstack } from './expectations/expectations.ts'
 import type { ZstackTarget } from './target.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 /** The name of the data network in a target file. Only business VMs use this network. */
 export const dataNetwork = 'data'
@@ -67,7 +68,7 @@ export async function expectCopyEnded(
       },
     ),
     {
-      check: 'one-management-vm-at-a-time',
+      check: storedId('check', 'no-split-brain', 'zstack'),
       expected: 'none',
       needs,
       rows,

@@ -21,6 +21,7 @@ import {
   writeStallWithoutMajority,
 } from './limits.ts'
 import type { Zstack } from './expectations/expectations.ts'
+import { storedId } from '../../history/stored-ids.ts'
 
 export type ZstackScenario = Scenario<(zstack: Zstack) => Promise<void>>
 
@@ -29,18 +30,18 @@ export const heldChecks = ['login-survives', 'business-vms-keep-their-disks']
 
 /** The checks that the management VM and the consoles respond, and that nothing but a fault restarts the VM. */
 export const steadyServiceChecks = [
-  'one-start-for-each-fault',
-  'no-read-refused-in-service',
-  'no-write-refused-in-service',
-  'what-runs-answers',
+  storedId('check', 'no-needless-restarts'),
+  storedId('check', 'no-sporadic-read-errors'),
+  storedId('check', 'no-sporadic-write-errors'),
+  storedId('check', 'service-responds'),
   'console-answers-in-time',
 ]
 
 /** The limits that optional checks need. */
 const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
-  'minority-holds-nothing': { giveUpMs: giveUp },
-  'gives-up-before-takeover': { giveUpMs: giveUp, letGoMs: letGo },
-  'planned-work-interrupts-nobody': { plannedGapMs: plannedGap },
+  [storedId('check', 'no-primary-without-quorum')]: { giveUpMs: giveUp },
+  [storedId('check', 'demotion-before-takeover')]: { giveUpMs: giveUp, letGoMs: letGo },
+  [storedId('check', 'no-maintenance-outage')]: { plannedGapMs: plannedGap },
   'business-vms-by-their-level': { vmRestartMs: vmRestart },
 }
 
@@ -50,19 +51,19 @@ export function withDefaultChecks(scenario: ZstackScenario): ZstackScenario {
   return {
     ...scenario,
     promises: [
-      'one-management-vm-at-a-time',
-      'no-acknowledged-zone-lost',
-      'outage-shorter-than-bound',
-      'recovery-interrupts-nobody',
-      'writes-stall-shorter-than-bound',
-      'views-agree',
+      storedId('check', 'no-split-brain', 'zstack'),
+      storedId('check', 'no-data-loss', 'zstack'),
+      storedId('check', 'outage-within-limit'),
+      storedId('check', 'no-recovery-outage'),
+      storedId('check', 'write-stall-within-limit'),
+      storedId('check', 'consistent-status'),
       'no-automatic-failback',
       'cluster-converges',
       'every-fault-proven-and-healed',
-      'nothing-left-behind',
-      ...(scenario.destroys ? [] : ['shows-the-same-as-before']),
+      storedId('check', 'no-leaked-state'),
+      ...(scenario.destroys ? [] : [storedId('check', 'same-output-after-recovery')]),
       'load-high-enough',
-      'logs-tell-no-bad-news',
+      storedId('check', 'no-log-errors'),
       'console-as-documented',
       'gui-as-documented',
       'business-vms-run-once',

@@ -22,6 +22,7 @@ import { differing, generalChecks } from '../../../checks/general.ts'
 import { losesThePrimary, mixesVersions } from '../../../scenario/disruption.ts'
 import { noStuckCalls } from './no-stuck-calls.ts'
 import { oneClusterConfiguration } from './one-cluster-configuration.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 const endpoint = 'a peer'
 const endpoints = analyzeEndpoints(view =>
@@ -37,7 +38,7 @@ const general = generalChecks({
   guiAsDocumented: differing({ judges: never }),
   consoleAsDocumented: differing({ judges: mixesVersions }),
   noDataLoss: {
-    name: 'no-acknowledged-setting-lost',
+    name: storedId('check', 'no-data-loss', 'expressway'),
     statement:
       'Every setting that the primary acknowledged ends up on every peer exactly once, and no refused setting does.',
     readers: nodesOf,

@@ -6,9 +6,10 @@ import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import { isUntouched } from './untouched.ts'
 import { always } from '../../../checks/rules.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const noDroppedCalls: Check = {
-  name: 'running-calls-go-on',
+  name: storedId('check', 'no-dropped-calls'),
   title: 'No dropped calls',
   topic: 'calls in progress',
   judges: always,

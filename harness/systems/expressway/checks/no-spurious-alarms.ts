@@ -7,9 +7,10 @@ import { atTime } from '../../../checks/analysis/say.ts'
 import { clusterAlarms } from '../peers.ts'
 import { consolesOf, type PeerSurface } from './readings.ts'
 import { always } from '../../../checks/rules.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const noSpuriousAlarms: Check = {
-  name: 'alarms-come-once',
+  name: storedId('check', 'no-spurious-alarms'),
   title: 'No spurious alarms',
   topic: 'alarms',
   judges: always,

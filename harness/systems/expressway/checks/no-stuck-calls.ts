@@ -9,6 +9,7 @@ import type { Operation } from '../../../checks/analysis/ledger.ts'
 import { atTime } from '../../../checks/analysis/say.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { mixesVersions } from '../../../scenario/disruption.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export interface CallFate {
   /** the call lasted until it was hung up after the recovery */
@@ -29,7 +30,7 @@ const unheardHangUp: Tolerance = {
 }
 
 export const noStuckCalls: Check = {
-  name: 'calls-go-on-or-are-released',
+  name: storedId('check', 'no-stuck-calls'),
   title: 'No stuck calls',
   topic: 'calls in progress',
   judges: facts => !mixesVersions(facts),

@@ -6,6 +6,7 @@ import { ExpresswayConsole } from '../access/console.ts'
 import { restartAlarm } from '../peers.ts'
 import { restarted } from './restarted.ts'
 import { withPages } from './with-pages.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 /** Field values by label, such as `{ 'Configuration primary': '2' }`. */
 export type ClusteringFields = Record<string, string>
@@ -20,7 +21,7 @@ interface ChangeClustering {
 export function changeClustering(node: NodeLike, fields: ClusteringFields): Fault<ChangeClustering> {
   const values = Object.entries(fields).map(([label, value]) => `${label} = ${value || 'nothing'}`)
   return {
-    kind: 'clustered',
+    kind: storedId('fault', 'change-clustering'),
     node: nameOf(node),
     parameters: { fields },
     title: message('fault.save-on-system-clustering', 'save on System > Clustering of {node}: {fields}', {
@@ -31,7 +32,7 @@ export function changeClustering(node: NodeLike, fields: ClusteringFields): Faul
 }
 
 export const changeClusteringKind: FaultKind<ChangeClustering> = {
-  name: 'clustered',
+  name: storedId('fault', 'change-clustering'),
   what: 'Changes fields on a peer’s System > Clustering page. Healing restores their old values.',
   details: 'If a change needs a restart to take effect, so does undoing it.',
   effect: () => 'unharmed',

@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import { ExpresswayConsole, Refused } from '../access/console.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 interface MapAddress {
   fqdn: string
@@ -12,7 +13,7 @@ interface MapAddress {
 /** Maps an FQDN to an address on the primary, which replicates it. Healing deletes the mapping. */
 export function mapAddress(primary: NodeLike, mapping: MapAddress): Fault<MapAddress> {
   return {
-    kind: 'mapped',
+    kind: storedId('fault', 'map-address'),
     node: nameOf(primary),
     parameters: mapping,
     title: message('fault.map-name-to-address-on-node', 'map {name} to {address} on {node}', {
@@ -27,7 +28,7 @@ const command = (verb: 'Add' | 'Delete', { fqdn, address }: MapAddress): string 
   `xCommand Cluster Address Mapping ${verb} Fqdn: "${fqdn}" IpAddress: "${address}"`
 
 export const mapAddressKind: FaultKind<MapAddress> = {
-  name: 'mapped',
+  name: storedId('fault', 'map-address'),
   what: 'Maps a name to an address for the cluster (xCommand Cluster Address Mapping Add). Healing deletes it.',
   effect: () => 'unharmed',
   needs: ['console'],

@@ -11,6 +11,7 @@ import type { ExpresswayTarget, NodeCertificates, ServerCertificate } from '../t
 import { certificateOf } from '../access/api.ts'
 import { restarted } from './restarted.ts'
 import { withPages } from './with-pages.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 /** The id of the alarm that says that a new certificate and key take effect after a restart. */
 export const changedCertificate = '15028'
@@ -29,7 +30,7 @@ interface ReplaceCertificate {
 /** Uploads another server certificate to a peer. Healing uploads the valid one again. */
 export function replaceCertificate(node: NodeLike, which: keyof NodeCertificates): Fault<ReplaceCertificate> {
   return {
-    kind: 'certified',
+    kind: storedId('fault', 'replace-certificate'),
     node: nameOf(node),
     parameters: { which },
     title: message('fault.upload', 'upload {what} to {node}', { what: nested(what[which]), node: nameOf(node) }),
@@ -37,7 +38,7 @@ export function replaceCertificate(node: NodeLike, which: keyof NodeCertificates
 }
 
 export const replaceCertificateKind: FaultKind<ReplaceCertificate> = {
-  name: 'certified',
+  name: storedId('fault', 'replace-certificate'),
   what: 'Uploads another server certificate to a peer (Maintenance > Security > Server certificate).',
   details: 'Healing uploads the valid one again. Each upload takes effect at the next restart.',
   effect: () => 'unharmed',

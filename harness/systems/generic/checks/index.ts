@@ -24,6 +24,7 @@ import { noRecordStoredTwice } from './no-record-stored-twice.ts'
 import { recordsKeepTheirOrder } from './records-keep-their-order.ts'
 import { primaryTakesOver } from './primary-takes-over.ts'
 import { noNeedlessFailover } from './no-needless-failover.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 const endpoint = 'an endpoint'
 const service = 'the service'
@@ -33,7 +34,7 @@ const general = generalChecks({
   endpoints,
   writes: records,
   noSplitBrain: {
-    name: 'one-holder-at-a-time',
+    name: storedId('check', 'no-split-brain'),
     statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
     holder: 'primary node',
     witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probesAt(endpoint).slice(0, 1)))],
@@ -73,7 +74,7 @@ const general = generalChecks({
     adapt: check => ofThePrimary(check, {}, 'no-failback'),
   },
   noDataLoss: {
-    name: 'no-acknowledged-record-lost',
+    name: storedId('check', 'no-data-loss'),
     statement: 'Every acknowledged record exists at the end, and no rejected record does.',
     readers,
     forClients: readBackBy,

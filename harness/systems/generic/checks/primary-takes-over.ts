@@ -2,9 +2,10 @@
 import type { Check } from '../../../check.ts'
 import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import { always } from '../../../checks/rules.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const primaryTakesOver: Check = assertedCheck({
-  name: 'service-is-held',
+  name: storedId('check', 'primary-takes-over'),
   title: 'A primary takes over',
   topic: 'failover',
   judges: always,

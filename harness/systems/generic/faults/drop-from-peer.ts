@@ -4,13 +4,14 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { isolate, isolateKind } from '../../../faults/network/isolate.ts'
 import { message } from '../../../message.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 type Isolation = ReturnType<typeof isolate>['parameters']
 
 export function dropFromPeer(lost: NodeLike, by: NodeLike): Fault<Isolation> {
   const { node, parameters } = isolate(by, { peers: [lost], direction: 'in' })
   return {
-    kind: 'unheard-node',
+    kind: storedId('fault', 'drop-from-peer'),
     node,
     parameters,
     title: message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
@@ -22,7 +23,7 @@ export function dropFromPeer(lost: NodeLike, by: NodeLike): Fault<Isolation> {
 
 export const dropFromPeerKind: FaultKind<Isolation> = {
   ...isolateKind,
-  name: 'unheard-node',
+  name: storedId('fault', 'drop-from-peer'),
   what: 'Drops all packets that a node receives from one peer.',
   effect: () => 'unharmed',
   needs: ['packet-filter'],

@@ -6,6 +6,7 @@ import { stated, type ScenarioLimit } from '../../../scenario/scenario.ts'
 import type { Moment } from './keys.ts'
 import { always } from '../../../checks/rules.ts'
 import { losesQuorum } from '../../../scenario/disruption.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const statusLag: ScenarioLimit = stated({
   limit: 60_000,
@@ -22,7 +23,7 @@ export const nodesStayInSync = optional({
 })
 
 const whileHealthy = optional({
-  name: 'named-checks-hold',
+  name: storedId('check', 'gui-and-cli-checks'),
   title: 'GUI and CLI checks',
   topic: 'GUI and CLI checks',
   judges: always,
@@ -34,7 +35,7 @@ export const checkByMoment: Record<Moment, Check> = {
   before: whileHealthy,
   after: whileHealthy,
   during: optional({
-    name: 'named-checks-hold-during-faults',
+    name: storedId('check', 'gui-and-cli-checks-during-faults'),
     title: 'GUI and CLI checks during faults',
     topic: 'GUI and CLI checks during faults',
     judges: always,

@@ -11,6 +11,7 @@ import { phaseAt } from '../../../checks/analysis/phases.ts'
 import type { Effect } from '../../../history/history.ts'
 import { byMajority } from '../checks/endpoints.ts'
 import { records } from '../writes.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export interface Situation {
   /** the nodes that no fault affects, and that belong to the majority if the cluster needs one */
@@ -60,7 +61,7 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
     away: nodesOf(view).filter(node => effectsOn(node).some(one => isLoss(one) || one === 'stopped')),
     withoutQuorum: reachable.filter(node => inMinority.has(node) && effectsOn(node).every(one => one === 'cut-apart')),
     hasQuorum: !minorities.some(({ isAlone }) => isAlone),
-    wasServed: passed.some(({ check }) => check === 'outage-shorter-than-bound'),
+    wasServed: passed.some(({ check }) => check === storedId('check', 'outage-within-limit')),
     writesStall: writes.length > 0 && !writes.some(({ invoked, outcome }) => invoked > changed && outcome === 'ok'),
     isNoticed:
       hasFailedOver || t - changed >= noticeMs - recordingMs || passed.some(({ check }) => check !== undefined),

@@ -3,6 +3,7 @@ import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
 import { GenericDriver, type Which } from '../expectations.ts'
 import { closedEverywhere } from '../health.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export class ActiveActive extends GenericDriver {
   #turn = 0
@@ -38,7 +39,7 @@ export class ActiveActive extends GenericDriver {
     }
     if (this.cluster.target.onNodes.holds !== undefined)
       await this.story.expect(message('step.nodes-accept-writes', 'the nodes accept writes'), {
-        check: 'service-is-held',
+        check: storedId('check', 'primary-takes-over'),
         expected: serving.join(' and '),
         within: this.timeouts.held,
         every: '500ms',

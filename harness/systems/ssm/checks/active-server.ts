@@ -6,9 +6,10 @@ import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { heldBy } from '../../../checks/analysis/roles.ts'
 import { accounts } from '../workload/writes.ts'
 import { activeServers, databasesOf, gapMs, vipAnswersOf, vipClaimsOf } from './readings.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const activeServer: PrimaryFacts = {
-  name: 'one-active-at-a-time',
+  name: storedId('check', 'no-split-brain', 'ssm'),
   statement:
     'At most one server is active at any time, according to flight records, SQL, ARP and client responses. A ' +
     'frozen server may briefly claim to be active after it resumes, but acknowledges nothing.',

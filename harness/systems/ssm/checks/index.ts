@@ -21,6 +21,7 @@ import { lostServer } from './lost-server.ts'
 import { differing, generalChecks } from '../../../checks/general.ts'
 import { never, primaryStays, hasSurvivorsOfNodeLoss } from '../../../checks/rules.ts'
 import { losesQuorum } from '../../../scenario/disruption.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 const endpoint = 'the VIP'
 /** Data is read back through the VIP, and from each server's database if SQL access is available. */
@@ -38,7 +39,7 @@ const general = generalChecks({
   writes: accounts,
   noSplitBrain: { ...activeServer, ...differing({ failureIsFinal: () => 'at-once' }) },
   noDataLoss: {
-    name: 'no-acknowledged-account-lost',
+    name: storedId('check', 'no-data-loss', 'ssm'),
     statement:
       'At the end, every acknowledged account exists exactly once, through the VIP and on every server. No refused ' +
       'account exists.',

@@ -8,6 +8,7 @@ import type { Account } from '../access/pages/accounts.ts'
 import { mayMakeAccounts } from '../target.ts'
 import { type ExpectPageOptions, expectEveryPage } from './pages.ts'
 import type { SsmParts } from './parts.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 /** An account's status on the Accounts page. */
 export type Status = 'Active' | 'Pending' | 'not listed'
@@ -50,7 +51,7 @@ export async function expectAccountsAcknowledged(
     title,
     thing: 'account',
     list: message('step.list-of-accounts-at-vip', 'the list of accounts at the VIP'),
-    lossCheck: 'no-acknowledged-account-lost',
+    lossCheck: storedId('check', 'no-data-loss', 'ssm'),
     within,
     rows,
   })

@@ -4,6 +4,7 @@ import { message, nested } from '../../../message.ts'
 import { brokenByLinkDown } from '../corosync.ts'
 import { query } from '../access/sql.ts'
 import type { SsmParts } from './parts.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 /** Pacemaker's exit code for a missing item: CRM_EX_NOSUCH, include/crm/common/results.h. */
 const noSuchItem = 105
@@ -38,7 +39,7 @@ export async function reinstall(ssm: SsmParts, node: ClusterNode): Promise<void>
 
 export async function expectTakesWrites(ssm: SsmParts, node: ClusterNode): Promise<void> {
   await ssm.story.expect(message('step.database-takes-writes', 'the database of {node} accepts writes', { node }), {
-    check: 'writes-stall-shorter-than-bound',
+    check: storedId('check', 'write-stall-within-limit'),
     expected: 'a running database that commits',
     look: async signal => {
       const lsn = await query(

@@ -19,6 +19,7 @@ import { noMaintenanceOutage } from './no-maintenance-outage.ts'
 import { businessVmsRunOnce } from './business-vms-run-once.ts'
 import { businessVmsAreLeftAlone } from './business-vms-are-left-alone.ts'
 import { businessVmsByTheirLevel } from './business-vms-by-their-level.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 const endpoint = "the management VM's address"
 
@@ -43,7 +44,7 @@ const general = generalChecks({
     hurtIsDeaf: true,
   },
   noDataLoss: {
-    name: 'no-acknowledged-zone-lost',
+    name: storedId('check', 'no-data-loss', 'zstack'),
     statement: 'At the end, every acknowledged zone exists exactly once, and no refused zone exists.',
     readers: () => ['api'],
   },

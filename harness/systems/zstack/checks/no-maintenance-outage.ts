@@ -3,10 +3,11 @@ import type { Check } from '../../../check.ts'
 import { outageWithinLimit } from '../../../checks/availability/outage-within-limit.ts'
 import { managementVm } from './endpoints.ts'
 import { never } from '../../../checks/rules.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const noMaintenanceOutage: Check = {
   ...outageWithinLimit({
-    name: 'planned-work-interrupts-nobody',
+    name: storedId('check', 'no-maintenance-outage'),
     title: 'No outage during maintenance',
     limit: 'plannedGapMs',
     statement:

@@ -3,9 +3,10 @@ import type { PrimaryFacts } from '../../../checks/primary/no-split-brain.ts'
 import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { apiAnswersOf, secondCopies, startsTold, vmPrimaries } from './readings.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 export const oneManagementVm: PrimaryFacts = {
-  name: 'one-management-vm-at-a-time',
+  name: storedId('check', 'no-split-brain', 'zstack'),
   statement: 'At most one copy of the management VM runs at any moment, as seen on the nodes and by clients.',
   holder: 'running management VM',
   witnesses: () => ['api-http'],

@@ -3,8 +3,9 @@ import { AccessError } from '../../../access.ts'
 import { longTimeouts } from '../../../access/http/exchange.ts'
 import { message } from '../../../message.ts'
 import type { Zstack } from './expectations.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
-const check = 'no-acknowledged-zone-lost'
+const check = storedId('check', 'no-data-loss', 'zstack')
 
 /** Creates a zone, deletes it and returns its name. */
 export async function makeAndDelete({ api, newZone, story }: Zstack): Promise<string> {

@@ -16,6 +16,7 @@ import { health } from '../health.ts'
 import type { Host, HostInventory } from '../access/hosts.ts'
 import { hostsPageRead } from '../readings/pages.ts'
 import type { ZstackTarget } from '../target.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 /** Where the VM is expected to run, and which node to ask (`by`). */
 interface Place {
@@ -192,7 +193,7 @@ export class Zstack {
 
   /** Expects the remaining node to report that no node runs the VM. */
   expectNowhere(left: ClusterNode, wait: ExpectOptions): Promise<void> {
-    return this.expectOn(undefined, { by: left, check: 'minority-holds-nothing', ...wait })
+    return this.expectOn(undefined, { by: left, check: storedId('check', 'no-primary-without-quorum'), ...wait })
   }
 
   /** Expects the node to report that it still runs the VM. */
@@ -227,7 +228,7 @@ export class Zstack {
   /** Expects no response at the VM's address. An error response counts as a response. */
   async expectNoApi(wait: ExpectOptions): Promise<void> {
     await this.story.expect(message('step.api-at-vm-address', "the API at the VM's address"), {
-      check: 'minority-holds-nothing',
+      check: storedId('check', 'no-primary-without-quorum'),
       expected: 'no answer',
       every: '1s',
       ...wait,
@@ -247,7 +248,7 @@ export class Zstack {
       title,
       thing: 'zone',
       list: message('step.list-of-zones', 'the list of zones'),
-      lossCheck: 'no-acknowledged-zone-lost',
+      lossCheck: storedId('check', 'no-data-loss', 'zstack'),
       check,
       within: this.timeouts.writing,
       rows,

@@ -7,6 +7,7 @@ import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { firstAnswer } from '../../contract/configuration.ts'
 import { digestOf, importing, shownBy, type ClusterConfiguration } from '../access/cluster-configuration.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 const shownWithin = '20s'
 
@@ -19,7 +20,7 @@ type ImportConfig = { change: ClusterConfiguration; before?: ClusterConfiguratio
 export function importConfig(node: NodeLike, change: ClusterConfiguration): Fault<ImportConfig> {
   const fields = Object.keys(change).join(' and ')
   return {
-    kind: 'configured',
+    kind: storedId('fault', 'import-config'),
     node: nameOf(node),
     parameters: { change },
     title: fields
@@ -36,7 +37,7 @@ export function importConfig(node: NodeLike, change: ClusterConfiguration): Faul
 }
 
 export const importConfigKind: FaultKind<ImportConfig> = {
-  name: 'configured',
+  name: storedId('fault', 'import-config'),
   what: 'Imports a changed configuration (zsha import-config). Healing restores the original.',
   details: 'A management VM that started in the meantime keeps the changed configuration.',
   effect: () => 'unharmed',

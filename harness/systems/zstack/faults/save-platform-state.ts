@@ -12,6 +12,7 @@ import { hostsIn } from '../access/hosts.ts'
 import { haSwitchPath, readHaSwitch } from '../access/platform.ts'
 import type { ZstackTarget } from '../target.ts'
 import { putBack, runningOn, type VmStates } from './vms-before.ts'
+import { storedId } from '../../../history/stored-ids.ts'
 
 /** The saved state. It covers only this cluster's nodes, because the platform may manage many more hosts. */
 interface SavePlatformState {
@@ -26,7 +27,7 @@ interface SavePlatformState {
 export function savePlatformState({ nodes }: Pick<Cluster, 'nodes'>): Fault<SavePlatformState> {
   const node = nodes[0]?.name ?? ''
   return {
-    kind: 'by-hand',
+    kind: storedId('fault', 'save-platform-state'),
     node,
     parameters: {},
     title: message('fault.note-states-of-hosts-and-their', 'save the states of the hosts, their VMs and the HA switch'),
@@ -34,7 +35,7 @@ export function savePlatformState({ nodes }: Pick<Cluster, 'nodes'>): Fault<Save
 }
 
 export const savePlatformStateKind: FaultKind<SavePlatformState> = {
-  name: 'by-hand',
+  name: storedId('fault', 'save-platform-state'),
   what: "Saves the platform's state before manual changes in the web UI.",
   details: 'Changes nothing by itself. Healing restores the states of the hosts, their VMs and the global HA switch.',
   effect: () => 'unharmed',
