@@ -32,7 +32,7 @@ export function withPlainIds(text: string): string {
     })
 }
 
-/** The name of a job or run, which has a scenario's id with a hyphen for the slash. Its folder keeps the stored name. */
+/** A job or run is named by a scenario's id with a hyphen for the slash. Its folder keeps the stored name. */
 export function plainRunName(name: string): string {
   return Object.entries(plainIdsOf('scenario')).reduce(
     (shown, [id, plain]) =>

@@ -70,7 +70,6 @@ async function requirePass(run: TestRun, error: Error | undefined): Promise<void
   if (verdict === 'pass' || (error && verdict !== 'unhealed')) return
   if (verdict === 'fail' && failures.length > 0 && unasked.length === 0 && endedEarly === undefined) return
   const reasons = verdict === 'fail' ? unasked.map(({ check, why }) => `${check}: ${why}`) : []
-  throw new Error(
-    `Haywire's verdict is ${verdict}: ${withPlainIds(withoutHidden(reasons.join('\n') || why))}\nEvidence: ${run.runDir}`,
-  )
+  const shown = withPlainIds(withoutHidden(reasons.join('\n') || why))
+  throw new Error(`Haywire's verdict is ${verdict}: ${shown}\nEvidence: ${run.runDir}`)
 }

@@ -10,6 +10,7 @@ import { column, durationColumn, timeColumn, type Column } from './columns.ts'
 import { phaseNames, type Failover } from './failovers.ts'
 import type { FailureMoment } from './failures.ts'
 import type { Period } from './logs/passages.ts'
+import { withPlainIds } from '../plain-ids.ts'
 
 /** One scenario. Times are in ms since the run's start. */
 export interface TimelineData extends Period {
@@ -225,7 +226,7 @@ function eventsOf(
       .map(step => ({
         from: step.from,
         to: step.to ?? to,
-        title: oneLine(step.title),
+        title: withPlainIds(oneLine(step.title)),
         outcome: step.outcome ?? '',
       })),
     faults: faults.map(({ title, phases }) => ({

@@ -11,6 +11,7 @@ import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
 import { inTodaysWords } from './reworded.ts'
 import { importFromPackage, stepsOf, withoutWatch, withTodaysUndo } from './since.ts'
+import { withPlainIds } from '../../reports/plain-ids.ts'
 
 const here = join(import.meta.dirname, 'ca32285')
 const folder = mkdtempSync(join(tmpdir(), 'haywire-released-'))
@@ -47,7 +48,7 @@ test.each(files)('%s', async file => {
   const lines = []
   await printPlan(readTargetFile(join(here, 'target.yaml')), [scenario], line => lines.push(line))
   const plan = timeless(withoutWatch(lines).join('\n'))
-  expect(stepsOf(inTodaysWords(plan))).toEqual(stepsOf(inTodaysWords(plans.get(scenario.id))))
+  expect(stepsOf(inTodaysWords(plan))).toEqual(stepsOf(inTodaysWords(withPlainIds(plans.get(scenario.id)))))
 })
 
 test('none of them is missing', () => {

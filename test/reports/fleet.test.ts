@@ -41,7 +41,7 @@ test('text: labs, then jobs; those that passed or wait are counted, of the other
     "2 workers: rack-1, rack-2
 
     Labs
-      a      any-blips, by rack-1 since NOON
+      a      any-link-flaps, by rack-1 since NOON
       lab-b  reserved by ada until NOON; any-loss did not finish; the next run heals its faults
       c      suspended until NOON: <b>no power</b>
       d      free

@@ -115,8 +115,8 @@ test('planted defects, disabled checks and scenarios that were not run are liste
     new Exhibits(path),
   )
   expect(page).toContain('<b>Planted defect: <span class="mono">gives-up-too-late</span>.</b> It keeps &lt;/script&gt;')
-  expect(page).toContain('<b>Checks disabled with --without:</b> <span class="mono">views-agree</span>.')
-  expect(page).toContain('<li>ssm/blips, ssm/products: which --short leaves out</li>')
+  expect(page).toContain('<b>Checks disabled with --without:</b> <span class="mono">consistent-status</span>.')
+  expect(page).toContain('<li>ssm/link-flaps, ssm/products: which --short leaves out</li>')
   expect(htmlReport(report(events, 'fail'), new Exhibits(path))).not.toMatch(
     /Planted defect|Checks disabled|<dt>Not run/,
   )

@@ -110,7 +110,7 @@ describe.each([
     [
       'a history without one verdict',
       run => withoutLines(run, /"check":"no-ack/),
-      `lacks verdicts of ssm/cut: ${dataLoss}`,
+      'lacks verdicts of ssm/cut: no-data-loss',
     ],
   ])('%s is no pass', async (_, damage, why) => {
     const folder = asStored(recordRun())
@@ -181,7 +181,7 @@ describe('a pass that leaves something out', () => {
     const cases = [...read(folder, 'junit.xml').matchAll(/<testcase name="([^"]+)".*\n *<skipped/g)]
     expect(cases.map(([, name]) => name)).toEqual(skipped)
     const results = allureResults(folder).filter(({ status }) => status === 'skipped')
-    expect(results.map(({ name }) => name).sort()).toEqual(skipped)
+    expect(results.map(({ name }) => name).sort()).toEqual(['no-data-loss', 'outage limit'])
   })
 
   test('exits 4 with --strict', async () => {

@@ -21,6 +21,7 @@ import { temporaryFolder } from '../../reports/literal.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 import { complete, onMachines } from './target-for.ts'
 import { releasedChecks } from '../../harness/checks/released-checks.ts'
+import { displayIds } from '../../../harness/history/stored-ids.ts'
 
 const all = await catalogue()
 const checksOf = (system: string): string[] => systems[system]!.checks.map(({ name }) => name)
@@ -190,11 +191,14 @@ test('a defect for another system or for a node that is not there is refused', (
 test.each([
   [
     { breaks: ['one-active-at-time'] },
-    'check "one-active-at-time", which does not exist; did you mean one-active-at-a-time?',
+    'check "one-active-at-time", which does not exist; did you mean no-split-brain?',
   ],
-  [{ breaks: ['nonsense'] }, `check "nonsense", which does not exist; there are: ${checksOf('ssm').join(', ')}`],
-  [{ scenarios: ['ssm/blipps'] }, 'scenario "ssm/blipps", which does not exist; did you mean ssm/blips?'],
-  [{ scenarios: ['blips'] }, 'scenario "blips", which does not exist; did you mean ssm/blips?'],
+  [
+    { breaks: ['nonsense'] },
+    `check "nonsense", which does not exist; there are: ${displayIds('check', checksOf('ssm')).join(', ')}`,
+  ],
+  [{ scenarios: ['ssm/blipps'] }, 'scenario "ssm/blipps", which does not exist; did you mean ssm/link-flaps?'],
+  [{ scenarios: ['blips'] }, 'scenario "blips", which does not exist; did you mean ssm/link-flaps?'],
 ])('a defect with a name that is mistyped is refused: %j', async (names, message) => {
   const defect = { name: 'x', system: 'ssm', nodes: 'all', what: 'x', when: 'before-start', dir: '/x' } as const
   await expect(checkNames([{ ...defect, ...names }])).rejects.toThrow(`x names the ${message}`)

@@ -39,7 +39,7 @@ test('a short run takes what every change is tested with, and what is asked for'
   })
   expect(await chosen(undefined, { short: true }, ['certificate-expired'])).toEqual(['ssm/certificate-expired'])
   await expect(chooseFor([], { system: 'described', real: undefined }, { short: true })).rejects.toThrow(
-    '--short leaves out all scenarios of described',
+    '--short leaves out all scenarios of generic',
   )
 })
 

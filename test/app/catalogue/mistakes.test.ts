@@ -61,10 +61,7 @@ test.each([
   ["needs: 'power'", '`needs` must be a list, in square brackets.'],
   ["need: ['power']", 'unknown option "need". Did you mean "needs"?'],
   ["checks: ['no-write-fail']", 'unknown check "no-write-fail". Did you mean "no-write-fails"?'],
-  [
-    "checks: ['no-split-brain']",
-    'unknown check "no-split-brain". Did you mean "one-holder-at-a-time" (No split brain)?',
-  ],
+  ["checks: ['one-holder-at-time']", 'unknown check "one-holder-at-time". Did you mean "no-split-brain"?'],
   ['checks: [null]', 'each of `checks` must be the id of a check, or come from defineCheck().'],
   ["systems: ['zstak']", 'unknown system "zstak". Did you mean "zstack"?'],
   ['systems: []', 'it runs on none of the systems in its `systems`.'],
@@ -85,7 +82,7 @@ test.each([
   [served, 'the scenario injects no fault. Add one with t.cluster.inject().'],
   [
     'await using _ = await t.cluster.inject(powerOff(primary))',
-    'the scenario never calls t.expectServed(), so the check service-is-held could not pass. Add that call.',
+    'the scenario never calls t.expectServed(), so the check primary-takes-over could not pass. Add that call.',
   ],
 ])('the body %s is refused', async (body, message) => {
   expect(await refusal('', body)).toBe(message)
@@ -166,7 +163,7 @@ test.each(['described', 'ssm', 'zstack', 'expressway'])(
 
 test('a fault that only a generic cluster has is refused on a product', async () => {
   expect(await refusal('', 't.partitionFromPeers(primary)', twinOf('ssm').described())).toBe(
-    'its dry run failed: t.partitionFromPeers() works only on a generic cluster (`system: described`), not on ssm',
+    'its dry run failed: t.partitionFromPeers() works only on a generic cluster (`system: generic`), not on ssm',
   )
 })
 

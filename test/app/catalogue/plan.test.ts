@@ -13,6 +13,7 @@ import { RehearsedStory } from '../../../harness/scenario/steps/dry-run.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 import { targetFor } from './target-for.ts'
+import { displayId } from '../../../harness/history/stored-ids.ts'
 
 const ssm = twinOf('ssm').described()
 const scenarios = await catalogue()
@@ -120,7 +121,7 @@ test("a system's name stands for all of its scenarios, on its own twin", { timeo
   const main = join(import.meta.dirname, '../../../app/cli/main.ts')
   const { stdout } = spawnSync(process.execPath, [main, 'run', 'zstack', '--plan'], { encoding: 'utf8' })
   const planned = [...stdout.matchAll(/^([a-z]+\/[\w-]+): /gm)].map(([, id = '']) => id)
-  const known = (await catalogue()).flatMap(({ id }) => (id.startsWith('zstack/') ? [id] : []))
+  const known = (await catalogue()).flatMap(({ id }) => (id.startsWith('zstack/') ? [displayId('scenario', id)] : []))
   // What takes the cluster apart comes last.
   expect(planned.toSorted()).toEqual(known.toSorted())
 })
@@ -139,9 +140,9 @@ test('the plan names the checks, and says why it leaves one out', async () => {
   const scenario = scenarios.find(({ id, system }) => id === 'any/loss-of-all' && system === pair.system)!
   const lines: string[] = []
   await printPlan({ ...pair, promises: [] }, [scenario], line => lines.push(line))
-  expect(lines.find(line => line.startsWith('checks: '))).toContain('outage-shorter-than-bound')
-  expect(lines.filter(line => line.includes('minority-holds-nothing'))).toEqual([
-    expect.stringMatching(/^not checked: minority-holds-nothing, because the target \S+ has no /),
+  expect(lines.find(line => line.startsWith('checks: '))).toContain('outage-within-limit')
+  expect(lines.filter(line => line.includes('no-primary-without-quorum'))).toEqual([
+    expect.stringMatching(/^not checked: no-primary-without-quorum, because the target \S+ has no /),
   ])
 })
 

@@ -37,7 +37,7 @@ test('a new failure: exit 1; known from an earlier night: exit 0', async () => {
       1,
       "1 NEW failure, 0 known failures; 1 sequence in 1 exploration, 0 inconclusive; 0 fault pairs tested
 
-    NEW  one-active-at-a-time
+    NEW  no-split-brain
            the primary is cut off for 12 s
            both served
            npx haywire run TONIGHT/x.ts

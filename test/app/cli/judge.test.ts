@@ -35,6 +35,7 @@ test('all pass: exit 0', async () => {
               6000,
             ],
             "check": "no-acknowledged-account-lost",
+            "displayId": "no-data-loss",
             "verdict": "pass",
             "why": "every acknowledged account is stored once, and no refused one is: 1 acknowledged, 0 refused, 0 without a clear answer; read back through vip, primary-node, secondary-node",
           },
@@ -46,6 +47,7 @@ test('all pass: exit 0', async () => {
               5100,
             ],
             "check": "every-fault-proven-and-healed",
+            "displayId": "every-fault-proven-and-healed",
             "verdict": "pass",
             "why": "the fault was proven and proven healed: cut on primary-node (at 2.1 s, at 5.1 s)",
           },
@@ -66,7 +68,7 @@ test('one fails: exit 1, with what was expected and seen', async () => {
     {
       "code": 1,
       "message": "FAILED: 1 check failed
-      No data loss (no-acknowledged-account-lost): expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 2 s by primary-node, before any fault); read back through vip at 6 s, primary-node at 6 s, secondary-node at 6 s",
+      No data loss (no-data-loss): expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 2 s by primary-node, before any fault); read back through vip at 6 s, primary-node at 6 s, secondary-node at 6 s",
       "verdicts": [
         {
           "at": [
@@ -74,6 +76,7 @@ test('one fails: exit 1, with what was expected and seen', async () => {
             6000,
           ],
           "check": "no-acknowledged-account-lost",
+          "displayId": "no-data-loss",
           "verdict": "fail",
           "why": "expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 2 s by primary-node, before any fault); read back through vip at 6 s, primary-node at 6 s, secondary-node at 6 s",
         },
@@ -95,6 +98,7 @@ test('one is unknown and none fails: exit 4', async () => {
               6000,
             ],
             "check": "no-acknowledged-account-lost",
+            "displayId": "no-data-loss",
             "verdict": "pass",
             "why": "every acknowledged account is stored once, and no refused one is: 1 acknowledged, 0 refused, 0 without a clear answer; read back through vip, primary-node, secondary-node",
           },
@@ -103,6 +107,7 @@ test('one is unknown and none fails: exit 4', async () => {
               2000,
             ],
             "check": "every-fault-proven-and-healed",
+            "displayId": "every-fault-proven-and-healed",
             "verdict": "unknown",
             "why": "cut on primary-node, requested at 2 s: it was never proven, it was never healed, it was never proven healed",
           },
@@ -138,7 +143,7 @@ test('--check runs only the named check, even if the scenario does not list it',
     everywhere(6, []),
     frame(7, 'ssm/one', 'end'),
   ]
-  const { verdicts, code } = await judge(history, '--check', 'no-acknowledged-account-lost', '--check', 'views-agree')
+  const { verdicts, code } = await judge(history, '--check', 'no-data-loss', '--check', 'views-agree')
   expect([code, ...verdicts.map(({ check, verdict }) => `${check} ${verdict}`)]).toEqual([
     1,
     'no-acknowledged-account-lost fail',
@@ -151,7 +156,7 @@ test('an unknown check: exit 2, with the available checks', async () => {
   expect([code, stdout, message.split('\n').slice(0, 2)]).toEqual([
     2,
     '',
-    ['unknown check "all-is-well"; available checks:', '  one-active-at-a-time'],
+    ['unknown check "all-is-well"; available checks:', '  no-split-brain'],
   ])
 })
 

@@ -30,7 +30,7 @@ test('the acceptance requirements of one system', async () => {
 
 test('an unknown system is refused', async () => {
   await expect(listed('--system', 'zstak')).rejects.toThrow(
-    'unknown system "zstak"; available systems: ssm, zstack, expressway, described',
+    'unknown system "zstak"; available systems: ssm, zstack, expressway, generic',
   )
 })
 

@@ -60,7 +60,7 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
   const { active, standby } = pair
   const url = `https://127.0.0.1:${web.port}`
   const { left, asker } = person([
-    ['System (ssm, zstack, expressway, described)', 'SSM'],
+    ['System (ssm, zstack, expressway, generic)', 'SSM'],
     ['Cluster name'],
     ['Address of a node', `127.0.0.2:${active.to.port}`],
     ['SSH user'],
@@ -191,7 +191,7 @@ test('a script says it all by flags; what it has not said is named, and host key
   const missing = (...flags) =>
     `prompts are off (--yes, or no terminal), so these are required:\n${flags.map(flag => `  ${flag}`).join('\n')}`
   await expect(made('lab-7.yaml', {})).rejects.toThrow(
-    missing('--system ssm|zstack|expressway|described', '--node NAME=ADDRESS, for each node'),
+    missing('--system ssm|zstack|expressway|generic', '--node NAME=ADDRESS, for each node'),
   )
   await expect(made('lab-7.yaml', { system: 'ssm' })).rejects.toThrow(
     missing(

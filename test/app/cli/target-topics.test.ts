@@ -46,7 +46,7 @@ test.each([
   [['active-active'], { activeActive: true }, ['onNodes.holds']],
   [
     ['guarantees', 'fencing minority-holds-nothing'],
-    { guarantees: ['minority-holds-nothing', 'fencing'] },
+    { guarantees: ['no-primary-without-quorum', 'fencing'] },
     ['guarantees.fencing'],
   ],
   [
@@ -59,7 +59,7 @@ test.each([
     { onNodes: { replicatesFrom: 'upstream' }, limits: { dataLoss: '2s' } },
     ['onNodes.replicatesFrom'],
   ],
-  [['all-members'], { quorumReturnsWith: 'all-members', guarantees: ['minority-holds-nothing'] }, []],
+  [['all-members'], { quorumReturnsWith: 'all-members', guarantees: ['no-primary-without-quorum'] }, []],
   [['empty-disk', 'empty', 'wipe'], { onNodes: { isEmpty: 'empty', wipe: 'wipe' } }, ['onNodes.isEmpty']],
   [
     ['in-sync', '', 'licctl', true, '', '', '^Checked', true, ''],

@@ -100,7 +100,7 @@ describe('a target file', () => {
     ['onNodes: { logs: { units: [u] } }', 'onNodes.logs.failOn: is missing; it must be text'],
     ['onThisHost: { setup: "" }', 'onThisHost.setup: must be a command'],
     ['blastRadius: all', 'blastRadius: must be "single-node" or "full-outage"'],
-    ['labels: { a: b }', 'labels.a: described has no such label; valid labels: none'],
+    ['labels: { a: b }', 'labels.a: generic has no such label; valid labels: none'],
     ['onNodes: { isPrimary: ! grep -q x f }', `onNodes.isPrimary: YAML takes "!" for a tag and drops it; ${quote}`],
     ['onNodes: { wipe: rm –r x }', 'onNodes.wipe: –r has a typographic dash; retype it with - or --'],
     ['faults: { switchover: move –f }', 'faults.switchover: –f has a typographic dash; retype it with - or --'],

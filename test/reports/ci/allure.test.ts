@@ -102,7 +102,7 @@ test('a result', () => {
       "start": 1795184708001,
       "status": "failed",
       "statusDetails": {
-        "message": "No split brain (one-active-at-a-time): no flight record",
+        "message": "No split brain (no-split-brain): no flight record",
       },
       "steps": [
         {
@@ -181,7 +181,7 @@ test('a result', () => {
           "steps": [
             {
               "attachments": [],
-              "name": "No split brain (one-active-at-a-time)",
+              "name": "No split brain (no-split-brain)",
               "parameters": [
                 {
                   "name": "statement",

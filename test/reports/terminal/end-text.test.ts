@@ -123,7 +123,7 @@ test('a failure says how many checks it left inconclusive, and why', () => {
   ]
   expect(printed(events, { verdict: 'fail' })).toEqual([
     'FAILED: 1 check failed, 12 inconclusive',
-    '✗ Service is held (service-is-held)',
+    '✗ Service is held (primary-takes-over)',
     '  nobody',
     '12 checks inconclusive because the scenario ended early: nobody took over',
     outage,
@@ -241,7 +241,7 @@ test('of several scenarios, each that did not pass has its reasons', () => {
     'FAILED: 1 check failed; 1 scenario skipped',
     '  0 of 2 scenarios passed',
     '  FAILED  power loss hands over',
-    '    ✗ No split brain (one-active-at-a-time)',
+    '    ✗ No split brain (no-split-brain)',
     '      two for 3 s',
     '  SKIPPED  ssm/cut',
     '    the target has no nft',
@@ -262,5 +262,5 @@ test('a pass has at most 8 lines, and a failure at most 15 that begin with the c
   const failed = checks.map(check => verdict(check, 'fail', 'wrong', { short: 'wrong', details: many }))
   const failure = summary('fail', [endedBy(many.join('\n')), ...failed])
   expect(failure).toHaveLength(15)
-  expect(failure[3]).toBe('  ✗ No split brain (one-active-at-a-time)')
+  expect(failure[3]).toBe('  ✗ No split brain (no-split-brain)')
 })

@@ -64,7 +64,7 @@ test.each([
 
 test.each([
   ['two-node-failure', pair, 'no third node'],
-  ['two-node-failure', { ...clusterOf(...'aaa'), promises: [] }, '`minority-holds-nothing` or `last-node-serves`'],
+  ['two-node-failure', { ...clusterOf(...'aaa'), promises: [] }, '`no-primary-without-quorum` or `last-node-serves`'],
   ['two-node-failure', { ...clusterOf(...'aaa'), mayLose: 'one node' }, 'breaks n1 and n2 at once'],
   ['primary-in-minority', { ...clusterOf(...'aaaaa'), mayLose: 'one node' }, 'breaks n1 and n2 at once'],
   ['site-loss', clusterOf(...'aaa'), 'no second site'],
@@ -84,7 +84,7 @@ test('a real cluster is wiped only with --destroy', async () => {
 test.each([
   [{ onNodes: { ...pair.onNodes, wipe: 'wipe' } }, 'needs `onNodes.isEmpty`'],
   [{ promises: ['minority-holds-nothing', 'last-node-serves'] }, 'contradicts'],
-  [{ promises: [], quorumReturnsWith: 'all-members' }, 'needs `minority-holds-nothing`'],
+  [{ promises: [], quorumReturnsWith: 'all-members' }, 'needs `no-primary-without-quorum`'],
 ])('a target with %j is refused', (keys, why) => {
   expect(() => genericTargetSchema.parse({ ...pair, ...keys })).toThrow(why)
 })
