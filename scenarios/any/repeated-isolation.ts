@@ -17,7 +17,7 @@ export default scenario(
       await using partition = await t.cluster.inject(isolate(primary))
       await t.expectServed(othersThan(primary, t.cluster))
       // A fast cluster has failed over before its old primary steps down and tries to be elected again.
-      await partition.hold('5s', t.signal)
+      await partition.hold('4s', t.signal)
 
       await partition.heal()
       await t.expectHealthy()

@@ -6,6 +6,7 @@ import { noticeMs, stableMs } from './health.ts'
 import { phaseAt } from './phases.ts'
 import type { RoleHistory } from './primaries.ts'
 import { spansOf, takeoversIn, wasPrimary, type RoleSamples, type Span, type Takeover } from './roles.ts'
+import { during } from './sorted.ts'
 
 export interface ExplainedTakeover extends Takeover {
   fault: FaultTimeline | undefined
@@ -33,6 +34,25 @@ export function takeoversOf(view: ScenarioView, { held, limitMs }: RoleHistory):
     )
   }
   return explained
+}
+
+/** Elections that a node forced as it returned from a partition, and that its healthy successor won again. */
+export function forcedElectionsOf(view: ScenarioView, { held, limitMs }: RoleHistory): Takeover[] {
+  const spans = spansOf(held, limitMs).sort((a, b) => a.first.t - b.first.t)
+  const returns = faultsAndFencingsOf(view).filter(unheard).map(healBegan)
+  return spans.flatMap((to, index) => {
+    const from = spans[index - 1]
+    if (from?.node !== to.node) return []
+    const election = { from, to, until: Infinity }
+    // A lone sample may be a flicker of the status command.
+    const [lost, confirmed] = during({ from: from.last.t, to: to.first.t }, held.get(to.node) ?? []).filter(
+      ({ value }) => value === false,
+    )
+    const followsReturn =
+      lost && confirmed && returns.some(t => from.first.t < t && t <= lost.t && lost.t <= t + noticeMs)
+    const laterFault = faultsAndFencingsOf(view).some(({ began }) => from.first.t < began && began <= to.first.t)
+    return followsReturn && !laterFault && !faultBehind(view, held, election, from.first.t) ? election : []
+  })
 }
 
 /** A fault that hit the old primary during its term, and from which it had not recovered when it lost the role. */

@@ -8,7 +8,7 @@ import type { Interval, PrimaryCheck } from '../analysis/intervals.ts'
 import { watchedTooBriefly } from '../analysis/recovery.ts'
 import { spansOf, type Span, type Takeover } from '../analysis/roles.ts'
 import { atTime } from '../analysis/say.ts'
-import { takeoversOf, type ExplainedTakeover } from '../analysis/takeovers.ts'
+import { forcedElectionsOf, takeoversOf, type ExplainedTakeover } from '../analysis/takeovers.ts'
 import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/watch.ts'
 import { always } from '../rules.ts'
 
@@ -48,7 +48,9 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
       const faults = faultsOf(view)
       const takeovers = takeoversOf(view, roles)
       const idle = facts.idle?.(view) ?? []
-      const needless = takeovers.filter(one => !one.fault && !idle.some(time => goesOver(one, time)))
+      const needless = [...takeovers.filter(one => !one.fault), ...forcedElectionsOf(view, roles)].filter(
+        one => !idle.some(time => goesOver(one, time)),
+      )
       return conclude({
         tolerated,
         // Without any fault in the history, a failback cannot be told from a fault that was not recorded.
@@ -106,9 +108,10 @@ function goesOver({ from, to }: Takeover, time: TimeWindow): boolean {
 }
 
 function unexplained(view: ScenarioView, { from, to }: Takeover, { stays, what }: FailbackFacts): Finding {
+  const took = from.node === to.node ? `lost ${what} ${atTime(from.last.end)}, and took it again` : `took ${what}`
   return violation(
     `${from.node} to stay ${stays}, since it had no fault or had recovered`,
-    `${to.node} took ${what} ${atTime(to.first.t)} (${sinceFault(view, to.first.t)})`,
+    `${to.node} ${took} ${atTime(to.first.t)} (${sinceFault(view, to.first.t)})`,
     to.first.t,
   )
 }

@@ -167,3 +167,18 @@ test.each<[string, Primaries, boolean]>([
   const { why } = verdictOn('one-holder-at-a-time', { ...history, limits: {} })
   expect(why.includes('limits.leaderOverlap')).toBe(isSuggested)
 })
+
+test.each([
+  ['is unseated by the returning node, and elected again', 51, 52.5, 'fail'],
+  ['flickers once after the return', 51, 51.1, 'pass'],
+  ['needs a second election during the partition', 16, 17.5, 'pass'],
+])('a successor that %s', (_, lost, regained, verdict) => {
+  const primary = {
+    n1: [[0, 12]],
+    n2: [
+      [14, lost],
+      [regained, until],
+    ],
+  }
+  expect(verdictOn('no-automatic-failback', { primary }).verdict).toBe(verdict)
+})
