@@ -78,6 +78,7 @@ test('what works and what does not, by machines and by people', async () => {
   expect(runs).toEqual([])
   expect(skipped).toContainEqual({
     id: 'ssm/power-loss-of-the-active',
+    displayId: 'ssm/power-loss-of-the-active',
     why: 'fix this first: root of primary-node, console of secondary-node, pages',
   })
   expect(skipped.map(({ id }) => id)).toContain('ssm/isolation-of-the-active')
