@@ -55,3 +55,8 @@ export const topics = [
 ] as const
 
 export type Topic = (typeof topics)[number]
+
+/** Split brain and data loss: a scenario lists these checks first, and cannot leave them out unreported. */
+export function isCritical({ topic }: { topic?: Topic }): boolean {
+  return topic === 'split brain' || topic === 'data loss'
+}

@@ -3,7 +3,8 @@ import { genericScenario } from '../../harness/compat/generic-scenario.ts'
 import { withStoredChecks } from '../../harness/compat/stored-checks.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
-import { systems } from '../../harness/systems/index.ts'
+import { isCritical } from '../../harness/topic.ts'
+import { systemOf, systems } from '../../harness/systems/index.ts'
 import { portableOf } from '../../harness/scenario/portable-scenario.ts'
 import { definitionOf, withReleasedNames, type AnyScenario } from '../../harness/compat/released-names.ts'
 import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
@@ -84,9 +85,17 @@ function finished(scenario: Scenario, options: Omit<ProductOptions, 'system'>): 
   return {
     ...scenario,
     // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
-    promises: [...new Set(scenario.promises)].filter(check => !overlaps || check !== 'cluster-converges'),
+    promises: criticalFirst(scenario).filter(check => !overlaps || check !== 'cluster-converges'),
     ...(overlaps && { faultsMayOverlap: true }),
     ...(needs.includes('upgrade') && { limit: timeout }),
     ...(customChecks.length > 0 && { customChecks }),
   }
+}
+
+/** Each of its checks once. Reports give their reasons in this order. */
+function criticalFirst(scenario: Scenario): string[] {
+  const critical = systemOf(scenario).checks.filter(
+    check => isCritical(check) && scenario.promises.includes(check.name),
+  )
+  return [...new Set([...critical.map(({ name }) => name), ...scenario.promises])]
 }

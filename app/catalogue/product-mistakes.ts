@@ -4,6 +4,7 @@ import type { ProductDefinition, ProductOptions } from '../../harness/scenario/p
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import { limitNames } from '../../harness/target/limit-names.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
+import { isCritical } from '../../harness/topic.ts'
 import { forProduct } from './for-product.ts'
 import { isObject, mistakesInOptions, unknownAmong } from './mistakes.ts'
 import { displayIds, plainIdsOf } from '../../harness/history/stored-ids.ts'
@@ -59,7 +60,7 @@ export function mistakesForProduct({ options, body }: ProductDefinition): string
       .filter(([key, [fits]]) => stated[key] !== undefined && !fits(stated[key]))
       .map(([key, [, wanted]]) => `\`${key}\` must be ${wanted}.`),
   ]
-  return malformed.length > 0 ? malformed : ineffective({ options, body })
+  return malformed.length > 0 ? malformed : misleading({ options, body })
 }
 
 /** A message for each option that a scenario for any cluster cannot have. */
@@ -69,18 +70,22 @@ export function optionsNeedingSystem({ options }: ScenarioDefinition): string[] 
     .map(key => `\`${key}\` is only for a scenario with a \`system\` (${products.join(', ')}).`)
 }
 
-/** Options that are well formed, but would silently do nothing. */
-function ineffective({ options, body }: ProductDefinition): string[] {
+/** Options that are well formed, but would silently do nothing or hide a critical check. */
+function misleading({ options, body }: ProductDefinition): string[] {
   const { system, waived = {}, without = [], limits = {}, workload, disruption, checks = [] } = options
   const full = forProduct({ options: { ...options, without: [] }, body }, 'unnamed')
   if (!full) return [`its \`disruption\` cannot happen on ${system}.`]
   const plain = (ids: string[]): string[] => displayIds('check', ids)
+  const critical = plain(systemOf(options).checks.flatMap(check => (isCritical(check) ? check.name : [])))
   return [
     ...unknownAmong('check in `waived`', plain(Object.keys(waived)), plain(full.promises)),
     ...Object.entries(plainIdsOf('check', Object.keys(waived)))
       .filter(([, id]) => id in waived && !full.promises.includes(id))
       .map(([old, id]) => `\`waived\` has both "${id}" and its old name "${old}". Keep only "${id}".`),
     ...unknownAmong('check in `without`', plain(without), plain(full.promises)),
+    ...plain(without)
+      .filter(id => critical.includes(id))
+      .map(id => `\`without\` cannot hide ${id}. Put it in \`waived\` with a reason, so that reports show it.`),
     // A custom check may read a limit of its own.
     ...(checks.every(isText) ? unknownAmong('limit', Object.keys(limits), [...limitNames.keys()]) : []),
     ...(workload === false && !systemOf(options).ownScenarios?.workloadChecks

@@ -22,7 +22,10 @@ export interface ProductOptions<Name extends string = string>
   disruption?: Disruption | 'procedure'
   /** Checks that the product cannot pass here, each with the reason. Reports list them as not checked. */
   waived?: Record<string, string>
-  /** Standard checks that the scenario is not meant to test. Reports do not mention them. */
+  /**
+   * Standard checks that the scenario is not meant to test. Reports do not mention them, so a check for split brain or
+   * data loss can only be `waived`.
+   */
   without?: string[]
   /** Limits that differ from the standard ones, such as `outageMs`. A target file may override them. */
   limits?: Record<string, ScenarioLimit>

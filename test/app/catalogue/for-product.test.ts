@@ -47,6 +47,14 @@ test.each(products)('a failover for %s has the checks, limits and steps of one f
   expect(await stepsOf(own)).toEqual(await stepsOf(general))
 })
 
+test('split brain and data loss come first, also if the scenario adds such a check', () => {
+  expect(defined({ system: 'ssm', checks: ['no-acknowledged-registration-lost'] }).promises.slice(0, 3)).toEqual([
+    'one-active-at-a-time',
+    'no-acknowledged-account-lost',
+    'no-acknowledged-registration-lost',
+  ])
+})
+
 test('a waived check is reported with its reason, and one in `without` is only left out', () => {
   const own = defined({ system: 'ssm', waived: { 'consistent-status': 'it lags' }, without: ['no-log-errors'] })
   const target = targetFor(own)
@@ -90,6 +98,15 @@ test.each([
     "system: 'ssm', without: ['no-log-error']",
     'unknown check in `without` "no-log-error". Did you mean "no-log-errors"?',
   ],
+  ...[
+    ['ssm', 'no-split-brain'],
+    ['ssm', 'one-active-at-a-time', 'no-split-brain'],
+    ['zstack', 'business-vms-run-once'],
+    ['expressway', 'no-data-loss'],
+  ].map(([system, id, shown = id]) => [
+    `system: '${system}', without: ['${id}']`,
+    `\`without\` cannot hide ${shown}. Put it in \`waived\` with a reason, so that reports show it.`,
+  ]),
   ["system: 'ssm', workload: false", "`workload: false` is not supported on ssm. Use `disruption: 'procedure'`."],
   ["system: 'zstack', disruption: { failure: 'disk-full' }", 'its `disruption` cannot happen on zstack.'],
   [

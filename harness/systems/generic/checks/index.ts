@@ -125,8 +125,9 @@ const general = generalChecks({
 })
 
 export const genericChecks: Check[] = [
-  ...general,
+  // Reports name it before the outage that it explains.
   primaryTakesOver,
+  ...general,
   noNeedlessFailover,
   noRecordStoredTwice,
   recordsKeepTheirOrder,
