@@ -47,8 +47,7 @@ export { pacemakerDaemons } from '../systems/ssm/pacemaker-daemons.ts'
 export type { HaStatus } from '../systems/ssm/parse/ha-status.ts'
 export { documentedInformation } from '../systems/ssm/readings/high-availability.ts'
 export { failOverAndBack } from '../systems/ssm/steps/fail-over-and-back.ts'
-export { underLoad } from '../systems/ssm/scenario.ts'
-export { ssmScenario } from '../compat/scenarios/ssm.ts'
+export { ssmScenario, underLoad } from '../compat/scenarios/ssm.ts'
 export {
   isolatedPage,
   degradedPage,

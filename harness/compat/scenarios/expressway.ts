@@ -1,8 +1,9 @@
 // The released builders of Expressway scenarios.
 import {
   withBasicChecks,
-  withDefaultChecks,
-  withFaultChecks,
+  withFaultLimits,
+  withWorkload,
+  workloadChecks,
   type ExpresswayScenario,
 } from '../../systems/expressway/scenario.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
@@ -28,7 +29,7 @@ export function plainScenario(
   options: OptionsFor<Fields>,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  return withBasicChecks({ id, system: 'expressway', ...withStoredChecks(fieldsOf(options), expresswayChecks), body })
+  return withBasicChecks(asStated(id, options, body))
 }
 
 /**
@@ -41,12 +42,7 @@ export function administeredScenario(
   { cutsCalls, ...options }: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  const scenario = withFaultChecks({
-    id,
-    system: 'expressway',
-    ...withStoredChecks(fieldsOf(options), expresswayChecks),
-    body,
-  })
+  const scenario = withFaultLimits(withFaultChecks(asStated(id, options, body)))
   return cutsCalls ? withoutCalls(scenario) : scenario
 }
 
@@ -60,16 +56,40 @@ export function expresswayScenario(
   { cutsCalls, ...options }: Administered,
   body: ExpresswayScenario['body'],
 ): ExpresswayScenario {
-  const scenario = withDefaultChecks({
-    id,
-    system: 'expressway',
-    ...withStoredChecks(fieldsOf(options), expresswayChecks),
-    body,
-  })
+  const scenario = withWorkload(withFaultChecks(asStated(id, options, body), workloadChecks(options)))
   return cutsCalls ? withoutCalls(scenario) : scenario
+}
+
+function asStated(
+  id: ExpresswayScenario['id'],
+  options: OptionsFor<Fields>,
+  body: ExpresswayScenario['body'],
+): ExpresswayScenario {
+  return { id, system: 'expressway', ...withStoredChecks(fieldsOf(options), expresswayChecks), body }
 }
 
 function withoutCalls(scenario: ExpresswayScenario): ExpresswayScenario {
   const { promises: checks } = scenario
   return { ...scenario, promises: checks.with(checks.indexOf('endpoints-are-served'), 'endpoints-stay-registered') }
+}
+
+function withFaultChecks(scenario: ExpresswayScenario, more: string[] = []): ExpresswayScenario {
+  return {
+    ...scenario,
+    promises: [
+      'alarms-as-documented',
+      'configuration-follows-the-primary',
+      'outage-shorter-than-bound',
+      'recovery-interrupts-nobody',
+      'no-read-refused-in-service',
+      'endpoints-are-served',
+      'running-calls-go-on',
+      'views-agree',
+      'one-cluster-configuration',
+      'cluster-converges',
+      'every-fault-proven-and-healed',
+      ...more,
+      ...scenario.promises,
+    ],
+  }
 }

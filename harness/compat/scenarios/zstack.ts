@@ -1,5 +1,6 @@
 // The released builders of ZStack scenarios.
-import { steadyServiceChecks, withDefaultChecks, type ZstackScenario } from '../../systems/zstack/scenario.ts'
+import { checksOnRecords } from '../../systems/shared/record-checks.ts'
+import { heldChecks, steadyServiceChecks, withDefaults, type ZstackScenario } from '../../systems/zstack/scenario.ts'
 import { fieldsOf, type OptionsFor } from '../released-names.ts'
 import { withStoredChecks } from '../stored-checks.ts'
 import { zstackChecks } from '../../systems/zstack/checks/index.ts'
@@ -39,5 +40,29 @@ export function zstackScenario(
   body: ZstackScenario['body'],
 ): ZstackScenario {
   const { covers = [], needs = [] } = options
-  return withDefaultChecks(plainScenario(id, { ...options, covers, needs }, body))
+  const scenario = plainScenario(id, { ...options, covers, needs }, body)
+  return withDefaults({
+    ...scenario,
+    promises: [
+      'one-management-vm-at-a-time',
+      'no-acknowledged-zone-lost',
+      'outage-shorter-than-bound',
+      'recovery-interrupts-nobody',
+      'writes-stall-shorter-than-bound',
+      'views-agree',
+      'no-automatic-failback',
+      'cluster-converges',
+      'every-fault-proven-and-healed',
+      'nothing-left-behind',
+      ...(scenario.destroys ? [] : ['shows-the-same-as-before']),
+      'load-high-enough',
+      'logs-tell-no-bad-news',
+      'console-as-documented',
+      'gui-as-documented',
+      'business-vms-run-once',
+      'business-vms-are-left-alone',
+      ...checksOnRecords(scenario, heldChecks),
+      ...scenario.promises,
+    ],
+  })
 }

@@ -3,7 +3,7 @@ import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum, mixesVersions } from '../../scenario/disruption.ts'
 import { sipReregistrationAfterAll } from './limits.ts'
 import { expresswayChecks } from './checks/index.ts'
-import { withDefaultChecks, type ExpresswayScenario } from './scenario.ts'
+import { withWorkload, type ExpresswayScenario } from './scenario.ts'
 import { driverOf } from './driver.ts'
 import { checksJudging } from '../../checks/rules.ts'
 
@@ -14,7 +14,7 @@ const upgraded: Pick<ExpresswayScenario, 'waived' | 'destroys'> = {
 }
 
 export function forAny({ id, title, needs, facts, checks, body }: PortableScenario): ExpresswayScenario {
-  return withDefaultChecks({
+  return withWorkload({
     id,
     system: 'expressway',
     title,

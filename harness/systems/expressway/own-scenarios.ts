@@ -2,7 +2,7 @@
 import type { OwnScenarios } from '../../scenario/product-scenario.ts'
 import { driverOf } from './driver.ts'
 import type { Expressway } from './expectations/expectations.ts'
-import { heldChecks, withBasicChecks, withDefaultChecks, withFaultChecks, workloadChecks } from './scenario.ts'
+import { heldChecks, withBasicChecks, withWorkload, withFaultLimits, workloadChecks } from './scenario.ts'
 
 export const ownScenarios: OwnScenarios<Expressway> = {
   driverOf,
@@ -12,6 +12,6 @@ export const ownScenarios: OwnScenarios<Expressway> = {
   complete(scenario, standard, { workload }) {
     if (!standard) return withBasicChecks(scenario)
     const limited = { ...scenario, bounds: { ...standard.bounds, ...scenario.bounds } }
-    return workload ? withDefaultChecks(limited) : withFaultChecks(limited)
+    return workload ? withWorkload(limited) : withFaultLimits(limited)
   },
 }

@@ -34,24 +34,10 @@ export function withBasicChecks(scenario: ExpresswayScenario): ExpresswayScenari
   }
 }
 
-/** Also adds the checks and limits that apply under any fault. */
-export function withFaultChecks(scenario: ExpresswayScenario): ExpresswayScenario {
+/** Also adds the limits that apply under any fault. */
+export function withFaultLimits(scenario: ExpresswayScenario): ExpresswayScenario {
   return withBasicChecks({
     ...scenario,
-    promises: [
-      'alarms-as-documented',
-      'configuration-follows-the-primary',
-      storedId('check', 'outage-within-limit'),
-      storedId('check', 'no-recovery-outage'),
-      storedId('check', 'no-sporadic-read-errors'),
-      'endpoints-are-served',
-      storedId('check', 'no-dropped-calls'),
-      storedId('check', 'consistent-status'),
-      'one-cluster-configuration',
-      'cluster-converges',
-      'every-fault-proven-and-healed',
-      ...scenario.promises,
-    ],
     bounds: {
       alarmsMs: alarms,
       copyMs: copy,
@@ -66,13 +52,9 @@ export function withFaultChecks(scenario: ExpresswayScenario): ExpresswayScenari
   })
 }
 
-/** Also adds a workload that keeps changing the primary's configuration, and its checks. */
-export function withDefaultChecks(scenario: ExpresswayScenario): ExpresswayScenario {
-  return withFaultChecks({
-    ...scenario,
-    promises: [...workloadChecks(scenario), ...scenario.promises],
-    needs: ['workload', ...scenario.needs],
-  })
+/** Also adds a workload that keeps changing the primary's configuration. */
+export function withWorkload(scenario: ExpresswayScenario): ExpresswayScenario {
+  return withFaultLimits({ ...scenario, needs: ['workload', ...scenario.needs] })
 }
 
 export function workloadChecks(scenario: Pick<Scenario, 'destroys'>): string[] {

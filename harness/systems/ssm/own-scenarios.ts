@@ -2,7 +2,7 @@
 import type { OwnScenarios } from '../../scenario/product-scenario.ts'
 import { driverOf } from './driver.ts'
 import type { Ssm } from './expectations/expectations.ts'
-import { heldChecks, underLoad, withDefaultChecks } from './scenario.ts'
+import { heldChecks, withDefaultChecks } from './scenario.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
 /** The limits that depend on the disruption, each with the check that reads it. */
@@ -24,8 +24,6 @@ export const ownScenarios: OwnScenarios<Ssm> = {
     const limits = Object.entries(standard.bounds).filter(([name]) => checks.some(check => check === readBy[name]))
     return withDefaultChecks({
       ...scenario,
-      // Reports lead with the first check that fails, so split brain and data loss come before the limits.
-      promises: [...underLoad.filter(check => checks.includes(check)), ...checks],
       bounds: { ...Object.fromEntries(limits), ...scenario.bounds },
       uses: [...(standard.uses ?? []).filter(need => !needs.includes(need)), ...uses],
     })

@@ -11,20 +11,6 @@ export type SsmScenario = Scenario<(ssm: Ssm) => Promise<void>>
 /** The checks of what clients keep open across a fault. */
 export const heldChecks = ['login-works-or-ends']
 
-/** The checks that apply to every fault on a cluster under load. */
-export const underLoad = [
-  'console-as-documented',
-  'gui-as-documented',
-  'standby-serves-no-gui',
-  storedId('check', 'no-split-brain', 'ssm'),
-  storedId('check', 'no-data-loss', 'ssm'),
-  storedId('check', 'write-stall-within-limit'),
-  'replication-runs-from-active-to-standby',
-  'every-fault-proven-and-healed',
-  storedId('check', 'no-leaked-state'),
-  'load-high-enough',
-]
-
 /** The default limits of these checks. */
 const usual: Record<string, Record<string, ScenarioLimit>> = {
   [storedId('check', 'consistent-status')]: { viewsAgreeMs: viewsAgree },

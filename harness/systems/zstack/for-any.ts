@@ -3,7 +3,7 @@ import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum, type DisruptionFacts } from '../../scenario/disruption.ts'
 import { afterLinkFlaps, letGo, outageWithoutMajority, recoveryGap } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
-import { withDefaultChecks, type ZstackScenario } from './scenario.ts'
+import { withDefaults, type ZstackScenario } from './scenario.ts'
 import { driverOf } from './driver.ts'
 import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
@@ -20,7 +20,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
   if (facts.failure === 'disk-full') return undefined
   // A frozen node resumes with its copy of the VM, until it fences itself.
   const limits = { ...limitsFor(facts), ...(needs.includes('freezer') && { letGoMs: letGo }) }
-  return withDefaultChecks({
+  return withDefaults({
     id,
     system: 'zstack',
     title,

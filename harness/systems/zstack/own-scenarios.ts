@@ -2,7 +2,7 @@
 import type { OwnScenarios } from '../../scenario/product-scenario.ts'
 import { driverOf } from './driver.ts'
 import type { Zstack } from './expectations/expectations.ts'
-import { heldChecks, withDefaultChecks } from './scenario.ts'
+import { heldChecks, withDefaults } from './scenario.ts'
 
 export const ownScenarios: OwnScenarios<Zstack> = {
   driverOf,
@@ -13,7 +13,7 @@ export const ownScenarios: OwnScenarios<Zstack> = {
     // The other limits follow from these and from the checks.
     const { outageMs, letGoMs } = standard.bounds
     const freezes = scenario.needs.includes('freezer')
-    return withDefaultChecks({
+    return withDefaults({
       ...scenario,
       bounds: { ...(outageMs && { outageMs }), ...(freezes && letGoMs && { letGoMs }), ...scenario.bounds },
     })

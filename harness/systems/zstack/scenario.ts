@@ -1,6 +1,5 @@
-// The checks and limits that every fault scenario gets on ZStack.
+// The workload and limits that every fault scenario gets on ZStack.
 import type { ScenarioLimit, Scenario } from '../../scenario/scenario.ts'
-import { checksOnRecords } from '../shared/record-checks.ts'
 import {
   consoleAnswer,
   convergence,
@@ -45,32 +44,11 @@ const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
   'business-vms-by-their-level': { vmRestartMs: vmRestart },
 }
 
-/** Adds the write workload, and the checks and limits that apply under any fault. */
-export function withDefaultChecks(scenario: ZstackScenario): ZstackScenario {
+/** Adds the write workload, and the limits that apply under any fault. */
+export function withDefaults(scenario: ZstackScenario): ZstackScenario {
   const { promises: checks, bounds: limits, needs, uses = [] } = scenario
   return {
     ...scenario,
-    promises: [
-      storedId('check', 'no-split-brain', 'zstack'),
-      storedId('check', 'no-data-loss', 'zstack'),
-      storedId('check', 'outage-within-limit'),
-      storedId('check', 'no-recovery-outage'),
-      storedId('check', 'write-stall-within-limit'),
-      storedId('check', 'consistent-status'),
-      'no-automatic-failback',
-      'cluster-converges',
-      'every-fault-proven-and-healed',
-      storedId('check', 'no-leaked-state'),
-      ...(scenario.destroys ? [] : [storedId('check', 'same-output-after-recovery')]),
-      'load-high-enough',
-      storedId('check', 'no-log-errors'),
-      'console-as-documented',
-      'gui-as-documented',
-      'business-vms-run-once',
-      'business-vms-are-left-alone',
-      ...checksOnRecords(scenario, heldChecks),
-      ...checks,
-    ],
     bounds: {
       outageMs: outage,
       recoveryGapMs: recoveryGap,
