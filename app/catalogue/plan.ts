@@ -12,7 +12,7 @@ import { checksOn, unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchTitle } from './recovery-watch.ts'
 import { Schedule, type PlannedEvent, type ScheduleOptions } from './schedule.ts'
-import { displayId, displayIds } from '../../harness/history/stored-ids.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
 
 type Say = (line: string) => void
 
@@ -20,7 +20,7 @@ export async function printPlan(
   target: Target,
   scenarios: CatalogueEntry[],
   say: Say,
-  options?: ScheduleOptions,
+  options?: ScheduleOptions & { without?: string[] },
 ): Promise<void> {
   printTarget(target, say)
   const schedule = new Schedule(target, options)
@@ -37,7 +37,7 @@ export async function printPlan(
     }
     for (const line of events.flatMap(lineOf)) say(line)
     printLimits(target, scenario, say)
-    printChecks(target, scenario, say)
+    printChecks(target, scenario, options?.without ?? [], say)
   }
   say('\nLEASE stands for the id that a fault gets when it is injected.')
   say(
@@ -92,10 +92,13 @@ function printLimits(target: Target, scenario: CatalogueEntry, say: Say): void {
   if (shown.length > 0) say(`limits: ${shown.join(', ')} (a step may wait longer; the checks apply these limits)`)
 }
 
-function printChecks(target: Target, scenario: CatalogueEntry, say: Say): void {
+function printChecks(target: Target, scenario: CatalogueEntry, without: string[], say: Say): void {
   const unchecked = unseenOn(target, scenario)
-  const checked = checksOn(target, scenario)
-  say(`checks: ${displayIds('check', checked).join(', ') || 'none'}`)
+  const { checked = [], disabled = [] } = Object.groupBy(checksOn(target, scenario), check =>
+    without.includes(check) ? 'disabled' : 'checked',
+  )
+  for (const check of disabled) unchecked.set(check, 'of --without')
+  say(`checks: ${checked.map(check => displayId('check', check)).join(', ') || 'none'}`)
   for (const [why, checks] of Map.groupBy(unchecked, ([, why]) => why))
     say(`not checked: ${checks.map(([check]) => displayId('check', check)).join(', ')}, because ${why}`)
 }

@@ -1,13 +1,15 @@
 // Finds the mistakes in the options that only a scenario for one product has.
+import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
 import type { ProductDefinition, ProductOptions } from '../../harness/scenario/product-scenario.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import { limitNames } from '../../harness/target/limit-names.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import { isCritical } from '../../harness/topic.ts'
+import { nearName } from '../input/near.ts'
 import { forProduct } from './for-product.ts'
 import { isObject, mistakesInOptions, unknownAmong } from './mistakes.ts'
-import { displayIds, plainIdsOf } from '../../harness/history/stored-ids.ts'
+import { displayIds, plainIdsOf, resolveId } from '../../harness/history/stored-ids.ts'
 
 type Shape = [fits: (value: unknown) => boolean, wanted: string]
 
@@ -77,17 +79,28 @@ function misleading({ options, body }: ProductDefinition): string[] {
   if (!full) return [`its \`disruption\` cannot happen on ${system}.`]
   const plain = (ids: string[]): string[] => displayIds('check', ids)
   const critical = plain(systemOf(options).checks.flatMap(check => (isCritical(check) ? check.name : [])))
+  const stored = (id: string): string => resolveId('check', id, full.promises)
+  const absent = (ids: string[]): string[] => ids.filter(id => !full.promises.includes(stored(id)))
+  const listed = checks.map(check => (typeof check === 'string' ? stored(check) : check.name))
+  const knownLimits = [...limitNames.keys()]
+  // A custom check may read a limit of its own.
+  const standardLimits = Object.keys(limits).filter(name => checks.every(isText) || nearName(name, knownLimits))
   return [
-    ...unknownAmong('check in `waived`', plain(Object.keys(waived)), plain(full.promises)),
+    ...unknownAmong('check in `waived`', absent(Object.keys(waived)), plain(full.promises)),
     ...Object.entries(plainIdsOf('check', Object.keys(waived)))
       .filter(([, id]) => id in waived && !full.promises.includes(id))
       .map(([old, id]) => `\`waived\` has both "${id}" and its old name "${old}". Keep only "${id}".`),
-    ...unknownAmong('check in `without`', plain(without), plain(full.promises)),
     ...plain(without)
       .filter(id => critical.includes(id))
       .map(id => `\`without\` cannot hide ${id}. Put it in \`waived\` with a reason, so that reports show it.`),
-    // A custom check may read a limit of its own.
-    ...(checks.every(isText) ? unknownAmong('limit', Object.keys(limits), [...limitNames.keys()]) : []),
+    ...unknownAmong('check in `without`', absent(without), plain(full.promises)),
+    ...without
+      .filter(id => listed.includes(stored(id)))
+      .map(id => `"${id}" is in both \`checks\` and \`without\`. Remove one.`),
+    ...([...without, ...Object.keys(waived)].includes(everyFaultProvenAndHealed.name)
+      ? [`${everyFaultProvenAndHealed.name} always applies, because an unproven fault tests nothing.`]
+      : []),
+    ...unknownAmong('limit', standardLimits, knownLimits),
     ...(workload === false && !systemOf(options).ownScenarios?.workloadChecks
       ? [`\`workload: false\` is not supported on ${system}. Use \`disruption: 'procedure'\`.`]
       : []),

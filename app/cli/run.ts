@@ -109,7 +109,10 @@ async function run(typed: string[], asked: Options): Promise<void> {
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
   if (options.plan) {
     for (const part of parts)
-      await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`), options)
+      await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`), {
+        ...options,
+        without,
+      })
     return
   }
   if (options.pause && !process.stdin.isTTY && !wantsDashboard(options))

@@ -107,6 +107,21 @@ test.each([
     `system: '${system}', without: ['${id}']`,
     `\`without\` cannot hide ${shown}. Put it in \`waived\` with a reason, so that reports show it.`,
   ]),
+  [
+    "system: 'ssm', checks: [{ name: 'mine', judge() {} }], " +
+      "limits: { outage: { limit: 5, source: 'SLA' }, pageSize: { limit: 5, source: 'SLA' } }",
+    'unknown limit "outage". Did you mean "outageMs"?',
+  ],
+  [
+    "system: 'ssm', checks: [{ name: 'mine', judge() {} }], without: ['mine']",
+    '"mine" is in both `checks` and `without`. Remove one.',
+  ],
+  ...["without: ['every-fault-proven-and-healed']", "waived: { 'every-fault-proven-and-healed': 'slow' }"].map(
+    option => [
+      `system: 'ssm', ${option}`,
+      'every-fault-proven-and-healed always applies, because an unproven fault tests nothing.',
+    ],
+  ),
   ["system: 'ssm', workload: false", "`workload: false` is not supported on ssm. Use `disruption: 'procedure'`."],
   ["system: 'zstack', disruption: { failure: 'disk-full' }", 'its `disruption` cannot happen on zstack.'],
   [

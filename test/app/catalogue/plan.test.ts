@@ -33,6 +33,15 @@ test.each(scenarios.map(scenario => [scenario.id, scenario] as const))(
   },
 )
 
+test('a check that --without disables is planned as not checked', async () => {
+  const lines: string[] = []
+  const scenario = scenarios.find(({ id }) => id === 'ssm/power-loss-of-the-standby')!
+  await printPlan(ssm, [scenario], line => lines.push(line), { without: ['one-active-at-a-time'] })
+  expect(lines.filter(line => line.includes('no-split-brain'))).toEqual([
+    'not checked: no-split-brain, because of --without',
+  ])
+})
+
 const nothing = scenariosOf([])[0]!
 const isAsserted = (name: string, { system }: CatalogueEntry): boolean =>
   systems[system]!.checks.find(check => check.name === name)!
