@@ -1,4 +1,4 @@
-// Any shipped scenario can be copied into a user's folder unchanged, where it has the same id and the same plan.
+// Any shipped scenario can be copied into a user's folder unchanged, where it has the same plain id and plan.
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, join } from 'node:path'
@@ -13,6 +13,7 @@ import {
 import { mistakesOn } from '../../../app/catalogue/mistakes.ts'
 import { printPlan } from '../../../app/catalogue/plan.ts'
 import { projectRoot } from '../../../app/project.ts'
+import { displayId } from '../../../harness/history/stored-ids.ts'
 import { targetFor } from '../../app/catalogue/target-for.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-copies-'))
@@ -32,7 +33,7 @@ test.each((await catalogue()).map(scenario => [scenario.id, scenario.system, sce
     const chosen = await chooseScenarios([file], system)
     // The runner loads it again by name, and must not get the shipped scenario of that id.
     const loaded = await loadNamed(chosen.map(loadableName), system)
-    expect(loaded).toMatchObject([{ id, file }])
+    expect(loaded).toMatchObject([{ id: displayId('scenario', id), file }])
     expect(await mistakesOn(targetFor(shipped), loaded[0])).toEqual([])
     expect(await planOf(loaded[0])).toBe(await planOf(shipped))
   },
