@@ -13,7 +13,7 @@ import { RehearsedStory } from '../../../harness/scenario/steps/dry-run.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 import { targetFor } from './target-for.ts'
-import { displayId } from '../../../harness/history/stored-ids.ts'
+import { displayId, resolveId } from '../../../harness/history/stored-ids.ts'
 
 const ssm = twinOf('ssm').described()
 const scenarios = await catalogue()
@@ -53,7 +53,7 @@ test.each(scenarios.map(scenario => [scenario.id, scenario] as const))(
   async (_, scenario) => {
     const expected = vi.spyOn(RehearsedStory.prototype, 'expect')
     await printPlan(targetFor(scenario), [scenario], () => undefined)
-    const spokenFor = new Set(expected.mock.calls.map(([, { check }]) => check))
+    const spokenFor = new Set(expected.mock.calls.map(([, { check }]) => resolveId('check', check, scenario.promises)))
     expected.mockRestore()
     expect([...spokenFor].filter(check => !scenario.promises.includes(check))).toEqual([])
     // What only assertions can show would be unknown without one.
