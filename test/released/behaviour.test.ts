@@ -2,6 +2,8 @@
 import { spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { scenariosOf } from 'haywire/check'
+import { analyzeEndpoints } from 'haywire/checks/analysis/availability'
+import { latencyOf } from 'haywire/checks/analysis/latency'
 import { checks } from 'haywire/checks/index'
 import { oneActiveAtATime } from 'haywire/checks/one-active-at-a-time'
 import { activeSpans, flightsOf, vipSpans } from 'haywire/checks/reading/roles'
@@ -9,6 +11,8 @@ import { signalEach } from 'haywire/faults/processes'
 import { removeAccounts } from 'haywire/heal'
 import { inLanes } from 'haywire/lanes'
 import { identityOf } from 'haywire/process-identity'
+import { readOnThisHost } from 'haywire/systems/described/inspections/read-command'
+import { cascades } from 'haywire/systems/described/replication/direction'
 import { forAny as ssmForAny } from 'haywire/systems/ssm/for-any'
 import { holds, readFlight, surelyHolds } from 'haywire/systems/ssm/checks/readings'
 import { telling } from 'haywire/systems/ssm/telling'
@@ -93,4 +97,21 @@ test("a system's `forAny` takes a scenario with `befalls`, and refuses one that 
     promises: expect.arrayContaining(['vip-announced-after-takeover']),
   })
   expect(ssmForAny({ ...old, befalls: "the holder's services hang" })).toBeUndefined()
+})
+
+test('latencyOf takes the analysis of the endpoints, and returns all three lists', () => {
+  const [view] = scenariosOf([{ type: 'sample', t: 0, probe: 'gui', value: {} }])
+  const endpoints = analyzeEndpoints(() => [])
+  expect(latencyOf(view, endpoints)).toEqual({ broken: [], missing: [], tolerated: [] })
+})
+
+test('readOnThisHost takes a signal', async () => {
+  const target = { onThisHost: { folder: import.meta.dirname } }
+  const { text, failure } = await readOnThisHost({ clientCommand: 'echo up' }, {}, target, new AbortController().signal)
+  expect([text.trim(), failure]).toEqual(['up', undefined])
+})
+
+test('replication cascades if a standby follows another standby', () => {
+  const following = name => cascades({ primary: 'a', upstreams: new Map([['c', { kind: 'node', name }]]) })
+  expect(['a', 'b'].map(following)).toEqual([false, true])
 })

@@ -8,7 +8,7 @@ import type { Duration } from '../../../time/duration.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import { health } from '../health.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
-import { askedStatus, type Status } from '../sampler/status.ts'
+import { askedStatus } from '../sampler/status.ts'
 import type { GenericTarget } from '../target.ts'
 import { directionCheck, sayDirection, wrongIn } from './direction.ts'
 
@@ -18,7 +18,7 @@ type Primary = PollResult<string | undefined>
 export async function healthWithReplication(
   access: Access<GenericTarget>,
   signal: AbortSignal,
-  status: Status,
+  status = askedStatus(access),
 ): Promise<Primary> {
   const healthy = await health(access, signal, status)
   if (!healthy.satisfied || access.target.onNodes.replicatesFrom === undefined) return healthy
@@ -30,7 +30,7 @@ export async function expectReplication(
   access: Access<GenericTarget>,
   story: Story,
   within: Duration,
-  status: Status,
+  status = askedStatus(access),
 ): Promise<void> {
   if (access.target.onNodes.replicatesFrom === undefined) return
   await story.expect(message('step.replication-direction', 'the direction of replication'), {

@@ -1,0 +1,45 @@
+// The released signatures of functions that take other arguments today.
+import type { Access } from '../access.ts'
+import type { ScenarioView } from '../check.ts'
+import * as availability from '../checks/analysis/availability.ts'
+import type { Finding } from '../checks/analysis/findings.ts'
+import * as latency from '../checks/analysis/latency.ts'
+import { probeStreams } from '../checks/analysis/streams.ts'
+import type { Source } from '../systems/generic/inspections/keys.ts'
+import { readLimitS, type Output } from '../systems/generic/inspections/output.ts'
+import type { Place } from '../systems/generic/inspections/placeholders.ts'
+import * as command from '../systems/generic/inspections/read-command.ts'
+import type { GenericTarget } from '../systems/generic/target.ts'
+
+export type Latency = Required<latency.Latency>
+
+export function latencyOf(view: ScenarioView, endpoints: availability.EndpointAnalysis): Latency {
+  const all = probeStreams(view, endpoints).map(stream => latency.latencyOf(view, stream))
+  return {
+    broken: all.flatMap(({ broken = [] }) => broken),
+    missing: all.flatMap(({ missing = [] }) => missing),
+    tolerated: all.flatMap(({ tolerated = [] }) => tolerated),
+  }
+}
+
+export function unasked(
+  view: ScenarioView,
+  endpoints: availability.EndpointAnalysis,
+  so: Parameters<typeof availability.unasked>[2],
+  spoke: (surface: availability.Surface) => boolean = () => true,
+): Finding[] {
+  return availability.unasked(view, { ...endpoints, surfacesOf: () => endpoints.surfacesOf(view).filter(spoke) }, so)
+}
+
+export function readOnNode(source: Source, place: Place, access: Access, signal: AbortSignal): Promise<Output> {
+  return command.readOnNode(source, place, access, { signal, limitS: readLimitS })
+}
+
+export function readOnThisHost(
+  source: Source,
+  place: Place,
+  target: GenericTarget,
+  signal: AbortSignal,
+): Promise<Output> {
+  return command.readOnThisHost(source, place, target, { signal, limitS: readLimitS })
+}
