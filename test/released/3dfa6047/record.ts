@@ -13,7 +13,7 @@ const { targetFileText } = await import(join(root, 'app/targets/target-file.ts')
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-record-'))
 process.chdir(folder)
-const copied = ['scenarios/*/*.ts', 'clusters', 'containers/*/defects/*/defect.json', 'examples/compose/*.y*ml']
+const copied = ['scenarios/*/*.ts', 'clusters', 'containers/*/defects/*/defect.json', 'examples/compose']
 for (const path of globSync(copied, { cwd: root })) cpSync(join(root, path), path, { recursive: true })
 // Opening a defect does not read its script.
 for (const defect of globSync('containers/*/defects/*')) writeFileSync(join(defect, 'apply.sh'), '')
