@@ -37,6 +37,7 @@ export const glossary: Glossary = {
           statement: 'At most one server is active.',
           bounds: [],
         },
+        { name: 'login-survives', topic: 'login sessions', statement: 'A login survives a failover.', bounds: [] },
       ],
     },
   },

@@ -27,15 +27,15 @@ test.each([
 
 test('--strict accepts it, but not another check that was left out', () => {
   const scopeWith = (...checks) => {
-    const target = { ...begin[0].target, notApplicable: { 'login-works-or-ends': 'no logins' } }
+    const target = { ...begin[0].target, notApplicable: { 'login-survives': 'no logins' } }
     const unseen = checks.map(check => ({ check, why: 'no command' }))
     const events = [{ ...begin[0], target }, { ...begin[1], unseen }, ended, verdict('views-agree', 'pass', '')]
     return judged(events, run('pass')).scope
   }
-  const scope = scopeWith('login-works-or-ends')
+  const scope = scopeWith('login-survives')
   expect(sayScope(scope)).toBe('1 check passed, 1 not applicable (login sessions)')
   expect(JSON.stringify(scopeSection(scope))).toContain('not applicable: no logins')
-  expect([scope, scopeWith('login-works-or-ends', 'linearizable')].map(leavesOut)).toEqual([false, true])
+  expect([scope, scopeWith('login-survives', 'linearizable')].map(leavesOut)).toEqual([false, true])
 })
 
 test.each(['survivors-answer', 'views-agree'])('--strict accepts an unread fault, with %s judged', passed => {
