@@ -31,7 +31,7 @@ test.each(Object.keys(byTarget))('%s opens, and copies of the scenarios inject t
 })
 
 test('that covers every scenario file and cluster folder', () => {
-  expect([...new Set(plans.map(({ file }) => file))].toSorted()).toEqual(found('scenarios/*/*.ts'))
+  expect(new Set(plans.map(({ file }) => file))).toEqual(new Set(found('scenarios/*/*.ts')))
   expect(missing(found('clusters/*'), Object.keys(byTarget))).toEqual([])
   expect(plans.flatMap(({ faults }) => faults).length).toBeGreaterThan(1000)
 })
