@@ -117,6 +117,6 @@ test('a partition from single peers is no hazard to a tunnel', () => {
 
 test('`target check` lists what it will not inject', () => {
   expect(describeFinding({ what: 'root', node, works: true, told: 'with nft', hazards: [tunnel] })).toBe(
-    'works  root of primary-node: with nft\n       will not inject isolate, blips: it is reached through a tunnel',
+    'works  root of primary-node: with nft\n       will not inject isolate, flap-links: it is reached through a tunnel',
   )
 })
