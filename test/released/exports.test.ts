@@ -8,7 +8,7 @@ import { afterAll, expect, test } from 'vitest'
 import { forwardingModule, releasedPaths } from '../../app/catalogue/library-paths.ts'
 import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
 import { writeForwarding } from '../../scripts/write-forwarding.ts'
-import { importsOfReleases, releasedExports } from './exports.ts'
+import { importsOfReleases, releasedExports, withValues } from './exports.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const folder = mkdtempSync(join(tmpdir(), 'haywire-exports-'))
@@ -23,8 +23,7 @@ function write(path: string, text: string): string {
 
 test('every value is there', async () => {
   const missing: string[] = []
-  // A module without values may be the program of a thread, which cannot be imported.
-  for (const [path, { values }] of releasedExports.filter(([, { values }]) => values.length > 0)) {
+  for (const [path, { values }] of withValues) {
     const module = await import(`haywire/${path}`)
     missing.push(...values.filter(name => module[name] === undefined).map(name => `${path}: ${name}`))
   }
