@@ -93,10 +93,21 @@ export interface FaultKind<P = unknown> {
    * effect.
    */
   afterwards?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Fault | undefined>
+  /** For `--plan`: what it would run on this target. It gets the parameters from before `prepare`. */
+  plan?(parameters: P, node: string, target: Target): FaultPlan
   /** For `--plan`: which setting of the target file it uses, if the title does not say. */
   by?(parameters: P, node: string): string
   /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
   undo(parameters: P, node: string, lease: string, target?: Target): string
+}
+
+/** Each entry says where and what, as in `as root on pg-1: sync`. Capitals stand for what only the node can tell. */
+export interface FaultPlan {
+  do: string[]
+  proof: string[]
+  /** default: the instructions for undoing it manually */
+  undo?: string[]
+  undoProof?: string[]
 }
 
 /** Inspects a node without changing it. If a fault would harm it, resolves or rejects with the reason. */

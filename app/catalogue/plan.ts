@@ -109,6 +109,8 @@ function lineOf(event: PlannedEvent): string[] {
       return [`stage: ${event.stage}`]
     case 'step':
       return [`  do      ${event.title}`]
+    case 'command':
+      return [`          by:   ${event.command}`]
     case 'measure':
       return [`  measure ${event.probe} of ${event.node}`]
     case 'expect': {

@@ -5,11 +5,15 @@ import type { Power } from '../../access.ts'
 /** What a driver can do besides on and off, named like the capabilities that scenarios need. */
 export type PowerAbility = 'freezer' | 'reinstall'
 
+export type PowerAction = 'off' | 'on' | 'status' | 'freeze' | 'thaw' | 'frozen'
+
 export interface Driver<Settings extends { driver: string }> {
   /** its settings in a target file */
   schema: z.ZodType<Settings>
   can(settings: Settings): PowerAbility[]
   /** The machine that it controls for a node, as named in messages; undefined if the settings have none. */
   machineOf(settings: Settings, node: string): string | undefined
+  /** For `--plan`: where it would run what. */
+  plan?(settings: Settings, node: string, action: PowerAction): string
   open(settings: Settings, node: string): Power
 }

@@ -12,6 +12,7 @@ export type DryRunEvent =
   | { does: 'measure'; probe: string; node: string }
   | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'check' | 'expected' | 'rows' | 'within' | 'for'>)
   | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
+  | { does: 'command'; command: string; timeout?: Duration }
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration; until?: 'failover' }
 
@@ -37,6 +38,10 @@ export class RehearsedStory extends Story {
 
   override async pause(title: string, length: Duration): Promise<void> {
     this.#emit({ does: 'step', title, for: length })
+  }
+
+  override wouldRun(command: string, options?: { timeout?: Duration }): void {
+    this.#emit({ does: 'command', command, ...options })
   }
 
   override async measure(probe: string, node: string): Promise<void> {

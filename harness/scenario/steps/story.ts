@@ -117,6 +117,9 @@ export class Story {
     return this.step(title, () => pause(milliseconds(length), undefined, { signal: this.signal }))
   }
 
+  /** Tells `--plan` what the latest step runs, and for how long at most. A real run ignores it. */
+  wouldRun(_command: string, _options?: { timeout?: Duration }): void {}
+
   /** Takes one measurement on a node, and records it or its error as a sample of `probe` for the checks. */
   async measure(probe: string, node: string, observe: () => Promise<unknown>): Promise<void> {
     try {
