@@ -15,6 +15,7 @@ export type { EndEvent, Ending, RunEvent, RunPlan } from './schema/run.ts'
 export type { SampleEvent } from './schema/sample.ts'
 export type { MayDiffer, ScenarioEvent, VerdictEvent } from './schema/scenario.ts'
 export type { Evidence, StepEvent } from './schema/step.ts'
+export type { PlannedCase, PlannedStep, TestPlanEvent } from './schema/test-plan.ts'
 export { effects, severities, type Effect, type Severity } from './vocabulary.ts'
 
 type WithoutTime<E> = E extends HistoryEvent ? Omit<E, 't'> & { t?: number } : never
@@ -97,6 +98,7 @@ const types = new Set([
   'verdict',
   'pause',
   'remark',
+  'test-plan',
   'end',
 ])
 

@@ -137,6 +137,7 @@ export class ChangeBuilder {
       }
       // The samples of the probe `power` show it.
       case 'power':
+      case 'test-plan':
       case 'end':
         return []
     }

@@ -106,6 +106,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       return takePause(event, line, paint)
     case 'verdict':
     case 'remark':
+    case 'test-plan':
     case 'end':
       return []
   }

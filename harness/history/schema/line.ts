@@ -14,6 +14,7 @@ import { runEvent, endEvent } from './run.ts'
 import { failedSample, type SampleEvent } from './sample.ts'
 import { scenarioEvent, verdictEvent } from './scenario.ts'
 import { stepEvent } from './step.ts'
+import { testPlanEvent } from './test-plan.ts'
 
 const events = [
   runEvent,
@@ -26,6 +27,7 @@ const events = [
   opEvent,
   pauseEvent,
   remarkEvent,
+  testPlanEvent,
 ]
 
 /** One line of `history.jsonl`. Its `type` tells which kind of event it is. */
