@@ -59,6 +59,8 @@ export interface FaultKind<P = unknown> {
    * same function share its answer. `prepare` must refuse such a node too, because it may have changed since.
    */
   hazards?(target: Target): WhyNot[]
+  /** Whether a person injects or undoes it. An unattended run skips the scenarios that have such a fault. */
+  needsPerson?(parameters: P, node: string, target: Target): boolean
   /** Whether the hazards do not apply to a fault with these parameters. */
   avoidsHazards?(parameters: P): boolean
   /** whether the software starts anew or goes on after the heal, if the effect does not say */

@@ -26,6 +26,10 @@ export interface RunContext {
   epoch?: number
   /** the run pauses for a presenter */
   paced?: boolean
+  /** a person can answer, on the console or the dashboard */
+  attended?: boolean
+  /** the ids of the scenarios that are skipped otherwise */
+  needPerson?: string[]
   /** names of the planted defects; empty for a clean twin and for every real cluster */
   defects: string[]
 }
@@ -34,7 +38,7 @@ export interface RunContext {
 export const beginChannel = 'haywire-begin'
 export const interruptChannel = 'haywire-interrupt'
 
-/** The channel that tells the scenario thread what ended a pause. */
+/** The channel that carries the scenario thread's questions, and tells it what ended a pause. */
 export const paceChannel = 'haywire-pace'
 
 export function clockOf(context: Pick<RunContext, 'startNs' | 'startUtc'>): RunClock {

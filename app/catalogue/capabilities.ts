@@ -63,6 +63,8 @@ const general: Record<string, Capability> = {
   },
   // Without it, the scenario is not chosen: see consent.ts.
   'kernel-consent': { has: () => true, called: 'consent to kernel faults' },
+  // It depends on the run, not on the target: see needs-person.ts.
+  person: { has: () => true, called: 'person who attends' },
   'own-memory': {
     has: ({ twin, ownMemory = !twin }) => ownMemory,
     called: target => (hasContainers(target) ? 'memory limit on each container' : 'separate memory for each node'),

@@ -11,6 +11,7 @@ import { followFacts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { PowerWatch } from '../../harness/leases/power-watch.ts'
+import { attend } from '../../harness/person.ts'
 import { limitFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import { Story } from '../../harness/scenario/steps/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
@@ -30,7 +31,8 @@ import { becomesSteady, readInPeace, resultIfNotStarted } from './may-begin.ts'
 import { scenarioResultOf } from './outcome.ts'
 import { Packets } from './packets.ts'
 import { outlookOf } from './outlook.ts'
-import { Pace } from './pace.ts'
+import { Pace, unhurried } from './pace.ts'
+import { Pauses } from './pauses.ts'
 import { participantsIn } from './participants.ts'
 import { brokenInvariant, failureSoFar } from './proven-failure.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
@@ -60,8 +62,9 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     decided.signal,
   )
   const { signal } = limit
+  const pauses = new Pauses(session, signal)
   const pace = context.paced
-    ? new Pace({ historyPath: context.historyPath, history, limit, outlook: await outlookOf(target, scenario) })
+    ? new Pace({ historyPath: context.historyPath, pauses, outlook: await outlookOf(target, scenario) })
     : undefined
   using power = system.mayFence ? new PowerWatch({ access, journal, history, ownership }) : undefined
   const leases = new Leases({
@@ -71,7 +74,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     kinds: faultKinds,
     power,
     ...(ownership && { ownership }),
-    ...(pace ? { pace } : {}),
+    pace: pace ?? (context.needPerson?.includes(scenario.id) ? unhurried : undefined),
   })
   using live = new LiveView(context.historyPath)
   const recovery = new RecoveryWatch(scenario, session, { limit, live })
@@ -87,7 +90,9 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     checks: [...(scenario.customChecks ?? []), ...system.checks],
     changed: facts.changed,
     unwatched: needs => lackingFor(target, { needs }),
+    ...(context.attended && { person: (question, until) => pauses.ask(question, until) }),
   })
+  using _attended = context.attended ? attend((task, until) => story.ask(task, until)) : undefined
   const writer = system.writer?.(target, access)
   const clients = new Clients({ target, access, history, journal, run: context.run }, scenario, writer)
   const leftovers = new Leftovers(target, journal)
@@ -114,7 +119,6 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     willDestroy: node => leftovers.willDestroy(node),
     destroyed: node => leftovers.destroyed(node),
     returnedEarly: () => power?.returnedEarly ?? [],
-    ...(pace ? { askOperator: task => pace.ask(task) } : {}),
   })
   await using _closed = {
     [Symbol.asyncDispose]: async () => {

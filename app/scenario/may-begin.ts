@@ -2,6 +2,7 @@
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { hostTooLate } from '../../harness/checks/tolerances/overloaded-host.ts'
+import { message } from '../../harness/message.ts'
 import { limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/contract/reading.ts'
@@ -24,6 +25,15 @@ export async function resultIfNotStarted(
 ): Promise<ScenarioResult | undefined> {
   const refused = await refusedBy(context.target, scenario)
   if (refused) return notBegun(scenario, 'skipped', refused)
+  if (!context.attended && context.needPerson?.includes(scenario.id))
+    return notBegun(
+      scenario,
+      'skipped',
+      message(
+        'reason.answer-needed',
+        'it needs a person, and nobody attends (run it in a terminal, or with --dashboard)',
+      ),
+    )
   if (interrupted.aborted) return notBegun(scenario, 'interrupted', 'interrupted before it began')
   const { made: left, leases } = journal.read()
   if (

@@ -14,7 +14,7 @@ export type { GoneOn, PauseEvent, RemarkEvent } from './schema/presenter.ts'
 export type { EndEvent, Ending, RunEvent, RunPlan } from './schema/run.ts'
 export type { SampleEvent } from './schema/sample.ts'
 export type { MayDiffer, ScenarioEvent, VerdictEvent } from './schema/scenario.ts'
-export type { Evidence, StepEvent } from './schema/step.ts'
+export type { Attestation, Evidence, StepEvent } from './schema/step.ts'
 export type { PlannedCase, PlannedStep, TestPlanEvent } from './schema/test-plan.ts'
 export { effects, severities, type Effect, type Severity } from './vocabulary.ts'
 

@@ -50,6 +50,11 @@ export interface ScenarioContext {
    * command, which runs as root on the node and must exit 0, or a function. A dry run calls neither.
    */
   observe: (name: string, node: NodeLike, source: ObservationSource) => Promise<void>
+  /**
+   * Asks a person to confirm a statement or, with `task`, to do something. The answer "fail" fails the scenario;
+   * "cannot" or no answer makes it inconclusive. An unattended run skips the scenario.
+   */
+  ask: (text: string, options?: { expected?: string; task?: boolean }) => Promise<{ by: string; note?: string }>
 
   /** The services that may be killed or paused (`onNodes.services`). Empty unless the cluster is a generic one. */
   services: readonly string[]
@@ -142,6 +147,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     stage: stage => story.stage(stage),
     step: (title, action) => story.step(title, action),
     observe: (name, node, source) => observe(driver, name, node, source),
+    ask: (text, options) => story.ask({ ...options, text }),
     services,
     servicesOn: node => driver.servicesOn?.(node) ?? unavailable('servicesOn'),
     killService: (node, service, options) => driver.killService?.(node, service, options) ?? unavailable('killService'),

@@ -18,6 +18,7 @@ const general = [
   'own-kernel', // the nodes are physical or virtual machines, not containers
   'own-memory', // each node has memory of its own
   'packet-filter', // a way to drop packets from one peer, or in one direction
+  'person', // a person who answers on the console or the dashboard
   'power', // a way to power nodes off and on
   'python', // Python 2.7 or newer on the nodes
   'quotas', // systemd can limit the resources of services

@@ -11,6 +11,9 @@ export interface Deadline extends Disposable {
   stopClock(): Disposable
 }
 
+const deadlines = new WeakMap<AbortSignal, Deadline>()
+const sourcesOf = new WeakMap<AbortSignal, AbortSignal[]>()
+
 /** A signal that aborts after `ms` with a TimeoutError, or as soon as one of `signals` does, with its reason. */
 export function limited(ms: number, ...signals: (AbortSignal | undefined)[]): Deadline {
   const joined = joinedSignals(signals)
@@ -24,27 +27,42 @@ export function limited(ms: number, ...signals: (AbortSignal | undefined)[]): De
   let leftMs = length
   let since = performance.now()
   let timer = setTimeout(end, length)
-  return {
+  let stops = 0
+  const deadline: Deadline = {
     signal: joined.signal,
     get expired() {
       return expired
     },
     stopClock() {
       clearTimeout(timer)
-      leftMs -= performance.now() - since
+      if (stops === 0) leftMs -= performance.now() - since
+      stops += 1
       return {
         [Symbol.dispose]() {
-          if (joined.signal.aborted) return
+          stops -= 1
+          if (stops > 0 || joined.signal.aborted || !deadlines.has(joined.signal)) return
           since = performance.now()
-          timer = setTimeout(end, leftMs)
+          timer = setTimeout(end, Math.max(0, leftMs))
         },
       }
     },
     [Symbol.dispose]() {
       clearTimeout(timer)
+      deadlines.delete(joined.signal)
       joined[Symbol.dispose]()
     },
   }
+  deadlines.set(joined.signal, deadline)
+  return deadline
+}
+
+/** Pauses every countdown that can abort one of these signals, until the returned value is disposed. */
+export function stopClocks(...signals: AbortSignal[]): Disposable {
+  const stops = signals.flatMap(signal => [
+    deadlines.get(signal)?.stopClock(),
+    stopClocks(...(sourcesOf.get(signal) ?? [])),
+  ])
+  return { [Symbol.dispose]: () => stops.forEach(stop => stop?.[Symbol.dispose]()) }
 }
 
 /** A signal that aborts as soon as one of `signals` does, with its reason. */
@@ -66,6 +84,7 @@ function joinedSignals(
 ): Disposable & { signal: AbortSignal; abort(reason: unknown): void } {
   const controller = new AbortController()
   const sources = signals.filter(signal => signal !== undefined)
+  sourcesOf.set(controller.signal, sources)
   const listeners = sources.map(source => ({ source, follow: () => controller.abort(source.reason) }))
   const release = (): void => {
     for (const { source, follow } of listeners) source.removeEventListener('abort', follow)

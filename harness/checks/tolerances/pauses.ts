@@ -7,7 +7,9 @@ import type { TimeWindow } from '../analysis/watch.ts'
 /** Each pause, with the fault that was healed right after it, if any. */
 const pausesOf = memoized((view): (TimeWindow & Pick<PauseEvent, 'undoes'>)[] => {
   const pauses = view.events.filter(event => event.type === 'pause')
-  return pauses.flatMap(({ t, phase, pause, undoes }) => {
+  return pauses.flatMap(({ t, phase, pause, at, undoes }) => {
+    // An outage during a question is as real as any other.
+    if (at === 'question') return []
     const end = pauses.find(other => other.phase === 'end' && other.pause === pause)
     return phase === 'begin' && end ? { from: t, to: end.t, ...(undoes === undefined ? {} : { undoes }) } : []
   })

@@ -14,10 +14,11 @@ export const pauseEvent = z
     pause: z.string(),
     phase: z.enum(['begin', 'end']),
     at: z
-      .enum(['fault', 'proof', 'task'])
+      .enum(['fault', 'proof', 'task', 'question'])
       .optional()
-      .describe('Before a fault, after assertions that passed, or for a task of the operator.'),
-    title: z.string().optional().describe('The fault that comes next, or what has just been shown.'),
+      .describe('Before a fault, after assertions that passed, or for a person to do a task or answer a question.'),
+    title: z.string().optional().describe('The fault that comes next, what has just been shown, or what is asked.'),
+    expected: z.string().optional().describe('What the person who is asked should see.'),
     undoes: z.string().optional().describe('The fault that is undone next, by its id.'),
     promised: z.array(z.string()).optional().describe("What the product's documents guarantee for the next step."),
     limitMs: z.number().optional().describe('The pause ends automatically after this many milliseconds.'),

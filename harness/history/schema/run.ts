@@ -94,6 +94,15 @@ export const runEvent = z
     plan: plan
       .optional()
       .describe('What the run was asked to do. A history that has a plan is complete only with its end event.'),
+    resumes: z
+      .array(
+        z.object({
+          path: z.string().describe("Its folder, relative to this run's."),
+          startedAt: z.string().describe('Its clock.utc, which identifies it if the folder is moved.'),
+        }),
+      )
+      .optional()
+      .describe('All earlier runs of the test plan that this run continues, oldest first.'),
   })
   .describe('The first event of a history, which describes the run.')
 export type RunEvent = ObjectOf<typeof runEvent>

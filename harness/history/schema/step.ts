@@ -11,6 +11,14 @@ const evidence = z.strictObject({
 })
 export type Evidence = ObjectOf<typeof evidence>
 
+const attestation = z.strictObject({
+  by: z.string().describe('The name that the person gave.'),
+  note: z.string().optional(),
+  via: z.enum(['terminal', 'board']).describe('Where they answered: on the console or on the dashboard.'),
+})
+/** Who answered a question, where, and with which note. */
+export type Attestation = ObjectOf<typeof attestation>
+
 export const stepEvent = z
   .strictObject({
     t,
@@ -40,6 +48,7 @@ export const stepEvent = z
       .optional()
       .describe('Why the step was not checked: a reading that it needs failed even on the healthy cluster.'),
     notApplicable: z.literal(true).optional().describe('No target could have the step checked in this scenario.'),
+    attested: attestation.optional().describe('A person gave this result; Haywire did not measure it.'),
     evidence: z.array(evidence).optional(),
   })
   .describe('The beginning or end of a step or an assertion.')

@@ -2,15 +2,21 @@
 import type { Duration } from '../../time/duration.ts'
 import { nodesBrokenBy, type Fault, type FaultKind } from '../../fault.ts'
 import type { InjectOptions, Lease } from '../../leases/lease.ts'
+import type { Attestation } from '../../history/history.ts'
+import type { Question } from '../../person.ts'
 import type { Target } from '../../target/target.ts'
+import { answersCheck } from './answers.ts'
 import { Story, type Expectation, type Stage } from './story.ts'
 
 /** One thing that a scenario would do. */
 export type DryRunEvent =
   | { does: 'stage'; stage: Stage }
-  | { does: 'step'; title: string; for?: Duration }
+  | { does: 'step'; title: string; byPerson?: true; for?: Duration }
   | { does: 'measure'; probe: string; node: string }
-  | ({ does: 'expect'; title: string } & Pick<Expectation<unknown>, 'check' | 'expected' | 'rows' | 'within' | 'for'>)
+  | ({ does: 'expect'; title: string; byPerson?: true } & Pick<
+      Expectation<unknown>,
+      'check' | 'expected' | 'rows' | 'within' | 'for'
+    >)
   | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
   | { does: 'command'; command: string; timeout?: Duration }
   | { does: 'heal'; fault: Fault }
@@ -42,6 +48,12 @@ export class RehearsedStory extends Story {
 
   override wouldRun(command: string, options?: { timeout?: Duration }): void {
     this.#emit({ does: 'command', command, ...options })
+  }
+
+  override async ask({ text: title, expected = title, task }: Question): Promise<Attestation> {
+    const asked = { title, byPerson: true } as const
+    this.#emit(task ? { does: 'step', ...asked } : { does: 'expect', ...asked, check: answersCheck, expected })
+    return { by: '', via: 'terminal' }
   }
 
   override async measure(probe: string, node: string): Promise<void> {

@@ -1,11 +1,13 @@
 // Runs the steps and assertions of a scenario, and records each in the history with its evidence.
 import { setTimeout as pause } from 'node:timers/promises'
-import { textOf } from '../../text/error-text.ts'
+import { messageOf, textOf } from '../../text/error-text.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import { always, eventually, NotObserved, observeOnce, type PollResult } from '../../time/eventually.ts'
 import { EvidenceFolder } from './evidence-folder.ts'
-import type { Evidence, HistoryWriter, Outcome, StepEvent } from '../../history/history.ts'
+import type { Attestation, Evidence, HistoryWriter, Outcome, StepEvent } from '../../history/history.ts'
 import { message, nested, type NestedText } from '../../message.ts'
+import { NotAttested, type Ask, type Question } from '../../person.ts'
+import { answersCheck, sayAnswer } from './answers.ts'
 import { NoteTaker } from './notes.ts'
 import { resolveId } from '../../history/stored-ids.ts'
 
@@ -59,6 +61,7 @@ export class Story {
   #stage: Stage = 'steady'
   readonly #changed: ((signal: AbortSignal) => Promise<void>) | undefined
   readonly #unchecked: (needs: string[]) => string | undefined
+  readonly #person: Ask
   #steps = 0
   #unsettled = new Set<string>()
 
@@ -73,6 +76,8 @@ export class Story {
     /** resolves when a probe sees a fact change */ changed?: (signal: AbortSignal) => Promise<void>
     /** why one of these readings is unavailable on this cluster, if any is */
     unwatched?: (needs: string[]) => string | undefined
+    /** absent if nobody attends the run */
+    person?: Ask
   }) {
     this.#scenario = options.scenario
     this.#history = options.history
@@ -80,6 +85,7 @@ export class Story {
     this.#without = new Set(options.without)
     this.#checks = options.checks ?? []
     this.signal = options.signal
+    this.#person = options.person ?? (() => Promise.reject(new NotAttested('nobody attends this run')))
     this.#changed = options.changed
     this.#unchecked = options.unwatched ?? (() => undefined)
   }
@@ -194,6 +200,31 @@ export class Story {
       await end(failed ? 'fail' : 'unknown', textOf(error), error instanceof NotObserved ? error : undefined)
       throw failed ? new ExpectationFailed(`${title}: expected ${expected}; ${error.message}`, { cause: error }) : error
     }
+  }
+
+  /** Asks a person, and records the answer as attested. Rejects unless they confirm it, or have done the task. */
+  async ask(question: Question, signal: AbortSignal = this.signal): Promise<Attestation> {
+    const { text: title, expected = title, task } = question
+    const asserted = !task && { check: answersCheck, expected }
+    const common = { type: 'step' as const, step: this.#next(), title, stage: this.#stage, ...asserted }
+    this.#history.append({ ...common, phase: 'begin' })
+    this.#unsettled.add(title)
+    using _ = { [Symbol.dispose]: () => this.#unsettled.delete(title) }
+    const answer = await this.#person(question, signal).catch((error: unknown) => {
+      // A fault withdraws its task as soon as it sees the effect.
+      const unanswered = !(task && signal.aborted) && { outcome: 'unknown' as const, observed: messageOf(error) }
+      this.#history.append({ ...common, phase: 'end', ...unanswered })
+      throw error
+    })
+    const { outcome, photo, ...attested } = answer
+    const observed = sayAnswer(question, answer)
+    const evidence = photo && [
+      this.keep('Photo', Buffer.from(photo.base64, 'base64'), `image/${photo.type}`, photo.type),
+    ]
+    const isDone = task && outcome === 'pass'
+    this.#history.append({ ...common, phase: 'end', ...(!isDone && { outcome }), observed, attested, evidence })
+    if (outcome === 'pass') return attested
+    throw new (outcome === 'fail' ? ExpectationFailed : NotAttested)(`${title}: ${observed}`)
   }
 
   /** Saves a text file as evidence, named after `title`. */

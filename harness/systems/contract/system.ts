@@ -103,8 +103,6 @@ export interface Parts<T extends Target = Target> {
   destroyed(node: string): void
   /** the nodes that the cluster has rebooted or powered on, which has ended their fault before its heal */
   returnedEarly?: () => string[]
-  /** Pauses until the operator has done this task, and resolves with false if nobody answers. Only with `--pause`. */
-  askOperator?: (task: string) => Promise<boolean>
 }
 
 export interface System<Given = unknown, T extends Target = Target> extends Presentation {

@@ -101,7 +101,6 @@ export const ssm = systemWith<Ssm, SsmTarget>({
       around,
       rest: new SsmRest(cluster.target),
       alsoWrite: (writer, perSecond) => alsoWrite(writer(), perSecond),
-      askOperator: parts.askOperator,
     })
     return {
       given: new Ssm({

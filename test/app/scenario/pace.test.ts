@@ -1,6 +1,7 @@
 // A scenario at the pace of the people who follow it: where it waits, what it says then, and what ends it.
 import { expect, onTestFinished, test } from 'vitest'
 import { Pace } from '../../../app/scenario/pace.ts'
+import { Pauses } from '../../../app/scenario/pauses.ts'
 import { readHistory } from '../../../harness/history/history.ts'
 import { paceChannel } from '../../../harness/run-context.ts'
 import { limited } from '../../../harness/time/deadline.ts'
@@ -11,7 +12,7 @@ const fault = { kind: 'power-off', node: 'a', title: 'power off a', parameters: 
 const people = new BroadcastChannel(paceChannel)
 
 function paced({ signal } = {}) {
-  const { folder, history } = runFiles()
+  const { folder, history, journal } = runFiles()
   // An earlier scenario of the run was cut off after it had shown something.
   history.append(
     { type: 'step', step: 'r#1', phase: 'end', title: 'a serves', outcome: 'pass' },
@@ -20,8 +21,7 @@ function paced({ signal } = {}) {
   const limit = limited(60_000, signal)
   const pace = new Pace({
     historyPath: `${folder}/history.jsonl`,
-    history,
-    limit,
+    pauses: new Pauses({ history, journal }, limit.signal),
     outlook: { after: () => ['b serves (page 3)'] },
   })
   onTestFinished(() => {

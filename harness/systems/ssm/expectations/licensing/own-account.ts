@@ -42,7 +42,7 @@ export class OwnAccount {
 
   /** Synchronizes the account, or has the operator do it, and expects a newer and successful synchronization. */
   async expectSynchronizes(options: OwnOptions): Promise<Synchronization | undefined> {
-    const { gui, story, target, askOperator } = this.#parts
+    const { gui, story, target } = this.#parts
     const { account, ciscoLogin } = this.#own
     const { last, started } = await story.step(
       message('step.synchronize-own-account', 'synchronize {account}, which reports its licence usage to Cisco', {
@@ -60,7 +60,7 @@ export class OwnAccount {
       'please synchronize {account} with your Cisco login, in Synchronization at {url}',
       { account, url: target.gui.url },
     )
-    if (!started && !(await askOperator?.(task)))
+    if (!started && !(await story.ask({ text: task, task: true }).catch(() => undefined)))
       await story.expect(pageTitle('Synchronization'), {
         check,
         expected: `${account}: ${successful}`,

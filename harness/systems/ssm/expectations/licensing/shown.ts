@@ -7,7 +7,7 @@ import type { Story } from '../../../../scenario/steps/story.ts'
 import type { PollResult } from '../../../../time/eventually.ts'
 import type { Writer } from '../../../../workload/workload.ts'
 import type { ExpectOptions } from '../../../shared/expectations.ts'
-import type { Load, Parts } from '../../../contract/system.ts'
+import type { Load } from '../../../contract/system.ts'
 import type { SsmGui, Way } from '../../access/gui.ts'
 import {
   readInstances,
@@ -31,7 +31,6 @@ export interface LicensingParts {
   around: SsmEnvironment
   rest: SsmRest
   alsoWrite: (writer: () => Writer, perSecond: number) => Promise<Load>
-  askOperator?: Parts['askOperator']
 }
 
 export class LicensingShown {

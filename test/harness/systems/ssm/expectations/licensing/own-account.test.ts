@@ -8,13 +8,13 @@ import { memoryTarget } from '../../../../../memory-cluster.ts'
 import { untilEnd } from '../../../../../until-end.ts'
 
 test.each([
-  ['the operator does it', async () => true, 'pass'],
-  ['nobody answers', async () => false, 'unknown'],
+  ['the operator does it', async () => ({ outcome: 'pass', by: 'Ada', via: 'terminal' }) as const, 'pass'],
+  ['nobody answers', () => Promise.reject(new Error('nobody answered')), 'unknown'],
   ['the run is unattended', undefined, 'unknown'],
-])('SSM asks for a Cisco login, and %s', async (_, askOperator, outcome) => {
+])('SSM asks for a Cisco login, and %s', async (_, person, outcome) => {
   const steps: Partial<StepEvent>[] = []
   const history = { append: (step: StepEvent) => steps.push(step) } as never
-  const story = new Story({ scenario: 'ssm/x', history, evidenceDir: '', signal: untilEnd(), without: [] })
+  const story = new Story({ scenario: 'ssm/x', history, evidenceDir: '', signal: untilEnd(), without: [], person })
   // The form for the login, and then the list.
   const windows = [
     { last: '2021-Jun-20 18:39:00', started: false },
@@ -22,7 +22,7 @@ test.each([
   ]
   const gui = { on: async () => windows.shift() }
   const target = { ...memoryTarget, licensing: { account: 'Lab', ciscoLogin: 'ask' } }
-  const own = new OwnAccount({ target, story, gui, askOperator } as unknown as LicensingParts)
+  const own = new OwnAccount({ target, story, gui } as unknown as LicensingParts)
   await own.expectSynchronizes({ rows: ['SSM-18'] }).catch(() => undefined)
   expect(steps.at(-1)).toMatchObject({ check: 'licensing-as-documented', rows: ['SSM-18'], outcome })
 })

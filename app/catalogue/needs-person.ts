@@ -1,0 +1,24 @@
+// Finds out whether a scenario can run only while a person attends.
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
+import type { Target } from '../../harness/target/target.ts'
+import { dryRun } from './dry-run.ts'
+
+/** The ids of the scenarios that declare the need, ask something in their dry run, or have a fault done by hand. */
+export async function needingPerson(target: Target, scenarios: Scenario[]): Promise<string[]> {
+  const ids: string[] = []
+  for (const scenario of scenarios) {
+    const events: DryRunEvent[] = []
+    // A scenario whose dry run throws is skipped, or reports the error when it runs.
+    await dryRun(target, scenario, event => events.push(event)).catch(() => undefined)
+    if (scenario.needs.includes('person') || events.some(event => isByPerson(event, target))) ids.push(scenario.id)
+  }
+  return ids
+}
+
+function isByPerson(event: DryRunEvent, target: Target): boolean {
+  if (event.does !== 'fault') return 'byPerson' in event
+  const { kind, parameters, node } = event.fault
+  return faultKinds[kind]?.needsPerson?.(parameters, node, target) ?? false
+}
