@@ -4,6 +4,7 @@
 export const topics = [
   'data loss',
   'split brain',
+  'expected results',
   'quorum',
   'fencing',
   'failover',

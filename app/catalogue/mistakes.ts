@@ -1,9 +1,8 @@
 // Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
 import { checkTitle, type Check } from '../../harness/check.ts'
-import { disruptionValues, withDefaults, type Disruption } from '../../harness/scenario/disruption.ts'
+import { disruptionValues, failureOf, withDefaults, type Disruption } from '../../harness/scenario/disruption.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import type { Fault } from '../../harness/fault.ts'
-import type { Effect } from '../../harness/history/history.ts'
 import { knownNeeds } from '../../harness/target/needs.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
@@ -14,6 +13,8 @@ import { nearId, nearName } from '../input/near.ts'
 import { lackingFor } from './capabilities.ts'
 import { ClusterUsedInDryRun, dryRun } from './dry-run.ts'
 import { displayId, displayIds } from '../../harness/history/stored-ids.ts'
+import { statedLimit } from '../../harness/scenario/stated-limits.ts'
+import { limitNames } from '../../harness/target/limit-names.ts'
 
 /** Includes the needs that keys of a target file declare. */
 const allNeeds = [
@@ -34,17 +35,36 @@ export function unknownAmong(what: string, names: readonly unknown[], known: rea
     })
 }
 
-const optionNames: (keyof ScenarioOptions)[] = ['title', 'needs', 'disruption', 'checks', 'systems', 'id']
+const optionNames: (keyof ScenarioOptions)[] = [
+  'title',
+  'needs',
+  'disruption',
+  'checks',
+  'systems',
+  'id',
+  'expected',
+  'covers',
+  'limits',
+]
 
 /** A scenario file is run without a type check, so its options may be anything. */
 export function mistakesInOptions({ options, body }: ScenarioDefinition): string[] {
   if (!isObject(options) || typeof body !== 'function')
     return ['scenario() takes options and a function: scenario({ title: … }, async t => { … })']
-  const { title, needs = [], checks = [], systems: only = [], disruption = {} } = options
-  const notLists = Object.entries({ needs, checks, systems: only }).filter(([, value]) => !Array.isArray(value))
+  const {
+    title,
+    needs = [],
+    checks = [],
+    systems: only = [],
+    disruption = {},
+    expected = '',
+    covers = [],
+    limits = {},
+  } = options
+  const notLists = Object.entries({ needs, checks, systems: only, covers }).filter(([, value]) => !Array.isArray(value))
   if (notLists.length > 0) return notLists.map(([key]) => `\`${key}\` must be a list, in square brackets.`)
-  if (!isObject(disruption)) return ["`disruption` must be an object, such as { failure: 'partition' }."]
-  const stated: Record<string, unknown> = { ...disruption }
+  const disruptions = [disruption].flat()
+  if (!disruptions.every(isObject)) return ["`disruption` must be an object, such as { failure: 'partition' }."]
   return [
     ...unknownAmong('option', Object.keys(options), optionNames),
     ...(typeof title === 'string' && title !== '' ? [] : ['`title` is missing: say what the scenario shows.']),
@@ -53,7 +73,27 @@ export function mistakesInOptions({ options, body }: ScenarioDefinition): string
       : ['each of `checks` must be the id of a check, or come from defineCheck().']),
     ...sharedNames(checks).map(name => `two of \`checks\` have the name ${JSON.stringify(name)}. Rename one.`),
     ...unknownAmong('system', displayIds('system', only), displayIds('system', Object.keys(systems))),
-    ...unknownAmong('disruption key', Object.keys(disruption), Object.keys(disruptionValues)),
+    ...(typeof expected === 'string' ? [] : ['`expected` must be a text.']),
+    ...(covers.every(id => typeof id === 'string') ? [] : ["each of `covers` must be in quotes, such as '5.10'."]),
+    ...mistakesInLimits(limits),
+    ...disruptions.flatMap(one => mistakesInDisruption({ ...one })),
+  ]
+}
+
+function mistakesInLimits(limits: Record<string, unknown>): string[] {
+  if (!isObject(limits)) return ["`limits` must be an object, such as { outage: '30s' }."]
+  return Object.entries(limits).flatMap(([name, amount]) => {
+    // Only an id, such as `outageMs`, says what unit a number has.
+    const isId = limitNames.has(name)
+    if (statedLimit(name, amount) && (isId || typeof amount === 'string')) return []
+    const [unknown] = isId ? [] : unknownAmong('limit', [name], [...limitNames.values()])
+    return unknown ?? `\`limits.${name}\` must be an amount with its unit, such as '30s'.`
+  })
+}
+
+function mistakesInDisruption(stated: Record<string, unknown>): string[] {
+  return [
+    ...unknownAmong('disruption key', Object.keys(stated), Object.keys(disruptionValues)),
     ...Object.entries(disruptionValues).flatMap(([key, values]) =>
       stated[key] === undefined ? [] : unknownAmong(`disruption.${key}`, [stated[key]], values),
     ),
@@ -137,20 +177,6 @@ function assertedInTime(
     if (step.does === 'expect' && step.check === check && inEffect > 0) return true
   }
   return false
-}
-
-const failureOf: Record<Effect, Disruption['failure']> = {
-  off: 'node-loss',
-  frozen: 'node-loss',
-  'cut-off': 'partition',
-  'cut-apart': 'partition',
-  blips: 'blips',
-  stopped: 'graceful-stop',
-  upgraded: 'upgrade',
-  restarted: 'degraded',
-  hurt: 'degraded',
-  'redundancy-lost': 'degraded',
-  unharmed: 'degraded',
 }
 
 /**

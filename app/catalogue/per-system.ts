@@ -2,7 +2,7 @@
 import { genericScenario } from '../../harness/compat/generic-scenario.ts'
 import { withStoredChecks } from '../../harness/compat/stored-checks.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
-import type { ScenarioDefinition } from '../../harness/scenario/define.ts'
+import type { ScenarioDefinition, ScenarioOptions } from '../../harness/scenario/define.ts'
 import { isCritical } from '../../harness/topic.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import { portableOf } from '../../harness/scenario/portable-scenario.ts'
@@ -11,6 +11,9 @@ import type { ProductDefinition, ProductOptions } from '../../harness/scenario/p
 import { forProduct } from './for-product.ts'
 import { withStrictCalls } from './strict-context.ts'
 import { resolveId, storedId } from '../../harness/history/stored-ids.ts'
+import { disruptionsOf } from '../../harness/scenario/disruption.ts'
+import { statedLimitsOf } from '../../harness/scenario/stated-limits.ts'
+import { mixedScenario } from './mixed-scenario.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */
 const upgradeTimeout = '720min'
@@ -50,10 +53,13 @@ export function perSystem(exported: Exported, name: string): Scenario[] {
     return scenario ? [finished(scenario, exported.options)] : []
   }
   const { options, body } = withStrictCalls(exported)
-  const { disruption = {} } = options
+  const { disruption = {}, expected, covers, limits } = options
   return scenariosOf({ options, body: t => body(withReleasedNames(t)) }, name).map(scenario => ({
     ...scenario,
-    disruption,
+    disruption: Array.isArray(disruption) ? { ...disruptionsOf(disruption)[0] } : disruption,
+    ...(expected && { expected }),
+    ...(covers && { covers }),
+    ...(limits && { statedLimits: statedLimitsOf(limits) }),
   }))
 }
 
@@ -65,22 +71,31 @@ function fromObject(written: Scenario): Scenario {
 }
 
 function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
-  const { systems: only, checks = [] } = definition.options
+  const { systems: only, checks = [], disruption } = definition.options
   const custom = checks.filter(check => typeof check !== 'string')
   const portable = portableOf(definition, `any/${name}`)
   return Object.values(systems)
     .filter(system => only?.some(listed => storedId('system', listed) === system.name) ?? true)
     .flatMap(system => {
       const known = [...custom, ...system.checks]
-      return system.forAny({ ...portable, checks: portable.checks.map(id => resolveId('check', id, known)) }) ?? []
+      const listed = portable.checks.map(id => resolveId('check', id, known))
+      const variants = disruptionsOf(disruption).map(facts => {
+        const scenario = system.forAny({ ...portable, facts, checks: listed })
+        return scenario && { ...scenario, facts }
+      })
+      return variants.every(variant => variant !== undefined) ? (mixedScenario(variants) ?? []) : []
     })
     .map(scenario => finished(scenario, definition.options))
 }
 
 /** Applies the options that mean the same on every system. */
-function finished(scenario: Scenario, options: Omit<ProductOptions, 'system'>): Scenario {
+function finished(
+  scenario: Scenario,
+  options: ProductOptions | (ScenarioOptions & Pick<ProductOptions, 'timeout'>),
+): Scenario {
   const { checks = [], disruption = {}, needs = [], timeout = upgradeTimeout } = options
-  const overlaps = disruption !== 'procedure' && disruption.failure === 'overlapping'
+  const overlaps =
+    disruption !== 'procedure' && disruptionsOf(disruption).some(({ failure }) => failure === 'overlapping')
   const customChecks = checks.filter(check => typeof check !== 'string')
   return {
     ...scenario,

@@ -25,6 +25,7 @@ const shapes: Record<Exclude<keyof ProductOptions, (typeof common)[number]>, Sha
   uses: list,
   workload: flag,
   covers: list,
+  expected: [isText, 'a text'],
   expectedLines: list,
   changes: list,
   destroys: [value => value === 'for a while' || value === 'for good', "'for a while' or 'for good'"],
@@ -47,6 +48,7 @@ export function mistakesForProduct({ options, body }: ProductDefinition): string
   const { system, title, needs, checks, disruption } = options
   if (!products.includes(system))
     return [`\`system\` must be one of: ${products.join(', ')}. For any other cluster, leave it out.`]
+  if (Array.isArray(disruption)) return ['a list in `disruption` is only for a scenario without a `system`.']
   const stated: Record<string, unknown> = { ...options }
   const malformed = [
     ...Object.keys(options).flatMap(key =>
@@ -68,7 +70,7 @@ export function mistakesForProduct({ options, body }: ProductDefinition): string
 /** A message for each option that a scenario for any cluster cannot have. */
 export function optionsNeedingSystem({ options }: ScenarioDefinition): string[] {
   return Object.keys(options ?? {})
-    .filter(key => Object.hasOwn(shapes, key))
+    .filter(key => Object.hasOwn(shapes, key) && !['expected', 'covers', 'limits'].includes(key))
     .map(key => `\`${key}\` is only for a scenario with a \`system\` (${products.join(', ')}).`)
 }
 

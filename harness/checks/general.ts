@@ -34,6 +34,7 @@ import { consoleAsDocumented } from './status/console-as-documented.ts'
 import { guiAsDocumented } from './status/gui-as-documented.ts'
 import { lostNodesReported } from './status/lost-nodes-reported.ts'
 import type { Writes } from '../presentation.ts'
+import { scenarioSteps } from './status/scenario-steps.ts'
 
 /** A system has a check with an optional key here only if it gives that key. */
 export interface SystemFacts {
@@ -127,6 +128,7 @@ export function generalChecks(system: SystemFacts): Check[] {
     given(system.guiAsDocumented, () => guiAsDocumented),
     given(system.sameOutputAfterRecovery, () => sameOutputAfterRecovery),
     noFailoverDegradation(clients),
+    scenarioSteps,
   ].filter(check => check !== undefined)
 }
 

@@ -3,10 +3,11 @@ import type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
 import { observe, type ObservationSource } from './observe.ts'
 import type { Duration } from '../time/duration.ts'
 import type { Fault } from '../fault.ts'
-import type { Stage, Story } from './steps/story.ts'
+import type { Stage, StepOptions, Story } from './steps/story.ts'
+import type { SourceSteps } from './source-steps.ts'
 
 /** What a scenario works with. It is the same on every kind of cluster. */
-export interface ScenarioContext {
+export interface ScenarioContext extends SourceSteps {
   /** The cluster under test: its `nodes`, and `inject(fault)`. */
   cluster: Cluster
   /** How long a node must be gone until all others have noticed and acted. Hold a fault for this long. */
@@ -44,7 +45,7 @@ export interface ScenarioContext {
   /** Starts the next stage, as reports show it: `steady`, `fault`, `observe`, `heal` or `settle`. */
   stage: (stage: Stage) => void
   /** Runs `action` as a named step, which the plan and the report show. */
-  step: <T>(title: string, action: () => Promise<T>) => Promise<T>
+  step: <T>(title: string, action: () => Promise<T>, options?: StepOptions) => Promise<T>
   /**
    * Records a value for a check of your own, which reads it with `observations(history, name)`. `source` is a shell
    * command, which runs as root on the node and must exit 0, or a function. A dry run calls neither.
@@ -133,6 +134,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     )
   }
   return {
+    ...story.sourceSteps(driver),
     cluster,
     detectionTime,
     signal: story.signal,
@@ -145,7 +147,7 @@ export function contextOf(driver: ClusterDriver): ScenarioContext {
     expectPrimaryStays: primary => driver.expectPrimaryStays(primary),
     expectHealthy: () => driver.expectHealthy(),
     stage: stage => story.stage(stage),
-    step: (title, action) => story.step(title, action),
+    step: (title, action, options) => story.step(title, action, options),
     observe: (name, node, source) => observe(driver, name, node, source),
     ask: (text, options) => story.ask({ ...options, text }),
     services,

@@ -12,8 +12,17 @@ export interface ScenarioOptions {
   title: string
   /** What the target must offer, such as `power` or `root-shell`. Without it the scenario is skipped. */
   needs?: Scenario['needs']
-  /** What the scenario does to the cluster. It selects the standard checks. Default: the primary loses power. */
-  disruption?: Disruption
+  /**
+   * What the scenario does to the cluster. It selects the standard checks. Default: the primary loses power. If it does
+   * different things in turn, list them: each round of faults is judged by the entry that describes it.
+   */
+  disruption?: Disruption | Disruption[]
+  /** The expected result in your own words, for the reports. */
+  expected?: string
+  /** The ids of the requirements that it proves. */
+  covers?: string[]
+  /** Limits for this scenario, as in a target file, whose limits they replace: `{ outage: '30s' }`. */
+  limits?: Record<string, string | number>
   /** More checks, in addition to the standard ones: your own from `defineCheck()`, or Haywire's by id. */
   checks?: (Check | string)[]
   /** The systems that it runs on, such as `generic`. Default: all. */

@@ -1,8 +1,19 @@
 // Describes what a scenario does to a cluster, in the few facts that select its checks and limits.
+import type { Effect } from '../history/vocabulary.ts'
 
 /** The values that each key of a `Disruption` may have. */
 export const disruptionValues = {
-  failure: ['node-loss', 'partition', 'blips', 'graceful-stop', 'upgrade', 'disk-full', 'degraded', 'overlapping'],
+  failure: [
+    'node-loss',
+    'partition',
+    'blips',
+    'graceful-stop',
+    'upgrade',
+    'disk-full',
+    'degraded',
+    'overlapping',
+    'none',
+  ],
   affects: ['primary', 'standby', 'several', 'all'],
   primary: ['may-move', 'stays'],
   duringUpgrade: [true, false],
@@ -24,6 +35,7 @@ export interface Disruption {
    * - `disk-full`: the database's disk fills up.
    * - `degraded`: anything else, such as a killed process, latency or memory pressure. Requests may fail meanwhile.
    * - `overlapping`: several faults, where one may begin before the cluster has recovered from the last.
+   * - `none`: no fault. The scenario must verify something itself, for example with `t.check()`.
    */
   failure?: ValueOf<'failure'>
   /** The nodes that the fault hits. `several` is more than one at a time, so quorum may be lost. Default: `primary`. */
@@ -74,4 +86,27 @@ export function losesQuorum(facts: DisruptionFacts): boolean {
 /** The nodes run different versions for a while. */
 export function mixesVersions({ failure, duringUpgrade }: DisruptionFacts): boolean {
   return failure === 'upgrade' || duringUpgrade
+}
+
+/** The failure that a fault with each effect is. */
+export const failureOf: Record<Effect, DisruptionFacts['failure']> = {
+  off: 'node-loss',
+  frozen: 'node-loss',
+  'cut-off': 'partition',
+  'cut-apart': 'partition',
+  blips: 'blips',
+  stopped: 'graceful-stop',
+  upgraded: 'upgrade',
+  restarted: 'degraded',
+  hurt: 'degraded',
+  'redundancy-lost': 'degraded',
+  unharmed: 'degraded',
+}
+
+/** The distinct disruptions among those that a scenario states. `none` counts only if there is no other. */
+export function disruptionsOf(stated: Disruption | readonly Disruption[] = {}): DisruptionFacts[] {
+  const all = [stated].flat().map(withDefaults)
+  const faults = all.filter(({ failure }) => failure !== 'none')
+  if (faults.length === 0) return [withDefaults({ failure: 'none' })]
+  return [...new Map(faults.map(facts => [JSON.stringify(facts), facts])).values()]
 }

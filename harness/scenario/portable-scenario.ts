@@ -19,7 +19,7 @@ export function portableOf(definition: ScenarioDefinition, id: PortableScenario[
     id,
     title,
     needs,
-    facts: withDefaults(disruption),
+    facts: withDefaults([disruption].flat()[0] ?? {}),
     checks: checks.map(check => (typeof check === 'string' ? check : check.name)),
     body: driver => definition.body({ ...contextOf(driver), ...(!needs.includes('wipe') && { wipeNode: refuseWipe }) }),
   }

@@ -11,7 +11,7 @@ import type { Scenario, ScenarioLimit } from './scenario.ts'
 /** The first argument of `scenario()` for one product. It states only what differs from the standard. */
 export interface ProductOptions<Name extends string = string>
   extends
-    Pick<ScenarioOptions, 'title' | 'needs' | 'checks'>,
+    Pick<ScenarioOptions, 'title' | 'needs' | 'checks' | 'expected'>,
     Pick<Scenario, 'destroys' | 'long' | 'smoke' | 'onlyWith'> {
   /** The product. The scenario's id is this name, a slash, and the name of the file without its extension. */
   system: Name

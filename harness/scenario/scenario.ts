@@ -1,6 +1,6 @@
 // Defines a scenario as a run sees it: its checks, limits and requirements, and the body that injects faults.
 import type { Check } from '../check.ts'
-import type { Disruption } from './disruption.ts'
+import type { Disruption, DisruptionFacts } from './disruption.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import type { LimitValues, MayDiffer } from '../history/history.ts'
 import { bootLimitMs, statedWaitsMs } from '../leases/limits.ts'
@@ -39,6 +39,8 @@ export const nobodyStates = 'no document and no target file states a limit; this
 
 /** The source of a limit that the target file sets. Checks recognize it in stored histories: do not reword it. */
 export const setByTarget = 'the target file'
+/** The same for a limit that a user's scenario or test case sets. */
+export const setByScenario = 'the test case'
 
 /** The limit for a fault that must not interrupt clients at all. It applies unless the target file sets another. */
 export const noOutage: Limit = {
@@ -71,6 +73,8 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   system: string
   /** the guarantee that it tests, as a sentence */
   title: string
+  /** the expected result, in the words of its author */
+  expected?: string
   /** the option of `haywire run` that enables it */
   onlyWith?: string
   /**
@@ -97,6 +101,10 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   waived?: Record<string, string>
   /** its own limits, by name; a target may override them */
   bounds: Record<string, ScenarioLimit>
+  /** the limits that its author states, which no target overrides */
+  statedLimits?: LimitValues | undefined
+  /** present if it mixes disruptions */
+  variants?: Variant[]
   /** its timeout: a scenario that hangs is inconclusive */
   limit: Duration
   /** It is skipped on a target without these. The workload and recorders run only if it needs or uses them. */
@@ -112,12 +120,17 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   body: Body
 }
 
+/** The checks and limits that a scenario has for one of its disruptions. */
+export interface Variant extends Pick<Scenario, 'promises' | 'bounds'> {
+  facts: DisruptionFacts
+}
+
 /** The fields of a target that determine its limits. */
 export type TargetLimits = Pick<Target, 'twin' | 'bounds' | 'workload'>
 
-/** A scenario's limits on a target, with their sources. The target file's limits take precedence. */
+/** A scenario's limits on a target, with their sources. Stated limits take precedence. */
 export function limitsFor(
-  { bounds: own }: Pick<Scenario, 'bounds'>,
+  { bounds: own, statedLimits = {} }: Pick<Scenario, 'bounds' | 'statedLimits'>,
   { twin, bounds: overrides, workload }: TargetLimits,
 ): { bounds: LimitValues; boundSources: Record<string, string> } {
   const limits: LimitValues = {}
@@ -127,7 +140,8 @@ export function limitsFor(
     limits[name] = overrides[name] ?? limit
     boundSources[name] = name in overrides ? setByTarget : source
   }
-  return { bounds: limits, boundSources }
+  for (const name of Object.keys(statedLimits)) boundSources[name] = setByScenario
+  return { bounds: { ...limits, ...statedLimits }, boundSources }
 }
 
 function realLimit(name: string, { real, limit, source }: ScenarioLimit, workload: Target['workload']): Limit {

@@ -36,6 +36,7 @@ export const scenarioEvent = z
     scenario: z.string(),
     phase: z.enum(['begin', 'end']),
     title: z.string().optional(),
+    expected: z.string().optional().describe('The expected result, in the words of its author.'),
     promises: z.array(z.string()).optional().describe('The ids of the checks that judge it.'),
     covers: z.array(z.string()).optional().describe('The ids of the requirements that it covers.'),
     bounds: limitValues.optional(),
@@ -50,6 +51,22 @@ export const scenarioEvent = z
       .array(z.strictObject({ check: z.string(), why: z.string() }))
       .optional()
       .describe('Checks that are left out because the target lacks a capability.'),
+    inapplicable: z
+      .array(z.strictObject({ check: z.string(), why: z.string() }))
+      .optional()
+      .describe('Checks that have nothing to judge here. Unlike those in unseen, they are not missing from a pass.'),
+    disruptions: z
+      .array(
+        z.strictObject({
+          failure: z.string(),
+          affects: z.string(),
+          checks: z.array(z.string()),
+          bounds: limitValues,
+          boundSources: z.record(z.string(), z.string()),
+        }),
+      )
+      .optional()
+      .describe('If the scenario mixes disruptions: the checks and limits for a round of faults of each kind.'),
     unwatched: z
       .record(z.string(), z.string())
       .optional()

@@ -8,6 +8,7 @@ const evidence = z.strictObject({
   title: z.string(),
   path: z.string().describe("Relative to the run's folder."),
   contentType: z.string(),
+  judgedLines: z.array(z.number()).optional().describe('The lines of this text that decided, counted from 1.'),
 })
 export type Evidence = ObjectOf<typeof evidence>
 
@@ -28,6 +29,10 @@ export const stepEvent = z
     phase: z.enum(['begin', 'end']),
     title: z.string(),
     stage: stage.optional(),
+    planStep: z
+      .strictObject({ case: z.string(), number: z.number() })
+      .optional()
+      .describe('The numbered step of a test case. Everything between its begin and its end belongs to it.'),
     check: z.string().optional().describe('The check that this assertion counts toward.'),
     rows: z.array(z.string()).optional().describe('The ids of the requirements that it proves.'),
     expected: z.string().optional(),

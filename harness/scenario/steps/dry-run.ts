@@ -6,7 +6,7 @@ import type { Attestation } from '../../history/history.ts'
 import type { Question } from '../../person.ts'
 import type { Target } from '../../target/target.ts'
 import { answersCheck } from './answers.ts'
-import { Story, type Expectation, type Stage } from './story.ts'
+import { Story, type Expectation, type Stage, type StepOptions } from './story.ts'
 
 /** One thing that a scenario would do. */
 export type DryRunEvent =
@@ -37,8 +37,8 @@ export class RehearsedStory extends Story {
     this.#emit({ does: 'stage', stage })
   }
 
-  override async step<T>(title: string, body: () => Promise<T>): Promise<T> {
-    this.#emit({ does: 'step', title })
+  override async step<T>(title: string, body: () => Promise<T>, options?: StepOptions): Promise<T> {
+    this.#emit({ does: 'step', title, ...options })
     return body()
   }
 

@@ -10,9 +10,19 @@ import { NotAttested, type Ask, type Question } from '../../person.ts'
 import { answersCheck, sayAnswer } from './answers.ts'
 import { NoteTaker } from './notes.ts'
 import { resolveId } from '../../history/stored-ids.ts'
+import { noSourceSteps, type SourceSteps, type StepCluster } from '../source-steps.ts'
 
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
 
+/** The options of `t.step()`. */
+export interface StepOptions {
+  /** the expected result in your own words, for the reports */
+  expected?: string | undefined
+  /** the test case that the step belongs to, and its number there */
+  planStep?: { case: string; number: number } | undefined
+}
+
+/** An assertion, as `story.expect()` takes it. */
 export interface Expectation<T> {
   /** the check that this assertion counts toward; a check's verdict is the worst outcome of its assertions */
   check: string
@@ -53,6 +63,8 @@ export class Story {
   readonly signal: AbortSignal
   /** True if the scenario is only being planned: nothing is injected, awaited or asserted. */
   readonly dryRun: boolean = false
+  /** @internal Makes `t.run()` and the other steps that take a source. */
+  sourceSteps: (cluster: StepCluster) => SourceSteps = () => noSourceSteps
   readonly #history: HistoryWriter
   readonly #evidence: EvidenceFolder
   readonly #scenario: string
@@ -101,9 +113,16 @@ export class Story {
   }
 
   /** Runs `body` as a step, and records when it began and ended. */
-  async step<T>(title: string, body: () => Promise<T>): Promise<T> {
+  async step<T>(title: string, body: () => Promise<T>, { expected, planStep }: StepOptions = {}): Promise<T> {
     const step = this.#next()
-    const common = { type: 'step' as const, step, title, stage: this.#stage }
+    const common = {
+      type: 'step' as const,
+      step,
+      title,
+      stage: this.#stage,
+      ...(expected && { expected }),
+      ...(planStep && { planStep }),
+    }
     this.#history.append({ ...common, phase: 'begin' })
     using taker = new NoteTaker()
     try {
@@ -113,7 +132,8 @@ export class Story {
       return result
     } catch (error) {
       const evidence = await this.#keepNotes(common, taker, 'unknown')
-      this.#history.append({ ...common, phase: 'end', outcome: 'unknown', observed: textOf(error), evidence })
+      const outcome = planStep && error instanceof ExpectationFailed ? 'fail' : 'unknown'
+      this.#history.append({ ...common, phase: 'end', outcome, observed: textOf(error), evidence })
       throw error
     }
   }

@@ -57,6 +57,7 @@ function allowedFor({ facts, needs }: Pick<PortableScenario, 'facts' | 'needs'>)
         bounds: { ...failover, outageMs: diskRefuses, convergenceMs: convergenceOfTheFailed },
         expectedLines: diskIsFull,
       }
+    case 'none':
     case 'blips':
     case 'degraded':
       return { bounds: failover }

@@ -1,0 +1,66 @@
+// The steps in which a scenario acts on the product, or reads it, through a command, a URL or a page.
+import type { Cluster, ClusterNode, NodeLike } from '../cluster.ts'
+import type { Duration } from '../time/duration.ts'
+
+/** A `command`, `clientCommand`, `url` or `page`, with the keys that it has below `checks` in a target file. */
+export type StepSource = Readonly<Record<string, unknown>>
+
+/** The options that `t.run()`, `t.check()`, `t.read()` and `t.compare()` share. */
+export interface SourceOptions {
+  /** A node, a list of nodes, or a role: `primary`, `standbys` or `all`. A role leaves out nodes that are away. */
+  on?: NodeLike | readonly NodeLike[] | undefined
+  /** What reports call the step. Default: the command or the address. */
+  title?: string | undefined
+  /** Nodes by a name of your own: `{ old }` gives the source `$HAYWIRE_NODE_OLD` and `$HAYWIRE_ADDRESS_OLD`. */
+  nodes?: Readonly<Record<string, NodeLike>> | undefined
+}
+
+/** What `t.read()` has remembered. */
+export interface Remembered {
+  readonly name: string
+  /** the lines that were read; in a dry run, the value's placeholder */
+  readonly text: string
+}
+
+/** The members of `t` that take a source. Each fails the scenario if the product does not respond as expected. */
+export interface SourceSteps {
+  /** A text that differs in each run, for the names of things that you create. In a source: `$HAYWIRE_UNIQUE`. */
+  unique: string
+  /** Runs a command, sends a request or acts on a page, exactly once, and returns the output. Default: the primary. */
+  run: (source: string | StepSource, options?: SourceOptions) => Promise<string>
+  /**
+   * Asserts a source, or one of the target's `checks` by its name. It must hold now, or `within` a time, and then
+   * `for` a time. Default: all nodes.
+   */
+  check: (
+    check: string | StepSource,
+    options?: SourceOptions & { within?: Duration | undefined; for?: Duration | undefined },
+  ) => Promise<void>
+  /** Remembers what a source shows. Later sources have it as `$HAYWIRE_VALUE_NAME`. Default: the primary. */
+  read: (
+    source: string | StepSource,
+    options?: SourceOptions & { name?: string | undefined; within?: Duration | undefined },
+  ) => Promise<Remembered>
+  /** Reads a value again, or reads `from`, and asserts that it is the same, or that it has `changed`. */
+  compare: (
+    value: Remembered,
+    options?: SourceOptions & {
+      from?: string | StepSource | undefined
+      within?: Duration | undefined
+      changed?: boolean | undefined
+    },
+  ) => Promise<void>
+}
+
+/** How these steps find their nodes. */
+export interface StepCluster {
+  cluster: Cluster
+  primary(among?: readonly ClusterNode[]): Promise<ClusterNode>
+}
+
+/** For a story that neither a run nor a dry run has made. */
+export const noSourceSteps: SourceSteps = { unique: '', run: refuse, check: refuse, read: refuse, compare: refuse }
+
+function refuse(): never {
+  throw new Error('t.run(), t.check(), t.read() and t.compare() work only in a scenario that Haywire runs')
+}
