@@ -1,5 +1,6 @@
-// Distinguishes a simulated product from real software in containers and from real machines.
-import type { RunEvent } from '../harness/history/history.ts'
+// Says what was tested: which version, and whether it was simulated, real software in containers, or real machines.
+import type { History, RunEvent } from '../harness/history/history.ts'
+import type { Report } from './model.ts'
 
 export type ClusterKind = 'simulator' | 'twin' | 'containers' | 'real'
 
@@ -12,4 +13,25 @@ export function clusterKindOf({
   if (simulator) return 'simulator'
   if (!twin) return 'real'
   return system === 'described' ? 'containers' : 'twin'
+}
+
+export function productVersionsIn(events: History): string[] {
+  return [...new Set(events.flatMap(event => (event.type === 'scenario' && event.productVersions) || []))]
+}
+
+const places: Record<ClusterKind, string> = {
+  simulator: 'on a simulator. The real product was not tested.',
+  twin: 'on a twin, simulated in containers. The real product was not tested.',
+  containers: 'in containers.',
+  real: 'on a real cluster.',
+}
+
+/** `pg-lab, version 15.4, build 812, on a real cluster.` */
+export function sayTested({ target, presentation, productVersions, versions: { build } }: Report): string {
+  return [
+    presentation.product ?? target.name,
+    `version ${productVersions.join(' and ') || 'not reported'}`,
+    ...(build === undefined ? [] : [`build ${build}`]),
+    places[clusterKindOf(target)],
+  ].join(', ')
 }

@@ -14,6 +14,7 @@ import { readerOf, type HistoryReader, type HistorySource } from '../harness/his
 import type { Tally, Presentation } from '../harness/presentation.ts'
 import { keySamplesIn, primariesIn, rowsOf, type Row } from './lanes.ts'
 import { assertionsOf, sayOthers, type Assertions } from './assertions.ts'
+import { productVersionsIn } from './cluster-kind.ts'
 import type { Glossary, GlossaryCheck, PhaseLine } from './glossary.ts'
 import type { Ending, RecordedOutage } from './run-file.ts'
 import { inShort } from './say.ts'
@@ -51,6 +52,8 @@ export interface Report {
     nodes: { name: string; addresses: Record<string, string> }[]
   }
   versions: Record<string, string>
+  /** as the product reported them */
+  productVersions: string[]
   seed: number
   startedAt: string
   lengthMs: number
@@ -216,6 +219,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
       nodes,
     },
     versions: run.versions,
+    productVersions: productVersionsIn(history.outline),
     seed: run.seed,
     startedAt: begin?.clock.utc ?? run.startedAt,
     lengthMs: history.lastT,

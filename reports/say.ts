@@ -69,3 +69,20 @@ export function roughly(ms: number): string {
 export function sayFirst(items: string[], most = 3): string {
   return [...items.slice(0, most), ...(items.length > most ? ['…'] : [])].join(', ')
 }
+
+/** What people see instead of a stage's id, in every output. */
+export const stageNames = {
+  steady: 'before',
+  fault: 'fault',
+  observe: 'during',
+  heal: 'heal',
+  settle: 'recovery',
+  judge: 'verdict',
+}
+
+export function sayStage(stage: string): string {
+  return (stageNames as Record<string, string>)[stage] ?? stage
+}
+
+/** The state that a fault is in from each of its events on. */
+export const faultStates = { requested: 'injecting', proven: 'injected', healed: 'healing', 'proven-healed': 'healed' }
