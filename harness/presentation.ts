@@ -21,7 +21,7 @@ export interface Lane {
   more?: string
   /** for an endpoint or the cluster: the primary according to this sample, whose colour the row gets */
   holder?: string
-  /** for replication: the node or endpoint that this node replicates from; the row gets that node's colour */
+  /** the node, address or endpoint that this node replicates from; a node's name gives the row its colour */
   upstream?: string
   /** underlined, because the node has an exclusive resource such as the VIP */
   marked?: boolean

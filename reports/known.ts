@@ -50,14 +50,14 @@ export function takeFault(faults: Faults, event: FaultEvent): OpenFault {
 /** A sample is stale after this many ms. Consoles and pages are polled every few seconds. */
 export const freshMs = 15_000
 /** A shorter interruption of an endpoint is not announced, in ms. */
-const silenceMs = 1000
+export const silenceMs = 1000
 
 /** Applies the sample. Returns what changed, if anything; `back` is set if an endpoint responds again. */
 export function takeSample(
   { words, silent, t: now }: { words: LatestStates; silent: Silent; t: number },
   sample: SampleEvent,
   present: Presentation['present'],
-): { about: Pick<Lane, 'about' | 'name'>; back?: { name: string; afterMs: number } } | undefined {
+): { about: Pick<Lane, 'about' | 'name'>; back?: true } | undefined {
   const { t } = sample
   const lane = t < now - freshMs ? undefined : understood(sample, present)
   const key = lane && `${lane.name} ${lane.by}`
@@ -69,7 +69,7 @@ export function takeSample(
     if (other.fallback) words.delete(otherKey)
     else if (other.t > now - freshMs) return undefined
   }
-  const same = before?.text === lane.text && before.holder === lane.holder
+  const same = before?.text === lane.text && before.holder === lane.holder && before.upstream === lane.upstream
   words.set(key, { ...lane, t, sinceT: same ? before.sinceT : t })
   const news = same ? undefined : { about: lane }
   if (lane.about !== 'door') return news
@@ -82,7 +82,7 @@ export function takeSample(
     return news
   }
   silent.delete(name)
-  return since !== undefined && t - since >= silenceMs ? { about: lane, back: { name, afterMs: t - since } } : news
+  return since !== undefined && t - since >= silenceMs ? { about: lane, back: true } : news
 }
 
 /** Ignores a malformed value. Reporting it is the job of the checks. */

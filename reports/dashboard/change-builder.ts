@@ -146,25 +146,31 @@ export class ChangeBuilder {
   #scenario(event: ScenarioEvent): Change[] {
     const { t, phase, error } = event
     const title = event.title ?? this.#begin?.title ?? event.scenario
+    const version = event.productVersions?.join(', ')
     this.#stalls.clear()
     if (phase === 'end') {
       const measured = this.#measure(true)
       const unchecked = this.#events.filter(({ type, ...event }) => type === 'step' && 'unwatched' in event)
       const unseen = (this.#begin?.unseen?.length ?? 0) + unchecked.length
-      return [...measured, { t, of: 'scenario', phase, title, error, unseen }]
+      return [...measured, { t, of: 'scenario', phase, title, error, unseen, version }]
     }
     this.#begin = event
     this.#events = [event]
     this.#made.clear()
-    return [{ t, of: 'scenario', phase, title, limitMs: outageLimit(this.#run, event) }]
+    return [{ t, of: 'scenario', phase, title, limitMs: outageLimit(this.#run, event), version }]
   }
 
   #thing(about: Lane['about'], name: string): ThingChange {
     const words = [...this.#words.values()]
       .filter(word => word.about === about && word.name === name && word.t > this.#t - freshMs)
       .toSorted((a, b) => a.by.localeCompare(b.by))
-      .map(({ style, text, holder, upstream }) => ({ style, text, holder, upstream }))
+      .map(({ style, text, holder, upstream }) => ({ style, text, holder, upstream: upstream && this.#named(upstream) }))
     return { of: 'thing', about, name, words, node: this.#nodeOf.get(name), silentT: this.#silent.get(name) }
+  }
+
+  /** The node that has this address. Anything else stays as it is. */
+  #named(address: string): string {
+    return this.#run?.target.nodes.find(({ addresses }) => Object.values(addresses).includes(address))?.name ?? address
   }
 
   #count({ t, f, phase }: OpEvent): Change[] {

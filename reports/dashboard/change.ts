@@ -42,6 +42,8 @@ export interface ScenarioChange {
   of: 'scenario'
   phase: 'begin' | 'end'
   title: string
+  /** of the product, if it has reported one */
+  version?: string
   /** the outage limit; absent if none is set */
   limitMs?: number
   /** with `end`: why it ended early */

@@ -22,10 +22,12 @@ ${baseline && html`<td data-label="Passing run">${comparison(lengthOf(phases), b
       html`${timeButton(phase.to)} ${phase.until}`,
     ),
   )
+  const total = rows.length > 1 && row(html`Whole failover`, own.phases, usual?.phases)
   return html`<div class="failover">${phaseBar(own)}<div class="scroll"><table class="stack"><thead><tr>
 <th>Failover to ${own.node}</th><th class="number">Took</th>${baseline && html`<th>Passing run</th>`}<th>Ended</th>
-</tr></thead><tbody>${rows}${rows.length > 1 && row(html`<b>Total</b>`, own.phases, usual?.phases)}</tbody></table>
-</div></div>${baseline && !usual && note('In the passing run, this fault caused no failover.')}`
+</tr></thead><tbody>${rows}${total}</tbody></table></div>
+<p class="muted">The phases count from the start of the fault. The outage counts only while clients were not served.</p>
+</div>${baseline && !usual && note('In the passing run, this fault caused no failover.')}`
 }
 
 function note(text: string): Markup {

@@ -1,6 +1,6 @@
 // Renders report.html: one self-contained file with the verdict first, then the evidence. It loads nothing else.
 import { sayMs } from '../../harness/time/duration.ts'
-import { clusterKindOf } from '../cluster-kind.ts'
+import { clusterKindOf, sayTested } from '../cluster-kind.ts'
 import type { Exhibit, Exhibits } from '../evidence.ts'
 import type { Reason, Report, StepReport } from '../model.ts'
 import { nightsOf } from '../trends/nightly-runs.ts'
@@ -94,10 +94,11 @@ function verdictFirst(report: Report, shown: Shown): Markup {
   return html`<header class="top ${report.ending}"><div>
 <p class="brand"><span><b>Haywire</b> · high-availability test report</span><span>${report.target.name} · <time datetime="${report.startedAt}">${sayDate(report.startedAt)}</time></span></p>
 <h1>${icon(report.ending)} ${endingWords[report.ending]}</h1>
+<p class="lead tested ${clusterKindOf(report.target)}"><b>Tested:</b> ${sayTested(report)}</p>
 <p class="lead"><b>${sentence(sayScope(report.scope))}</b></p>
 <p class="lead">${leadOf(report, concluded?.takes !== undefined)}</p>
 ${concluded?.takes && rerunNotice(report, concluded.takes)}
-${report.target.simulator && html`<p class="lead"><b>This run was on a simulator.</b> The real product was not tested.</p>`}${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
+${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
 ${knownNotice(listed, known)}
 ${reasonsFirst(report, shown)}
@@ -169,7 +170,7 @@ function sentence(title: string): string {
   return `${title.charAt(0).toUpperCase()}${title.slice(1)}${/[.!?]$/.test(title) ? '' : '.'}`
 }
 
-/** `concluded`: set for a run in several parts. Faults and requirements are then in each part's own report. */
+/** `concluded`: set for a run in several parts. Faults are then in each part's own report. */
 function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
   const outages = concluded?.outages ?? report.scenarios.flatMap(({ outages }) => outages)
   const longest = outages.toSorted((a, b) => b.ms - a.ms)[0]
@@ -180,21 +181,24 @@ function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
   const faults = scenarios.flatMap(({ faults }) => faults)
   const proven = faults.filter(({ phases }) => phases.proven).length
   const healed = faults.filter(({ phases }) => phases['proven-healed']).length
-  const rows = scenarios.flatMap(({ rows }) => rows)
-  const ids = new Set(rows.map(({ id }) => id))
-  const provenRows = [...ids].filter(
-    id =>
-      rows.some(row => row.id === id && row.outcome === 'pass') &&
-      !rows.some(row => row.id === id && (row.outcome === 'fail' || row.outcome === 'unknown')),
-  ).length
   return html`<dl class="figures">
 ${checks > 0 && html`<div><dt>Checks passed</dt><dd class="${failed > 0 && 'alarm'}">${passed} of ${checks}${notChecked.length > 0 && html`<small>${notChecked.length} not checked</small>`}</dd></div>`}
 ${longest && html`<div><dt>Longest outage</dt><dd class="${longest.boundMs !== undefined && longest.ms > longest.boundMs && 'alarm'}">${longest.ms === 0 ? 'none observed' : precise(longest.ms)}<small>${[`± ${precise(longest.errorMs)}${sayCounted(longest)}`, longest.boundMs === undefined ? 'no limit set' : `limit ${sayMs(longest.boundMs)}`, ...(breakdown ? [breakdown] : []), ...(outages.length > 1 ? [`${outages.length} faults measured`] : [])].join('; ')}</small></dd></div>`}
-${report.made.map(tally => html`<div><dt>Acknowledged ${tally.thing}s lost</dt><dd class="${losesTooMuch(tally) && 'alarm'}">${sayLost(tally)}${tally.dataLoss && html`<small>${sayDataLoss(tally.dataLoss)}</small>`}</dd></div>`)}
+${report.made.map(tally => html`<div><dt>Test ${tally.thing}s lost</dt><dd class="${losesTooMuch(tally) && 'alarm'}">${sayLost(tally)}${tally.dataLoss && html`<small>${sayDataLoss(tally.dataLoss)}</small>`}</dd></div>`)}
 ${report.primaries && html`<div><dt>Nodes that had the ${report.primaries.name}</dt><dd class="names">${sayPrimaries(report.primaries.nodes)}</dd></div>`}
 ${faults.length > 0 && html`<div><dt>Faults injected</dt><dd>${proven} of ${faults.length}<small>${healed === faults.length ? 'all healed' : `${healed} healed`}</small></dd></div>`}
-${ids.size > 0 && html`<div><dt>Requirements verified</dt><dd>${provenRows} of ${ids.size}</dd></div>`}
+${requirementFigure(report)}
 </dl>`
+}
+
+function requirementFigure({ requirements }: Report): Markup | false {
+  const verified = requirements.filter(({ outcome }) => outcome === 'pass').length
+  const notRun = requirements.filter(({ outcome }) => outcome === undefined).length
+  return (
+    requirements.length > 0 &&
+    html`<div><dt>Requirements verified</dt>
+<dd>${verified} of ${requirements.length}${notRun > 0 && html`<small>${notRun} not run</small>`}</dd></div>`
+  )
 }
 
 function sayPrimaries(nodes: string[]): string {
@@ -202,17 +206,10 @@ function sayPrimaries(nodes: string[]): string {
   return nodes.length <= most ? nodes.join(' → ') : `${nodes[0]} → … → ${nodes.at(-1)}, ${nodes.length - 1} changes`
 }
 
-const clusterKinds = {
-  simulator: 'a simulator',
-  twin: 'a twin, simulated in containers',
-  containers: 'in containers',
-  real: 'a real cluster',
-}
-
 function aboutTheRun(report: Report): Markup {
   const { target } = report
   return html`<section class="card"><h2>About this run</h2><dl class="facts">
-<div><dt>Cluster</dt><dd>${target.name} (${clusterKinds[clusterKindOf(target)]}, ${target.system === 'described' ? 'generic cluster' : target.system})</dd></div>
+<div><dt>Cluster</dt><dd>${target.name} (${target.system === 'described' ? 'generic cluster' : target.system})</dd></div>
 <div><dt>When</dt><dd>${sayDate(report.startedAt)}, ${sayLength(report.lengthMs)}</dd></div>
 <div><dt>Versions</dt><dd>${
     Object.entries(report.versions)
@@ -239,6 +236,8 @@ function howToRead(report: Report): Markup {
 <div><dt>Passed, failed, inconclusive</dt><dd>Each check judges the recorded history of a scenario. “Inconclusive” means that there is not enough evidence. It never counts as a pass.</dd></div>
 <div><dt>Injected, healed</dt><dd>A fault counts as injected, and later as healed, only after an independent observation confirms it.</dd></div>
 <div><dt>Outage</dt><dd>The longest time during which requests failed or no write was acknowledged. The figure after ± is the measurement error, which comes from the gaps between requests and from probe delay.</dd></div>
+<div><dt>Write stall</dt><dd>The time between two acknowledged writes. It includes the clients' usual pause between
+writes, so it is a little longer than the outage.</dd></div>
 <div><dt>Phases of a failover</dt><dd>Detection lasts from the fault until another node logs an election, a
 failover, fencing or a promotion. Promotion lasts until the new primary reports its role.
 The last phase ends with the clients' outage.</dd></div>

@@ -1,10 +1,10 @@
 // Renders one scenario in report.html: its failures, the timeline with the logs, faults, checks and every step.
 import { sayMs } from '../../harness/time/duration.ts'
-import type { Outcome } from '../../harness/history/history.ts'
+import type { FaultPhase, Outcome } from '../../harness/history/history.ts'
 import { sayOthers, type Assertions } from '../assertions.ts'
 import type { Exhibit } from '../evidence.ts'
 import type { CheckReport, FaultReport, OutageReport, RowReport, ScenarioReport, StepReport } from '../model.ts'
-import { precise, sayLimit, sayCounted, sayOutage, triedIn } from '../say.ts'
+import { faultStates, precise, sayLimit, sayCounted, sayOutage, sayStage, triedIn } from '../say.ts'
 import type { ScenarioNights } from '../trends/nightly-runs.ts'
 import { failoverPart } from './failover-part.ts'
 import { failureLink, failurePart } from './failure-part.ts'
@@ -65,7 +65,7 @@ ${faults.length > 0 && html`<h3>Faults and outages</h3>${faults.map((fault, inde
 ${made.length > 0 && html`<h3>Client writes</h3>${made.map(tallyPart)}`}
 ${nights && nightsPart(nights)}
 ${checks.length + scenario.unseen.length > 0 && checkPart(scenario, anchors, beside)}
-${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${stageWords[stage.stage] ?? stage.stage}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
+${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${sayStage(stage.stage)}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
 ${rows.length > 0 && rowTable(rows, anchors)}
 </section>`
 }
@@ -78,19 +78,20 @@ export function runChecksSection(checks: CheckReport[]): Markup | false {
   )
 }
 
-function faultPart(fault: FaultReport, { faults, outages, to }: ScenarioReport, failover?: Markup | false): Markup {
+function faultPart(fault: FaultReport, { faults, outages }: ScenarioReport, failover?: Markup | false): Markup {
   const firstOfItsKind = faults.find(other => other.fault === fault.fault) === fault
-  const { requested, proven, healed } = fault.phases
+  const { requested, proven, 'proven-healed': healed } = fault.phases
   const told = proven
-    ? `At ${sayMoment(requested?.t ?? proven.t)}, in effect for ${precise((healed?.t ?? to) - proven.t)}${healed ? '' : ' until the end'}.`
+    ? `Injecting at ${sayMoment((requested ?? proven).t)}, injected at ${sayMoment(proven.t)}, ` +
+      (healed ? `healed at ${sayMoment(healed.t)}.` : 'not healed.')
     : html`${word('unknown', 'Never took effect')}${requested && `, requested at ${sayMoment(requested.t)}`}.`
   const outage = outages.find(({ id }) => id === fault.id)
   const shared = outages.some(({ alsoFaults }) => alsoFaults?.includes(fault.id))
   return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${withCode(fault.what)}</span>`}</p></div>
 ${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}
 ${failover}
-<details><summary>Evidence</summary><div class="scroll"><table class="stack"><thead><tr><th>Phase</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>
-${phaseWords.map(([phase, said]) => phaseRow(fault, phase, said))}</tbody></table></div>
+<details><summary>Evidence</summary><div class="scroll"><table class="stack"><thead><tr><th>State</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>
+${faultPhases.map(phase => phaseRow(fault, phase))}</tbody></table></div>
 ${outage && outage.sightings.length > 1 && observerTable(outage)}</details></div>`
 }
 
@@ -101,7 +102,7 @@ function outagePart(outage: OutageReport): Markup {
   const full = Math.max(boundMs ?? 0, ms + errorMs) * 1.04 || 1
   const x = (value: number): string => ((value / full) * 1000).toFixed(1)
   const [least, most] = [x(Math.max(0, ms - errorMs)), x(ms + errorMs)]
-  return html`<div class="outage ${broken ? 'fail' : unlimited ? 'unknown' : 'pass'}"><b>${sayOutage(ms, errorMs)}</b>
+  return html`<div class="outage ${broken ? 'fail' : unlimited ? 'unknown' : 'pass'}"><b>Outage: ${sayOutage(ms, errorMs)}</b>
 <span>${unlimited && 'no limit set'}${boundMs !== undefined && html`limit ${sayMs(boundMs)}${broken && html`, <b>exceeded by ${precise(ms - boundMs)}</b>`}`}${sayCounted(outage)}${outage.breakdown && html`<br>${outage.breakdown}`}</span>
 <svg viewBox="0 0 1000 22" preserveAspectRatio="none" role="img" aria-label="${precise(ms)}, ${boundMs === undefined ? 'no limit' : `limit ${sayMs(boundMs)}`}">
 <rect class="all" x="0" y="6" width="1000" height="10"/><rect class="had" x="0" y="6" width="${x(ms)}" height="10"/>
@@ -110,25 +111,11 @@ ${boundMs !== undefined && html`<path class="bound" d="M${x(boundMs)} 0v22"/>`}<
 </div>`
 }
 
-const stageWords: Record<string, string> = {
-  steady: 'before',
-  fault: 'inject',
-  observe: 'during',
-  heal: 'heal',
-  settle: 'recovery',
-  judge: 'evidence',
-}
+const faultPhases = Object.keys(faultStates) as FaultPhase[]
 
-const phaseWords = [
-  ['requested', 'Requested'],
-  ['proven', 'Injected'],
-  ['healed', 'Healed'],
-  ['proven-healed', 'Heal confirmed'],
-] as const
-
-function phaseRow({ phases }: FaultReport, phase: keyof FaultReport['phases'], said: string): Markup {
+function phaseRow({ phases }: FaultReport, phase: FaultPhase): Markup {
   const told = phases[phase]
-  return html`<tr class="${told ? 'pass' : 'unknown'}"><td class="nowrap">${said}</td>
+  return html`<tr class="${told ? 'pass' : 'unknown'}"><td class="nowrap">${faultStates[phase]}</td>
 <td class="number" data-label="At">${told ? sayMoment(told.t) : word('unknown', 'never')}</td><td>${told && phase !== 'requested' ? told.detail : ''}</td></tr>`
 }
 
@@ -249,7 +236,7 @@ function rowTable(rows: RowReport[], anchors: Map<string, string>): Markup {
   const others = rows.filter(({ outcome }) => outcome === undefined)
   return html`<h3>Requirements</h3>
 ${ran.length > 0 && rowPart(ran, anchors)}
-${others.length > 0 && html`<details><summary>${others.length} not reached: no assertion for ${others.length === 1 ? 'it' : 'them'} ran</summary>${rowPart(others, anchors)}</details>`}`
+${others.length > 0 && html`<details><summary>${others.length} not run: no assertion for ${others.length === 1 ? 'it' : 'them'} ran</summary>${rowPart(others, anchors)}</details>`}`
 }
 
 function rowPart(rows: RowReport[], anchors: Map<string, string>): Markup {

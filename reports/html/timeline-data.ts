@@ -5,7 +5,7 @@ import type { PhaseLine } from '../glossary.ts'
 import type { Row, Stretch } from '../lanes.ts'
 import type { Report, ScenarioReport } from '../model.ts'
 import { oneLine } from '../redact.ts'
-import { precise, sayOutage } from '../say.ts'
+import { precise, sayOutage, sayStage } from '../say.ts'
 import { column, durationColumn, timeColumn, type Column } from './columns.ts'
 import { phaseNames, type Failover } from './failovers.ts'
 import type { FailureMoment } from './failures.ts'
@@ -16,22 +16,22 @@ import { withPlainIds } from '../plain-ids.ts'
 export interface TimelineData extends Period {
   startUtc: string
   legend: Presentation['legend']
+  /** in the order of their colours */
+  nodes: string[]
   rows: PackedRow[]
   /** the phases that the checks use: of the cluster, and of each node that a fault hit */
   phaseRows: { label: string; stretches: PackedStretch[] }[]
   clients: PackedOperations[]
-  stages: { from: number; to: number; stage: string }[]
+  stages: { from: number; to: number; stage: string; name: string }[]
   steps: { from: number; to: number; title: string; outcome: string }[]
   faults: { title: string; requested?: number; proven?: number; healed?: number; provenHealed?: number }[]
   /** `row`: the row of the endpoint that did not respond, or -1 if no single row shows it */
-  outages: { from: number; to: number; text: string; row: number }[]
+  outages: { from: number; to: number; ms: number; text: string; row: number }[]
   /** every time that a failed check cites */
   findings: { t: number; text: string }[]
   failures: Pick<FailureMoment, 't' | 'title' | 'from' | 'to'>[]
   /** the phases of all failovers */
   phases: PackedStretch[]
-  /** by the style of each of those phases */
-  phaseNames: Record<string, string>
 }
 
 export type PackedStretch = [from: number, to: number, style: string, text: string]
@@ -86,20 +86,20 @@ export function timelineOf(scenario: ScenarioReport, drawn: Drawn): TimelineData
   const phases = failovers.flatMap(failover => failover.phases)
   const kinds = [
     ...run.presentation.allWrites.map(({ create, thing }) => ({
-      things: `${thing}s`,
+      things: `test ${thing}s`,
       own: ops.filter(({ f, key }) => f === create && key === undefined),
     })),
-    { things: 'register ops', own: ops.filter(({ key }) => key !== undefined) },
+    { things: 'register operations', own: ops.filter(({ key }) => key !== undefined) },
   ]
   return {
     startUtc: run.startedAt,
     legend: run.presentation.legend,
+    nodes,
     rows: rows.map((row, index) => packedRow(row, rows[index - 1], nodes)),
     phaseRows: phaseRowsOf(drawn.phases),
     clients: kinds.flatMap(({ things, own }) => packedOperations(things, own, lost) ?? []),
     ...eventsOf(scenario, rows),
     failures: failures.map(({ t, title, from, to }) => ({ t, title, from, to })),
-    phaseNames: Object.fromEntries(phases.map(({ kind }) => [kind, phaseNames[kind].toLowerCase()])),
     phases: phases.map(({ kind, from, to }) => [
       round(from),
       round(to),
@@ -220,6 +220,7 @@ function eventsOf(
       from: stage.from,
       to: stages[index + 1]?.from ?? to,
       stage: stage.stage,
+      name: sayStage(stage.stage),
     })),
     steps: stages
       .flatMap(stage => stage.steps)
@@ -243,6 +244,7 @@ function eventsOf(
             {
               from,
               to,
+              ms,
               text: sayOutage(ms, errorMs),
               row: rows.findIndex(({ name, by }) => `${name} ${by}` === seenBy),
             },

@@ -14,10 +14,10 @@ export function timelineFigure({ title }: ScenarioReport, number: number, packed
 <div class="chart"><div class="tools"><h3>Timeline</h3>${zoomButtons(timeline)}
 <span class="muted mouse">Click to keep the cursor, drag to zoom, shift-drag to move.</span></div>
 <canvas tabindex="0" role="img" aria-label="Timeline of ${title}. Arrow keys move the cursor, plus and minus zoom,
-n and p go to the next and previous event; the facts under the cursor follow below."></canvas>
+n and p go to the next and previous event; the facts under the cursor follow."></canvas>
 <ul class="legend"></ul></div>
-${hasLogs && logPane(number, logs)}
-<dl class="readout" aria-live="polite"></dl>
+<div class="beside"><dl class="readout" tabindex="0" aria-label="At the cursor" aria-live="polite"></dl>
+${hasLogs && logPane(number, logs)}</div>
 <figcaption class="muted">${captionOf(packed).join(' ')}</figcaption>
 ${dataBlock(`timeline-${number}`, timeline)}
 <noscript><p class="muted">The timeline and the logs need JavaScript. The results below are text.</p></noscript>
@@ -28,10 +28,9 @@ ${dataBlock(`timeline-${number}`, timeline)}
 const mostButtons = 6
 
 function zoomButtons({ outages, failures }: TimelineData): Markup {
-  const longest = outages.toSorted((a, b) => b.to - b.from - (a.to - a.from)).slice(0, mostButtons)
+  const longest = outages.toSorted((a, b) => b.ms - a.ms).slice(0, mostButtons)
   const toOutages = outages.map((outage, index) => {
-    const { from, to } = outage
-    const name = `Outage${outages.length > 1 ? ` ${index + 1}` : ''} (${precise(to - from)})`
+    const name = `Outage${outages.length > 1 ? ` ${index + 1}` : ''} (${precise(outage.ms)})`
     const button = html`<button type="button" data-do="outage" data-index="${index}">${name}</button>`
     return longest.includes(outage) && button
   })

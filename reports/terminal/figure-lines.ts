@@ -42,7 +42,7 @@ function sayTally(tally: Tally, isDoubted: boolean): string {
     dataLoss && `; data loss: ${lost?.length ? precise(dataLoss.ms) : 'none'} (limit ${sayMs(dataLoss.limitMs)})`
   const share = afterFailover ? `; ${sayShare(afterFailover)} failed between failover and heal` : ''
   const failed = `${refused} refused, ${unknown} unknown${share}`
-  return `${thing}s: ${acknowledged} acknowledged${fate}${stale}; ${failed}${window ?? ''}`
+  return `test ${thing}s: ${acknowledged} acknowledged${fate}${stale}; ${failed}${window ?? ''}`
 }
 
 function sayLost({ lost, dataLoss }: Tally): string {

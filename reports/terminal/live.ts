@@ -2,12 +2,13 @@
 import { setTimeout as pause } from 'node:timers/promises'
 import { sayMs, saySeconds } from '../../harness/time/duration.ts'
 import { customChecksIn } from '../../harness/check.ts'
-import type { HistoryEvent, PauseEvent, StepEvent } from '../../harness/history/history.ts'
+import type { HistoryEvent, PauseEvent, SampleEvent, StepEvent } from '../../harness/history/history.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
 import type { Lane, Presentation } from '../../harness/presentation.ts'
 import { endingLine } from './end-text.ts'
 import {
   freshMs,
+  silenceMs,
   takeFault,
   takeSample,
   type Faults,
@@ -18,7 +19,7 @@ import {
 } from '../known.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { ScenarioEnd } from '../run-file.ts'
-import { precise, sayFirst } from '../say.ts'
+import { faultStates, precise, sayFirst, sayStage } from '../say.ts'
 import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
 import { Progress } from './progress.ts'
 import type { Paint, Screen } from './screen.ts'
@@ -42,6 +43,8 @@ interface LiveState {
   faults: Faults
   words: LatestStates
   silent: Silent
+  /** the endpoints whose interruption has been printed */
+  announced: Set<string>
   made: Map<string, Record<'ok' | 'fail' | 'info', number>>
 }
 
@@ -57,6 +60,7 @@ export function emptyState(): LiveState {
     faults: new Map(),
     words: new Map(),
     silent: new Map(),
+    announced: new Set(),
     made: new Map(),
   }
 }
@@ -67,7 +71,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
   if (['scenario', 'step', 'fault', 'pause'].includes(event.type))
     state.since = { t: event.t, paused: event.type === 'pause' && event.phase === 'begin' }
   if (event.type === 'scenario' || event.type === 'fault') state.faulted = event.type === 'fault'
-  const line = (text: string): string[] => [...heldSoFar(state, paint), lineAt(event.t, text, paint)]
+  const line = (text: string, t = event.t): string[] => [...heldSoFar(state, paint), lineAt(t, text, paint)]
   switch (event.type) {
     case 'run':
       state.target = event.target.name
@@ -83,17 +87,15 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       const fault = takeFault(state.faults, event)
       const title = oneLine(fault.title)
       // The node keeps its new version, so there is nothing to heal.
+      if (fault.effect === 'upgraded' && event.phase === 'healed') return []
       if (fault.effect === 'upgraded' && event.phase === 'proven-healed')
         return line(`${paint('cyan', 'finished:')} ${title} (${oneLine(event.detail ?? '')})`)
-      if (event.phase === 'proven') return line(`${paint('cyan', 'injected:')} ${title}`)
-      return event.phase === 'proven-healed' ? line(`${paint('cyan', 'healed:')} ${title}`) : []
+      return line(`${paint('cyan', `${faultStates[event.phase]}:`)} ${title}`)
     }
     case 'power':
       return line(`${paint('yellow', 'power:')} ${oneLine(event.detail)}`)
-    case 'sample': {
-      const back = takeSample(state, event, presentation.present)?.back
-      return back ? line(`${oneLine(back.name)} responds again after ${sayWait(back.afterMs)}`) : []
-    }
+    case 'sample':
+      return endpointNews(state, event, presentation).flatMap(news => line(oneLine(news), state.t))
     case 'op': {
       const writes = presentation.allWrites.find(({ create }) => create === event.f)
       if (!writes || event.phase === 'invoke') return []
@@ -110,6 +112,20 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
     case 'end':
       return []
   }
+}
+
+/** It states no length, because the checks measure the outage, and the summary has their figure. */
+function endpointNews(state: LiveState, sample: SampleEvent, { present }: Presentation): string[] {
+  const { silent, announced } = state
+  const down = [...silent].filter(([name, since]) => !announced.has(name) && sample.t - since >= silenceMs)
+  for (const [name] of down) announced.add(name)
+  takeSample(state, sample, present)
+  const back = [...announced].filter(name => !silent.has(name))
+  for (const name of back) announced.delete(name)
+  return [
+    ...down.map(([name, since]) => `${name} stopped responding at ${saySeconds(since, 1)}`),
+    ...back.map(name => `${name} responds again`),
+  ]
 }
 
 function lineAt(t: number, text: string, paint: Paint): string {
@@ -204,13 +220,13 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint, progress?:
   const endpoints = about('door')
   const upstreams = about('replication').flatMap(({ word }) => (word.upstream === undefined ? [] : word.text))
   const say = ({ name, word }: { name: string; word: LatestState }): string =>
-    `${oneLine(name)} ${paint(colourOf[word.style], oneLine(word.text))}`
+    `${oneLine(name)}: ${paint(colourOf[word.style], oneLine(word.text))}`
   return [
     '',
     `${paint('bold', oneLine(scenario?.title ?? state.target))}  ${paint('dim', clockText(nowT))}`,
     ...(progress === undefined ? [] : [row('progress', progress)]),
     row(
-      oneLine(step?.stage || 'step'),
+      oneLine(sayStage(step?.stage || 'step')),
       step
         ? `${oneLine(step.title)} ${paint('dim', precise(Math.max(0, nowT - step.t)))}`
         : paint('dim', oneLine(`waiting for ${awaited(state)}`)),
@@ -228,7 +244,7 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint, progress?:
     ...(upstreams.length > 0 ? [row('replication', oneLine(upstreams.join(', ')))] : []),
     ...(about('cluster').length > 0 ? [row('cluster', about('cluster').map(say).join(', '))] : []),
     ...[...made].map(([thing, { ok, fail, info }]) =>
-      row(`${thing}s`, `${ok} acknowledged, ${fail} refused, ${info} unknown`),
+      row('test data', `${thing}s: ${ok} acknowledged, ${fail} refused, ${info} unknown`),
     ),
   ]
 }
@@ -252,8 +268,6 @@ function weightiest(words: LatestState[]): LatestState {
   )
 }
 
-const phaseWords = { requested: 'injecting', proven: 'injected', healed: 'healing', 'proven-healed': 'healed' } as const
-
 function faultText({ title, phase, requestedT, untilT }: OpenFault, nowT: number, paint: Paint): string {
   const deadline =
     untilT === undefined || phase === 'healed'
@@ -261,7 +275,7 @@ function faultText({ title, phase, requestedT, untilT }: OpenFault, nowT: number
       : untilT > nowT
         ? `, heals automatically in ${sayWait(untilT - nowT)}`
         : ', overdue'
-  return `${oneLine(title)}: ${paint('cyan', phaseWords[phase])} ${paint('dim', `(started ${sayWait(nowT - requestedT)} ago${deadline})`)}`
+  return `${oneLine(title)}: ${paint('cyan', faultStates[phase])} ${paint('dim', `(started ${sayWait(nowT - requestedT)} ago${deadline})`)}`
 }
 
 function sayWait(ms: number): string {

@@ -19,9 +19,7 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
         ]
       : []),
     ...caveats.map(caveat => `note: ${caveat}`),
-    ...(tolerances.length > 0
-      ? [`tolerances applied: ${[...new Set(tolerances.map(({ name }) => name))].join(', ')} (see \`haywire list\`)`]
-      : []),
+    ...new Set(tolerances.map(({ name, allows }) => `tolerated: ${allows || name}`)),
   ].map(oneLine)
 }
 

@@ -88,7 +88,7 @@ export default scenario(
     await ssm.expectPage({ systemInformation }, { rows: ['SSM-04'] })
     await ssm.expectWorkspace({ title: 'Smart Software Manager On-Prem', tiles }, { rows: ['SSM-05'] })
 
-    const deletedAlone = `DELETED ALONE ${ssm.unique}`
+    const deletedAlone = `TEST 2 ${ssm.unique}`
     if (ssm.mayMakeAccounts) await ssm.createAccount({ name: deletedAlone, virtualAccount: 'TEST123' })
 
     t.stage('fault')
@@ -123,7 +123,7 @@ export default scenario(
     )
 
     t.stage('observe')
-    const [account, deleted] = [`TEST ${ssm.unique}`, `DELETED ${ssm.unique}`]
+    const [account, deleted] = [`TEST ${ssm.unique}`, `TEST 3 ${ssm.unique}`]
     if (ssm.mayMakeAccounts) {
       await ssm.createAccount({ name: account, virtualAccount: 'TEST123' })
       await ssm.expectAccount(account, 'Active', { rows: ['SSM-24'] })

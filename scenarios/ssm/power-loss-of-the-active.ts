@@ -24,7 +24,7 @@ export default scenario(
     await ssm.expectPage(normalPage(cluster, lost))
     // The workload only creates accounts, and not through the GUI. Also test that the latest GUI changes survive
     // without the log flush of a planned stop.
-    const [kept, deleted] = [`KEPT AT A LOSS ${ssm.unique}`, `DELETED AT A LOSS ${ssm.unique}`]
+    const [kept, deleted] = [`TEST 4 ${ssm.unique}`, `TEST 5 ${ssm.unique}`]
     if (ssm.mayMakeAccounts) {
       await ssm.createAccount({ name: deleted, virtualAccount: 'Default' })
       await ssm.createAccount({ name: kept, virtualAccount: 'Default' })

@@ -9,7 +9,7 @@ import { accounts, registrations } from './workload/writes.ts'
 export const presentation: Presentation = {
   product: 'SSM On-Prem',
   present: sample => presentEndpoint(sample, called) ?? presenters[sample.probe]?.(sample),
-  legend: { active: 'primary', marked: 'holds the VIP', good: 'answers, or Normal', warning: 'anything but Normal' },
+  legend: { active: 'primary', marked: 'holds the VIP', good: 'answers, or Normal', warning: 'HA status is not Normal' },
   allWrites: [accounts, registrations],
   addresses: ({ vip }) => (vip === undefined ? [] : [{ name: 'VIP', address: vip }]),
 }
@@ -40,11 +40,11 @@ function flight({ node = '', value, error }: SampleEvent): Lane {
 function sql({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by SQL' } as const
   if (error !== undefined)
-    return { ...lane, style: 'down', text: message('state.no-database', 'no database'), more: error }
+    return { ...lane, style: 'down', text: message('state.no-database', 'database not ready'), more: error }
   const { inRecovery, senders, receiver, timeline } = value as {
     inRecovery: boolean
     senders?: { clientAddr: string; state: string }[]
-    receiver?: { status: string } | null
+    receiver?: { status: string; senderHost?: string } | null
     timeline?: number
   }
   const sent = senders?.map(({ clientAddr, state }) => `${state} to ${clientAddr}`).join(', ') || 'no standby'
@@ -54,23 +54,24 @@ function sql({ node = '', value, error }: SampleEvent): Lane {
     style: inRecovery ? 'standby' : 'active',
     text: inRecovery ? 'standby' : 'primary',
     more: `timeline ${timeline ?? '?'}, ${inRecovery ? received : sent}`,
+    ...(receiver?.status === 'streaming' && { upstream: receiver.senderHost }),
   }
 }
 
 function console({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by console', fallback: true } as const
   if (error !== undefined)
-    return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
-  const role = (value as HaStatus).replication?.role
+    return { ...lane, style: 'down', text: message('state.no-console', 'console not reachable'), more: error }
+  const { role, peer } = (value as HaStatus).replication ?? {}
   if (role === 'master') return { ...lane, style: 'active', text: 'primary' }
-  if (role === 'slave') return { ...lane, style: 'standby', text: 'standby' }
-  if (role === 'down') return { ...lane, style: 'down', text: message('state.no-database', 'no database') }
+  if (role === 'slave') return { ...lane, style: 'standby', text: 'standby', upstream: peer?.address }
+  if (role === 'down') return { ...lane, style: 'down', text: message('state.no-database', 'database not ready') }
   return { ...lane, style: 'warning', text: 'HA is not enabled' }
 }
 
 function gui({ value, error }: SampleEvent): Lane {
-  const lane = { about: 'cluster', name: message('state.page', 'page'), by: '' } as const
-  if (error !== undefined) return { ...lane, style: 'bad', text: message('state.no-page', 'no page'), more: error }
+  const lane = { about: 'cluster', name: message('state.page', 'HA status in the GUI'), by: '' } as const
+  if (error !== undefined) return { ...lane, style: 'bad', text: message('state.no-page', 'not readable'), more: error }
   const { cluster, heartbeat } = value as { cluster: string; heartbeat?: string }
   return { ...lane, style: cluster === 'Normal' ? 'good' : 'warning', text: cluster, more: heartbeat }
 }

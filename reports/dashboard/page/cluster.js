@@ -60,7 +60,7 @@ export function drawCluster(place, moment) {
       replicationArrows(nodes, index => middle(index, nodes.length)),
       element(
         'ul.facts',
-        ...facts.map(({ name, style, text }) => element(`li.${style}`, `${name} `, element('b', text))),
+        ...facts.map(({ name, style, text }) => element(`li.${style}`, `${name}: `, element('b', text))),
       ),
     )
     drawing.style.setProperty('--columns', String(Math.max(nodes.length, moving.length)))

@@ -74,6 +74,7 @@ function draw() {
   const moment = tape.at(clock.t)
   const { run, scenario } = moment
   write(byId('target'), run?.name ?? '')
+  write(byId('version'), moment.version)
   write(byId('twin'), run === undefined ? '' : say(clusterKinds[run.cluster]))
   write(byId('scenario'), scenario?.title ?? '')
   write(byId('date'), run ? sayDate(run.startedAt) : '')

@@ -44,7 +44,8 @@ export function drawOutage(moment) {
   const watched = moment.about('door').length > 0
   byId('outage').className = !watched ? 'uncounted' : over ? `${state} over` : state
   write(byId('outage-name'), say(names[/** @type {keyof typeof names} */ (state)]))
-  write(byId('outage-length'), state !== 'none' ? sayMs(ms) : watched ? say('answers') : '–')
+  const isMeasured = state === 'past' || state === 'longest'
+  write(byId('outage-length'), state !== 'none' ? sayMs(ms, isMeasured ? 2 : 1) : watched ? say('answers') : '–')
   write(
     byId('outage-limit'),
     state === 'uncounted'
@@ -70,20 +71,20 @@ export function drawMade({ made }) {
           'dl',
           counted('acknowledged', acknowledged),
           counted('refused', refused),
-          counted('no-answer', unknown),
+          counted('unknown', unknown),
           lost === undefined ? undefined : counted('lost', lost, dataLoss?.accepted),
         ),
         dataLoss &&
           element(
             'p.data-loss',
-            say('data-loss-and-limit', { time: sayMs(dataLoss.ms), limit: sayMs(dataLoss.limitMs) }),
+            say('data-loss-and-limit', { time: sayMs(dataLoss.ms), limit: sayMs(dataLoss.limitMs, 0) }),
           ),
       ),
     ),
   )
 }
 
-/** @param {'acknowledged' | 'refused' | 'no-answer' | 'lost'} what @param {number} count */
+/** @param {'acknowledged' | 'refused' | 'unknown' | 'lost'} what @param {number} count */
 function counted(what, count, isAccepted = false) {
   const pair = element('div', element('dt', say(what)), element('dd', sayCount(count)))
   if (what === 'lost') pair.className = count === 0 ? 'kept' : isAccepted ? 'accepted' : 'lost'

@@ -10,8 +10,13 @@ import { say } from './words.js'
  * @param {Moment} moment @param {string} node
  */
 export function upstreamNow(moment, node) {
-  const [word] = moment.things.get(`replication ${node}`)?.words ?? []
-  return !word || word.style === 'down' || moment.isAway(node) ? undefined : (word.upstream ?? null)
+  // A product may name the upstream together with the node's role.
+  const word =
+    moment.things.get(`replication ${node}`)?.words[0] ??
+    moment.things.get(`node ${node}`)?.words.find(({ upstream }) => upstream !== undefined)
+  if (!word || word.style === 'down' || moment.isAway(node)) return undefined
+  // A standby names its upstream until it notices that it is gone.
+  return word.upstream === undefined || moment.isAway(word.upstream) ? null : word.upstream
 }
 
 /**
@@ -20,7 +25,6 @@ export function upstreamNow(moment, node) {
  * @param {(index: number) => number} middle a node's position, in percent
  */
 export function replicationArrows(nodes, middle) {
-  if (nodes.every(({ upstream }) => upstream === undefined)) return undefined
   const primary = nodes.findIndex(({ style }) => style === 'active')
   const links = nodes.flatMap(({ upstream }, to) => {
     const named = nodes.findIndex(({ name }) => name === upstream)

@@ -9,7 +9,7 @@ import { say, sayClock, sayMs } from './words.js'
 const arc = /** @type {const} */ ({
   steady: ['before', 'cluster-healthy-before-we-begin'],
   fault: ['fault', 'now-we-break-something'],
-  observe: ['service', 'does-service-go'],
+  observe: ['during', 'does-service-go'],
   heal: ['repair', 'we-undo-what-we-did'],
   settle: ['after', 'cluster-healthy-again'],
   judge: ['verdict', 'were-all-checks-kept'],
@@ -79,8 +79,8 @@ function describe(moment, question) {
         lastsMs < 1000
           ? ''
           : step.limitMs
-            ? say('so-far-we-look-for-up', { time: sayMs(lastsMs), limit: sayMs(step.limitMs, 0) })
-            : sayMs(lastsMs),
+            ? say('so-far-we-look-for-up', { time: sayMs(lastsMs, 1), limit: sayMs(step.limitMs, 0) })
+            : sayMs(lastsMs, 1),
       ]
         .filter(Boolean)
         .join(' · '),

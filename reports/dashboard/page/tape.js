@@ -29,6 +29,8 @@ export class Moment {
    * @type {number | undefined} */
   stalledT
   stage = ''
+  /** of the product */
+  version = ''
   /** of this scenario, by id
    * @type {Map<string, FaultChange>} */
   faults = new Map()
@@ -63,6 +65,7 @@ export class Moment {
         this.run = change
         return
       case 'scenario':
+        this.version = change.version || this.version
         if (change.phase === 'begin') this.#begin(change)
         else if (this.scenario) this.scenario = { ...this.scenario, ...change }
         return

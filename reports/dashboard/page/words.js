@@ -23,12 +23,16 @@ export function speak(sent) {
 /** Falls back to the key until the server has sent the phrases. @type {Say} */
 export const say = (phrase, values) => String(formats.get(phrase)?.format(values) ?? phrase.replaceAll('-', ' '))
 
-/** A limit is a round number; a measured time keeps its digits. @param {number} ms @param {number} [digits] */
-export function sayMs(ms, digits = 1) {
+/**
+ * A measured time has the same digits as in the reports, a running one has 1, and a limit 0.
+ * @param {number} ms @param {number} [digits]
+ */
+export function sayMs(ms, digits = 2) {
   const figure = (/** @type {number} */ value, /** @type {number} */ digits) =>
-    value.toLocaleString(language, { minimumFractionDigits: digits, maximumFractionDigits: 1 })
+    value.toLocaleString(language, { minimumFractionDigits: digits, maximumFractionDigits: digits || 2 })
   if (ms < 1000) return `${figure(Math.round(ms), 0)} ms`
   if (ms < 60_000) return `${figure(ms / 1000, digits)} s`
+  if (digits === 2) return `${figure(ms / 1000, 1)} s`
   const seconds = Math.floor((ms % 60_000) / 1000)
   return `${Math.floor(ms / 60_000)} min${seconds === 0 ? '' : ` ${seconds} s`}`
 }

@@ -18,13 +18,16 @@ export const results = [
   { word: 'unknown', ink: 'bad', fill: context => hatch(context, 'bad', 'pale') },
 ]
 
-/** @param {Pen} context @param {Place} lane @param {Plot} plot @param {Scenario} scenario */
+/**
+ * A fault acts while it is being injected: a graceful stop hands over before its command returns.
+ * @param {Pen} context @param {Place} lane @param {Plot} plot @param {Scenario} scenario
+ */
 export function shadeFaults(context, { y, height }, { xOf }, { faults, to }) {
   context.fillStyle = colour('fault-shade')
   // One path, so that faults that overlap are no darker than one.
   context.beginPath()
-  for (const { proven, healed = to } of faults)
-    if (proven !== undefined) context.rect(xOf(proven), y, xOf(healed) - xOf(proven), height)
+  for (const { proven, requested = proven, healed = to } of faults)
+    if (requested !== undefined) context.rect(xOf(requested), y, xOf(healed) - xOf(requested), height)
   context.fill()
 }
 

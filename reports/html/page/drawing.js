@@ -55,15 +55,19 @@ function tileOf(name, kind) {
   return tile
 }
 
-export const plainStyles = new Set(['active', 'standby', 'good', 'node0', 'detection', 'takeover', 'first-request'])
+const plainStyles = new Set(['active', 'standby', 'good', 'detection', 'promotion', 'takeover', 'first-request'])
 const paleStyles = new Set(['down', 'bad'])
+
+/** Only trouble is hatched. @param {string} style */
+export function isPlain(style) {
+  return plainStyles.has(style) || style.startsWith('node') || style.startsWith('stage-')
+}
 
 /** @param {Pen} context @param {string} style */
 export function fillOf(context, style) {
   const [base = ''] = style.split('+')
-  if (plainStyles.has(base) || base.startsWith('stage-')) return colour(base)
-  if (paleStyles.has(base)) return hatch(context, base, 'pale')
-  return hatch(context, base.startsWith('node') ? `node${Number(base.slice(4)) % 6}` : base, 'dark')
+  if (base.startsWith('node')) return colour(`node${Number(base.slice(4)) % 6}`)
+  return isPlain(base) ? colour(base) : hatch(context, base, paleStyles.has(base) ? 'pale' : 'dark')
 }
 
 /** @param {number} size */
@@ -83,13 +87,26 @@ export function penFor(canvas, width, height, ratio) {
   return context
 }
 
-/** @param {Pen} context @param {string} text @param {number} width */
+/**
+ * As many of the text's clauses as fit, which may be none. The readout has the whole text.
+ * @param {Pen} context @param {string} text @param {number} width
+ */
 export function fit(context, text, width) {
-  if (width < 8) return ''
-  if (context.measureText(text).width <= width) return text
-  let end = text.length
-  while (end > 0 && context.measureText(`${text.slice(0, end)}…`).width > width) end -= 1
-  return end > 1 ? `${text.slice(0, end)}…` : ''
+  const clauses = text.split(', ')
+  while (clauses.length > 0 && context.measureText(clauses.join(', ')).width > width) clauses.pop()
+  return clauses.join(', ')
+}
+
+/**
+ * Breaks the text into lines, inside a word only if that is wider than a line.
+ * @param {Pen} context @param {string} text @param {number} width
+ */
+export function wrap(context, text, width) {
+  const fits = (/** @type {string} */ line) => context.measureText(line.trimEnd()).width <= width
+  const lines = ['']
+  for (const part of text.split(/(?<= )/).flatMap(word => (fits(word) ? word : Array.from(word))))
+    lines.push(fits(lines.at(-1) + part) ? lines.pop() + part : part)
+  return lines
 }
 
 /**

@@ -131,8 +131,8 @@ function markersOf({ faults, failures, rows, from }) {
   return [
     ...faults.flatMap(fault =>
       phasesOf(fault)
-        .filter(({ word }) => word === 'requested' || word === 'healed')
-        .map(({ word, at }) => marker('fault', at, `${word === 'healed' ? 'Healed' : 'Fault'}: ${fault.title}`)),
+        .filter(({ word }) => word === 'injecting' || word === 'healing')
+        .map(({ word, at }) => marker('fault', at, `${word === 'healing' ? 'Healing' : 'Injecting'}: ${fault.title}`)),
     ),
     ...failures.map(({ t, title }) => marker('failure', t, `Failed check: ${title}`)),
     ...rows.flatMap(({ label, thin, stretches = [] }) =>

@@ -7,18 +7,15 @@ import { lowerBound, sayClock, sayMoment, sayMs } from './data.js'
 /** @import { PackedStretch } from '../timeline-data.ts' */
 /** @typedef {[name: string, text: string]} Fact */
 
-/** @param {Element} readout @param {Scenario} scenario @param {number | undefined} cursor @param {number} spanMs */
+/** @param {Element} readout @param {Scenario} scenario @param {number} cursor @param {number} spanMs */
 export function drawReadout(readout, scenario, cursor, spanMs) {
-  const hint = 'Point at the timeline, or focus it and use the arrow keys. Press n or p for the next or previous event.'
-  /** @type {Fact[]} */
-  const facts = cursor === undefined ? [['', hint]] : factsAt(scenario, cursor, spanMs)
   readout.replaceChildren(
-    ...facts.map(([name, text]) => {
+    ...factsAt(scenario, cursor, spanMs).map(([name, text]) => {
       const item = document.createElement('div')
       const [term, detail] = [document.createElement('dt'), document.createElement('dd')]
       term.textContent = name
       detail.textContent = text
-      item.append(...(name ? [term] : []), detail)
+      item.append(term, detail)
       return item
     }),
   )
@@ -34,12 +31,16 @@ function factsAt(scenario, t, spanMs) {
     ['Time', `${sayMoment(t, 1)} (${sayClock(scenario, t)})`],
     [
       'Stage',
-      [stage?.stage, step && `${step.title}${step.to >= t ? '' : ' (done)'}`].filter(Boolean).join(': ') || '–',
+      [stage?.name, step && `${step.title}${step.to >= t ? '' : ' (done)'}`].filter(Boolean).join(': ') || '–',
     ],
   ]
+  const near = findings.filter(finding => Math.abs(finding.t - t) < spanMs / 100)
+  for (const text of new Set(near.map(({ text }) => text))) facts.push(['Failed check', text])
+  const outage = outages.find(outage => t >= outage.from && t <= outage.to)
+  if (outage) facts.push(['Outage', outage.text])
   for (const fault of faults) {
     const phase = phasesOf(fault).findLast(({ at }) => at <= t)
-    if (phase) facts.push([fault.title, `${phase.word} ${sayMs(t - phase.at)} ago`])
+    if (phase && phase.word !== 'healed') facts.push([fault.title, `${phase.word} for ${sayMs(t - phase.at)}`])
   }
   for (const { label, stretches } of scenario.phaseRows) facts.push([label, stateAt(stretches, t)])
   let above = ''
@@ -48,16 +49,12 @@ function factsAt(scenario, t, spanMs) {
     facts.push([thin ? `${above} ${label}` : label, strip ? saidIn(strip, t) : stateAt(stretches, t)])
   }
   for (const ops of clients) facts.push([`${ops.things} within 1 s`, sayOperations(ops, t)])
-  const outage = outages.find(outage => t >= outage.from && t <= outage.to)
-  if (outage) facts.push(['Outage', outage.text])
-  const near = findings.filter(finding => Math.abs(finding.t - t) < spanMs / 100)
-  for (const text of new Set(near.map(({ text }) => text))) facts.push(['Failed check', text])
   return facts
 }
 
 /** The phases that the fault reached, in order. @param {Scenario['faults'][number]} fault */
 export function phasesOf({ requested, proven, healed, provenHealed }) {
-  return Object.entries({ requested, injected: proven, healed, 'heal confirmed': provenHealed }).flatMap(([word, at]) =>
+  return Object.entries({ injecting: requested, injected: proven, healing: healed, healed: provenHealed }).flatMap(([word, at]) =>
     at === undefined ? [] : [{ word, at }],
   )
 }

@@ -1,7 +1,7 @@
 // @ts-check
 // Draws the lanes of a scenario's stages, assertions and faults, and of what the probes saw.
 import { lowerBound, sayMs } from './data.js'
-import { colour, drawLevel, drawTag, fillOf, fit, hatch, plainStyles, yOfTime } from './drawing.js'
+import { colour, drawLevel, drawTag, fillOf, fit, hatch, isPlain, yOfTime } from './drawing.js'
 
 /** @import { PackedStretch } from '../timeline-data.ts' */
 /** @import { Scenario, Strip } from './data.js' */
@@ -10,7 +10,7 @@ import { colour, drawLevel, drawTag, fillOf, fit, hatch, plainStyles, yOfTime } 
 
 /** @param {Pen} context @param {Place} lane @param {Plot} plot @param {Scenario} scenario */
 export function drawStages(context, { y, height }, plot, { stages }) {
-  for (const { from, to, stage } of stages) {
+  for (const { from, to, stage, name } of stages) {
     const [x, end] = [plot.xOf(from), plot.xOf(to)]
     if (end < plot.x || x > plot.right) continue
     context.fillStyle = colour(`stage-${stage}`) || colour('ground')
@@ -18,7 +18,7 @@ export function drawStages(context, { y, height }, plot, { stages }) {
     context.fillStyle = colour('ink')
     context.fillRect(x, y, 1, height)
     const start = Math.max(x, plot.x)
-    if (end - start > 34) context.fillText(fit(context, stage, end - start - 8), start + 5, y + height / 2 + 0.5)
+    context.fillText(fit(context, name, Math.min(end, plot.right) - start - 5), start + 3, y + height / 2 + 0.5)
   }
 }
 
@@ -62,15 +62,13 @@ export function drawFaults(context, { label, y, height }, plot, scenario) {
     const end = provenHealed ?? scenario.to
     bar(requested, proven ?? healed ?? end, hatch(context, 'fault', 'pale'))
     bar(proven, healed ?? end, colour('fault'))
-    bar(healed, end, hatch(context, 'healed', 'pale'))
+    bar(healed, end, hatch(context, 'fault', 'pale'))
     context.fillStyle = colour('ink')
     for (const t of [requested, proven, healed, provenHealed])
       if (t !== undefined) context.fillRect(xOf(t) - 0.75, y, 1.5, height)
     if (proven === undefined) continue
     const [from, to] = [Math.max(xOf(proven), plot.x), Math.min(xOf(healed ?? end), plot.right)]
-    if (to - from <= 60) continue
-    const isLabelCut = plot.x > 0 && context.measureText(label).width > plot.x - 20
-    const text = `${isLabelCut ? `${label}, ` : ''}in effect ${sayMs((healed ?? end) - proven)}`
+    const text = `injected, ${sayMs((healed ?? end) - proven)}`
     context.fillStyle = colour('on-dark')
     context.fillText(fit(context, text, to - from - 10), from + 6, y + height / 2 + 0.5)
   }
@@ -89,13 +87,13 @@ export function drawBand(context, { stretches, y, height }, plot) {
       context.fillStyle = colour('ink')
       context.fillRect(x, y + height - 4, Math.max(1, end - x), 4)
     }
-    if (height < 12 || end - x < 44) continue
-    const label = fit(context, text, end - x - 14)
+    const label = height < 12 ? '' : fit(context, text, end - x - 10)
+    if (label === '') continue
     const middle = y + (height - (marked ? 4 : 0)) / 2
     const [base = ''] = style.split('+')
-    if (base === 'standby' || !plainStyles.has(base)) drawTag(context, label, x + 3, middle, { height: height - 6 })
+    if (!isPlain(base)) drawTag(context, label, x + 3, middle, { height: height - 6 })
     else {
-      context.fillStyle = colour('on-dark')
+      context.fillStyle = colour(base === 'standby' || base.startsWith('stage-') ? 'ink' : 'on-dark')
       context.fillText(label, x + 6, middle + 0.5)
     }
   }

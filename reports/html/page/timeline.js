@@ -1,7 +1,7 @@
 // Lays out one scenario's lanes on a canvas, and lets the reader zoom, pan and move its cursor.
 import { drawLatency, drawThroughput, shadeFaults } from './client-lanes.js'
 import { sayMoment } from './data.js'
-import { colour, drawTag, fit, fontOf, penFor } from './drawing.js'
+import { colour, drawTag, fontOf, penFor, wrap } from './drawing.js'
 import { drawLegend } from './legend.js'
 import { drawReadout } from './readout.js'
 import { drawBand, drawFaults, drawStages, drawSteps, drawStrip } from './scenario-lanes.js'
@@ -16,7 +16,7 @@ function lanesOf({ faults, phaseRows, phases, clients, rows }) {
     ...(phases.length > 0 ? [{ draw: drawBand, label: 'Failover', height: 18, stretches: phases }] : []),
     ...clients.flatMap(ops => [
       { draw: drawThroughput, label: `${ops.things} per second`, height: 42, shaded: true, ops },
-      { draw: drawLatency, label: `latency of ${ops.things}`, height: 50, shaded: true, ops },
+      { draw: drawLatency, label: 'their latency', height: 50, shaded: true, ops },
     ]),
     ...rows.map((row, index) =>
       row.strip
@@ -28,9 +28,12 @@ function lanesOf({ faults, phaseRows, phases, clients, rows }) {
 
 const gap = 7
 const axis = 24
-/** on a narrow page, each label is above its lane */
-const labelHeight = 15
+const lineHeight = 13
+/** on a page narrower than this, each label is above its lane */
 const narrow = 560
+
+const labelFont = ({ thin }) => fontOf(thin ? 10 : 11.5)
+const labelIndent = ({ thin }) => (thin ? 12 : 0)
 
 export class Timeline {
   constructor(figure, scenario) {
@@ -58,13 +61,13 @@ export class Timeline {
     new ResizeObserver(() => this.redraw()).observe(this.canvas)
     this.recolour()
     if (scenario.failures.length > 0) this.showFailure(0)
-    else this.updateReadout()
+    else this.pin(scenario.faults[0]?.requested ?? scenario.from)
   }
 
   /** @param {(t: number) => void} follower is told where the cursor is, now and whenever it moves */
   onCursor(follower) {
     this.follower = follower
-    if (this.cursor !== undefined) follower(this.cursor)
+    follower(this.cursor)
   }
 
   setVisible(visible) {
@@ -94,13 +97,19 @@ export class Timeline {
 
   /** Positions the lanes for this width. */
   layOut(width) {
-    if (width === this.width) return
+    if (width === this.width || width === 0) return
     this.width = width
     let y = axis
+    const context = this.canvas.getContext('2d')
+    const beside = this.gutter() > 0
     for (const lane of this.lanes) {
-      if (this.gutter() === 0 && lane.draw !== drawStages && !lane.thin) y += labelHeight
-      lane.y = y
-      y += lane.height + (lane.thin ? 4 : gap)
+      context.font = labelFont(lane)
+      lane.lines = wrap(context, lane.label, (beside ? this.gutter() : width) - labelIndent(lane) - 8)
+      const labelHeight = lane.lines.length * lineHeight
+      const height = beside ? Math.max(lane.height, labelHeight) : labelHeight + 2 + lane.height
+      lane.labelY = beside ? y + (height - labelHeight) / 2 : y
+      lane.y = y + Math.round((height - lane.height) / (beside ? 2 : 1))
+      y += height + (lane.thin ? 2 : gap)
     }
     this.height = y + 4
     this.canvas.style.height = `${this.height}px`
@@ -138,9 +147,7 @@ export class Timeline {
         if (!(this.pinned >= ends[0] && this.pinned <= ends[1])) this.pin(ends[0])
       } else this.pin(this.timeAt(at(event)))
     })
-    canvas.addEventListener('pointerleave', () => {
-      if (this.pinned !== undefined) this.point(this.pinned)
-    })
+    canvas.addEventListener('pointerleave', () => this.point(this.pinned))
     canvas.addEventListener('pointercancel', () => {
       this.drag = undefined
     })
@@ -162,7 +169,7 @@ export class Timeline {
       const steps = { ArrowLeft: -1, ArrowRight: 1 }
       const span = this.view[1] - this.view[0]
       if (event.key in steps)
-        this.pin((this.cursor ?? this.view[0]) + (steps[event.key] * span) / (event.shiftKey ? 20 : 200))
+        this.pin(this.cursor + (steps[event.key] * span) / (event.shiftKey ? 20 : 200))
       else if (event.key === '+' || event.key === '=') this.zoom(0.6)
       else if (event.key === '-') this.zoom(1 / 0.6)
       else if (event.key === 'Home' || event.key === '0') this.show(this.scenario.from, this.scenario.to)
@@ -189,7 +196,7 @@ export class Timeline {
   }
 
   gutter() {
-    return this.width < narrow ? 0 : this.width < 900 ? 160 : 200
+    return this.width < narrow ? 0 : this.width < 1000 ? 150 : 200
   }
   plotWidth() {
     return this.width - this.gutter() - 1
@@ -209,7 +216,7 @@ export class Timeline {
     this.redraw()
   }
 
-  zoom(factor, around = this.cursor ?? (this.view[0] + this.view[1]) / 2) {
+  zoom(factor, around = this.cursor) {
     this.show(around - (around - this.view[0]) * factor, around + (this.view[1] - around) * factor)
   }
 
@@ -221,7 +228,7 @@ export class Timeline {
   point(t) {
     this.cursor = Math.min(Math.max(t, this.scenario.from), this.scenario.to)
     this.follower?.(this.cursor)
-    this.updateReadout()
+    drawReadout(this.readout, this.scenario, this.cursor, this.view[1] - this.view[0])
     this.redraw()
   }
 
@@ -245,7 +252,7 @@ export class Timeline {
     ]
       .filter(t => t !== undefined)
       .sort((a, b) => a - b)
-    const here = this.cursor ?? this.view[0]
+    const here = this.cursor
     const next = direction > 0 ? moments.find(t => t > here + 0.01) : moments.findLast(t => t < here - 0.01)
     if (next !== undefined) this.pin(next)
   }
@@ -291,17 +298,10 @@ export class Timeline {
   }
 
   drawLabel(context, lane) {
-    const beside = this.gutter() > 0
-    if (!beside && (lane.draw === drawStages || lane.thin)) return
     context.fillStyle = colour(lane.thin ? 'muted' : 'ink')
-    context.font = fontOf(lane.thin ? 10 : 11.5)
-    if (beside)
-      context.fillText(
-        fit(context, lane.label, this.gutter() - (lane.thin ? 22 : 10)),
-        lane.thin ? 12 : 0,
-        lane.y + lane.height / 2,
-      )
-    else context.fillText(fit(context, lane.label, this.width - 8), 0, lane.y - 7)
+    context.font = labelFont(lane)
+    for (const [index, line] of lane.lines.entries())
+      context.fillText(line, labelIndent(lane), lane.labelY + (index + 0.5) * lineHeight)
     context.font = fontOf(11)
   }
 
@@ -391,9 +391,5 @@ export class Timeline {
       context.fillRect(Math.round(this.x(this.cursor)), 16, 1, this.height)
     }
     context.restore()
-  }
-
-  updateReadout() {
-    drawReadout(this.readout, this.scenario, this.cursor, this.view[1] - this.view[0])
   }
 }
