@@ -11,7 +11,7 @@ export interface Glossary {
   /** by fault kind: what the fault does, and what it cannot show */
   faults: Record<string, string>
   /** by requirement id */
-  rows: Record<string, { statement: string; source: string }>
+  rows: Record<string, { statement: string; source: string; system?: string }>
   /** by the system's name */
   systems: Record<string, Presentation & { checks: readonly GlossaryCheck[] }>
   /** the figures that the checks measure in a scenario */

@@ -15,6 +15,7 @@ import type { Counting } from './ci/run-entries.ts'
 import type { RunFile } from './run-file.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { openConcluded, type Opening } from './verdict/open-run.ts'
+import { requirementResults } from './verdict/requirements.ts'
 
 export { hasResult, isRunFolder, readConcluded } from './run-file.ts'
 
@@ -95,7 +96,11 @@ function read(
     return from && scenario ? [{ report: from, scenario, path: from === report ? '.' : path }] : []
   })
   const { ending, exitCode, reasons, scope, damage, runChecks, made } = report
-  const shown = { ...own, ending, exitCode, reasons, scope, damage, runChecks, made }
+  const requirements = requirementResults([
+    ...counting.flatMap(({ scenario }) => scenario.rows),
+    ...own.requirements.map(one => ({ ...one, outcome: undefined })),
+  ])
+  const shown = { ...own, ending, exitCode, reasons, scope, damage, runChecks, made, requirements }
   return {
     run,
     report,

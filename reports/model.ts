@@ -23,6 +23,7 @@ import type { JudgedRun } from './verdict/conclusion.ts'
 import { sayBreakdown } from './verdict/figures.ts'
 import { reasonsOf, type Reason } from './verdict/reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/recorded.ts'
+import { requirementResults, type RequirementResult } from './verdict/requirements.ts'
 import { checkedIn, notCheckedTitle, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
 import { topicIn } from './verdict/topics.ts'
@@ -62,6 +63,8 @@ export interface Report {
   without: string[]
   leftOut: { id: string; why: string }[]
   scenarios: ScenarioReport[]
+  /** all that the product's documents state or a scenario covers, tested or not */
+  requirements: RequirementResult[]
   made: Tally[]
   /** the successive primaries, if the service moves between nodes */
   primaries: { name: string; nodes: string[] } | undefined
@@ -106,12 +109,7 @@ interface LimitReport {
   source: string
 }
 
-export interface RowReport {
-  id: string
-  statement: string
-  source: string
-  /** `undefined`: no assertion for it ran */
-  outcome: Outcome | undefined
+export interface RowReport extends RequirementResult {
   provenBy: string[]
 }
 
@@ -202,6 +200,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     return judged && hasEvents ? scenarioReport(view, judged, known) : []
   })
   const all = [...scenarios, ...neverBegun(run, scenarios, glossary)]
+  const documented = Object.keys(glossary.rows).filter(id => glossary.rows[id]?.system === system)
   return {
     run: run.run ?? begin?.run ?? 'run',
     ending: run.verdict,
@@ -228,6 +227,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     without: run.without ?? [],
     leftOut: run.leftOut ?? [],
     scenarios: all,
+    requirements: requirementResults([...all.flatMap(one => one.rows), ...rowsProven(documented, [], glossary)]),
     made: run.made,
     primaries: primariesIn(rows),
     read: period => {

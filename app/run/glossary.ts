@@ -14,9 +14,9 @@ export function glossary(): Glossary {
       Object.values(faultKinds).map(({ name, what, details }) => [name, details ? `${what} ${details}` : what]),
     ),
     rows: Object.fromEntries(
-      acceptedSystems()
-        .flatMap(acceptanceRows)
-        .map(({ id, statement, source }) => [id, { statement, source }]),
+      acceptedSystems().flatMap(system =>
+        acceptanceRows(system).map(({ id, statement, source }) => [id, { statement, source, system }]),
+      ),
     ),
     systems,
     phases: view =>

@@ -164,7 +164,12 @@ export class ChangeBuilder {
     const words = [...this.#words.values()]
       .filter(word => word.about === about && word.name === name && word.t > this.#t - freshMs)
       .toSorted((a, b) => a.by.localeCompare(b.by))
-      .map(({ style, text, holder, upstream }) => ({ style, text, holder, upstream: upstream && this.#named(upstream) }))
+      .map(({ style, text, holder, upstream }) => ({
+        style,
+        text,
+        holder,
+        upstream: upstream && this.#named(upstream),
+      }))
     return { of: 'thing', about, name, words, node: this.#nodeOf.get(name), silentT: this.#silent.get(name) }
   }
 

@@ -9,7 +9,12 @@ import { accounts, registrations } from './workload/writes.ts'
 export const presentation: Presentation = {
   product: 'SSM On-Prem',
   present: sample => presentEndpoint(sample, called) ?? presenters[sample.probe]?.(sample),
-  legend: { active: 'primary', marked: 'holds the VIP', good: 'answers, or Normal', warning: 'HA status is not Normal' },
+  legend: {
+    active: 'primary',
+    marked: 'holds the VIP',
+    good: 'answers, or Normal',
+    warning: 'HA status is not Normal',
+  },
   allWrites: [accounts, registrations],
   addresses: ({ vip }) => (vip === undefined ? [] : [{ name: 'VIP', address: vip }]),
 }

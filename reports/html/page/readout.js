@@ -29,10 +29,7 @@ function factsAt(scenario, t, spanMs) {
   /** @type {Fact[]} */
   const facts = [
     ['Time', `${sayMoment(t, 1)} (${sayClock(scenario, t)})`],
-    [
-      'Stage',
-      [stage?.name, step && `${step.title}${step.to >= t ? '' : ' (done)'}`].filter(Boolean).join(': ') || '–',
-    ],
+    ['Stage', [stage?.name, step && `${step.title}${step.to >= t ? '' : ' (done)'}`].filter(Boolean).join(': ') || '–'],
   ]
   const near = findings.filter(finding => Math.abs(finding.t - t) < spanMs / 100)
   for (const text of new Set(near.map(({ text }) => text))) facts.push(['Failed check', text])
@@ -54,8 +51,8 @@ function factsAt(scenario, t, spanMs) {
 
 /** The phases that the fault reached, in order. @param {Scenario['faults'][number]} fault */
 export function phasesOf({ requested, proven, healed, provenHealed }) {
-  return Object.entries({ injecting: requested, injected: proven, healing: healed, healed: provenHealed }).flatMap(([word, at]) =>
-    at === undefined ? [] : [{ word, at }],
+  return Object.entries({ injecting: requested, injected: proven, healing: healed, healed: provenHealed }).flatMap(
+    ([word, at]) => (at === undefined ? [] : [{ word, at }]),
   )
 }
 

@@ -168,8 +168,7 @@ export class Timeline {
     canvas.addEventListener('keydown', event => {
       const steps = { ArrowLeft: -1, ArrowRight: 1 }
       const span = this.view[1] - this.view[0]
-      if (event.key in steps)
-        this.pin(this.cursor + (steps[event.key] * span) / (event.shiftKey ? 20 : 200))
+      if (event.key in steps) this.pin(this.cursor + (steps[event.key] * span) / (event.shiftKey ? 20 : 200))
       else if (event.key === '+' || event.key === '=') this.zoom(0.6)
       else if (event.key === '-') this.zoom(1 / 0.6)
       else if (event.key === 'Home' || event.key === '0') this.show(this.scenario.from, this.scenario.to)
