@@ -20,6 +20,7 @@ import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { findTwin, startable, systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { withDashboardOptions } from './dashboard-server.ts'
 import { buildName, collect, minutes, resolveChecks, positiveInteger, nonNegativeInteger } from './options.ts'
+import { isAttended } from './run/attendance.ts'
 import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
@@ -115,8 +116,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
       })
     return
   }
-  if (options.pause && !process.stdin.isTTY && !wantsDashboard(options))
-    throw new ExitError(exitCodes.usage, '--pause needs a terminal or --dashboard, so that you can continue the run')
+  const attended = await isAttended(parts, options)
   const screen = openScreen(process.stderr)
   const interrupts = listenForInterrupts(screen.sayInterrupted)
   await using _held = await holdLab(target.real, {
@@ -130,7 +130,8 @@ async function run(typed: string[], asked: Options): Promise<void> {
     askedByName: names.length > 0,
     defects,
     without,
-    workers: workersOf(scenarios, target, options),
+    workers: workersOf(scenarios, target, options, attended),
+    attended,
     options,
     screen,
     interrupts,
@@ -208,7 +209,12 @@ export function requireYes({ real }: OpenTarget, { yes }: Pick<Options, 'yes'>):
 }
 
 /** Throws ExitError 2 for options that do not work with parallel twins. */
-function workersOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, options: Options): number {
+function workersOf(
+  scenarios: CatalogueEntry[],
+  { name, real }: OpenTarget,
+  options: Options,
+  attended: boolean,
+): number {
   const { keep, handBack, pause, soak } = options
   const { workers, told } = workersFor({
     workers: options.workers,
@@ -219,7 +225,7 @@ function workersOf(scenarios: CatalogueEntry[], { name, real }: OpenTarget, opti
       ...(keep ? ['--keep'] : []),
       ...(handBack ? ['--hand-back'] : []),
       ...(soak ? ['--soak'] : []),
-      ...(pause ? ['--pause'] : []),
+      ...(attended ? [pause ? '--pause' : 'a manual step'] : []),
       ...(wantsDashboard(options) ? ['--dashboard'] : []),
     ],
   })

@@ -18,7 +18,17 @@ export function beginRun(
   clock: RunClock,
   run: Pick<
     RunContext,
-    'runDir' | 'target' | 'seed' | 'scenarios' | 'without' | 'until' | 'defects' | 'paced' | 'expectedFailures'
+    | 'runDir'
+    | 'target'
+    | 'seed'
+    | 'scenarios'
+    | 'without'
+    | 'until'
+    | 'defects'
+    | 'paced'
+    | 'attended'
+    | 'needPerson'
+    | 'expectedFailures'
   >,
   plan?: RunPlan,
 ): BegunRun {

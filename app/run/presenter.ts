@@ -1,23 +1,24 @@
-// Continues a paused run when the presenter presses a key or a button on the dashboard.
+// The person who attends a run: they continue it after a pause and answer its questions, at the keyboard or dashboard.
 import { EventEmitter } from 'node:events'
-import type { ReadStream } from 'node:tty'
+import type { Answer } from '../../harness/person.ts'
+import type { FromPresenter, OpenQuestion } from '../scenario/pauses.ts'
 
-export class Presenter extends EventEmitter<{ 'go on': [by: 'terminal' | 'board'] }> {
-  /** Listens for Enter or space in raw mode, because echoed input would disturb the live display. */
-  listenAt(terminal: ReadStream): Disposable {
-    const hear = (keys: Buffer): void => {
-      // In raw mode the terminal does not turn Ctrl-C into a signal.
-      if (keys.includes(0x03)) process.kill(process.pid, 'SIGINT')
-      else if (/[\r\n ]/.test(keys.toString())) this.emit('go on', 'terminal')
-    }
-    terminal.setRawMode(true)
-    terminal.on('data', hear)
-    return {
-      [Symbol.dispose]() {
-        terminal.off('data', hear)
-        terminal.setRawMode(false)
-        terminal.pause()
-      },
-    }
+export class Presenter extends EventEmitter<{ 'go on': [FromPresenter]; question: [OpenQuestion | undefined] }> {
+  #question: OpenQuestion | undefined
+
+  get question(): OpenQuestion | undefined {
+    return this.#question
+  }
+
+  /** Opens a question, or withdraws the open one. */
+  ask(question: OpenQuestion | undefined): void {
+    this.#question = question
+    this.emit('question', question)
+  }
+
+  /** The first answer closes the question everywhere. */
+  answer(answer: Answer): void {
+    if (this.#question) this.emit('go on', { pause: this.#question.pause, answer })
+    this.ask(undefined)
   }
 }

@@ -12,7 +12,6 @@ import { allSecretsOf } from '../../harness/access/secrets.ts'
 import { now, startClock } from '../../harness/time/clock.ts'
 import { accessTo, faultKinds, systemOf } from '../../harness/systems/index.ts'
 import { startGuardian, type Guardian } from '../../harness/leases/guardian.ts'
-import type { GoneOn } from '../../harness/history/history.ts'
 import { Journal, noted, openLeases, owedAfterBoot, type JournalLease } from '../../harness/leases/journal.ts'
 import { startProbes, type ProbeProcess } from './probes.ts'
 import type { RunContext } from '../../harness/run-context.ts'
@@ -21,6 +20,8 @@ import { beginRun, type BegunRun } from './begin.ts'
 import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { configurationText } from '../scenario/configuration.ts'
 import type { Defect } from '../catalogue/defect.ts'
+import { needingPerson } from '../catalogue/needs-person.ts'
+import type { FromPresenter } from '../scenario/pauses.ts'
 import { expectedTimes } from '../catalogue/schedule.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { versions } from '../project.ts'
@@ -68,7 +69,9 @@ export interface RunOptions {
   screen: Screen
   /** print only one line per scenario, even for a single scenario */
   brief?: boolean
-  /** continues the run after a pause; without a presenter the run does not pause */
+  /** whether to pause for the presenter before each fault and after each result */
+  paced?: boolean
+  /** ends pauses and answers questions; without a presenter the run is unattended */
   presenter?: Presenter
   /** the live dashboard */
   dashboard?: Dashboard
@@ -104,6 +107,7 @@ export async function runOnce(options: RunOptions): Promise<{
   } = options
   // The body of a scenario that another runner conducts may be a test, which has no dry run.
   const expectedMs = options.runner ? [] : await expectedTimes(target, scenarios, options)
+  const needPerson = options.runner ? [] : await needingPerson(target, scenarios)
   const clock = startClock()
   const plan = {
     scenarios: scenarios.map(headOf),
@@ -121,7 +125,8 @@ export async function runOnce(options: RunOptions): Promise<{
         scenarios: scenarios.map(loadableName),
         without,
         until,
-        ...(presenter ? { paced: true } : {}),
+        ...(presenter && { attended: true, paced: options.paced }),
+        needPerson,
         defects: defects.map(({ name }) => name),
         expectedFailures: defects.flatMap(({ breaks = [] }) => breaks),
       },
@@ -161,6 +166,7 @@ export async function runOnce(options: RunOptions): Promise<{
     // Stop the probes while the runner shuts down.
     if (left === 0) void probes.stop()
   })
+  runner.onQuestion?.(question => presenter?.ask(question))
   let answer: FromRunner
   try {
     answer = await runScenarios(runner, { presenter, interrupted, abandoned })
@@ -287,7 +293,7 @@ async function runScenarios(
   { presenter, interrupted, abandoned }: Pick<RunOptions, 'presenter' | 'interrupted' | 'abandoned'>,
 ): Promise<FromRunner> {
   const interrupt = (): void => tell('interrupt')
-  const goOn = (by: GoneOn): void => tell({ goOn: by })
+  const goOn = (by: FromPresenter): void => tell({ goOn: by })
   presenter?.on('go on', goOn)
   interrupted.addEventListener('abort', interrupt, { once: true })
   abandoned.addEventListener('abort', abandon, { once: true })

@@ -1,15 +1,15 @@
 // The child process that runs the scenarios as Vitest tests and sends their results to the `haywire` command.
 import { startVitest, type TestCase } from 'vitest/node'
 import { codeEnding } from '../../harness/host/code-ending.ts'
-import type { GoneOn } from '../../harness/history/history.ts'
 import { beginChannel, interruptChannel, paceChannel } from '../../harness/run-context.ts'
+import type { FromPresenter, ToPresenter } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import { tell } from './thread.ts'
 
 /** Messages from the command: start; heal and stop; continue after a pause. */
-export type ToRunner = 'begin' | 'interrupt' | { goOn: GoneOn }
-/** Sent to the command as soon as a scenario ends. */
-export type WhileRunning = { ended: ScenarioResult }
+export type ToRunner = 'begin' | 'interrupt' | { goOn: FromPresenter }
+/** Sent to the command as soon as a scenario ends or has a question. */
+export type WhileRunning = { ended: ScenarioResult } | ToPresenter
 /** Sent to the command at the end: each scenario's result, and any errors outside the scenarios. */
 export type FromRunner = { results: ScenarioResult[]; errors: string[] }
 
@@ -24,6 +24,7 @@ declare module 'vitest' {
 
 if (process.send) {
   const people = new BroadcastChannel(paceChannel)
+  people.onmessage = ({ data }: MessageEvent<ToPresenter>) => process.send?.(data)
   // If the command dies, the guardian starts healing, so no more faults may be injected.
   process.once('disconnect', () => process.exit(1))
   process.on('message', (message: ToRunner) => {

@@ -5,6 +5,7 @@ import { closeSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { codeEnding } from '../../harness/host/code-ending.ts'
 import { projectRoot } from '../project.ts'
+import type { OpenQuestion } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import type { FromRunner, ToRunner, WhileRunning } from './runner.ts'
 
@@ -13,6 +14,8 @@ export interface Runner {
   kill(): void
   /** The listener is called as soon as a scenario ends. */
   onEnded(listener: (result: ScenarioResult) => void): void
+  /** The listener is called when a question opens, and without one when it closes. */
+  onQuestion?(listener: (question: OpenQuestion | undefined) => void): void
   ended: Promise<FromRunner>
 }
 
@@ -47,6 +50,12 @@ export function startRunner(contextPath: string, runDir: string): Runner {
       runner.on('message', (message: WhileRunning | FromRunner) => {
         if ('ended' in message) listener(message.ended)
       })
+    },
+    onQuestion(listener) {
+      runner.on('message', (message: WhileRunning | FromRunner) => {
+        if ('question' in message) listener(message.question ?? undefined)
+      })
+      runner.once('exit', () => listener(undefined))
     },
     ended,
   }

@@ -9,10 +9,11 @@ import { isIPv6, type AddressInfo } from 'node:net'
 import { networkInterfaces } from 'node:os'
 import { dirname, extname, join } from 'node:path'
 import { serve, type HttpBindings } from '@hono/node-server'
-import { Hono, type Context } from 'hono'
+import { Hono, type Context, type MiddlewareHandler } from 'hono'
 import { bodyLimit } from 'hono/body-limit'
 import { secureHeaders } from 'hono/secure-headers'
 import { streamSSE } from 'hono/streaming'
+import { AnswerRefused, mostPhotoBytes, photoTooLarge } from '../answer.ts'
 import { hashOf } from '../html/markup.ts'
 import { catalogueOf, type Language } from '../language/language.ts'
 import type { Glossary } from '../glossary.ts'
@@ -26,6 +27,8 @@ import type { LiveMeasures } from './change-builder.ts'
 export interface Controls {
   /** ends a pause; absent if the run never pauses */
   goOn?(): void
+  /** takes the JSON of an answer, or throws `AnswerRefused`; absent if the run asks nothing */
+  answer?(posted: unknown): void
   /** heals all faults and stops the run, like Ctrl-C */
   stop(): void
 }
@@ -40,7 +43,7 @@ export interface DashboardOptions {
 }
 
 export interface Dashboard {
-  /** the presenter's address, which can also continue after a pause and stop the run */
+  /** the presenter's address, which can also continue after a pause, answer questions and stop the run */
   presenter: string
   viewers: string
   /** Shows this run from now on. */
@@ -53,6 +56,8 @@ type Env = { Bindings: HttpBindings; Variables: { role: Role } }
 
 const mostViewers = 50
 const mostBytes = 4096
+/** The photo is sent in base64. */
+const mostAnswerBytes = mostBytes + (mostPhotoBytes * 4) / 3
 /** A viewer that reads nothing for this many ms is disconnected. */
 const stuckMs = 15_000
 /** How often the run's time is sent to the page, in ms. */
@@ -171,13 +176,24 @@ export async function serveDashboard({
       return c.body(null, 204)
     },
   )
-  app.post('/run/:control{go-on|stop}', c => {
-    if (c.get('role') !== 'presenter' || !controls) return c.text('only the presenter can do that', 403)
-    if (c.req.param('control') === 'stop') controls.stop()
-    else controls.goOn?.()
+  const presenterOnly: MiddlewareHandler<Env> = async (c, next) =>
+    c.get('role') === 'presenter' && controls ? next() : c.text('only the presenter can do that', 403)
+  app.post('/run/:control{go-on|stop}', presenterOnly, c => {
+    if (c.req.param('control') === 'stop') controls?.stop()
+    else controls?.goOn?.()
     return c.body(null, 204)
   })
-  app.onError((error, c) => c.text(error.message, 500))
+  app.post(
+    '/run/answer',
+    presenterOnly,
+    bodyLimit({ maxSize: mostAnswerBytes, onError: c => c.text(photoTooLarge, 413) }),
+    async c => {
+      if (!controls?.answer) return c.text('this run asks no questions', 409)
+      controls.answer(await c.req.json().catch(() => Promise.reject(new AnswerRefused('the answer is not valid JSON'))))
+      return c.body(null, 204)
+    },
+  )
+  app.onError((error, c) => c.text(error.message, error instanceof AnswerRefused ? 400 : 500))
 
   const { hostname, port } = new URL(`http://${isIPv6(address) ? `[${address}]` : address}`)
   const host = hostname.replaceAll(/[[\]]/g, '')

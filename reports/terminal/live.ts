@@ -170,11 +170,17 @@ function takeStep(
 }
 
 function takePause(
-  { phase, at, title = '', promised = [], by, limitMs }: PauseEvent,
+  { phase, at, title = '', expected, promised = [], by, limitMs }: PauseEvent,
   line: (text: string) => string[],
   paint: Paint,
 ): string[] {
-  if (phase === 'end') return by === 'limit' ? line('continuing, because a fault reached its time limit') : []
+  if (phase === 'end') return by === 'limit' ? line('continuing, because the time to wait is over') : []
+  if (at === 'question' || at === 'task')
+    return [
+      ...line(paint('bold', `${at === 'task' ? 'please do' : 'please confirm'}: ${oneLine(title)}`)),
+      ...(expected === undefined ? [] : [`${' '.repeat(11)}${paint('dim', 'expected:')} ${oneLine(expected)}`]),
+      `${' '.repeat(11)}Answer within ${sayWait(limitMs ?? 0)}`,
+    ]
   const next = at === 'proof' ? `passed: ${oneLine(title)}` : `next: ${oneLine(title)}`
   const last = limitMs === undefined ? '' : `; the run continues automatically in ${sayWait(limitMs)}`
   return [

@@ -28,6 +28,8 @@ export interface Screen {
   sayInterrupted(text: string): void
   /** replaces the status block; an empty list removes it */
   show(lines: string[]): void
+  /** replaces the last line, on which a person types; an empty text removes it */
+  prompt(line: string): void
 }
 
 /** Prefixes every line with the name of its run, for runs in parallel. Such a stream has no status block. */
@@ -42,11 +44,18 @@ export function openScreen(stream: ScreenStream): Screen {
       ? (format, text) => styleText(format, text, { validateStream: false })
       : (_format, text) => text
   const write = (text: string): void => void stream.write(`${withPlainIds(text)}\n`)
-  if (!live) return { live, paint, say: write, sayInterrupted: write, show: () => undefined }
+  if (!live) return { live, paint, ...withoutBlock(stream, write) }
   // It is slow to load, and only a terminal needs it.
   const { createLogUpdate } = createRequire(import.meta.url)('log-update') as typeof LogUpdate
   const block = createLogUpdate(stream as NodeJS.WriteStream)
+  const parts = { status: '', prompt: '' }
   let shown = ''
+  const redraw = (changed: Partial<typeof parts>): void => {
+    shown = Object.values(Object.assign(parts, changed)).filter(Boolean).join('\n\n')
+    if (shown !== '') return block(shown)
+    block.clear()
+    block.done()
+  }
   return {
     live,
     paint,
@@ -60,11 +69,24 @@ export function openScreen(stream: ScreenStream): Screen {
       write(text)
       if (shown !== '') block(shown)
     },
-    show(lines) {
-      shown = withPlainIds(lines.join('\n'))
-      if (shown !== '') return block(shown)
-      block.clear()
-      block.done()
-    },
+    show: lines => redraw({ status: withPlainIds(lines.join('\n')) }),
+    // The cursor is hidden while the block is shown.
+    prompt: line => redraw({ prompt: line && `${line}▏` }),
   }
+}
+
+/** A person may still type, if the output goes through `tee`. */
+function withoutBlock(stream: ScreenStream, write: Screen['say']): Omit<Screen, 'live' | 'paint'> {
+  let shown = ''
+  const prompt = (line: string): void => {
+    if (line !== shown) stream.write(line.startsWith(shown) ? line.slice(shown.length) : `\n${line}`)
+    shown = line
+  }
+  const say = (text: string): void => {
+    const line = shown
+    prompt('')
+    write(text)
+    prompt(line)
+  }
+  return { say, sayInterrupted: say, show: () => undefined, prompt }
 }

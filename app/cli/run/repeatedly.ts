@@ -2,6 +2,7 @@
 import { randomInt } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { readPostedAnswer } from '../../../reports/answer.ts'
 import { endText } from '../../../reports/terminal/end-text.ts'
 import { writeConcludedReports } from '../../../reports/index.ts'
 import { labelled, openScreen, type Screen } from '../../../reports/terminal/screen.ts'
@@ -16,6 +17,7 @@ import { rerunCommand } from '../../run/rerun-command.ts'
 import { requireEmpty } from '../../run/folder.ts'
 import { glossary } from '../../run/glossary.ts'
 import type { Interrupts } from '../../run/interrupts.ts'
+import { listenToKeyboard } from '../../run/keyboard.ts'
 import { WorkerCluster } from '../../run/worker-cluster.ts'
 import { Presenter } from '../../run/presenter.ts'
 import { conclude, writeConclusion, type ConcludedRun, type RunAttempt } from '../../run/reruns.ts'
@@ -37,6 +39,8 @@ interface Asked {
   without: string[]
   /** number of clusters that run in parallel */
   workers: number
+  /** the run has pauses or questions, and a person to end them */
+  attended: boolean
   options: Options
   screen: Screen
   interrupts: Interrupts
@@ -61,13 +65,16 @@ export async function runRepeatedly(
   const series = seriesOf(options)
   // A soak never replaces its twin. Each scenario checks that the cluster is healthy before its first fault.
   const soaking = options.soak !== undefined
-  const presenter = options.pause ? new Presenter() : undefined
-  using _keys = process.stdin.isTTY ? presenter?.listenAt(process.stdin) : undefined
+  const presenter = asked.attended ? new Presenter() : undefined
+  using _keys = presenter && process.stdin.isTTY ? listenToKeyboard(process.stdin, presenter, screen) : undefined
   const dashboard = wantsDashboard(options)
     ? await openDashboard(options, {
         // Acts like the first Ctrl-C. A second one would stop the healing.
         stop: () => void (signal.aborted || process.emit('SIGINT', 'SIGINT')),
-        ...(presenter && { goOn: () => void presenter.emit('go on', 'board') }),
+        ...(presenter && {
+          goOn: () => void presenter.emit('go on', 'board'),
+          answer: posted => presenter.answer(readPostedAnswer(posted, presenter.question)),
+        }),
       })
     : undefined
   if (dashboard)
@@ -126,7 +133,7 @@ export async function runRepeatedly(
       // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
       ...(soaking ? { measureNodes: true, allureReport: false } : {}),
-      ...(presenter ? { presenter } : {}),
+      ...(presenter ? { presenter, paced: options.pause } : {}),
       ...(dashboard && { dashboard }),
       ...interrupts,
     })

@@ -3,6 +3,7 @@
 import { post } from './connection.js'
 import { byId, element, redraw, write } from './dom.js'
 import { askToStop, showHelp, writeRemark } from './dialogs.js'
+import { drawQuestion, openQuestion, showQuestion } from './question.js'
 import { say, sayClock } from './words.js'
 
 /** @import { Clock } from './clock.js' */
@@ -23,7 +24,11 @@ export function listenToControls(page) {
   const full = () =>
     void (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen())
   const remark = () => writeRemark(clock.t)
-  const goOn = () => void (page.presents && !byId('go-on').hidden && post('run/go-on'))
+  const goOn = () => {
+    const question = openQuestion(page)
+    if (question) showQuestion(question)
+    else if (page.presents && !byId('go-on').hidden) void post('run/go-on')
+  }
   byId('play').onclick = () => clock.toggle()
   byId('faster').onclick = () => faster(1)
   byId('slower').onclick = () => faster(-1)
@@ -83,7 +88,8 @@ function moments({ all }) {
 }
 
 /** @param {Page} page */
-export function drawControls({ clock, tape, presents }) {
+export function drawControls(page) {
+  const { clock, tape, presents } = page
   const { t, nowT, lasts, live } = clock
   const moment = tape.at(t)
   const seek = /** @type {HTMLInputElement} */ (byId('seek'))
@@ -97,10 +103,11 @@ export function drawControls({ clock, tape, presents }) {
   byId('live').hidden = !lasts || live
   write(byId('live'), say('back-to-now'))
   write(byId('remark'), say('remark'))
-  write(byId('go-on'), say('go'))
+  write(byId('go-on'), openQuestion(page) ? say('answer') : say('go'))
   write(byId('stop'), say('stop-run'))
   byId('go-on').hidden = !presents || !lasts || !live || moment.pause === undefined
   byId('stop').hidden = !presents || !lasts
+  drawQuestion(page)
   const scale = Math.round(nowT / 1000)
   redraw(byId('bands'), [tape.all.length, scale], () => bands(tape, nowT))
 }

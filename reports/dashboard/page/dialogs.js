@@ -14,7 +14,7 @@ export function open(title, ...content) {
 }
 
 /** @param {string} text @param {() => void} act */
-function button(text, act) {
+export function button(text, act) {
   const made = /** @type {HTMLButtonElement} */ (element('button', text))
   made.type = 'button'
   made.onclick = act
@@ -45,7 +45,7 @@ export function askToStop() {
   window.querySelector('.buttons')?.prepend(button(say('stop-run'), () => closeAfter(post('run/stop'), window, wrong)))
 }
 
-function complaint() {
+export function complaint() {
   const wrong = element('p.wrong')
   wrong.role = 'alert'
   return wrong
@@ -64,7 +64,7 @@ function closeAfter(sent, window, wrong) {
 
 /** @param {number} t the time that the author is viewing */
 export function writeRemark(t) {
-  const who = field('input', say('your-name'), { maxLength: 80, value: sessionStorage.getItem('haywire-name') ?? '' })
+  const who = nameField()
   const text = field('textarea', say('what-you-saw-or-what'), { maxLength: 1000, rows: 4 })
   const severity = /** @type {HTMLSelectElement} */ (
     element(
@@ -87,7 +87,6 @@ export function writeRemark(t) {
   )
   window.querySelector('.buttons')?.prepend(
     button(say('put-it-on-record'), () => {
-      sessionStorage.setItem('haywire-name', who.input.value)
       const remark = {
         t,
         who: who.input.value,
@@ -101,8 +100,15 @@ export function writeRemark(t) {
   ;(who.input.value === '' ? who : text).input.focus()
 }
 
+/** It remembers the name for the next dialog. */
+export function nameField() {
+  const who = field('input', say('your-name'), { maxLength: 80, value: sessionStorage.getItem('haywire-name') ?? '' })
+  who.input.oninput = () => sessionStorage.setItem('haywire-name', who.input.value)
+  return who
+}
+
 /** @param {'input' | 'textarea'} kind @param {string} label @param {object} properties */
-function field(kind, label, properties) {
+export function field(kind, label, properties) {
   const input = /** @type {HTMLInputElement} */ (Object.assign(element(kind), properties))
   return { input, label: element('label', label, input) }
 }

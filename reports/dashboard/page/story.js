@@ -119,6 +119,10 @@ const mostRequirements = 2
 
 /** @param {import('./tape.js').Pause} pause @param {Moment} moment @returns {Narration} */
 function describePause({ at, title = '', undoes = '', promised = [], t, limitMs }, { faults, nowT }) {
+  if (at === 'question' || at === 'task') {
+    const detail = say('answer-within', { time: sayClock(t + (limitMs ?? 0) - nowT) })
+    return { question: say('answer-awaited'), sentence: title, detail, mood: 'pause' }
+  }
   const undone = faults.get(undoes)
   return {
     question: at === 'proof' ? say('run-waits-you-have-just-seen') : say('run-waits-next'),

@@ -57,7 +57,7 @@ export class OwnAccount {
     )
     const task = message(
       'step.operator-synchronizes',
-      'please synchronize {account} with your Cisco login, in Synchronization at {url}',
+      'synchronize {account} with your Cisco login, in Synchronization at {url}',
       { account, url: target.gui.url },
     )
     if (!started && !(await story.ask({ text: task, task: true }).catch(() => undefined)))
