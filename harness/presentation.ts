@@ -109,14 +109,20 @@ function sayAnswer(status: string | undefined, node: string | null): string {
 }
 
 /** Splits the name of an endpoint's probe into the endpoint and the protocol. */
-export const endpointProbe = /^(.+)-(tcp|https?|reply|udp|command|kept)$/
+export const endpointProbe = /^(.+)-(tcp|https?|reply|udp|ping|command|kept)$/
 
 const askedBy: Record<string, string> = {
   reply: 'by request',
+  ping: 'by ping',
   command: 'by command',
   kept: 'on a kept-alive connection',
 }
-const probeWords: Record<string, string> = { reply: 'probe of', command: 'probe of', kept: 'kept-alive connection to' }
+const probeWords: Record<string, string> = {
+  reply: 'probe of',
+  ping: 'ping of',
+  command: 'probe of',
+  kept: 'kept-alive connection to',
+}
 const answers = { style: 'good', text: message('state.answers', 'answers') } as const
 const silent = (error: string) =>
   ({ style: 'bad', text: message('state.no-answer', 'no answer'), more: error }) as const

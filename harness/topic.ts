@@ -42,6 +42,7 @@ export const topics = [
   'VM availability',
   'endpoint registration',
   'calls in progress',
+  'open connections',
   'login sessions',
   'licensing',
   'account status',

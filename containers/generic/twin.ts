@@ -6,7 +6,7 @@ import { quote } from '../../harness/access.ts'
 import { ownDiskNeeds } from '../../harness/engine/disks/programs.ts'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { InjectedFile } from '../../harness/engine/archives.ts'
-import { probedEndpointsOf } from '../../harness/systems/generic/probed-endpoints.ts'
+import { probedEndpointsOf, addressAt } from '../../harness/systems/generic/probed-endpoints.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { bmcTlsScript } from '../bmc/bmc.ts'
@@ -90,8 +90,7 @@ export function clusterTwin(
     target: lab => placed(target, folder, lab),
     describe: (up, { key }) => [
       ...probedEndpointsOf(up as GenericTarget).map(
-        ({ name, host, port, node }) =>
-          `endpoint ${host}:${port}   # ${name}${node === undefined ? '' : ` of ${node}`}`,
+        one => `endpoint ${addressAt(one)}   # ${one.name}${one.node === undefined ? '' : ` of ${one.node}`}`,
       ),
       ...up.nodes.map(({ name, ssh }) => `shell    ssh -i ${key} ${ssh?.user}@${ssh?.host}   # ${name}`),
       ...fence.describe(address => readdressed(address, target, addressesOf(up))),

@@ -16,6 +16,10 @@ const wording = {
   'connection-only': ['only TCP connections are counted', 'add `send` and `expect`, or use a `command`'],
   'status-only': ['only the HTTP status is checked', 'add `expect`'],
   'any-reply': ['any reply counts as service', 'add `expect`'],
+  'ping-only': [
+    'a ping shows only that the address answers, not that a service works',
+    'add an endpoint that clients use',
+  ],
   'through-jump-host': ['probed through the jump host', 'add `via: direct` if this host can reach it'],
   'new-connections-only': ['keep-alive connections are not checked', 'set `keepAlive: true`'],
 } as const
@@ -24,6 +28,7 @@ const weakEvidence: Partial<Record<EndpointEvidence, EndpointCaveat['name']>> = 
   connection: 'connection-only',
   status: 'status-only',
   reply: 'any-reply',
+  ping: 'ping-only',
 }
 
 /** The caveats of each endpoint that the run event names, once for an endpoint that every node has. */

@@ -33,9 +33,9 @@ export interface Endpoint {
 /** The error of a connection that was accepted, and closed before the server had sent anything. */
 export const closedAtOnce = 'closed at once'
 
-/** A raw request. Samples of `NAME-reply` (TCP) or `NAME-udp` hold a `Reply`. A UDP endpoint has no `NAME-tcp`. */
+/** A raw request. Samples of `NAME-reply` (TCP), `NAME-udp` or `NAME-ping` hold a `Reply`. */
 export interface EndpointExchange {
-  over: 'tcp' | 'udp'
+  over: 'tcp' | 'udp' | 'ping'
   everyMs: number
   sendHex?: string
   /** what a good reply contains; if absent, any reply is good */
@@ -89,9 +89,9 @@ export interface EndpointHttp {
 
 /**
  * What shows that an endpoint serves: a TCP connection that stays open, an HTTP status, any reply, a reply with the
- * expected content, or a command that exits 0.
+ * expected content, a command that exits 0, or the reply to a ping.
  */
-export type EndpointEvidence = 'connection' | 'status' | 'reply' | 'content' | 'command'
+export type EndpointEvidence = 'connection' | 'status' | 'reply' | 'content' | 'command' | 'ping'
 
 /** An endpoint as recorded in the run event, so that checks know which probes to expect. */
 export type { NotedEndpoint }
@@ -108,7 +108,12 @@ export interface HttpAnswer {
 /** The name of the probe that sends the endpoint's request; undefined if it is probed by TCP only. */
 export function requestProbeOf({ name, http, exchange }: Endpoint): string | undefined {
   if (http) return `${name}-${http.secure ? 'https' : 'http'}`
-  return exchange && `${name}-${exchange.over === 'udp' ? 'udp' : 'reply'}`
+  return exchange && `${name}-${exchange.over === 'tcp' ? 'reply' : exchange.over}`
+}
+
+/** Whether it has the probe `NAME-tcp`. */
+export function takesConnections({ exchange }: Pick<Endpoint, 'exchange'>): boolean {
+  return (exchange?.over ?? 'tcp') === 'tcp'
 }
 
 /** Whether a client got what it asked for. */

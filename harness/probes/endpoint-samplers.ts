@@ -2,6 +2,7 @@
 import {
   isServed,
   requestProbeOf,
+  takesConnections,
   type Endpoint,
   type EndpointExchange,
   type HttpAnswer,
@@ -15,6 +16,7 @@ import { behindOneConnection } from './kept.ts'
 import { keptTcp, tcpRequest } from './tcp-request.ts'
 import { tcp } from './tcp.ts'
 import { dnsLookup, udpRequest } from './udp.ts'
+import { ping } from './ping.ts'
 
 export interface Scheduled {
   everyMs: number
@@ -25,8 +27,7 @@ export interface Scheduled {
 export function samplersOf(endpoint: Endpoint, history: Recording, signal: AbortSignal): Scheduled[] {
   const recording = unlessJumpHostFailed(endpoint.via, history)
   const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
-  const connection =
-    endpoint.exchange?.over === 'udp' ? [] : [{ everyMs: endpoint.everyMs, look: tcp(endpoint, recording) }]
+  const connection = takesConnections(endpoint) ? [{ everyMs: endpoint.everyMs, look: tcp(endpoint, recording) }] : []
   return [...connection, ...(request ? [request] : [])]
 }
 
@@ -40,6 +41,7 @@ export function requestAt(endpoint: Endpoint, recording: Recording): Scheduled |
 }
 
 function askBy(endpoint: Endpoint, exchange: EndpointExchange): Ask {
+  if (exchange.over === 'ping') return ping(endpoint.host)
   if (exchange.lookup) return dnsLookup(endpoint, exchange.lookup)
   return exchange.over === 'udp' ? udpRequest(endpoint, exchange) : tcpRequest(endpoint, exchange)
 }

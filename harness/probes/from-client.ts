@@ -3,7 +3,7 @@
 import { isIPv4 } from 'node:net'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, StreamHandle } from '../access.ts'
-import type { Endpoint } from '../endpoints/endpoint.ts'
+import { takesConnections, type Endpoint } from '../endpoints/endpoint.ts'
 import { sinceStart } from '../time/clock.ts'
 import { best, offsetFrom, sharedClock, type ClockOffset } from './clock-offset.ts'
 import type { Sampling } from './sampling.ts'
@@ -39,7 +39,7 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
 
 /** The part of an endpoint that the client machine probes: TCP and HTTP. It goes on a command line, so no secrets. */
 export function forClientMachine({ http, exchange, kept: _, via: _via, ...endpoint }: Endpoint): Endpoint[] {
-  if (exchange?.over === 'udp') return []
+  if (!takesConnections({ exchange })) return []
   return [http && !http.confidential ? { ...endpoint, http } : endpoint]
 }
 

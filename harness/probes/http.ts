@@ -67,7 +67,7 @@ export async function responseAt(place: Place, request: EndpointHttp, limitMs: n
 }
 
 /** No TLS session is resumed, so every new connection verifies the certificate. */
-function agentFor(place: Place, request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
+export function agentFor(place: Place, request: EndpointHttp, { keepAlive }: { keepAlive: boolean }): HttpAgent {
   const agent = request.secure
     ? new HttpsAgent({ keepAlive, maxCachedSessions: 0, secureContext: tlsContext(request) })
     : new HttpAgent({ keepAlive })
@@ -99,7 +99,10 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
 }
 
 /** Probes send many requests a second, so a wrong password would lock its account at once. */
-async function unlessRejected(request: Request, sendOne: (request: Request) => Promise<Response>): Promise<Response> {
+export async function unlessRejected(
+  request: Request,
+  sendOne: (request: Request) => Promise<Response>,
+): Promise<Response> {
   const { host, port, path, http } = request
   const basic = /^Basic (.+)/.exec(http.headers?.authorization ?? '')?.[1]
   if (basic === undefined || http.serves?.includes(401)) return sendOne(request)
@@ -121,7 +124,7 @@ async function unlessRejected(request: Request, sendOne: (request: Request) => P
   return response
 }
 
-function methodOf({ method, post }: EndpointHttp): string {
+export function methodOf({ method, post }: EndpointHttp): string {
   return method ?? (post === undefined ? 'GET' : 'POST')
 }
 

@@ -45,9 +45,9 @@ export function keptTcp(place: Place, exchange: EndpointExchange, timeoutMs: num
 }
 
 /** Leaves the socket open and reading, so that the rest of this reply is not taken for the next one. */
-function request(
+export function request(
   socket: Socket,
-  { sendHex = '', expectHex = '' }: EndpointExchange,
+  { sendHex = '', expectHex = '' }: Pick<EndpointExchange, 'sendHex' | 'expectHex'>,
   limitMs: number,
 ): Promise<RequestOutcome> {
   const expected = Buffer.from(expectHex, 'hex')

@@ -42,6 +42,7 @@ const generic = [
   'holder', // the earlier name of `primary`
   'holds-command',
   'in-sync', // `inSync`
+  'lasting-connections', // the guarantee `connections-survive`
   'lasting-login',
   'linearizable', // the guarantee of that name
   'login',

@@ -108,7 +108,7 @@ type Way = Pick<Surface, 'probe' | 'kind'>
 
 function waysAt({ name, http, request, kept }: EndpointFacts): Way[] {
   const ways: (Way | false | undefined)[] = [
-    request !== 'udp' && request !== 'command' && { probe: `${name}-tcp`, kind: 'tcp' },
+    (request === undefined || request === 'reply') && { probe: `${name}-tcp`, kind: 'tcp' },
     http && { probe: `${name}-${http}`, kind: 'http' },
     request && { probe: `${name}-${request}`, kind: 'request' },
     kept && { probe: `${name}-kept`, kind: 'kept' },

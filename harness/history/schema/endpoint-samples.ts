@@ -33,7 +33,7 @@ const http = z
 const reply = z
   .strictObject({
     ...timedSample,
-    probe: z.string().regex(/^[a-z][a-z0-9-]*-(reply|udp|command|kept)$/),
+    probe: z.string().regex(/^[a-z][a-z0-9-]*-(reply|udp|ping|command|kept)$/),
     value: z.object({
       replied: z.literal(true),
       wrong: z.string().optional().describe('Why the reply counts as a failure.'),
@@ -41,7 +41,7 @@ const reply = z
     from: z.enum(['harness']).optional(),
     node: z.string().optional(),
   })
-  .describe('A request to an endpoint over plain TCP or UDP, by a command, or on a keep-alive TCP connection.')
+  .describe('A request to an endpoint over plain TCP or UDP, by ping or a command, or on a keep-alive TCP connection.')
 
 const ping = z
   .strictObject({
@@ -82,4 +82,17 @@ const serviceClock = z
   })
   .describe("The service's clock, from the Date header of an HTTP response.")
 
-export const endpointSamples = [tcp, http, reply, ping, arp, serviceClock]
+const connectionUse = z.strictObject({
+  endpoint: z.string(),
+  connection: z.number().describe('Its number within the scenario.'),
+  outcome: z
+    .enum(['answered', 'last-answer', 'closed', 'reset', 'silent', 'unusable', 'idle-kept', 'idle-closed'])
+    .describe('`idle-…` follows a lost connection: what the server did with another one that was idle as long.'),
+})
+export type ConnectionSample = z.infer<typeof connectionUse>
+
+const openConnection = z
+  .strictObject({ ...timedSample, probe: z.literal('open-connection'), value: connectionUse })
+  .describe('A request on a connection that is held open for `connections-survive`.')
+
+export const endpointSamples = [tcp, http, reply, ping, arp, serviceClock, openConnection]

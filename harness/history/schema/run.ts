@@ -4,15 +4,15 @@ import { limitValues, messages, t, type ObjectOf } from './fields.ts'
 
 const endpoint = z.object({
   name: z.string(),
-  address: z.string().optional().describe('HOST:PORT; absent for a command.'),
+  address: z.string().optional().describe('HOST:PORT, or HOST for a ping; absent for a command.'),
   node: z.string().optional().describe('The node that it belongs to; absent if the address moves between nodes.'),
   http: z.enum(['http', 'https']).optional(),
-  request: z.enum(['reply', 'udp', 'command']).optional().describe('The probe that is used instead of HTTP.'),
+  request: z.enum(['reply', 'udp', 'ping', 'command']).optional().describe('The probe that is used instead of HTTP.'),
   kept: z.literal(true).optional().describe('It is also probed on a keep-alive connection.'),
   via: z.string().optional().describe('The jump host through which it is probed.'),
   harnessOnly: z.literal(true).optional().describe('The client machine sends it no requests.'),
   evidence: z
-    .enum(['connection', 'status', 'reply', 'content', 'command'])
+    .enum(['connection', 'status', 'reply', 'content', 'command', 'ping'])
     .optional()
     .describe('The evidence that counts as service.'),
 })

@@ -1,6 +1,7 @@
 // What to write in the target file if an endpoint fails in a way that its description may cause.
 import { notForwarded } from '../../access/ssh/openssh/forwarded-socket.ts'
 import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
+import { noPingProgram } from '../../probes/ping.ts'
 
 /** By the codes of Node and OpenSSL; the first that matches applies. */
 const byError: [code: RegExp, advice: string][] = [
@@ -24,6 +25,11 @@ const byError: [code: RegExp, advice: string][] = [
     "The CA that signed the server's certificate is not trusted: add `ca: file:/path/to/ca.pem`, with any intermediate CAs",
   ],
   [/^EPROTO$|WRONG_VERSION_NUMBER/, 'The TLS handshake failed: if this port serves plain HTTP, write `http://`'],
+  [new RegExp(`^${noPingProgram}$`), 'Install it on this host: the package is iputils-ping or iputils'],
+  [
+    /^ping: .*(?:not permitted|permission denied|cap_net_raw)/i,
+    'Allow this user to ping: see net.ipv4.ping_group_range',
+  ],
   [/^HPE_/, 'The answer is not HTTP: write `https://` or `tcp://`'],
   [/^ERR_INVALID_CHAR$/, 'A value in `headers` has a line break or a character that is not ASCII'],
 ]

@@ -7,13 +7,16 @@ import { longestMs, tooLong } from '../../time/duration.ts'
 import { eachNode, type GenericEndpoint } from './endpoint.ts'
 import { command, pattern } from '../../target/keys/fields.ts'
 
-const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, or udp://HOST:PORT'
+const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, udp://HOST:PORT, or ping://HOST'
 
 const needsEndpoint = 'needs at least one endpoint: `web: http://192.0.2.10/`'
 
 const url = z
   .string({ error: mustBeUrl })
-  .regex(/^(?:https?:\/\/[^\s/]+|(?:tcp|udp):\/\/[^\s/]+:\d+$)/, { error: mustBeUrl, abort: true })
+  .regex(/^(?:https?:\/\/[^\s/]+|(?:tcp|udp):\/\/[^\s/]+:\d+$|ping:\/\/(?:\w[\w.-]*|\[[\da-fA-F:.]+\])\/?$)/, {
+    error: mustBeUrl,
+    abort: true,
+  })
   .refine(text => URL.canParse(text), { error: 'must be a URL', abort: true })
   // Older files may have a user and password there. They were never sent, and must not be printed.
   .overwrite(text => text.replace(/^(\w+:\/\/)[^/?#]*@/, '$1'))
@@ -82,7 +85,9 @@ const keys = z.strictObject(
   {
     url: url
       .optional()
-      .describe('An `http`, `https`, `tcp` or `udp` URL. With `NODE` as the host, every node has the endpoint.'),
+      .describe(
+        'An `http`, `https`, `tcp`, `udp` or `ping` URL. With `NODE` as the host, every node has the endpoint.',
+      ),
     command: command
       .optional()
       .describe('In place of `url`: a command on the Haywire host that exits 0 if the service works.'),
@@ -150,6 +155,7 @@ const keysByKind: Record<string, string[]> = {
   https: [...urlKeys, ...httpKeys, 'clientCertificate'],
   tcp: [...urlKeys, 'send', 'keepAlive', 'clientTimeoutMs'],
   udp: ['url', 'via', 'expect', 'send', 'lookup'],
+  ping: ['url', 'via'],
   command: ['command', 'expect'],
 }
 

@@ -42,8 +42,10 @@ function trial(
     async whyClosed() {
       const noLogin = endpoint?.via && (await jumpHostAt(endpoint.via).ready().catch(messageOf))
       if (noLogin) return say(`cannot be probed: ${noLogin}`, undefined)
-      const { value, error } = await new Promise<Sample>(emit =>
-        samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }),
+      const { value, error } = await new Promise<Pick<Sample, 'value' | 'error'>>(emit =>
+        samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }, () =>
+          emit({ error: 'its probe did not finish' }),
+        ),
       )
       if (error !== undefined) return say(`gives no answer: ${error}`, endpoint && adviceOnError(error, endpoint))
       const { ok = true, status = 0, wrong } = readReply(value) ?? {}

@@ -31,6 +31,11 @@ export function isOnEachNode(endpoint: GenericEndpoint): boolean {
   return 'url' in endpoint ? eachNode.test(endpoint.url) : namesItsNode(endpoint.command)
 }
 
+/** Whether its request may be repeated on one connection. */
+export function isKeptAlive(endpoint: GenericEndpoint): boolean {
+  return 'url' in endpoint && (endpoint.keepAlive ?? endpoint.url.startsWith('http'))
+}
+
 /** Whether a command or URL refers to a node, and so is used once for each. */
 export function namesItsNode(text: string): boolean {
   return /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(text)

@@ -8,8 +8,19 @@ import { quorum } from './quorum/index.ts'
 import { registers } from './registers/index.ts'
 import { replication } from './replication/index.ts'
 import { topology } from './topology/index.ts'
+import { connections } from './connections/index.ts'
 
-export const features: Feature[] = [topology, quorum, fencing, booting, replication, inspections, registers, operations]
+export const features: Feature[] = [
+  topology,
+  quorum,
+  fencing,
+  booting,
+  replication,
+  inspections,
+  registers,
+  operations,
+  connections,
+]
 
 /** One object with the entries that each feature gives. */
 export function merged<Entries extends object>(entriesOf: (feature: Feature) => Entries | undefined): Entries {

@@ -13,6 +13,7 @@ export const guaranteeNames = [
   'no-record-stored-twice',
   'records-keep-their-order',
   'login-survives',
+  'connections-survive',
   'no-stale-reads',
   'reads-are-durable',
   'linearizable',

@@ -1,7 +1,7 @@
 // What a run's history and a plan say about each endpoint: how it is asked, and what counts as service. No secrets.
 import type { Endpoint, EndpointEvidence, NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { commandsOf } from './command-endpoints.ts'
-import { probedEndpointsOf, inUrl } from './probed-endpoints.ts'
+import { probedEndpointsOf, addressAt } from './probed-endpoints.ts'
 import type { GenericEndpoint } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 
@@ -28,13 +28,13 @@ export function sayEndpoint(endpoint: GenericEndpoint): string {
 }
 
 function noted(endpoint: Endpoint): NotedEndpoint {
-  const { name, host, port, node, http, exchange, kept, via } = endpoint
+  const { name, node, http, exchange, kept, via } = endpoint
   return {
     name,
-    address: `${inUrl(host)}:${port}`,
+    address: addressAt(endpoint),
     ...(node === undefined ? {} : { node }),
     ...(http ? { http: http.secure ? 'https' : 'http' } : {}),
-    ...(exchange ? { request: exchange.over === 'udp' ? 'udp' : 'reply' } : {}),
+    ...(exchange ? { request: exchange.over === 'tcp' ? 'reply' : exchange.over } : {}),
     ...(kept ? { kept: true } : {}),
     ...(exchange || http?.confidential ? { harnessOnly: true } : {}),
     ...(via ? { via: via.host } : {}),
@@ -44,6 +44,7 @@ function noted(endpoint: Endpoint): NotedEndpoint {
 
 function evidenceAt({ http, exchange }: Endpoint): EndpointEvidence {
   if (http) return (http.expect ?? http.server) === undefined ? 'status' : 'content'
+  if (exchange?.over === 'ping') return 'ping'
   if (exchange) return (exchange.expectHex ?? exchange.lookup) === undefined ? 'reply' : 'content'
   return 'connection'
 }

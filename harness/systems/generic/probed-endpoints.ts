@@ -7,7 +7,15 @@ import { longestMs } from '../../time/duration.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { addressOf, dataNodesOf, type TargetNode } from '../../target/target.ts'
 import { jumpHostOf } from './endpoint-route.ts'
-import { eachNode, isOnEachNode, nodesWith, type MaybeSecret, type NetworkEndpoint, type Payload } from './endpoint.ts'
+import {
+  eachNode,
+  isOnEachNode,
+  nodesWith,
+  isKeptAlive,
+  type MaybeSecret,
+  type NetworkEndpoint,
+  type Payload,
+} from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 
 /** Probe intervals in ms. A request costs about ten times as much as a connection. */
@@ -51,6 +59,11 @@ export function inUrl(address: string): string {
   return address.includes(':') ? `[${address}]` : address
 }
 
+/** HOST:PORT, or only the host for a ping. */
+export function addressAt({ host, port, exchange }: Endpoint): string {
+  return exchange?.over === 'ping' ? host : `${inUrl(host)}:${port}`
+}
+
 export function hostAndPortOf(url: URL): { host: string; port: number } {
   return {
     host: url.hostname.replace(/^\[(.*)\]$/, '$1'),
@@ -65,9 +78,10 @@ function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs:
     name,
     ...hostAndPortOf(url),
     everyMs: everyMs.tcp,
-    ...((endpoint.keepAlive ?? isHttp) ? { kept: { timeoutMs: endpoint.clientTimeoutMs } } : {}),
+    ...(isKeptAlive(endpoint) ? { kept: { timeoutMs: endpoint.clientTimeoutMs } } : {}),
   }
   if (isHttp) return { ...probedEndpoint, http: httpAt(name, url, endpoint) }
+  if (url.protocol === 'ping:') return { ...probedEndpoint, exchange: { over: 'ping', everyMs: everyMs.request } }
   if (url.protocol === 'udp:') return { ...probedEndpoint, exchange: exchangeOver('udp', endpoint) }
   return (endpoint.send ?? endpoint.expect) === undefined
     ? { ...probedEndpoint, mustStayOpen: true }

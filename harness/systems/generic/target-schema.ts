@@ -98,8 +98,11 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
         context.addIssue({ code: 'custom', path, message })
       for (const feature of features) feature.validate?.(target, wrong)
       for (const [name, endpoint] of Object.entries(target.doors))
-        if ('url' in endpoint && endpoint.url.startsWith('udp:') && jumpHostOf(endpoint, target.nodes))
-          wrong(['doors', name], 'SSH cannot carry UDP through a jump host: add `via: direct`, or use a `command`')
+        if ('url' in endpoint && /^(?:udp|ping):/.test(endpoint.url) && jumpHostOf(endpoint, target.nodes))
+          wrong(
+            ['doors', name],
+            'SSH cannot carry UDP or pings through a jump host: add `via: direct`, or use a `command`',
+          )
       if (remove !== undefined && read === undefined && removesOne(remove))
         wrong(
           ['onThisHost', 'remove'],

@@ -19,7 +19,7 @@ export function endpointsIn(view: ScenarioView): EndpointFacts[] {
         called: typeof node === 'string' ? `the endpoint ${name} of ${node}` : `the endpoint ${name}`,
         ...(typeof node === 'string' ? { node } : {}),
         ...(http === 'http' || http === 'https' ? { http } : {}),
-        ...(request === 'reply' || request === 'udp' || request === 'command' ? { request } : {}),
+        ...(request === 'reply' || request === 'udp' || request === 'ping' || request === 'command' ? { request } : {}),
         ...(kept === true ? { kept } : {}),
         ...(harnessOnly === true ? { harnessOnly } : {}),
         gapMs,

@@ -20,7 +20,7 @@ export function endpointPlaces(target: GenericTarget): NamedPlace[] {
 /** The endpoints that have an address of their own, such as a VIP or a load balancer. */
 export function sharedEndpointsOf({ doors: endpoints }: GenericTarget): WorkloadEndpoint[] {
   return Object.entries(endpoints).flatMap(([name, endpoint]) => {
-    if (!('url' in endpoint) || isOnEachNode(endpoint)) return []
+    if (!('url' in endpoint) || isOnEachNode(endpoint) || endpoint.url.startsWith('ping:')) return []
     const { host, port } = hostAndPortOf(new URL(endpoint.url))
     return { name, address: host, port }
   })
