@@ -43,10 +43,14 @@ export function sayOthers({ first, others }: Assertions): string {
     .join(', ')
 }
 
-/** One line: of a step that polls, only the last observation is shown. */
 function summaryOf(step: StepReport): string {
-  const { title, expected, observed = '', seenLast } = step
-  return `${title}: expected ${expected}; ${seenLast === undefined ? observed : `${sayWait(step)} ${seenLast}`}`
+  return `${step.title}: expected ${step.expected}; ${sayObserved(step)}`
+}
+
+/** Of a step that polls, only the last observation is shown. */
+export function sayObserved(step: StepReport): string {
+  const { observed = '', seenLast } = step
+  return seenLast === undefined ? observed : `${sayWait(step)} ${seenLast}`
 }
 
 function sayWait({ within, for: duration, from, to = from }: StepReport): string {

@@ -4,11 +4,19 @@ import { resolve, sep } from 'node:path'
 import type { Evidence } from '../harness/history/history.ts'
 
 export type Exhibit = { title: string; path: string; bytes: number } & (
-  | { kind: 'text'; head: string; tail: string; leftOutBytes: number }
+  | { kind: 'text'; head: string; tail: string; leftOutBytes: number; judged?: NumberedLine[] }
   | { kind: 'picture'; dataUri: string }
   /** listed by name; `linked` unless a browser might run its content */
   | { kind: 'file'; linked: boolean; why: string }
 )
+
+/** A line that an assertion judged, or one near it. */
+export interface NumberedLine {
+  /** from 1 */
+  number: number
+  text: string
+  judged: boolean
+}
 
 const shownHeadBytes = 14_000
 const shownTailBytes = 6000
@@ -35,7 +43,7 @@ export class Exhibits {
     const bytes = statSync(file).size
     if (pictureTypes.has(contentType)) return this.#picture(file, { title, path, bytes }, contentType)
     if (/^(text\/plain|application\/(json|x-ndjson)|text\/csv)/.test(contentType))
-      return { title, path, bytes, kind: 'text', ...excerpt(file, bytes) }
+      return { title, path, bytes, kind: 'text', ...excerpt(file, bytes), ...judgedIn(file, evidence) }
     return this.link(evidence)
   }
 
@@ -81,6 +89,26 @@ export class Exhibits {
       return undefined
     }
   }
+}
+
+const contextLines = 2
+const mostJudgedLines = 40
+const longestLine = 2000
+
+/** Reads the whole file, because the judged lines may lie between its head and its tail. */
+function judgedIn(file: string, { judgedLines = [] }: Evidence): { judged?: NumberedLine[] } {
+  if (judgedLines.length === 0) return {}
+  const shown = judgedLines.slice(0, mostJudgedLines)
+  const judged = readFileSync(file, 'utf8')
+    .trimEnd()
+    .split(/\r*\n/)
+    .flatMap((line, index): NumberedLine[] => {
+      const number = index + 1
+      if (shown.every(one => Math.abs(one - number) > contextLines)) return []
+      const text = line.length > longestLine ? `${line.slice(0, longestLine)}…` : line
+      return [{ number, text, judged: judgedLines.includes(number) }]
+    })
+  return judged.length === 0 ? {} : { judged }
 }
 
 function excerpt(file: string, bytes: number): { head: string; tail: string; leftOutBytes: number } {

@@ -13,6 +13,8 @@ import { markdownSummary } from './ci/summary.ts'
 import { reportOf, type Glossary, type Report } from './model.ts'
 import type { Counting } from './ci/run-entries.ts'
 import type { RunFile } from './run-file.ts'
+import { planIn } from './test-plan/attempts.ts'
+import { openPlan } from './test-plan/open-plan.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { openConcluded, type Opening } from './verdict/open-run.ts'
 import { requirementResults } from './verdict/requirements.ts'
@@ -83,7 +85,8 @@ function read(
   const { parts, run } = openConcluded(runDir, glossary, opening)
   const [{ history, run: first }, ...others] = parts
   const own = reportOf(history, first, glossary)
-  const report = run.takes ? reportOf(history, run, glossary) : own
+  const plan = planIn({ history }) && openPlan(runDir, glossary, opening)
+  const report = { ...(run.takes ? reportOf(history, run, glossary) : own), plan }
   const reports = new Map([
     ['.', own],
     ...others.map(part => [part.path, reportOf(part.history, part.run, glossary)] as const),
@@ -96,11 +99,13 @@ function read(
     return from && scenario ? [{ report: from, scenario, path: from === report ? '.' : path }] : []
   })
   const { ending, exitCode, reasons, scope, damage, runChecks, made } = report
-  const requirements = requirementResults([
-    ...counting.flatMap(({ scenario }) => scenario.rows),
-    ...own.requirements.map(one => ({ ...one, outcome: undefined })),
-  ])
-  const shown = { ...own, ending, exitCode, reasons, scope, damage, runChecks, made, requirements }
+  const requirements =
+    plan?.requirements ??
+    requirementResults([
+      ...counting.flatMap(({ scenario }) => scenario.rows),
+      ...own.requirements.map(one => ({ ...one, outcome: undefined })),
+    ])
+  const shown = { ...own, plan, ending, exitCode, reasons, scope, damage, runChecks, made, requirements }
   return {
     run,
     report,

@@ -18,6 +18,7 @@ import { productVersionsIn } from './cluster-kind.ts'
 import type { Glossary, GlossaryCheck, PhaseLine } from './glossary.ts'
 import type { Ending, RecordedOutage } from './run-file.ts'
 import { inShort } from './say.ts'
+import type { PlanResults } from './test-plan/results.ts'
 import { titleIn } from './verdict/check-titles.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { sayBreakdown } from './verdict/figures.ts'
@@ -62,6 +63,8 @@ export interface Report {
   planted: { name: string; what: string }[]
   without: string[]
   leftOut: { id: string; why: string }[]
+  /** the results of its test plan, if it followed one; only set on the report of a whole run */
+  plan?: PlanResults
   scenarios: ScenarioReport[]
   /** all that the product's documents state or a scenario covers, tested or not */
   requirements: RequirementResult[]
@@ -121,7 +124,7 @@ interface StageReport {
   steps: StepReport[]
 }
 
-export interface StepReport {
+export interface StepReport extends Pick<StepEvent, 'planStep' | 'attested'> {
   step: string
   title: string
   stage: string
@@ -137,6 +140,8 @@ export interface StepReport {
   within?: string
   for?: string
   outcome?: Outcome
+  /** why its assertion was left out */
+  notChecked?: string
   evidence: Evidence[]
 }
 
@@ -382,6 +387,9 @@ function stepReport(event: StepEvent, to: number | undefined): StepReport {
     within: event.within,
     for: event.for,
     outcome,
+    planStep: event.planStep,
+    attested: event.attested,
+    notChecked: event.unwatched ?? event.messages?.find(({ id }) => id === 'step.taken-out')?.text,
     evidence: evidence ?? [],
   }
 }

@@ -1,43 +1,24 @@
 // Collects every attempt at every scenario from the runs, and decides which attempts count.
 import { join } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
-import type { HistoryReader } from '../../harness/history/reader.ts'
-import { clusterKindOf } from '../cluster-kind.ts'
-import { reportOf, type Glossary, type Report, type ScenarioReport } from '../model.ts'
+import { reportOf, type Glossary } from '../model.ts'
 import type { Ending } from '../run-file.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { openConcluded, type Opening } from '../verdict/open-run.ts'
+import { replacementOf, type ReportedRun, type Retest, type ScenarioAttempt } from '../verdict/replaced.ts'
 
-export interface AcceptanceRun {
-  /** its label in the report: `R1` */
-  label: string
-  /** its folder, as named in the list of evidence */
-  path: string
+export interface AcceptanceRun extends ReportedRun {
   /** it is a further part of another run, such as a rerun after the test host was overloaded */
   retake: boolean
   /** judged by its own history only */
   judged: JudgedRun
-  report: Report
-  history: HistoryReader
   remarks: RemarkEvent[]
-  folder: string
   /** the result including its reruns; undefined for a rerun */
   concluded: JudgedRun | undefined
-  /** by scenario, the folder of the attempt that counts */
-  takes: Record<string, string>
 }
 
-export interface Attempt {
+export interface Attempt extends ScenarioAttempt {
   run: AcceptanceRun
-  scenario: ScenarioReport
-  /** why another attempt counts in its place */
-  replaced?: Replaced
-}
-
-export interface Replaced {
-  by: string
-  /** the reason from details.yaml; absent for an automatic rerun */
-  reason?: string
 }
 
 /** One scenario with all its attempts. */
@@ -48,13 +29,6 @@ export interface Tested {
   attempts: Attempt[]
   /** the worst attempt that counts; of equal ones, the last */
   decisive: Attempt
-}
-
-/** A later run that the signatories count in place of an earlier one. */
-export interface Retest {
-  run: string
-  replaces: string
-  reason: string
 }
 
 /** `folders`: the runs' folders, by their names in the report. */
@@ -99,7 +73,7 @@ const fromWorst: Ending[] = ['unhealed', 'fail', 'interrupted', 'inconclusive', 
 export function testedIn(runs: AcceptanceRun[], retests: Retest[] = []): Tested[] {
   const attempts = runs.flatMap(run => run.report.scenarios.map(scenario => ({ run, scenario })))
   return [...Map.groupBy(attempts, ({ scenario }) => scenario.id)].flatMap(([id, those]) => {
-    const all = those.map((attempt): Attempt => ({ ...attempt, ...replacedBy(attempt, those, retests) }))
+    const all = those.map((attempt): Attempt => ({ ...attempt, replaced: replacementOf(attempt, those, retests) }))
     const counting = all.filter(({ replaced }) => replaced === undefined)
     const gravity = ({ scenario }: Attempt): number => fromWorst.indexOf(scenario.ending)
     const decisive = counting.reduce<Attempt | undefined>(
@@ -113,25 +87,4 @@ export function testedIn(runs: AcceptanceRun[], retests: Retest[] = []): Tested[
 /** Every attempt that no other replaces. */
 export function countingIn(tested: Tested[]): Attempt[] {
   return tested.flatMap(({ attempts }) => attempts.filter(({ replaced }) => replaced === undefined))
-}
-
-function replacedBy({ run, scenario }: Attempt, all: Attempt[], retests: Retest[]): Pick<Attempt, 'replaced'> {
-  const take = run.takes[scenario.id]
-  const counts = all.find(other => other.run.path === take)
-  if (counts && counts.run !== run) return { replaced: { by: counts.run.label } }
-  const inFolder = (name: string, { path }: AcceptanceRun): boolean =>
-    path === name || path.startsWith(`${name}/retakes/`)
-  for (const { run: later, replaces, reason } of retests) {
-    const better = all.findLast(other => inFolder(later, other.run) && canReplace(other, run))
-    if (better && inFolder(replaces, run)) return { replaced: { by: better.run.label, reason } }
-  }
-  return {}
-}
-
-const realism = { simulator: 0, twin: 1, containers: 1, real: 2 }
-
-/** A retest must have run the scenario again, and simulators and containers prove nothing about a real cluster. */
-function canReplace({ run: { report }, scenario }: Attempt, { report: earlier }: AcceptanceRun): boolean {
-  const isWeaker = realism[clusterKindOf(report.target)] < realism[clusterKindOf(earlier.target)]
-  return report.startedAt > earlier.startedAt && scenario.ending !== 'skipped' && !isWeaker
 }

@@ -1,0 +1,107 @@
+// The results of a test plan over one or several runs, in the plan's order. Every output derives its cases from this.
+import type { Outcome, PlannedCase, TestPlanEvent } from '../../harness/history/history.ts'
+import { message } from '../../harness/message.ts'
+import type { RowReport } from '../model.ts'
+import { canReplace, replacementOf, type Replaced, type ReportedRun, type Retest } from '../verdict/replaced.ts'
+import { attemptsIn, planIn, type CaseAttempt } from './attempts.ts'
+import { withoutAttempt, type StepResults } from './steps.ts'
+import type { PlanResult } from './words.ts'
+
+export interface PlanResults {
+  title: string
+  /** those of the latest version of the plan, then any that were run and later removed from it */
+  cases: CaseResults[]
+  /** `provenBy` has the ids of the cases that cover each */
+  requirements: RowReport[]
+}
+
+export interface CaseResults extends Pick<PlannedCase, 'id' | 'title' | 'expected' | 'covers' | 'notApplicable'> {
+  result: PlanResult
+  /** the result rests on a person's word in at least one step */
+  attested: boolean
+  /** why it did not pass, one line each */
+  reasons: string[]
+  steps: StepResults[]
+  /** in order of time */
+  attempts: CaseAttempt[]
+  /** the worst attempt that counts; of equal ones, the last */
+  decisive: CaseAttempt | undefined
+}
+
+/** `runs` are in order of time. Undefined if none of them followed a test plan. */
+export function planResultsOf(runs: ReportedRun[], retests: Retest[] = []): PlanResults | undefined {
+  const plan = runs.map(planIn).findLast(one => one !== undefined)
+  if (!plan) return undefined
+  const attempts = Map.groupBy(
+    runs.flatMap(run => attemptsIn(run, plan)),
+    ({ planned }) => planned.id,
+  )
+  const removed = [...attempts]
+    .filter(([id]) => !plan.cases.some(one => one.id === id))
+    .flatMap(([, those]) => those.findLast(hasRun)?.planned ?? [])
+    .map(planned => ({ ...planned, notApplicable: message('case.removed', 'It was removed from the plan') }))
+  const cases = [...plan.cases, ...removed].map(one => caseResultsOf(one, attempts.get(one.id) ?? [], retests))
+  return { title: plan.title, cases, requirements: requirementsOf(plan, cases) }
+}
+
+/** Editing a case voids its passes, but a wrong result stays until another attempt replaces it. */
+export function counts(attempt: CaseAttempt): boolean {
+  return attempt.replaced === undefined && (!attempt.outdated || wentWrong(attempt))
+}
+
+export function hasRun({ result }: CaseAttempt): boolean {
+  return result !== 'not run'
+}
+
+function wentWrong({ result, scenario }: CaseAttempt): boolean {
+  return result === 'fail' || (result === 'inconclusive' && scenario.ending === 'unhealed')
+}
+
+/** An attempt that never began shows nothing, so it does not outweigh a pass. */
+const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
+
+function caseResultsOf(planned: PlannedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
+  const { id, title, expected, covers, notApplicable } = planned
+  const ran = made.filter(hasRun)
+  const attempts = made.map(attempt => ({
+    ...attempt,
+    replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran),
+  }))
+  const [decisive] = fromDecisive.flatMap(
+    result => attempts.findLast(one => counts(one) && one.result === result) ?? [],
+  )
+  const result = decisive?.result ?? (notApplicable === undefined ? 'not run' : 'not applicable')
+  const steps = decisive?.steps ?? planned.steps.map(step => withoutAttempt(step, result))
+  const whyNot =
+    ran.length > 0
+      ? message('case.edited-since', 'It was edited after its last run')
+      : message('case.not-chosen', 'It was not selected')
+  const reasons = decisive?.reasons ?? [notApplicable ?? whyNot]
+  const attested = steps.some(step => step.attested !== undefined)
+  return { id, title, expected, covers, notApplicable, result, attested, reasons, steps, attempts, decisive }
+}
+
+/** Repeating a case replaces an attempt without a result. It replaces a failure only if the case was edited. */
+function repetitionOf(attempt: CaseAttempt, ran: CaseAttempt[]): Replaced | undefined {
+  const by = ran.findLast(later => !later.outdated && canReplace(later, attempt.run))?.run.label
+  if (by === undefined || attempt.scenario.ending === 'unhealed') return undefined
+  if (attempt.outdated) return { by, reason: message('case.edited', 'the case was edited and run again') }
+  if (attempt.result === 'pass' || attempt.result === 'fail') return undefined
+  return { by, reason: message('case.repeated', 'this attempt had no result, so the case was run again') }
+}
+
+/** A requirement is verified only if every applicable case that covers it passed. */
+function requirementsOf({ requirements = {} }: TestPlanEvent, cases: CaseResults[]): RowReport[] {
+  const texts = new Map(Object.entries(requirements))
+  return [...new Set([...texts.keys(), ...cases.flatMap(({ covers }) => covers)])].map(id => {
+    const covering = cases.filter(({ covers }) => covers.includes(id))
+    const outcome = outcomeOf(covering.map(({ result }) => result))
+    return { id, statement: texts.get(id) ?? '', source: '', outcome, provenBy: covering.map(one => one.id) }
+  })
+}
+
+function outcomeOf(results: PlanResult[]): Outcome | undefined {
+  if (results.includes('fail')) return 'fail'
+  if (results.includes('inconclusive')) return 'unknown'
+  return results.includes('pass') && !results.includes('not run') ? 'pass' : undefined
+}
