@@ -1,6 +1,8 @@
 // The interfaces through which Haywire reaches a cluster: shells and consoles over SSH, power control and switch ports.
 import type { ProcessIdentity } from './host/process-identity.ts'
 import type { SshAccess, Target } from './target/target.ts'
+import type { SourceOptions, SourceResult } from './source-result.ts'
+import type { Source } from './target/keys/source.ts'
 
 export interface CommandResult {
   /** null if a signal ended the command, or if the console shows no exit codes */
@@ -8,6 +10,8 @@ export interface CommandResult {
   stdout: string
   stderr: string
   tookMs: number
+  /** the console ended the session before it showed its prompt again, as it does for a reboot */
+  hungUp?: true
 }
 
 export interface CommandOptions {
@@ -16,6 +20,12 @@ export interface CommandOptions {
   userEnv?: Record<string, string>
   /** a line to type when the command prints this question */
   answer?: { question: string; text: string }
+  /** the same for several questions */
+  answers?: { question: string; text: string; isSecret?: boolean }[]
+  /** the command is written for the node's own command line. A generic node without a Unix shell takes no other */
+  verbatim?: true
+  /** a console opens a new session for it, because an idle one may have died unnoticed */
+  newSession?: boolean
   /** after this time, the call rejects with an AccessError of kind `timeout` */
   timeoutMs?: number
   signal?: AbortSignal
@@ -187,6 +197,8 @@ export interface Access<T extends Target = Target> {
   sendPacket(address: string): Promise<void>
   /** Tries a TCP connection to the node's SSH port, optionally at another address. `silent` means that it timed out. */
   knock(node: string, options: { withinMs: number; signal: AbortSignal; address?: string }): Promise<Knock>
+  /** Use `readSource` or `runSource` of source.ts. */
+  readSource?(source: Source, options: SourceOptions): Promise<SourceResult>
   close(): Promise<void>
 }
 

@@ -14,7 +14,7 @@ import { readSecret } from './host/read-secret.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
 
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
-const usualLimitMs = 180_000
+export const actionLimitMs = 180_000
 
 /**
  * Returns the end of the command's output, or rejects with it unless the command exits 0. It does not wait for
@@ -24,7 +24,7 @@ export async function runFor(
   node: string,
   called: string,
   command: OwnCommand,
-  { access, signal, limitMs = usualLimitMs }: { access: Access; signal: AbortSignal; limitMs?: number },
+  { access, signal, limitMs = actionLimitMs }: { access: Access; signal: AbortSignal; limitMs?: number },
 ): Promise<string> {
   const known = nodeOf(access.target, node)
   if (typeof command !== 'string') {

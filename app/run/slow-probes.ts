@@ -14,8 +14,8 @@ const system = systemOf(target)
 const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
 const sampling: Sampling = { clock: clockOf(context), emit: samples.emit, signal: stop.signal }
-const access = accessTo(target)
 const browser = new KeptBrowser()
+const access = accessTo(target, browser)
 const probes = system.watch(target)
 
 watchFromClient(access, system.doors(target), sampling)

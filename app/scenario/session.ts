@@ -43,8 +43,8 @@ export async function openSession(context: RunContext): Promise<Session> {
   const lab = SharedLab.of(context)
   lab?.follow(() => interrupt.abort(new Interrupted()))
   const system = systemOf(context.target)
-  const access = tellingCommands(accessTo(context.target), history, system.commands)
   const browser = new KeptBrowser()
+  const access = tellingCommands(accessTo(context.target, browser), history, system.commands)
   // Start the browser early. If that fails, the first page reports the error.
   if (system.setup.page) browser.launched().catch(() => undefined)
   return {

@@ -3,7 +3,7 @@ import { createSocket } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import { AccessError, type Access, type Peripheral, type NetworkCard, type Power, type Shell } from '../access.ts'
 import { note } from '../scenario/steps/notes.ts'
-import type { SshAccess, SshNode, Target } from '../target/target.ts'
+import { hasConsole, type SshAccess, type SshNode, type Target } from '../target/target.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './ssh/login-shell.ts'
 import { notedShell } from './noted-shell.ts'
@@ -15,6 +15,8 @@ import { plainShell, rootShell } from './shell.ts'
 import { SshConnection } from './ssh/connection.ts'
 import { terminalShell } from './terminal.ts'
 import type { Transport } from './transport.ts'
+import { Dialogue } from './console/dialogue.ts'
+import { verbatimOnly } from './console/verbatim-only.ts'
 
 /** The port of the discard protocol (RFC 863). */
 const discardPort = 9
@@ -30,7 +32,7 @@ export function openAccess<T extends Target>(
     machines?: Record<string, Peripheral>
     /** if the product's console needs a terminal session: matches the last line of each answer */
     answersEnd?: RegExp | undefined
-    /** a login without a console `entry` gives a Unix shell */
+    /** a login without a `console` gives a Unix shell */
     unixLogin?: true | undefined
   } = {},
 ): Access<T> {
@@ -71,9 +73,12 @@ export function openAccess<T extends Target>(
   return {
     target,
     console(name) {
-      const { ssh, console } = node(name)
+      const { ssh, console, unwrapped } = node(name)
       const { entry, prompt } = console
       return shell('console', name, () => {
+        if (unixLogin && hasConsole({ console }))
+          return verbatimOnly(new Dialogue(connection(name, ssh), console), name)
+        if (unwrapped) return verbatimOnly(plainShell(connection(name, ssh)), name)
         if (answersEnd) return terminalShell(connection(name, ssh), answersEnd)
         if (entry !== undefined) return promptShell(connection(name, ssh), { entry, prompt })
         const plain = plainShell(connection(name, ssh))

@@ -2,7 +2,7 @@
 import { AccessError, type CommandResult, type CommandOptions, type Shell } from '../access.ts'
 import { short } from './ssh/connection.ts'
 import type { Channel, Transport } from './transport.ts'
-import { questionIn, QuestionWatch, unexpected } from './questions.ts'
+import { asks, questionIn, QuestionWatch, unexpected } from './questions.ts'
 import { inTime } from './command-timeout.ts'
 
 /** A console that is opened by the command `entry`. It shows no exit codes, so `code` is null. */
@@ -10,11 +10,7 @@ export function promptShell(connection: Transport, { entry, prompt }: { entry: s
   return {
     run: (command, options = {}) =>
       inTime(connection, command, options, signal =>
-        runAtPrompt(
-          connection,
-          { entry, prompt, command, ...(options.answer === undefined ? {} : { answer: options.answer }) },
-          signal,
-        ),
+        runAtPrompt(connection, { entry, prompt, command, answers: answersIn(options) }, signal),
       ),
     stream: () =>
       Promise.reject(
@@ -25,7 +21,7 @@ export function promptShell(connection: Transport, { entry, prompt }: { entry: s
 
 async function runAtPrompt(
   connection: Transport,
-  { entry, prompt: usual, command, answer }: { entry: string; prompt: string; command: string; answer?: Answer },
+  { entry, prompt: usual, command, answers }: { entry: string; prompt: string; command: string; answers: Answer[] },
   signal: AbortSignal,
 ): Promise<CommandResult> {
   const started = performance.now()
@@ -33,7 +29,7 @@ async function runAtPrompt(
   channel.setEncoding('utf8')
   try {
     const prompt = await promptOf(channel, { usual, connection, entry }, signal)
-    const printed = untilPrompt(channel, { prompt, connection, command, ...(answer ? { answer } : {}) }, signal)
+    const printed = untilPrompt(channel, { prompt, connection, command, answers }, signal)
     channel.write(`${command}\n`)
     const [, ...lines] = (await printed).split('\n').filter(line => line.trim() !== connection.sudo?.question)
     return { code: null, stdout: lines.join('\n'), stderr: '', tookMs: performance.now() - started }
@@ -74,10 +70,10 @@ async function readCompletions(
 }
 
 /** The characters that prompts usually end with. */
-const promptSign = /[>#$%»›❯]$/
+export const promptSign = /[>#$%»›❯]$/
 
 /** A console that has been silent this long is waiting for input. */
-const quietMs = 300
+export const quietMs = 300
 
 /** Waits for the console's first prompt. This is the `usual` one, or a line that reappears after an empty command. */
 function promptOf(
@@ -150,14 +146,18 @@ function promptOf(
   })
 }
 
-export type Answer = NonNullable<CommandOptions['answer']>
+export type Answer = NonNullable<CommandOptions['answers']>[number]
+
+export function answersIn({ answer, answers = [] }: CommandOptions): Answer[] {
+  return answer ? [answer, ...answers] : answers
+}
 
 interface Awaited {
   prompt: string
   connection: Transport
   /** what was typed, for error messages */
   command: string
-  answer?: Answer
+  answers?: Answer[]
   /** the first line of the output that may contain the prompt */
   fromLine?: number
 }
@@ -165,12 +165,12 @@ interface Awaited {
 /** The output up to the next prompt, without control sequences. Expected questions are answered on the way. */
 function untilPrompt(
   channel: Channel,
-  { prompt, connection, command, answer, fromLine = 1 }: Awaited,
+  { prompt, connection, command, answers = [], fromLine = 1 }: Awaited,
   signal: AbortSignal,
 ): Promise<string> {
   return new Promise((resolve, reject) => {
     let text = ''
-    const reader = answering(channel, [answer, connection.sudo], asked => {
+    const reader = answering(channel, [...answers, connection.sudo], asked => {
       settle()
       reject(unexpected(`${connection.name}: after ${JSON.stringify(short(command))} the console`, asked))
     })
@@ -228,7 +228,9 @@ export function answering(
     read(plain) {
       const lines = plain.split('\n')
       const line = lines.at(-1)?.trim() ?? ''
-      const asked = [...left].find(({ question }) => line.endsWith(question.trim()))
+      const asked = [...left].find(({ question }) =>
+        answeredAt === lines.length ? line.endsWith(question.trim()) : asks(line, question),
+      )
       if (asked) {
         left.delete(asked)
         answeredAt = lines.length

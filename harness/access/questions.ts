@@ -17,12 +17,18 @@ const question = new RegExp(
   'i',
 )
 // The prompts of more(1), less(1) and the pagers of network devices.
-const pager = /^(?:<?-+ ?\(?more\)? ?-+>?.*|.*--more--.*|\(END\)|.* \(END\)|lines \d+-\d+.*|:)$/i
+export const pager = /^(?:<?-+ ?\(?more\)? ?-+>?.*|.*--more--.*|\(END\)|.* \(END\)|lines \d+-\d+.*|:)$/i
 
 /** The question in a terminal's last line, or undefined if it has none. */
 export function questionIn(line: string): string | undefined {
   const text = line.trim()
   return question.test(text) || pager.test(text) ? text : undefined
+}
+
+/** Whether the line is the question that has these words. It may go on, as with `[y/N]`. */
+export function asks(line: string, words: string): boolean {
+  const [shown, wanted] = [line.trim().toLowerCase(), words.trim().toLowerCase()]
+  return shown.endsWith(wanted) || (shown.includes(wanted) && (/[:?\])]$/.test(shown) || question.test(shown)))
 }
 
 /** `console` names it in the error: `admin@node-1: the console`. */

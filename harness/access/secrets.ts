@@ -1,15 +1,10 @@
 // The references to secrets in a target, and all the secrets that its outputs must not contain.
-import { z } from 'zod'
 import { fileOf, readSecret } from '../host/read-secret.ts'
 import type { SecretRef, Target } from '../target/target.ts'
 import { isDistinctive, passwordsIn, secretVariable } from '../text/secrets-in-text.ts'
+import { secretRef } from '../target/keys/fields.ts'
 
-export { fileOf, readSecret }
-
-/** The schema of a reference in a target file. */
-export const secretRef = z.templateLiteral([z.enum(['env:', 'file:']), z.string().min(1)], {
-  error: 'must refer to a secret as env:NAME or file:/path; a secret itself does not belong here',
-})
+export { fileOf, readSecret, secretRef }
 
 /** The keys that hold secrets, at any depth of a target. */
 const secretKeys = new Set(['password', 'sudoPassword', 'privateKey', 'passphrase', 'secret', 'token'])

@@ -18,15 +18,15 @@ import { unexpected } from './questions.ts'
 import { withEnvAsInput } from '../user-environment.ts'
 import { inTime } from './command-timeout.ts'
 import { KeptShell, rootEnvironment } from './kept-shell.ts'
-import { type Answer, answering, withoutControls } from './prompt-shell.ts'
+import { answering, answersIn, withoutControls, type Answer } from './prompt-shell.ts'
 
 /** Runs each command in its own session. */
 export function plainShell(connection: Transport): Shell {
   return {
     run: (command, options = {}) =>
       inTime(connection, command, options, signal =>
-        options.answer
-          ? runAnswering(connection, command, options.answer, signal)
+        answersIn(options).length > 0
+          ? runAnswering(connection, command, answersIn(options), signal)
           : runOnce(connection, ...withEnvAsInput(command, options), signal),
       ),
     stream: (command, options) => stream(connection, command, options),
@@ -37,7 +37,7 @@ export function plainShell(connection: Transport): Shell {
 async function runAnswering(
   connection: Transport,
   command: string,
-  answer: Answer,
+  answers: Answer[],
   signal: AbortSignal,
 ): Promise<CommandResult> {
   const started = performance.now()
@@ -45,7 +45,7 @@ async function runAnswering(
   const over = new AbortController()
   using until = either(signal, over.signal)
   let text = ''
-  const reader = answering(channel, [answer, connection.sudo], asked => {
+  const reader = answering(channel, [...answers, connection.sudo], asked => {
     over.abort(unexpected(`${connection.name}: ${JSON.stringify(short(command))}`, asked))
   })
   channel.setEncoding('utf8').on('data', (more: string) => {

@@ -20,6 +20,7 @@ import { ssm } from './ssm/system.ts'
 import type { System } from './contract/system.ts'
 import { zstack } from './zstack/system.ts'
 import { displayIds } from '../history/stored-ids.ts'
+import { withSources } from './generic/inspections/with-sources.ts'
 
 export const systems: Readonly<Record<string, System>> = {
   ssm,
@@ -49,10 +50,10 @@ export async function writerFor(target: Target, access: Access): Promise<Writer>
 }
 
 /** Access to the target's nodes and to the machines around them. */
-export function accessTo(target: Target): Access {
+export function accessTo(target: Target, browser?: KeptBrowser): Access {
   const { machines, answersEnd, unixLogin } = systemOf(target)
   const access = openAccess(target, { machines: machines(target), answersEnd, unixLogin })
-  return hasContainers(target) ? throughContainers(access) : access
+  return withSources(hasContainers(target) ? throughContainers(access) : access, browser)
 }
 
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(

@@ -2,6 +2,7 @@
 // than the keys of a target file.
 import type { LimitValues } from '../history/history.ts'
 import type { CommonKeys } from './keys/common.ts'
+import type { Answers } from './keys/source.ts'
 
 /** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
@@ -87,14 +88,25 @@ export interface TargetNode {
   addresses: Record<string, string>
   /** the file gives no address, so the node's name stands in for it until a run has discovered it */
   discoverAddress?: true
-  /** the product's console; absent for a container */
+  /** the login; absent for a container, and for a node without SSH */
   ssh?: SshAccess
   /** as the target file names it, until Haywire has attached to it. Its sidecar is its console and its root shell */
   container?: { name: string } | { service: string } | ContainerAccess
   /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */
-  console: { entry?: string; prompt: string }
+  console: NodeConsole
+  /** its login runs commands, but not those of a Unix shell, as on Windows */
+  unwrapped?: boolean
   /** a root shell; without one, scenarios that need it are skipped */
   root?: RootAccess
+}
+
+export interface NodeConsole {
+  entry?: string
+  prompt: string
+  /** for questions after the login, or after any command */
+  answers?: Answers
+  /** a regular expression for the lines by which it rejects a command */
+  errors?: string
 }
 
 export type SshNode = TargetNode & { ssh: SshAccess }
@@ -175,6 +187,19 @@ export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string 
 
 export function hasRootShell({ root, container }: Pick<TargetNode, 'root' | 'container'>): boolean {
   return root !== undefined || container !== undefined
+}
+
+/** The prompt that is stored for a generic node without a console. */
+export const shellPrompt = '$'
+
+/** Whether a generic node's login leads to a product's console. */
+export function hasConsole({ console }: Partial<Pick<TargetNode, 'console'>>): boolean {
+  return console?.entry !== undefined || (console?.prompt || shellPrompt) !== shellPrompt
+}
+
+/** Whether a generic node can run scripts for `sh`. */
+export function hasShell(node: TargetNode): boolean {
+  return hasRootShell(node) || (node.ssh !== undefined && !hasConsole(node) && !node.unwrapped)
 }
 
 /** Whether the nodes are a user's containers, which have sidecars instead of SSH. */

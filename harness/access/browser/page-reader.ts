@@ -1,5 +1,5 @@
 // Operates a web page as a person does: waits for visible text, fills in fields by label, and presses buttons by text.
-import type { ElementHandle, Page, Request } from 'playwright-core'
+import type { Dialog, ElementHandle, Page, Request } from 'playwright-core'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import { eventually, NotObserved } from '../../time/eventually.ts'
 import type { Phrase } from './phrases.ts'
@@ -83,12 +83,25 @@ export class PageReader {
     )
   }
 
-  /** Checks the checkbox or radio button on the line that has this text. */
-  async tick(beside: TextPattern, signal: AbortSignal): Promise<void> {
+  /** Accepts the browser's dialogs that `act` opens. Any question that is not expected is declined, and rejects. */
+  async confirming(isExpected: (question: string) => boolean, act: () => Promise<void>): Promise<void> {
+    const declined: string[] = []
+    const answer = (dialog: Dialog): void => {
+      const accepts = ['alert', 'beforeunload'].includes(dialog.type()) || isExpected(dialog.message())
+      if (!accepts) declined.push(dialog.message())
+      void (accepts ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
+    }
+    this.#page.on('dialog', answer)
+    await act().finally(() => this.#page.off('dialog', answer))
+    if (declined.length > 0) throw new Error(`the page asked ${JSON.stringify(declined[0])}; add \`confirm\` to accept`)
+  }
+
+  /** Checks, or clears, the checkbox or radio button on the line that has this text. */
+  async tick(beside: TextPattern, signal: AbortSignal, checked = true): Promise<void> {
     await this.#act(
       `something to tick beside ${String(beside)}`,
       seen => seen.tick(beside),
-      (box, options) => box.check(options),
+      (box, options) => box.setChecked(checked, options),
       signal,
     )
   }

@@ -31,8 +31,8 @@ export function withAnyLoginShell(shell: Shell): Shell {
   return {
     async run(asked, given = {}) {
       const [command, options] = withEnvAsInput(asked, given)
-      const { stdin: _stdin, answer, ...limits } = options
-      const changed = answer ? undefined : await adapted(command, limits)
+      const { stdin: _stdin, answer, answers, ...limits } = options
+      const changed = answer || answers?.length ? undefined : await adapted(command, limits)
       return changed === undefined ? shell.run(command, options) : afterLoginNoise(await shell.run(changed, options))
     },
     async stream(command, { onLine, signal }) {

@@ -1,11 +1,10 @@
 // The `endpoints` of a target file: which keys each kind of endpoint takes.
 import { isIP } from 'node:net'
 import { z } from 'zod'
-import { jumpPattern } from '../../access/ssh/openssh/host.ts'
-import { secretRef } from '../../access/secrets.ts'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import { eachNode, type GenericEndpoint } from './endpoint.ts'
-import { command, pattern } from '../../target/keys/fields.ts'
+import { command, maybeSecret, pattern, type Mistake } from '../../target/keys/fields.ts'
+import { headerMistakes, hostName, httpFields } from '../../target/keys/http.ts'
 
 const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, udp://HOST:PORT, or ping://HOST'
 
@@ -27,59 +26,7 @@ const payload = z.union(
   { error: 'must be text, or { hex: "00 1f" }' },
 )
 
-/** A reference is kept under the key `secret`, by which reports know what to redact. */
-export const maybeSecret = z.union(
-  [
-    z
-      .string()
-      .transform(text => (secretRef.safeParse(text).success ? { secret: text as z.output<typeof secretRef> } : text)),
-    z.strictObject({ secret: secretRef.describe('A secret, as `env:NAME` or `file:/path`.') }),
-  ],
-  { error: 'must be text in quotes, or refer to a secret as env:NAME or file:/path' },
-)
-
-const token = /^[\w!#$%&'*+.^`|~-]+$/
-const hostName = z.string().regex(/^[\w-]+(?:\.[\w-]+)*\.?$/, 'must be a host name: app.example.com')
-
-/** The keys that shape an HTTP request. */
-export const httpFields = {
-  via: z
-    .string()
-    .regex(jumpPattern, 'must be `direct`, or a jump host as for `ssh -J`')
-    .optional()
-    .describe('The jump host to connect from, or `direct`. Default: the jump host of the nodes.'),
-  method: z
-    .string()
-    .regex(token, 'must be an HTTP method: POST')
-    .toUpperCase()
-    .optional()
-    .describe('The HTTP method. Default: GET, or POST if there is a `body`.'),
-  body: maybeSecret.optional().describe('The body of the HTTP request: a text, or a reference to a secret.'),
-  headers: z
-    .record(z.string(), maybeSecret)
-    .optional()
-    .meta({ textKind: 'pattern', description: 'HTTP headers, by name. Each is a text, or a reference to a secret.' }),
-  login: z
-    .strictObject({
-      user: z.string().min(1).meta({ textKind: 'name', description: 'The user name.' }),
-      password: secretRef.describe('The password, as `env:NAME` or `file:/path`.'),
-    })
-    .optional()
-    .describe('The login for HTTP basic authentication.'),
-  ca: secretRef.optional().describe('The only CA certificates to trust, in PEM, as `env:NAME` or `file:/path`.'),
-  clientCertificate: z
-    .strictObject({
-      certificate: secretRef.describe('The certificate in PEM, as `env:NAME` or `file:/path`.'),
-      privateKey: secretRef.describe('Its private key in PEM, as `env:NAME` or `file:/path`.'),
-      passphrase: secretRef.optional().describe("The private key's passphrase, as `env:NAME` or `file:/path`."),
-    })
-    .optional()
-    .describe("The client's certificate, for mutual TLS."),
-  serverName: hostName
-    .refine(name => isIP(name) === 0, 'must be a host name, not an address')
-    .optional()
-    .describe("The name in the server's certificate and the `Host` header. `NODE` in it is the node's name."),
-}
+export { httpFields, maybeSecret, type Mistake }
 
 const keys = z.strictObject(
   {
@@ -127,7 +74,6 @@ const keys = z.strictObject(
 )
 
 export type EndpointKeys = z.output<typeof keys>
-export type Mistake = [path: string[], message: string]
 
 /** Endpoints by name. A URL alone is short for `{ url: … }`. */
 export const endpointsSchema = z
@@ -196,12 +142,5 @@ function udpMistakes({ url = '', send, lookup, expect }: EndpointKeys): Mistake[
 export function httpMistakes({ headers = {}, method, expect, answeredBy }: EndpointKeys): Mistake[] {
   if (method === 'HEAD' && (expect ?? answeredBy) !== undefined)
     return [[['method'], 'an answer to HEAD has no text for `expect` or `instancePattern`: use GET']]
-  return Object.entries(headers).flatMap(([name, value]): Mistake[] => {
-    const path = ['headers', name]
-    if (!token.test(name)) return [[path, 'is not the name of an HTTP header']]
-    if (typeof value !== 'string') return []
-    if (/authorization$|^cookie$|token$|api-?key$/i.test(name))
-      return [[path, 'is a secret: refer to its whole value as env:NAME or file:/path']]
-    return /^[\t -~]*$/.test(value) ? [] : [[path, 'must be one line of ASCII text']]
-  })
+  return headerMistakes(headers)
 }

@@ -55,3 +55,31 @@ export const selectivePattern = z
 export function listed(names: string): string[] {
   return names.split(/[\s,]+/).filter(name => name !== '')
 }
+
+/** The schema of a reference in a target file. */
+export const secretRef = z.templateLiteral([z.enum(['env:', 'file:']), z.string().min(1)], {
+  error: 'must refer to a secret as env:NAME or file:/path; a secret itself does not belong here',
+})
+
+/** A reference is kept under the key `secret`, by which reports know what to redact. */
+export const maybeSecret = z.union(
+  [
+    z
+      .string()
+      .transform(text => (secretRef.safeParse(text).success ? { secret: text as z.output<typeof secretRef> } : text)),
+    z.strictObject({ secret: secretRef.describe('A secret, as `env:NAME` or `file:/path`.') }),
+  ],
+  { error: 'must be text in quotes, or refer to a secret as env:NAME or file:/path' },
+)
+
+export type Mistake = [path: string[], message: string]
+
+export function mistakeIf(isWrong: unknown, path: string[], message: string): Mistake[] {
+  return isWrong ? [[path, message]] : []
+}
+
+export function oneOrMore<T>(item: z.ZodType<T>): z.ZodType<T[]> {
+  return z
+    .preprocess(written => (Array.isArray(written) ? written : [written]), z.array(item).min(1, 'is empty'))
+    .meta({ shortForm: 'item' })
+}

@@ -2,16 +2,9 @@
 import { spawnSync } from 'node:child_process'
 import { AccessError } from '../../../access.ts'
 import type { OpenSshHost, SshRoute } from '../../../target/target.ts'
+import { hop, hostPattern, jumpPattern, userPattern } from '../../../text/ssh-names.ts'
 
-// No name starts with a dash, and none has a character that the shell of a ProxyCommand would interpret.
-const host = String.raw`[\w:][\w.:-]*`
-const user = String.raw`\w[\w.@-]*`
-const hop = String.raw`(?:(${user})@)?(?:\[([\w.:]+)\]|(\w[\w.-]*))(?::(\d+))?`
-
-export const hostPattern = new RegExp(`^${host}$`)
-export const userPattern = new RegExp(`^${user}$`)
-/** The value of `ssh -J`: `[USER@]HOST[:PORT]`, or several with commas between them. */
-export const jumpPattern = new RegExp(`^${hop}(?:,${hop})*$`)
+export { hostPattern, jumpPattern, userPattern }
 
 export const sshIsMissing = "OpenSSH's client `ssh` is not installed on this machine (Debian: openssh-client)"
 

@@ -4,7 +4,6 @@ import { promisify } from 'node:util'
 import { messageOf } from '../../../text/error-text.ts'
 import type { SyncedItem } from './keys.ts'
 import type { Place } from './placeholders.ts'
-import { withPipefail } from './read-command.ts'
 import { placeName, placesOf, readEach, type Sources } from './sources.ts'
 import { linesOf } from './synced-lines.ts'
 
@@ -50,7 +49,7 @@ export async function mismatchesOf(
 /** The lines may contain a password, so they are hashed like one. */
 async function hashAt(place: Place, salt: string, reader: ItemReader, signal: AbortSignal): Promise<string> {
   const { name, item, sources } = reader
-  const output = await sources.read(`inSync.${name}`, withPipefail(item), place, signal)
+  const output = await sources.readItem(name, item, place, signal)
   const read = linesOf(item, output, { place, redacted: text => sources.redacted(text), unmasked: true })
   if ('problem' in read) throw new Error(read.problem)
   const hash = await promisify<string, string, number, Buffer>(scrypt)(read.lines.join('\n'), salt, 8)

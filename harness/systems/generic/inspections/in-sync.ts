@@ -5,7 +5,6 @@ import type { PollResult } from '../../../time/eventually.ts'
 import type { ItemChange, SyncedItem } from './keys.ts'
 import { NoEvidence, OnlyTimeouts, picturedNow } from './output.ts'
 import type { Place } from './placeholders.ts'
-import { withPipefail } from './read-command.ts'
 import { placeName, readEach, type Sources } from './sources.ts'
 import { changesBetween, digestOf, linesOf } from './synced-lines.ts'
 import { quotedAgainst } from './text.ts'
@@ -38,7 +37,7 @@ export async function lookAtItem(
   signal: AbortSignal,
 ): Promise<PollResult<string[] | undefined>> {
   const results = await readEach(item, places, async place => {
-    const output = await sources.read(`inSync.${name}`, withPipefail(item), place, signal)
+    const output = await sources.readItem(name, item, place, signal)
     const context = { place, nodes: sources.target.nodes, redacted: (text: string) => sources.redacted(text) }
     const read = linesOf(item, output, context)
     const holdsOn = (text: string): boolean => 'lines' in linesOf(item, { text }, context)

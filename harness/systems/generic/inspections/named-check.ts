@@ -5,12 +5,13 @@ import { note } from '../../../scenario/steps/notes.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { NamedCheck } from './keys.ts'
-import { OnlyTimeouts, picturedNow, type Output } from './output.ts'
-import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
+import { OnlyTimeouts, picturedNow } from './output.ts'
+import { refersToPrimary, type Place } from './placeholders.ts'
 import { placeName, placesOf, readEach, type Sources } from './sources.ts'
-import { affirms, hasWords, nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+import { quoted } from './text.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import { nothingChecked, whyEmptyProof } from './empty-proof.ts'
+import { problemIn } from './judge.ts'
 
 /** The nodes that can be asked. */
 export interface Reach {
@@ -87,24 +88,4 @@ export async function lookAtCheck(
   }
 }
 
-/** Completes the sentence `node-1 …`; undefined if the output is as expected. `shown` has no secrets. */
-export function problemIn(
-  { expect = [], absent = [], primary: pattern }: NamedCheck,
-  { text: printed, errors = '', styled = '', failure }: Output,
-  { place, shown, nodes }: { place: Place; shown: string; nodes: readonly TargetNode[] },
-): string | undefined {
-  const near = (words: string): string => (shown === '' ? 'nothing' : quoted(nearestLine(shown, words)))
-  if (failure !== undefined) return shown === '' ? failure : `${failure}: ${quoted(shown)}`
-  const text = `${printed}\n${errors}`
-  const spellings = [text, styled, withFullNames(text, nodes)]
-  const missing = expect.map(words => filledIn(words, place)).find(words => !spellings.some(one => affirms(one, words)))
-  if (missing !== undefined) return `did not show ${quoted(missing)}, but ${near(missing)}`
-  // A command that prints nothing lacks every text.
-  if (absent.length > 0 && displayed(text).trim() === '') return 'showed nothing'
-  const present = absent.map(words => filledIn(words, place)).find(words => spellings.some(one => hasWords(one, words)))
-  if (present !== undefined) return `showed ${near(present)}`
-  if (pattern === undefined) return undefined
-  const named = primaryIn(text, pattern, nodes)
-  if (named === undefined) return `named no primary, but showed ${near(pattern)}`
-  return named === place.primary?.name ? undefined : `named ${named} as primary`
-}
+export { problemIn }

@@ -1,25 +1,8 @@
 // What reading a command, a URL or a page gives, and the limits of a read.
 import { AccessError } from '../../../access.ts'
+import type { Output } from '../../../source-result.ts'
 
-export interface Output {
-  /** a command's stdout, the body of a response, or the visible text of a page */
-  text: string
-  /** a command's stderr */
-  errors?: string
-  /** the text with a page's secrets masked, if that differs from `text` */
-  masked?: string
-  /** the text with the capitals that a page's styles add */
-  styled?: string
-  /** the text of a login page that was shown instead of the content, or before it */
-  loginPage?: string | undefined
-  /** why a page may lack some of its content */
-  incomplete?: string | undefined
-  /** why the read does not count as a success: `exited 2`, `answered 503` */
-  failure?: string
-  /** the failure is a timeout, which is missing evidence */
-  timedOut?: boolean
-  picture?(): Promise<Uint8Array | undefined>
-}
+export type { Output }
 
 /** Status commands often run into a timeout of their own for a lost node. */
 export const readLimitS = 20
@@ -46,4 +29,11 @@ export class OnlyTimeouts extends NoEvidence {
 export async function picturedNow(picture: Output['picture']): Promise<Output['picture']> {
   const taken = await picture?.()
   return taken && (() => Promise.resolve(taken))
+}
+
+/** What the failure of a request means. `why` is a word such as `refused`, `timeout` or `http 503`. */
+export function failedBy(why: string): Pick<Output, 'unanswered' | 'connection'> {
+  if (why === 'refused') return { connection: 'refused' }
+  if (['timeout', 'unreachable', 'reset'].includes(why)) return { connection: 'lost', unanswered: true }
+  return /^http (?!40[137])/.test(why) ? {} : { unanswered: true }
 }

@@ -12,7 +12,13 @@ export async function take(step: PageStep, reader: PageReader, place: Place, sig
   if ('fill' in step) {
     const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
     await reader.fill(step.fill, value, signal, { enter: step.enter ?? false })
-  } else if ('click' in step) await reader.press(at(step.click), signal, step.beside ? { beside: at(step.beside) } : {})
+  } else if ('click' in step) {
+    const { click, beside, confirm } = step
+    await reader.confirming(
+      question => confirm !== undefined && hasWords(question, at(confirm)),
+      () => reader.press(at(click), signal, beside ? { beside: at(beside) } : {}),
+    )
+  } else if ('untick' in step) await reader.tick(at(step.untick), signal, false)
   else if ('tick' in step) await reader.tick(at(step.tick), signal)
   else {
     const words = at(step.waitFor)
@@ -29,5 +35,5 @@ export function sendingStepOf(steps: PageStep[]): PageStep | undefined {
 export function isPossible(step: PageStep, seen: Seen): boolean {
   if ('fill' in step) return seen.field(step.fill) !== undefined
   if ('waitFor' in step) return hasWords(textOf(seen), step.waitFor)
-  return seen.shows('click' in step ? step.click : step.tick)
+  return seen.shows('click' in step ? step.click : 'tick' in step ? step.tick : step.untick)
 }

@@ -9,12 +9,15 @@ export interface Place {
   /** absent if the source is read once for the whole cluster */
   node?: TargetNode | undefined
   primary?: TargetNode | undefined
+  /** further placeholders, whose names begin with HAYWIRE_ */
+  variables?: Record<string, string> | undefined
 }
 
-export const placeholderNames = ['HAYWIRE_NODE', 'HAYWIRE_ADDRESS', 'HAYWIRE_PRIMARY', 'HAYWIRE_PRIMARY_ADDRESS']
+export { placeholderNames } from '../../../target/keys/source.ts'
 
-export function variablesAt({ node, primary }: Place): Record<string, string> {
+export function variablesAt({ node, primary, variables }: Place): Record<string, string> {
   return {
+    ...variables,
     ...(node && { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) }),
     ...(primary && { HAYWIRE_PRIMARY: primary.name, HAYWIRE_PRIMARY_ADDRESS: addressOf(primary) }),
   }

@@ -8,30 +8,36 @@ import type { Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
 
-interface ReadLimits {
+export interface ReadLimits {
   signal: AbortSignal
   limitS: number
+  isAction?: boolean | undefined
 }
 
 export async function readOnNode(
   { command = '', exitCode }: Source,
   place: Place,
   access: Access,
-  { signal, limitS }: ReadLimits,
+  { signal, limitS, isAction }: ReadLimits,
 ): Promise<Output> {
   // Random, so that no output can be mistaken for it.
   const mark = randomUUID()
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => `${name}=${quote(value)}`)
+  const run = `$limit sh -c ${quote(command)} </dev/null`
   // Pipes, because the disk may be full. stdout and stderr stay apart, and each is limited.
+  const reading = `{ { ${run} 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
+  head -c ${mostCharacters + mark.length + 5}`
+  // Files, because a process that it leaves behind would keep a pipe open.
+  const acting = `said=$(mktemp -d) || { echo "${mark} 125"; exit; }; ${run} >"$said/out" 2>"$said/errors"; code=$?
+tail -c ${mostCharacters} "$said/out"; tail -c 4096 "$said/errors" >&2; rm -r "$said"; echo "${mark} $code"`
   const { stdout, stderr } = await userShellOn(access, place.node?.name ?? '').run(
     `export ${variables.join(' ')}
 limit=$(command -v timeout >/dev/null && echo timeout ${limitS})
-{ { $limit sh -c ${quote(command)} </dev/null 3>&-; echo "${mark} $?"; } 2>&1 >&3 | tail -c 4096 >&2; } 3>&1 |
-  head -c ${mostCharacters + mark.length + 5}`,
+${isAction ? acting : reading}`,
     { signal, timeoutMs: (limitS + 2) * 1000 },
   )
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
-  if (code === undefined) return { text: '', failure: tooMuch }
+  if (code === undefined) return { text: '', failure: tooMuch, unanswered: true }
   return { text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) }
 }
 
@@ -54,12 +60,12 @@ bash --posix -o pipefail -c ${command}; code=$?; [ $code = 141 ] || exit $code`,
 export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,
-  { onThisHost: { folder } }: GenericTarget,
+  target: GenericTarget,
   { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
     env: variablesAt(place),
-    folder,
+    folder: folderOf(target),
     limitMs: limitS * 1000,
     characters: mostCharacters,
     signal,
@@ -71,8 +77,14 @@ export async function readOnThisHost(
       errors,
       failure: `was killed (${cutShort ?? 'by a signal'})`,
       timedOut: cutShort === 'timeout',
+      unanswered: true,
     }
   return { text: stdout, errors, ...failureOf(code, exitCode, limitS) }
+}
+
+/** Where commands on this host run. A product's target has no such key. */
+export function folderOf({ onThisHost }: Partial<GenericTarget>): string {
+  return onThisHost?.folder ?? process.cwd()
 }
 
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
@@ -82,7 +94,8 @@ export function failureOf(
   code: number,
   expected: Source['exitCode'] = 0,
   limitS = readLimitS,
-): Pick<Output, 'failure' | 'timedOut'> {
+): Pick<Output, 'failure' | 'timedOut' | 'unanswered'> {
   if (code === timedOut) return { failure: `timed out after ${limitS} s`, timedOut: true }
-  return code === expected || (expected === 'any' && code < timedOut) ? {} : { failure: `exited ${code}` }
+  if (code > timedOut) return { failure: `exited ${code}`, unanswered: true }
+  return code === expected || expected === 'any' ? {} : { failure: `exited ${code}` }
 }

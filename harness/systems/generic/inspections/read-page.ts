@@ -11,7 +11,7 @@ import { dropped, NoPage, Tab } from '../../../access/browser/tab.ts'
 import { AccessError } from '../../../access.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import type { Source } from './keys.ts'
-import { readLimitS, type Output } from './output.ts'
+import { failedBy, readLimitS, type Output } from './output.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
 import { loginComplaint, noTrial, passwordTrial, type PasswordTrial } from '../../../access/password-trial.ts'
@@ -20,17 +20,26 @@ import { displayedOn } from './page-text.ts'
 import { GuiLogin, type LoginAnswer, type LoginTurn } from '../../../access/browser/gui-login.ts'
 import { take, sendingStepOf, isPossible } from './page-steps.ts'
 import { idle, settled, happens, isLoading } from './page-waits.ts'
+import { timeoutOf } from '../../../source.ts'
+import { aborted, either } from '../../../time/deadline.ts'
 
 /** The default export of a source's `module`. */
 type PageFunction = (page: Page, about: { node?: string; primary?: string }) => unknown
 
 const stepLimitS = 8
 
+/** Another page with the same login. */
+interface Visit {
+  source: Source
+  url: string
+  isAction?: boolean | undefined
+}
+
 /** One tab that keeps its login from one read to the next. */
 export class PageSession {
   readonly #tab: Tab
-  readonly #source: Source
-  readonly #url: string
+  #source: Source
+  #url: string
   readonly #folder: string
   readonly #login = new GuiLogin({ trial: signal => this.#trial(signal) })
   /** the text of the page that asked for the login */
@@ -38,6 +47,7 @@ export class PageSession {
   /** the paths of requests that the page keeps open, to be told of changes */
   readonly #keptOpen = new Set<string>()
   #hasLoaded = false
+  #queue: Promise<unknown> = Promise.resolve()
 
   /** `folder` is where a relative `module` is. */
   constructor(source: Source, browser: KeptBrowser, { url, folder }: { url: string; folder: string }) {
@@ -53,11 +63,33 @@ export class PageSession {
     this.#folder = folder
   }
 
-  async read(place: Place, signal: AbortSignal): Promise<Output> {
+  read(place: Place, signal: AbortSignal, visit: Visit = { source: this.#source, url: this.#url }): Promise<Output> {
+    return this.#queued(async () => {
+      signal.throwIfAborted()
+      this.#source = visit.source
+      this.#url = visit.url
+      // An action gets no second try, and an open connection may lead to a former primary.
+      if (visit.isAction) await this.#tab.close()
+      using own = either(signal)
+      return await Promise.race([this.#readIfAllowed(place, signal), aborted(own.signal)])
+    })
+  }
+
+  #queued<T>(work: () => Promise<T>): Promise<T> {
+    const turn = this.#queue.then(work)
+    this.#queue = turn.catch(() => undefined)
+    return turn
+  }
+
+  get #stepLimitMs(): number {
+    return timeoutOf(this.#source) ?? stepLimitS * 1000
+  }
+
+  async #readIfAllowed(place: Place, signal: AbortSignal): Promise<Output> {
     const answer = await this.#login.attempt(turn => this.#readInTurn(place, turn, signal), signal)
     if (answer.verdict === 'barred')
-      return { text: '', failure: `is not read, because its login was rejected (${answer.why})` }
-    return answer.verdict === 'unanswered' ? { text: '', failure: answer.why } : answer.output
+      return { text: '', failure: `is not read, because its login was rejected (${answer.why})`, unanswered: true }
+    return answer.verdict === 'unanswered' ? { text: '', failure: answer.why, unanswered: true } : answer.output
   }
 
   /** The whole read counts as the login, because any request may carry the password. */
@@ -73,7 +105,7 @@ export class PageSession {
         return {
           verdict: 'rejected',
           why: `at ${this.#url}`,
-          output: { ...output, failure: 'rejected the login', timedOut: false },
+          output: { ...output, failure: 'rejected the login', timedOut: false, unanswered: true },
         }
       return hasSent || !this.#source.loginSteps
         ? { verdict: 'accepted', output }
@@ -81,14 +113,14 @@ export class PageSession {
     } catch (error) {
       if (!(error instanceof NoPage)) throw error
       const why = error.message
-      const output = { text: '', failure: `did not load (${why})`, timedOut: why === 'timeout' }
+      const output = { text: '', failure: `did not load (${why})`, timedOut: why === 'timeout', ...failedBy(why) }
       return { verdict: /^http 401$|AUTH_CREDENTIALS/.test(why) ? 'rejected' : 'undecided', why, output }
     }
   }
 
   /** Closes the tab, which may refresh itself. Its cookies are kept for the next read. */
   close(): Promise<void> {
-    return this.#tab.close()
+    return this.#queued(() => this.#tab.close())
   }
 
   async #trial(signal: AbortSignal): Promise<PasswordTrial> {
@@ -121,11 +153,11 @@ export class PageSession {
 
   async #read(place: Place, onSent: () => void, signal: AbortSignal): Promise<Output> {
     const page = await this.#tab.page()
-    const reader = new PageReader(page, { within: `${stepLimitS}s` })
+    const reader = new PageReader(page, { within: `${this.#stepLimitMs}ms` })
     using requests = new PageRequests(page, this.#source.acceptStatus)
     const url = this.#url
     const open = async (): Promise<void> => {
-      await this.#tab.goTo(page, url, signal, readLimitS * 1000).catch((error: unknown) => {
+      await this.#tab.goTo(page, url, signal, timeoutOf(this.#source) ?? readLimitS * 1000).catch((error: unknown) => {
         const { acceptStatus = [] } = this.#source
         if (!(error instanceof NoPage && acceptStatus.some(status => error.message === `http ${status}`))) throw error
       })
@@ -156,8 +188,8 @@ export class PageSession {
       ...(typeof returned === 'string' ? { text: returned } : shown),
       // A module may check the page itself.
       loginPage: this.#source.module === undefined ? (shown.loginPage ?? this.#loginPage) : undefined,
-      incomplete: isLoading(seen) ? `was still loading after ${stepLimitS} s` : requests.missingData,
-      ...(problem !== undefined && { failure: problem, timedOut }),
+      incomplete: isLoading(seen) ? `was still loading after ${this.#stepLimitMs / 1000} s` : requests.missingData,
+      ...(problem !== undefined && { failure: problem, timedOut, unanswered: true }),
       picture: () => pictureOf(page),
     }
   }
@@ -214,7 +246,7 @@ export class PageSession {
     const url = pathToFileURL(resolve(this.#folder, module)).href
     const { default: read } = (await import(/* @vite-ignore */ url)) as { default?: unknown }
     if (typeof read !== 'function') throw new Error(`the default export of ${module} is not a function`)
-    page.setDefaultTimeout(stepLimitS * 1000)
+    page.setDefaultTimeout(this.#stepLimitMs)
     return (read as PageFunction)(page, { ...(node && { node: node.name }), ...(primary && { primary: primary.name }) })
   }
 }

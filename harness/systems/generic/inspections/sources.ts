@@ -10,9 +10,13 @@ import type { GenericTarget } from '../target.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { isOnEachNode, urlAt, type Place } from './placeholders.ts'
-import { readOnNode, readOnThisHost } from './read-command.ts'
+import { folderOf, readOnNode, readOnThisHost, withPipefail, type ReadLimits } from './read-command.ts'
 import { PageSession } from './read-page.ts'
 import { readUrl } from './read-url.ts'
+import { goesToShell, timeoutOf } from '../../../source.ts'
+import { withServer } from './paths.ts'
+import { readVerbatim } from './read-console.ts'
+import { withComplaintJudged } from './judge.ts'
 
 /** Logins last as long as the browser, because a product may allow few sessions. */
 const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
@@ -44,9 +48,17 @@ export class Sources {
   }
 
   /** `key` is its place in the target file. Rejects only if Haywire's own access fails, or if it is aborted. */
-  async read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
-    const output = await unnoted(() => this.#read(key, source, place, signal), signal)
-    return output.text.length > mostCharacters ? { text: '', failure: tooMuch } : output
+  async read(key: string, source: Source, place: Place, signal: AbortSignal, isAction = false): Promise<Output> {
+    const limits = { signal, isAction, limitS: Math.ceil((timeoutOf(source) ?? 1000 * this.limitS(key)) / 1000) }
+    const output = await unnoted(() => this.#read(key, withServer(source, this.target), place, limits), signal)
+    if (output.text.length > mostCharacters) return { text: '', failure: tooMuch, unanswered: true }
+    return withComplaintJudged(output, source, place)
+  }
+
+  /** Reads an entry of `inSync`. In a shell, a pipeline fails if any part of it does. */
+  readItem(name: string, item: Source, place: Place, signal: AbortSignal): Promise<Output> {
+    const isScript = item.command === undefined || (place.node && goesToShell(item, this.target, place.node))
+    return this.read(`inSync.${name}`, isScript ? withPipefail(item) : item, place, signal)
   }
 
   /**
@@ -73,17 +85,27 @@ export class Sources {
     await Promise.all(Array.from(this.#sessions.values(), session => session.close()))
   }
 
-  #read(key: string, source: Source, place: Place, signal: AbortSignal): Promise<Output> {
-    const limits = { signal, limitS: this.limitS(key) }
-    if (source.command !== undefined) return readOnNode(source, place, this.#access, limits)
+  #read(key: string, source: Source, place: Place, limits: ReadLimits): Promise<Output> {
+    const { node } = place
     if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, limits)
-    if (source.url !== undefined) return readUrl(source, place, this.target.nodes)
+    if (source.url !== undefined) return readUrl(source, place, this.target.nodes, limits.limitS)
+    if (source.page !== undefined) return this.#readPage(key, source, place, limits)
+    if (!node) throw new AccessError('missing', `\`${key}\` is a command, so it needs a node`)
+    return goesToShell(source, this.target, node) && !source.answers
+      ? readOnNode(source, place, this.#access, limits)
+      : readVerbatim(source, { ...place, node }, this.#access, limits)
+  }
+
+  /** The entries of `checks` and `inSync` are read at the same time. All other pages of a server share one login. */
+  #readPage(key: string, source: Source, place: Place, { signal, isAction }: ReadLimits): Promise<Output> {
     const url = urlAt(source.page ?? '', place)
-    const id = `${key} ${url}`
-    const { folder } = this.target.onThisHost
-    const session = this.#sessions.get(id) ?? new PageSession(source, this.#browser, { url, folder })
+    const [section, name = ''] = key.split('.')
+    const isEntry = (section === 'checks' || section === 'inSync') && this.target[section]?.[name] !== undefined
+    const id = isEntry ? `${key} ${url}` : JSON.stringify([new URL(url).origin, source.login, source.loginSteps])
+    const session =
+      this.#sessions.get(id) ?? new PageSession(source, this.#browser, { url, folder: folderOf(this.target) })
     this.#sessions.set(id, session)
-    return session.read(place, signal)
+    return session.read(place, signal, { source, url, isAction })
   }
 }
 

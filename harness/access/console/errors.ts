@@ -1,0 +1,48 @@
+// Recognizes the error messages of a command line that has no exit codes, or none that tell an error from a "no".
+
+const rejection = new RegExp(
+  [
+    String.raw`\b(?:unknown|unrecogni[sz]ed|invalid|ambiguous|incomplete|illegal|bad|unsupported|no such|not a valid) ` +
+      String.raw`(?:sub)?(?:command|input|syntax|action|keyword|option|argument|parameter)\b`,
+    String.raw`\bcommand\b.{0,60}\b(?:not (?:found|recogni[sz]ed|allowed|permitted|supported|available)|unknown)\b`,
+    String.raw`\b(?:syntax|parse) error\b|\bis not recognized as\b|\btakes no arguments\b|sh: .*not found$|^usage:`,
+  ].join('|'),
+  'i',
+)
+
+export const denial = new RegExp(
+  String.raw`(?:permission|access)(?: is)? denied|auth(?:entic|oriz)ation fail|not authori[sz]ed|insufficient priv|` +
+    String.raw`(?:bad|wrong|incorrect|invalid) (?:password|secret)|(?:password|login) incorrect|sorry, try again`,
+  'i',
+)
+
+const complaint = new RegExp(
+  [
+    String.raw`^\W*(?:[\w./-]+: |(?:server|internal) )?(?:error|err|fatal|failed|failure)(?: \d+)? ?` +
+      String.raw`(?:$|[:!\]-](?!\s*(?:0|no|none|null|false)\s*(?:$|,)))`,
+    String.raw`^\W*(?:failed to|unable to|cannot|can't|could not|aborted|cancell?ed|(?:command|operation) fail(?:ed)?)\b`,
+    String.raw`^%+ (?!warn|note|info)[a-z]|^Traceback \(`,
+  ].join('|'),
+  'i',
+)
+
+/** Further down, such words are more likely the content of a log or a table. */
+const firstLines = 4
+
+/** The line that says that the command did not run. `own` is the pattern of the target file. */
+export function rejectionIn(output: string, own?: string): string | undefined {
+  const declared = own === undefined ? undefined : new RegExp(own)
+  return linesOf(output).find(
+    (line, index) => declared?.test(line) || (index < firstLines && (rejection.test(line) || denial.test(line))),
+  )
+}
+
+/** The lines that say that the command ran and failed. */
+export function complaintIn(output: string): string | undefined {
+  const lines = linesOf(output).filter(line => complaint.test(line))
+  return lines.length > 0 ? lines.join('\n') : undefined
+}
+
+function linesOf(output: string): string[] {
+  return output.split('\n').flatMap(line => line.trim() || [])
+}

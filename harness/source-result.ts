@@ -1,0 +1,54 @@
+// What reading a source takes and gives.
+import type { TargetNode } from './target/target.ts'
+
+export interface SourceOptions {
+  /** its name in messages, such as its key in the target file */
+  called: string
+  signal: AbortSignal
+  node?: string | TargetNode | undefined
+  primary?: string | TargetNode | undefined
+  /** further placeholders, whose names begin with HAYWIRE_ */
+  variables?: Record<string, string> | undefined
+  /** applies if the source has no `timeout` */
+  limitMs?: number | undefined
+  /** it changes something, so it gets a new session, and may leave processes behind */
+  isAction?: boolean
+}
+
+export interface SourceResult {
+  /** whether it succeeded and showed what it should; null if there is no evidence either way */
+  answer: boolean | null
+  /** set unless the answer is true; completes the sentence `node-1 …` */
+  problem?: string
+  /** all of the output, without secrets */
+  shown: string
+  /** what `extract` finds, or else the trimmed text; without secrets */
+  value: string
+  output: Output
+}
+
+export interface Output {
+  /** a command's stdout, the body of a response, or the visible text of a page */
+  text: string
+  /** a command's stderr */
+  errors?: string
+  /** the text with a page's secrets masked, if that differs from `text` */
+  masked?: string
+  /** the text with the capitals that a page's styles add */
+  styled?: string
+  /** the text of a login page that was shown instead of the content, or before it */
+  loginPage?: string | undefined
+  /** why a page may lack some of its content */
+  incomplete?: string | undefined
+  /** why the read does not count as a success: `exited 2`, `answered 503` */
+  failure?: string
+  /** the failure is a timeout, which is missing evidence */
+  timedOut?: boolean
+  /** the failure is no answer to the question, such as a command that could not run, or a rejected login */
+  unanswered?: boolean
+  /** the request reached no server: the machine has closed that port, or was silent */
+  connection?: 'refused' | 'lost'
+  /** a console's error message. It stands in for an exit code, unless the source expects it */
+  complaint?: string | undefined
+  picture?(): Promise<Uint8Array | undefined>
+}

@@ -1,0 +1,31 @@
+// Completes a source whose `page` or `url` is only a path, so that a test plan need name no address and no login.
+import { AccessError } from '../../../access.ts'
+import { eachNode } from '../endpoint.ts'
+import type { GenericTarget } from '../target.ts'
+import type { Source } from './keys.ts'
+
+type AnyTarget = Partial<GenericTarget> & { gui?: { url?: string } }
+
+/** The server is that of the first web endpoint. A page has the login of the target's first page on that server. */
+export function withServer(source: Source, target: AnyTarget): Source {
+  const path = source.page ?? source.url
+  if (!path?.startsWith('/')) return source
+  const server = serverOf(target)
+  if (!server) throw new AccessError('missing', `the path ${path} needs an http or https endpoint without NODE`)
+  const { origin } = new URL(server.url)
+  if (source.page === undefined) return { ...server, ...source, url: origin + path }
+  const pages = [source, ...Object.values({ ...target.inSync, ...target.checks })]
+  const { login, loginSteps } =
+    pages.find(one => (one.login ?? one.loginSteps) && one.page && URL.parse(one.page, origin)?.origin === origin) ?? {}
+  return { ...source, page: origin + path, ...(login && { login }), ...(loginSteps && { loginSteps }) }
+}
+
+/** Its URL, and how to connect to it. */
+export function serverOf({ doors: endpoints = {}, gui }: AnyTarget): (Source & { url: string }) | undefined {
+  for (const endpoint of Object.values(endpoints))
+    if ('url' in endpoint && endpoint.url.startsWith('http') && !eachNode.test(endpoint.url)) {
+      const { url, via, ca, clientCertificate, serverName } = endpoint
+      return { url, via, ca, clientCertificate, serverName }
+    }
+  return gui?.url === undefined ? undefined : { url: gui.url }
+}

@@ -1,0 +1,58 @@
+// Sends the command of a source as it is written: to a console, to Windows, or to a program that asks questions.
+import { AccessError, quote, type Access } from '../../../access.ts'
+import { answersFrom } from '../../../access/console/dialogue.ts'
+import { complaintIn, rejectionIn } from '../../../access/console/errors.ts'
+import { goesToShell } from '../../../source.ts'
+import type { TargetNode } from '../../../target/target.ts'
+import type { Source } from './keys.ts'
+import type { Output } from './output.ts'
+import { filledIn, variablesAt, type Place } from './placeholders.ts'
+import type { ReadLimits } from './read-command.ts'
+
+export async function readVerbatim(
+  source: Source,
+  place: Place & { node: TargetNode },
+  access: Access,
+  { signal, limitS, isAction = false }: ReadLimits,
+): Promise<Output> {
+  const { command = '', exitCode = 0, expect } = source
+  const { node } = place
+  const isForShell = goesToShell(source, access.target, node)
+  if (source.in === 'shell' && !isForShell) throw new AccessError('missing', `${node.name} has no Unix shell`)
+  if (isForShell && access.target.system !== 'described')
+    throw new AccessError('missing', `the root shell of ${node.name} takes no \`answers\``)
+  const variables = Object.entries(variablesAt(place)).map(([name, value]) => quote(`${name}=${value}`))
+  const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(command, place, asWords)
+  const { code, stdout, stderr, hungUp } = await access.console(node.name).run(line.trim(), {
+    ...(!isForShell && { verbatim: true }),
+    answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, asWords) })),
+    newSession: isAction,
+    timeoutMs: limitS * 1000,
+    signal,
+  })
+  // A reboot ends the session, and only its announcement tells that from a lost connection.
+  if (hungUp && !(isAction && expect))
+    throw new AccessError('broken', `the console of ${node.name} exited before it showed its prompt again`)
+  const output = { text: plain(stdout), errors: plain(stderr) }
+  const all = `${output.errors}\n${output.text}`
+  // PowerShell goes on after an unknown command, and may then exit 0.
+  const rejection = rejectionIn(code === 0 ? output.errors : all, node.console.errors)
+  if (rejection !== undefined) return { ...output, failure: 'rejected the command', unanswered: true }
+  if (exitCode === 'any' || code === exitCode) return output
+  const complaint = complaintIn(all)
+  return code === null ? { ...output, complaint } : { ...output, failure: `exited ${code}` }
+}
+
+/** Such a command line has no quoting that Haywire knows, so a value must need none. */
+function asWords(value: string): string {
+  if (/^[\p{L}\p{N} _.,:/@+=-]*$/u.test(value)) return value
+  throw new AccessError('missing', 'a value with line breaks or special characters is not typed into a console')
+}
+
+/** Some Windows programs print UTF-16. */
+function plain(text: string): string {
+  return text
+    .replaceAll(/^[\uFEFF\uFFFD]+/g, '')
+    .replaceAll('\0', '')
+    .replaceAll(/\r+\n/g, '\n')
+}

@@ -1,0 +1,37 @@
+// Lets an `Access` read sources, on any system and in any process.
+import type { Access } from '../../../access.ts'
+import { KeptBrowser } from '../../../access/browser/browser.ts'
+import { nodeOf } from '../../../own-commands.ts'
+import type { SourceOptions } from '../../../source-result.ts'
+import type { TargetNode } from '../../../target/target.ts'
+import { displayed } from '../../../text/displayed-text.ts'
+import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
+import type { GenericTarget } from '../target.ts'
+import { answerIn, valueIn } from './judge.ts'
+import { readLimitS } from './output.ts'
+import { Sources } from './sources.ts'
+
+/** Without a `shared` browser, the first page starts one, which closes with the access. */
+export function withSources(access: Access, shared?: KeptBrowser): Access {
+  const { target } = access
+  const browser = shared ?? new KeptBrowser()
+  const known = (node: SourceOptions['node']): TargetNode | undefined =>
+    typeof node === 'string' ? nodeOf(target, node) : node
+  return {
+    ...access,
+    async readSource(source, { called, signal, node, primary, variables, limitMs = 1000 * readLimitS, isAction }) {
+      const sources = new Sources(access as Access<GenericTarget>, browser, undefined, () => limitMs / 1000)
+      const place = { node: known(node), primary: known(primary), variables }
+      const output = await sources.read(called, source, place, signal, isAction)
+      const { text, masked = text, errors = '' } = output
+      const safe = (words: string): string => withoutSecrets(sources.redacted(words))
+      const shown = asEvidence(sources.redacted(displayed(`${masked}\n${errors}`)))
+      const { answer, problem } = answerIn(source, output, { place, shown, nodes: target.nodes })
+      const value = safe(valueIn(source, source.extract === undefined ? masked : text) ?? '')
+      return { answer, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
+    },
+    async close() {
+      await Promise.all([access.close(), shared ? undefined : browser.close()])
+    },
+  }
+}
