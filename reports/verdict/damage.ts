@@ -37,6 +37,14 @@ export function damageIn(history: HistoryReader, { fromRun, countLines }: Expect
   ]
 }
 
+/** Whether the history of a test plan just stops: only its last scenario may lack its end, and none lacks its start. */
+export function isKilledPlan(outline: HistoryReader['outline']): boolean {
+  const has = (type: HistoryEvent['type']): boolean => outline.some(event => event.type === type)
+  if (!has('run') || !has('test-plan') || has('end')) return false
+  const frames = framesOf(outline)
+  return frames.slice(0, -1).every(({ end }) => end) && withoutBegin(outline, frames).length === 0
+}
+
 /** The number that the `end` event records. People may add remarks at any time. */
 export function countedEvents({ length, outline }: HistoryReader): number {
   return length - outline.filter(({ type }) => type === 'remark' || type === 'end').length

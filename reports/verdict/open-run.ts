@@ -29,8 +29,8 @@ export interface Opening extends Pick<Judging, 'strict'> {
 
 /** One folder, without its reruns. A folder without run.json opens too, and is never a pass. */
 export function openRun(folder: string, glossary: Glossary, judging: Judging = {}): OpenRun {
-  const { history, damage, stored } = readRecord(join(folder, 'history.jsonl'), folder)
-  const record = { history, stored, damage: stored ? damage : [...damage, 'the run has no run.json'] }
+  const { history, damage, stored, unfinished } = readRecord(join(folder, 'history.jsonl'), folder)
+  const record = { history, stored, unfinished, damage: stored ? damage : [...damage, 'the run has no run.json'] }
   return { history, run: { ...(stored ?? headOf(history.outline)), ...verdictOf(record, glossary, judging) } }
 }
 
@@ -70,11 +70,9 @@ export function readRecord(path: string, folder?: string): FileRecord {
   const history = new HistoryFile(path)
   const torn = hasTornLastLine(path) ? ['the history is truncated: its last line is incomplete'] : []
   if (folder === undefined) return { history, damage: torn }
-  return {
-    history,
-    damage: [...torn, ...missingEvidence(history.outline, folder)],
-    stored: hasResult(folder) ? readRun(folder) : undefined,
-  }
+  const missing = missingEvidence(history.outline, folder)
+  const stored = hasResult(folder) ? readRun(folder) : undefined
+  return { history, damage: [...torn, ...missing], stored, unfinished: !stored && missing.length === 0 }
 }
 
 /** The folders of a run's other parts, relative to its own, in the order in which they were made. */

@@ -7,7 +7,7 @@ import { readerOf, type HistorySource } from '../../harness/history/reader.ts'
 import type { Glossary } from '../glossary.ts'
 import type { RunFile, ScenarioEnd } from '../run-file.ts'
 import { withTitles } from './check-titles.ts'
-import { damageIn, missingVerdicts } from './damage.ts'
+import { damageIn, isKilledPlan, missingVerdicts } from './damage.ts'
 import { figuresOf, type Figures } from './figures.ts'
 import { observe, type ObservedScenario } from './observed.ts'
 import { gravestEnding, overall, type Overall } from './overall.ts'
@@ -17,6 +17,8 @@ import { checkedIn, checksFor, scopeOf, tolerancesOfChecks, type Scope } from '.
 
 export interface RunVerdict extends Overall, Figures {
   scenarios: JudgedScenario[]
+  /** The run of a test plan was killed, and has no other damage. The cases that it had finished keep their results. */
+  killed?: true
 }
 
 export type JudgedScenario = ScenarioEnd & Required<Pick<ScenarioEnd, 'title' | 'why' | 'failures'>> & { scope: Scope }
@@ -25,6 +27,8 @@ export interface RunRecord {
   history: HistorySource
   /** what is wrong with the run's files, which the events themselves cannot show */
   damage?: string[]
+  /** its folder has all the evidence that the history names, but no run.json */
+  unfinished?: boolean
   /** run.json. It is only used if the history does not say how the run ended, and it never improves a verdict. */
   stored?: Pick<RunFile, 'verdict' | 'scenarios' | 'without'>
 }
@@ -69,7 +73,9 @@ export function verdictOf(
     ...damageIn(history, { fromRun: planned !== undefined, countLines: !rejudged }),
     ...(rejudged ? [] : parts.flatMap(missingFrom)),
   ]
-  const scenarios = parts.map(part => judged(part, { glossary, damage, without }))
+  const killed = record.unfinished === true && isKilledPlan(history.outline)
+  const hadFinished = (part: Part): boolean => killed && part.view?.end !== undefined && missingFrom(part).length === 0
+  const scenarios = parts.map(part => judged(part, { glossary, damage: hadFinished(part) ? [] : damage, without }))
   const allChecks = Object.values(glossary.systems).flatMap(({ checks }) => checks)
   const frameless = views.some(({ begin }) => begin === undefined)
   return {
@@ -85,6 +91,7 @@ export function verdictOf(
       tolerances: tolerancesOfChecks(allChecks),
     }),
     scenarios,
+    ...(killed && { killed }),
     ...figuresOf(views),
   }
 }

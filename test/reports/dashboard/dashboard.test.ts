@@ -9,6 +9,7 @@ import { startClock } from '../../../harness/time/clock.ts'
 import type { Change } from '../../../reports/dashboard/change.ts'
 import { Tape } from '../../../reports/dashboard/page/tape.js'
 import { phrases } from '../../../reports/dashboard/phrases.ts'
+import { readPostedAnswer } from '../../../reports/answer.ts'
 import { hashOf } from '../../../reports/html/markup.ts'
 import { serveDashboard, type Dashboard, type Controls } from '../../../reports/dashboard/serve.ts'
 import { ChangeBuilder } from '../../../reports/dashboard/change-builder.ts'
@@ -232,4 +233,25 @@ test('every phrase is used', () => {
     .map(file => readFileSync(file, 'utf8'))
     .join('')
   expect(Object.keys(phrases.english).filter(key => !page.includes(`'${key}'`))).toEqual([])
+})
+
+test('only the presenter can answer, and only the open question', async () => {
+  const answers: unknown[] = []
+  const answer = (posted: unknown): void => void answers.push(readPostedAnswer(posted, { pause: 'p', text: 'Green' }))
+  const { board, at } = await served({ controls: { stop: () => undefined, answer }, lasts: true })
+  const post = async (changes: object, address = board.presenter): Promise<string> => {
+    const body = JSON.stringify({ pause: 'p', choice: 'pass', by: 'Ada', ...changes })
+    const response = await fetch(`${at}/run/answer`, { method: 'POST', headers: bearing(address), body })
+    return `${response.status} ${await response.text()}`
+  }
+  expect(await post({}, board.viewers)).toBe('403 only the presenter can do that')
+  expect(await post({ pause: 'earlier' })).toBe('400 this question is no longer open')
+  expect(await post({ choice: undefined })).toBe('400 the answer must be one of: pass, fail, cannot tell')
+  expect(await post({ by: ' ' })).toBe('400 enter your name')
+  expect(await post({ note: 'x'.repeat(1001) })).toBe('400 a note can have at most 1000 characters')
+  expect(await post({ photo: btoa('<svg width="1" height="1"/>') })).toBe(
+    '400 a photo must be a PNG or JPEG file, not SVG',
+  )
+  expect(await post({ note: 'both\n\u001B[32mgreen' })).toBe('204 ')
+  expect(answers).toEqual([{ outcome: 'pass', by: 'Ada', note: 'both green', via: 'board' }])
 })
