@@ -2,6 +2,7 @@
 // undo timers and flight records rely, does not change.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { clockShift, faultStep } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from '../armed-undo.ts'
@@ -56,6 +57,11 @@ export const clockJumpKind: FaultKind<ClockJump> = {
     'second jump. The monotonic and hardware clocks are unchanged. What the node has dated meanwhile keeps its date.',
   effect: () => 'hurt',
   needs: ['root-shell', 'own-kernel'],
+  step: faultStep({
+    parameters: { by: clockShift },
+    make: (node, { by }) => clockJump(node, by),
+    needs: () => ['kernel-consent'],
+  }),
   hazards: kernelHazards(),
 
   async prepare({ offsetS }, node, context) {

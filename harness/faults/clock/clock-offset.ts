@@ -6,6 +6,7 @@ import { message } from '../../message.ts'
 import { nodeEnvOf } from '../../own-commands.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
+import { clockShift, faultStep, takes } from '../../fault-step.ts'
 import type { ServiceClock } from '../../target/target.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
@@ -59,6 +60,10 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
     'reports. The clocks of the kernel, the database and all other services are unchanged.',
   effect: () => 'hurt',
   needs: ['root-shell', 'clocks'],
+  step: faultStep({
+    parameters: { service: takes.text, by: clockShift },
+    make: (node, { service, by }) => clockOffset(node, service, by),
+  }),
 
   async prepare(parameters, node, context) {
     if (Math.abs(parameters.offsetS) <= 2 * toleranceS)

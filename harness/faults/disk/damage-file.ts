@@ -3,6 +3,7 @@ import { posix } from 'node:path'
 import type { FileDamage } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { directoryOf, disksOf } from './data-disks.ts'
 
@@ -51,6 +52,10 @@ export const damageFileKind: FaultKind<DamageFile> = {
     'Healing restores the original bytes, unless the cluster has replaced them.',
   effect: () => 'hurt',
   needs: ['data-disks'],
+  step: faultStep({
+    parameters: { path: takes.text, how: optional(takes.oneOf('flip', 'truncate')), offset: optional(takes.number) },
+    make: (node, { path, how, ...options }) => (how === 'truncate' ? truncateFile : damageFile)(node, path, options),
+  }),
 
   async prepare(parameters, node, { access }) {
     const { path, how } = parameters

@@ -47,6 +47,7 @@ export const diskFullKind: FaultKind<DiskFull> = {
     'larger than the target allows.',
   effect: () => 'hurt',
   needs: ['root-shell', 'database-disk'],
+  step: { make: node => diskFull(node) },
   hazards: () => [whyNotFill],
 
   async prepare(_parameters, node, context) {

@@ -1,6 +1,7 @@
 // Delays every read and write of the database's disk, by changing its device-mapper target from `linear` to `delay`.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { databaseDiskOf } from '../../target/target.ts'
 import { milliseconds, type Duration } from '../../time/duration.ts'
@@ -45,6 +46,10 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
     'changes, so a reboot ends the fault. Reads from the page cache are not delayed.',
   effect: () => 'hurt',
   needs: ['root-shell', 'own-kernel', 'database-disk'],
+  step: faultStep({
+    parameters: { delay: takes.duration },
+    make: (node, { delay }) => diskLatency(node, delay),
+  }),
   hazards: kernelHazards(requireDelayable),
 
   async prepare({ delayMs }, node, context) {

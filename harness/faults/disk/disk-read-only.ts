@@ -36,6 +36,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
     'but cannot undo this fault by itself.',
   effect: () => 'restarted',
   needs: ['root-shell', 'database-disk', 'power'],
+  step: { make: node => diskReadOnly(node) },
 
   async prepare(_parameters, node, context) {
     const { device, ...disk } = await databaseDisk(node, context)

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { directoryOf, disksOf } from './data-disks.ts'
@@ -40,6 +41,10 @@ export const diskStallKind: FaultKind<DiskStall> = {
     'Freezes a file system that Haywire has made, which first syncs it. A process that writes waits without an ' +
     'error until the heal. The stall also ends if the node dies.',
   needs: ['root-shell', 'data-disks'],
+  step: faultStep({
+    parameters: { directory: optional(takes.text) },
+    make: (node, { directory }) => diskStall(node, directory),
+  }),
 
   async prepare(parameters, node, { access }) {
     const directory = directoryOf(parameters.directory, access)

@@ -41,6 +41,7 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
     `Uses one file of at most ${mostMiB} MiB and a tenth of the free space, on the target's databaseDisk or else ` +
     'in /var/tmp. The file is unlinked, so it disappears with the process.',
   needs: ['root-shell', 'python'],
+  step: { make: node => diskTraffic(node) },
   examples: [
     {
       name: 'disk-traffic',

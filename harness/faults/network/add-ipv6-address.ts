@@ -33,6 +33,7 @@ export const addIpv6AddressKind: FaultKind<AddIpv6Address> = {
   details: 'Nothing is routed to it: the product only has to cope with two addresses.',
   effect: () => 'unharmed',
   needs: ['root-shell'],
+  step: { make: node => addIpv6Address(node) },
 
   async prepare({ address }, node, context) {
     const ipv4 = context.access.target.nodes.find(({ name }) => name === node)?.addresses.public ?? ''

@@ -1,6 +1,7 @@
 // Takes down one link of a bond, which should change nothing, or all of its links, which cuts its network.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof, WhyNot } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import { message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { applyWithRollback, disarm, disarmByHand, proofIfOffOrArmed } from '../armed-undo.ts'
@@ -105,6 +106,10 @@ export const bondLinkDownKind: FaultKind<BondLinks> = {
   ...linksDown,
   name: 'bond-link-down',
   effect: () => 'redundancy-lost',
+  step: faultStep({
+    parameters: { network: takes.network },
+    make: (node, { network }) => bondLinkDown(node, network),
+  }),
   hazards: kernelHazards(lacksBonds),
   what: 'Takes down one link of a bond.',
   details:
@@ -124,6 +129,10 @@ export const bondDownKind: FaultKind<BondLinks> = {
   ...linksDown,
   name: 'bond-down',
   effect: () => 'hurt',
+  step: faultStep({
+    parameters: { network: takes.network },
+    make: (node, { network }) => bondDown(node, network),
+  }),
   hazards: kernelHazards(lacksBonds, async (node, context) => {
     await requireBonds(node, context, { exceptSsh: true })
     return whyNotIsolate(node, context)

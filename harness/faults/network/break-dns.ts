@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { quote } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { python, requirePython } from '../../python.ts'
 import { eventually } from '../../time/eventually.ts'
@@ -58,6 +59,10 @@ export const breakDnsKind: FaultKind<BrokenDns> = {
     'containers with their own network are not affected.',
   effect: () => 'hurt',
   needs: ['root-shell', 'basic-nft', 'python'],
+  step: faultStep({
+    parameters: { how: optional(takes.oneOf('gone', 'wrong address', 'no such name')) },
+    make: (node, { how }) => breakDns(node, how),
+  }),
   examples: [
     {
       name: 'no-name-server',

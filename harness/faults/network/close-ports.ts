@@ -2,6 +2,7 @@
 import { quote } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
+import { faultStep, single, takes } from '../../fault-step.ts'
 import { listed, message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from '../armed-undo.ts'
@@ -46,6 +47,10 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
   effect: () => 'hurt',
   drops: ({ ports }) => ({ direction: 'both', ports }),
   needs: ['root-shell', 'nft'],
+  step: faultStep({
+    parameters: { ports: takes.listOf(single('port', portOf)) },
+    make: (node, { ports }) => closePorts(node, ports),
+  }),
 
   async prepare({ ports }, node, context) {
     const plan = await survey({ peers: othersThan(node, context) }, node, context)
@@ -162,4 +167,10 @@ function knocks(ports: Port[], addresses: string[]): string {
     )
     .concat('wait; exit 0')
     .join('\n')
+}
+
+function portOf(typed: string): Port {
+  const [, protocol, number = 0] = /^(tcp|udp)[ /](\d+)$/.exec(typed.toLowerCase()) ?? []
+  if (Number(number) < 1 || Number(number) > 65_535) throw new RangeError('must be like `tcp 5432` or `udp 5405`')
+  return `${protocol} ${Number(number)}` as Port
 }

@@ -4,6 +4,7 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import { listed, message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import type { Target } from '../../target/target.ts'
 import { passing } from './partition/passing.ts'
 import { survey, type Plan } from './partition/survey.ts'
@@ -49,6 +50,10 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
     'cluster decides where they belong. Only the container engine can undo this fault.',
   effect: () => 'cut-off',
   needs: ['root-shell', 'network-cards'],
+  step: faultStep({
+    parameters: { networks: takes.listOf(takes.network) },
+    make: (node, { networks }) => engineDisconnect(node, networks),
+  }),
 
   async prepare({ from }, node, context) {
     const { links, answering } = await survey({ from }, node, context)

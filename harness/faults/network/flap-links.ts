@@ -2,6 +2,7 @@
 // does. Each flap is timed on the node.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { arm, disarmByHand, onlyIfArmed, undoFile } from '../armed-undo.ts'
 import { nft } from './partition/nft.ts'
@@ -52,6 +53,10 @@ export const flapLinksKind: FaultKind<LinkFlaps> = {
   details: 'Each flap is timed on the node. The minimum is about 5 ms, which nft needs to load and remove a table.',
   effect: () => 'blips',
   needs: ['root-shell', 'nft'],
+  step: faultStep({
+    parameters: { down: takes.listOf(takes.milliseconds), pause: optional(takes.milliseconds) },
+    make: (node, { down, pause }) => flapLinks(node, down, { pauseMs: pause }),
+  }),
   hazards: target => (hasFirewall(target) ? [whyNotIsolate] : []),
   examples: [
     {

@@ -2,6 +2,7 @@
 import { quote } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { listed, message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from '../armed-undo.ts'
@@ -79,6 +80,23 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
     "packets and Haywire's own SSH session are not affected.",
   effect: () => 'hurt',
   needs: ['impaired-links'],
+  step: faultStep({
+    parameters: {
+      delay: optional(takes.milliseconds),
+      jitter: optional(takes.milliseconds),
+      loss: optional(takes.percent),
+      reorder: optional(takes.percent),
+      kbitPerSecond: optional(takes.number),
+      networks: optional(takes.listOf(takes.network)),
+      peers: optional(takes.nodes),
+    },
+    make: (node, { delay, jitter, loss, reorder, kbitPerSecond, ...scope }) =>
+      impairLinks(
+        node,
+        { delayMs: delay, jitterMs: jitter, lossPercent: loss, reorderPercent: reorder, kbitPerSecond },
+        scope,
+      ),
+  }),
   examples: [
     {
       name: 'bad-links',

@@ -3,6 +3,7 @@
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import { listed, message, nested } from '../../message.ts'
 import type { Fault } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { applyWithRollback, disarmByHand } from '../armed-undo.ts'
 import type { Firewall, Manner } from './partition/firewall.ts'
 import { iptables } from './partition/iptables.ts'
@@ -95,6 +96,17 @@ const onNode: LastingKind<Isolation> = {
   effect: ({ peers }) => (peers ? 'cut-apart' : 'cut-off'),
   drops: ({ direction, peers, from }) => ({ direction, ...(peers && { peers }), ...(from && { networks: from }) }),
   needs: ['firewall'],
+  step: faultStep({
+    parameters: {
+      networks: optional(takes.listOf(takes.network)),
+      peers: optional(takes.nodes),
+      direction: optional(takes.oneOf('both', 'in', 'out')),
+      manner: optional(takes.oneOf('drop', 'reject')),
+    },
+    make: (node, { networks, ...options }) => isolate(node, { from: networks, ...options }),
+    needs: ({ peers, direction = 'both', manner }) =>
+      peers || direction !== 'both' || manner === 'reject' ? ['packet-filter'] : [],
+  }),
   // Without a firewall, partitions are made at the switch, and are healed from there.
   hazards: target => (hasFirewall(target) ? [whyNotIsolate] : []),
   // A partition from single peers lets all other traffic pass.

@@ -4,6 +4,7 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultContext } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import { putBackRoutes, readRoutes, showRoutes } from '../../host/routes.ts'
 import { applyWithRollback, disarm, disarmByHand, proofIfOffOrArmed } from '../armed-undo.ts'
 import { passing } from './partition/passing.ts'
@@ -49,6 +50,10 @@ const onNode: LastingKind<LinkDown> = {
     "the target's `network` commands disable the switch port instead.",
   effect: () => 'hurt',
   needs: ['root-shell'],
+  step: faultStep({
+    parameters: { network: takes.network },
+    make: (node, { network }) => linkDown(node, network),
+  }),
   hazards: () => [whyNotIsolate],
 
   async prepare({ network }, node, context) {

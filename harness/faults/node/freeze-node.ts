@@ -37,6 +37,7 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
     "container's kernel keeps running on the host, so its network is also cut, until 0.1 s after the thaw.",
   effect: () => 'frozen',
   needs: ['root-shell', 'freezer'],
+  step: { make: node => freezeNode(node) },
   examples: [
     {
       name: 'freeze',

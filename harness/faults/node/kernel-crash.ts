@@ -55,6 +55,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
   effect: () => 'off',
   keepsPower: true,
   needs: ['root-shell', 'own-kernel'],
+  step: { needs: () => ['kernel-consent'], make: node => crashKernel(node) },
   hazards: kernelHazards(async (node, context) => void (await inspectKdump(node, context))),
   lastsMs: dumpLimitMs,
 

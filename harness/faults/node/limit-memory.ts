@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { python, requirePython } from '../../python.ts'
 import { type PollResult, eventually } from '../../time/eventually.ts'
@@ -59,6 +60,10 @@ export const limitMemoryKind: FaultKind<MemoryLimit> = {
     'free. The OOM killer ends it first, and another then replaces it. The fault is refused in a container ' +
     "without a memory limit, where it would take the host's memory.",
   needs: ['root-shell', 'python', 'own-memory'],
+  step: faultStep({
+    parameters: { percent: takes.percent },
+    make: (node, { percent }) => limitMemory(node, percent),
+  }),
   hazards: () => [whyNotTakeMemory],
   examples: [
     {

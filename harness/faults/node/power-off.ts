@@ -35,6 +35,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
     "were never synced only in the target's dataDirectories.",
   effect: () => 'off',
   needs: ['power'],
+  step: { make: node => powerOff(node) },
   examples: [
     {
       name: 'power-off',

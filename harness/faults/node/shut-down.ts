@@ -30,6 +30,7 @@ export const shutDownKind: FaultKind<ShutDown> = {
   what: 'Shuts a node down gracefully (systemctl poweroff, or docker stop).',
   details: 'The node stays off until healing powers it on.',
   needs: ['power', 'root-shell'],
+  step: { make: node => shutDown(node) },
   examples: [
     {
       name: 'shutdown',

@@ -1,6 +1,7 @@
 // CPU throttling: limits the services of a node to a small CPU quota, as a noisy neighbour would.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, whetherArmed } from '../armed-undo.ts'
@@ -48,6 +49,10 @@ export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
     "If the node is one of the user's containers, the engine sets the quota.",
   effect: () => 'hurt',
   needs: ['root-shell', 'quotas'],
+  step: faultStep({
+    parameters: { percent: takes.percent },
+    make: (node, { percent }) => throttleCpu(node, percent),
+  }),
   hazards: () => [whyNotThrottle],
   examples: [
     {

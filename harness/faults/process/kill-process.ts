@@ -5,6 +5,7 @@ import { message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { limited } from '../../time/deadline.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
 import { alsoInContainers, type KilledInContainer } from './main-process.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from '../on-node.ts'
@@ -63,6 +64,11 @@ export const killProcessKind: FaultKind<KillProcess> = alsoInContainers<KillProc
     'enabled at boot and still down. Everything else is left to the product.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  step: faultStep({
+    parameters: { process: takes.listOf(takes.text), argument: optional(takes.text) },
+    make: (node, { process: names, argument }) =>
+      argument === undefined ? killProcess(node, ...names) : killProcessWith(node, argument, ...names),
+  }),
   returnsBy: 'restart',
 
   async prepare({ names, argument }, node, context) {

@@ -3,6 +3,7 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
@@ -58,6 +59,11 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
     'Pauses all processes of its systemd unit, or all with the given names. The kernel still accepts connections.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  step: faultStep({
+    parameters: { process: takes.listOf(takes.text), argument: optional(takes.text) },
+    make: (node, { process: names, argument }) =>
+      argument === undefined ? pauseProcess(node, ...names) : pauseProcessWith(node, argument, ...names),
+  }),
   returnsBy: 'resumption',
   needsNoFailover: true,
   serviceExample: service => ({

@@ -2,6 +2,7 @@
 import { quote } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import { faultStep, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
@@ -48,6 +49,10 @@ export const stopServiceKind: FaultKind<StopService> = {
   details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  step: faultStep({
+    parameters: { service: takes.text },
+    make: (node, { service }) => stopService(node, service),
+  }),
   returnsBy: 'restart',
 
   async prepare({ unit, ...options }, node, context) {

@@ -10,7 +10,7 @@ export function driverOf(zstack: Zstack): ClusterDriver {
     cluster,
     story,
     detectionTime: timeouts.told,
-    primary: () => zstack.primary(),
+    primary: which => zstack.primary(typeof which === 'string' ? undefined : which),
     async expectServed(by) {
       const [asked] = by
       if (asked) await zstack.expectRuns({ among: by, by: asked })

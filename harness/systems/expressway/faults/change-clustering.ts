@@ -1,6 +1,7 @@
 // A fault that changes fields on a peer's System > Clustering page, as an administrator would.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { message } from '../../../message.ts'
 import { ExpresswayConsole } from '../access/console.ts'
 import { restartAlarm } from '../peers.ts'
@@ -37,6 +38,10 @@ export const changeClusteringKind: FaultKind<ChangeClustering> = {
   details: 'If a change needs a restart to take effect, so does undoing it.',
   effect: () => 'unharmed',
   needs: [],
+  step: faultStep({
+    parameters: { field: takes.text, value: takes.text },
+    make: (node, { field, value }) => changeClustering(node, { [field]: value }),
+  }),
 
   async prepare({ fields }, node, context) {
     return { fields, before: await valuesOf(fields, node, context) }

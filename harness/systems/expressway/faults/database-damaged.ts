@@ -30,6 +30,7 @@ export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   what: `Overwrites the schema file of a peer’s database (${file}) and restarts its software.`,
   details: 'Healing restores the file, unless the peer has a new one, and waits until the web UI is back.',
   needs: ['root-shell'],
+  step: { destroys: true, make: node => databaseDamaged(node) },
 
   async prepare(parameters, node, context) {
     const found = (await asRoot(node, `${places(file)} || :`, context)).split('\n').filter(path => path !== '')

@@ -18,6 +18,7 @@ export const databaseDestroyedKind: FaultKind<Record<string, never>> = {
   what: 'Destroys a peer’s database (clusterdb_destroy_and_purge_data.sh), which restarts its software.',
   details: 'Healing waits until the web UI is back. The data comes from the other peers or from a backup.',
   needs: ['root-shell'],
+  step: { destroys: true, make: node => databaseDestroyed(node) },
   async inject(_parameters, node, context) {
     await asRoot(node, command, context)
   },

@@ -29,6 +29,7 @@ export const diagnosticLoggingKind: FaultKind<DiagnosticLogging> = {
   what: 'Starts diagnostic logging with a packet capture on all peers, replacing their previous log.',
   effect: () => 'unharmed',
   needs: [],
+  step: { make: node => diagnosticLogging(node) },
 
   async prepare(parameters, node, context) {
     const proof = await offers(start, node, context)

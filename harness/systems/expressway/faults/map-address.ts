@@ -1,6 +1,7 @@
 // A fault that adds an entry to the cluster's address mapping, which peers consult before DNS.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { message } from '../../../message.ts'
 import { ExpresswayConsole, Refused } from '../access/console.ts'
 import { storedId } from '../../../history/stored-ids.ts'
@@ -32,6 +33,10 @@ export const mapAddressKind: FaultKind<MapAddress> = {
   what: 'Maps a name to an address for the cluster (xCommand Cluster Address Mapping Add). Healing deletes it.',
   effect: () => 'unharmed',
   needs: ['console'],
+  step: faultStep({
+    parameters: { fqdn: takes.text, address: takes.text },
+    make: mapAddress,
+  }),
 
   async prepare(mapping, node, context) {
     // Healing would delete the existing mapping.

@@ -3,6 +3,7 @@ import { X509Certificate } from 'node:crypto'
 import { readSecret } from '../../../access/secrets.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message, nested } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -43,6 +44,10 @@ export const replaceCertificateKind: FaultKind<ReplaceCertificate> = {
   details: 'Healing uploads the valid one again. Each upload takes effect at the next restart.',
   effect: () => 'unharmed',
   needs: ['certificates'],
+  step: faultStep({
+    parameters: { certificate: takes.oneOf('wrongName', 'expired', 'unknownCa') },
+    make: (node, { certificate }) => replaceCertificate(node, certificate === 'wrongName' ? 'otherName' : certificate),
+  }),
 
   async prepare(parameters, node, { access, signal }) {
     await expectOwnCertificate(access.target as ExpresswayTarget, node, signal)

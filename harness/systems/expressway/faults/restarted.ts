@@ -26,6 +26,7 @@ export const restartedKind: FaultKind<Restarted> = {
   details: 'Saved changes take effect, and the other peers lose it meanwhile. Healing waits until the web UI is back.',
   effect: () => 'off',
   needs: [],
+  step: { make: node => restarted(node) },
 
   async inject(_parameters, node, { access, signal }) {
     await new ExpresswayConsole(access).enter(node, 'xCommand Restart', signal).catch((error: unknown) => {

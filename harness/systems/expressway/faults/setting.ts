@@ -1,6 +1,7 @@
 // A fault that changes one setting on a peer's console.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { ExpresswayConsole } from '../access/console.ts'
 
@@ -27,6 +28,10 @@ export const settingKind: FaultKind<Set> = {
   what: 'Changes one setting of a peer (xConfiguration). Healing restores its old value.',
   effect: () => 'unharmed',
   needs: ['console'],
+  step: faultStep({
+    parameters: { path: takes.text, value: takes.text },
+    make: (node, { path, value }) => setting(node, path, value),
+  }),
 
   async prepare({ path, value }, node, context) {
     return { path, value, before: await valueOf(path, node, context) }

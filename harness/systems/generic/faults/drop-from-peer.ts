@@ -27,6 +27,11 @@ export const dropFromPeerKind: FaultKind<Isolation> = {
   what: 'Drops all packets that a node receives from one peer.',
   effect: () => 'unharmed',
   needs: ['packet-filter'],
+  step: {
+    alias: 'partition',
+    hits: 'group',
+    make: (node, _, { t, group }) => t.partitionFromPeers(group.length > 1 ? group : node),
+  },
   hazards: () => [],
   examples: [
     {

@@ -1,6 +1,7 @@
 // Kills a service. Healing runs the user's start command for whatever has not restarted by itself.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { killProcess, killProcessKind, killProcessWith } from '../../../faults/process/kill-process.ts'
 import { runFor } from '../../../own-commands.ts'
 import { onService } from '../services.ts'
@@ -29,6 +30,10 @@ export const killServiceKind: FaultKind<Killed> = {
   details:
     'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
   effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
+  step: faultStep({
+    parameters: { service: takes.text },
+    make: (node, { service }, { t, isStandby }) => t.killService(node, service, { mayStayDown: isStandby }),
+  }),
   needsNoFailover: true,
   serviceExample: service => ({
     name: 'kill',

@@ -35,6 +35,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
     'Proven when the node is no longer primary. Healing runs `onNodes.start` and waits for its services to run again.',
   effect: () => 'stopped',
   needs: ['stop'],
+  step: { alias: 'stop', make: (node, _, { t }) => t.stopNode(node) },
   examples: [
     {
       name: 'stop',

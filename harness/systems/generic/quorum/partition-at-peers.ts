@@ -30,6 +30,7 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
   effect: () => 'cut-apart',
   drops: ({ rules }) => ({ direction: 'both', peers: rules.map(({ peer }) => peer) }),
   needs: ['packet-filter'],
+  step: { make: (node, _, { t }) => [t.partitionAtPeers(node)] },
 
   async prepare(parameters, _node, context) {
     const rules = await onEach(parameters, async (isolation, peer) => ({

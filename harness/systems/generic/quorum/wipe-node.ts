@@ -36,6 +36,7 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
     'Healing runs `onNodes.start`; only the cluster can restore the data.',
   effect: () => 'stopped',
   needs: ['wipe'],
+  step: { destroys: true, make: (node, _, { t }) => t.wipeNode(node) },
   // Two commands, where other faults have one.
   lastsMs: 180_000,
 

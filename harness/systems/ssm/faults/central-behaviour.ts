@@ -1,6 +1,7 @@
 // A fault in SSM's external dependency: Cisco Software Central is slow, refuses requests, is down, or signs
 // certificates that expire quickly.
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, optional, takes } from '../../../fault-step.ts'
 import { message } from '../../../message.ts'
 
 /**
@@ -29,6 +30,15 @@ export const centralBehaviourKind: FaultKind<Behaviour> = {
   details: 'Affects only the simulated Cisco Software Central that comes with a twin.',
   effect: () => 'unharmed',
   needs: ['surroundings'],
+  step: faultStep({
+    hits: 'nothing',
+    parameters: { is: takes.oneOf('slow', 'short-lived', 'refuse', 'away'), time: optional(takes.milliseconds) },
+    make: (_, { is, time }) => {
+      if (is === 'refuse' || is === 'away') return centralBehaviour({ is })
+      if (time === undefined) throw new Error(`${is} needs a \`time\``)
+      return centralBehaviour({ is, seconds: time / 1000 })
+    },
+  }),
 
   async inject(behaviour, _node, context) {
     await ask(ordersFor(behaviour).begin, context)

@@ -31,6 +31,7 @@ export const haStopKind: FaultKind<HaStop> = {
   details: 'This is a planned switchover, not a failure. Healing starts HA again (ha_cluster_start).',
   effect: () => 'stopped',
   needs: ['console'],
+  step: { alias: 'stop', make: node => haStop(node) },
 
   async prepare(parameters, node, { access, signal }) {
     const { status } = await new SsmConsole(access).haStatus(node, signal)

@@ -1,5 +1,6 @@
 // Registers the user's product for the length of a scenario. As a lease, it is undone however the run ends.
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -34,6 +35,11 @@ export const productRegistrationKind: FaultKind<Registration> = {
   details: 'This is a change, not a failure. It is refused if the product is registered already.',
   effect: () => 'unharmed',
   needs: ['product-instance'],
+  step: faultStep({
+    hits: 'nothing',
+    parameters: { product: takes.text },
+    make: (_, { product }) => productRegistration(product),
+  }),
 
   async prepare(_parameters, node, { access, signal }) {
     const console = new OwnProductConsole(access)

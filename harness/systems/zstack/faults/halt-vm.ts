@@ -29,6 +29,7 @@ export const haltVmKind: FaultKind<HaltVm> = {
   details: 'The HA suite must restart it.',
   effect: () => 'hurt',
   needs: ['vm-login'],
+  step: { make: node => haltVm(node) },
 
   async prepare(_parameters, _node, context) {
     const boot = await bootOf(context)

@@ -2,6 +2,7 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Duration } from '../../../time/duration.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { proofOf } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -42,6 +43,10 @@ export const importConfigKind: FaultKind<ImportConfig> = {
   details: 'A management VM that started in the meantime keeps the changed configuration.',
   effect: () => 'unharmed',
   needs: ['console'],
+  step: faultStep({
+    parameters: { key: takes.text, value: takes.text },
+    make: (node, { key, value }) => importConfig(node, { [key]: /^\d+$/.test(value) ? Number(value) : value }),
+  }),
 
   async prepare({ change }, node, { access, signal }) {
     return { change, before: await shownBy(access, node, signal) }

@@ -31,6 +31,7 @@ export const maintenanceKind: FaultKind<Maintenance> = {
     'Healing enables the host and starts any VMs that maintenance mode stopped. The node itself and the management VM are not affected.',
   effect: () => 'unharmed',
   needs: [],
+  step: { handsOver: true, make: node => maintenance(node) },
 
   prepare: (_parameters, node, context) =>
     loggedIn(context, async api => {

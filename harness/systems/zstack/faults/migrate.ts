@@ -2,6 +2,7 @@
 // was requested.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
+import { faultStep, optional, takes } from '../../../fault-step.ts'
 import { message, nested } from '../../../message.ts'
 import { addressedAs } from '../access/console.ts'
 
@@ -44,6 +45,11 @@ export const migrateKind: FaultKind<Migrate> = {
   details: 'The scenario checks whether the VM moved and what clients saw. Healing does not move it back.',
   effect: () => 'unharmed',
   needs: ['console'],
+  step: faultStep({
+    handsOver: true,
+    parameters: { to: takes.node, by: optional(takes.oneOf('address', 'name')) },
+    make: (node, { to, by = 'address' }) => migrate(node, { to, by }),
+  }),
 
   prepare: async (parameters, node, { access, signal }) => ({
     ...parameters,

@@ -22,6 +22,7 @@ export const nodePasswordKind: FaultKind<ChangedPassword> = {
   what: "Changes a node's root password (chpasswd). Healing restores the original, even if it was changed again in the meantime.",
   effect: () => 'unharmed',
   needs: ['root-shell', 'key-login'],
+  step: { make: node => nodePassword(node) },
   ...changedPassword({
     where: node => `on ${node}`,
     async enter(command, node, { access, signal }, stdin) {

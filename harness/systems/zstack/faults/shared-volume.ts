@@ -2,6 +2,7 @@
 import { quote } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind, Proof } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { applyWithRollback, disarm, disarmByHand, whetherArmed } from '../../../faults/armed-undo.ts'
 import { deleteTable } from '../../../faults/network/nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
@@ -48,6 +49,10 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
     'For a hang, all packets to and from the file server are dropped. Otherwise another mount covers the folder, so files that are already open keep working.',
   effect: () => 'hurt',
   needs: ['root-shell', 'nft'],
+  step: faultStep({
+    parameters: { how: takes.oneOf('hangs', 'read-only', 'gone') },
+    make: (node, { how }) => sharedVolume(node, how),
+  }),
 
   async prepare({ how }, node, context) {
     const folder = imageFolder(await shownBy(context.access, node, context.signal))

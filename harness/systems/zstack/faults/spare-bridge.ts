@@ -1,6 +1,7 @@
 // Adds an unused bridge to a node, with or without a link, to test that the HA suite's installer tells the two apart.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
+import { faultStep, takes } from '../../../fault-step.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -39,6 +40,10 @@ export const spareBridgeKind: FaultKind<SpareBridge> = {
   what: 'Adds an unused bridge to a node, with or without a link.',
   effect: () => 'unharmed',
   needs: ['root-shell'],
+  step: faultStep({
+    parameters: { link: takes.oneOf('up', 'down') },
+    make: (node, { link }) => spareBridge(node, { linked: link === 'up' }),
+  }),
 
   async prepare(parameters, node, context) {
     if ((await linkOf(node, context)) !== 'none')

@@ -23,6 +23,7 @@ export const virshDestroyKind: FaultKind<VirshDestroy> = {
   details: 'The HA suite must restart it.',
   effect: () => 'hurt',
   needs: ['root-shell'],
+  step: { make: node => virshDestroy(node) },
 
   async prepare(_parameters, node, context) {
     const id = await running(node, context)

@@ -21,6 +21,7 @@ export const vmPasswordKind: FaultKind<ChangedPassword> = {
   what: "Changes the management VM's root password (passwd). Healing restores the original, even if it was changed again in the meantime.",
   effect: () => 'unharmed',
   needs: ['vm-login'],
+  step: { make: node => vmPassword(node) },
   ...changedPassword({
     where: () => 'in the management VM',
     enter: (command, _node, context, given) => inVm(command, context, given),
