@@ -1,10 +1,11 @@
 // Runs a user's command for a node: on the node itself (as root if possible), or on the test host.
-import { quote, type Access, type Shell } from './access.ts'
+import { AccessError, quote, type Access, type Shell } from './access.ts'
 import { runHere, sayEnded } from './host/commands.ts'
 import {
+  addressOf,
   dataNodesOf,
   hasContainers,
-  addressOf,
+  hasShell,
   type OwnCommand,
   type SecretRef,
   type Target,
@@ -48,7 +49,21 @@ export function shellOn(access: Access, name: string): Shell {
   return nodeOf(access.target, name)?.root ? access.root(name) : access.console(name)
 }
 
-/** The same for a user's commands, which get HAYWIRE_NODE, HAYWIRE_ADDRESS and `onNodes.env`. */
+/** Whether it is a generic cluster's node that cannot run scripts. */
+export function lacksShell(target: Target, name: string): boolean {
+  const node = nodeOf(target, name)
+  return target.system === 'described' && node !== undefined && !hasShell(node)
+}
+
+/** Rejects unless such a node takes a login, or answers on the network if it has none. A console gets no input. */
+export async function requireAnswer(access: Access, name: string, signal: AbortSignal): Promise<void> {
+  const { ssh, unwrapped } = nodeOf(access.target, name) ?? {}
+  if (ssh) await access.console(name).run(unwrapped ? 'exit' : '', { verbatim: true, signal, timeoutMs: 20_000 })
+  else if ((await access.knock(name, { withinMs: 3000, signal })) === 'silent')
+    throw new AccessError('unreachable', `${name} is silent on the port of the first URL with NODE, or else 443`)
+}
+
+/** Like `shellOn`, for a user's commands, which get HAYWIRE_NODE, HAYWIRE_ADDRESS and `onNodes.env`. */
 export function userShellOn(access: Access, name: string): Pick<Shell, 'run'> {
   const { target } = access
   return {

@@ -6,6 +6,8 @@ export interface SourceOptions {
   called: string
   signal: AbortSignal
   node?: string | TargetNode | undefined
+  /** the node or device that runs its `command`, if that is not `node`, which the placeholders still mean */
+  runsOn?: string | undefined
   primary?: string | TargetNode | undefined
   /** further placeholders, whose names begin with HAYWIRE_ */
   variables?: Record<string, string> | undefined
@@ -46,6 +48,8 @@ export interface Output {
   timedOut?: boolean
   /** the failure is no answer to the question, such as a command that could not run, or a rejected login */
   unanswered?: boolean
+  /** the command line does not know the command, or does not allow it */
+  isRejected?: boolean
   /** the request reached no server: the machine has closed that port, or was silent */
   connection?: 'refused' | 'lost'
   /** a console's error message. It stands in for an exit code, unless the source expects it */

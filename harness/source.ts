@@ -22,13 +22,14 @@ export async function readSource(source: SourceLike, { access, ...options }: Opt
 export async function runSource(source: SourceLike, options: Options): Promise<string> {
   const { access, called, node, primary, variables, signal, limitMs = actionLimitMs } = options
   const name = typeof node === 'string' ? node : node?.name
-  if (name !== undefined && !primary && !variables && isPlainCommand(source, access.target, name))
+  if (name !== undefined && !primary && !variables && !options.runsOn && isPlainCommand(source, access.target, name))
     return runFor(name, called, longForm(source).command ?? '', { access, signal, limitMs })
   const { problem, shown, value, output } = await readSource(source, { ...options, limitMs, isAction: true })
-  const where = name === undefined ? '' : ` on ${name}`
+  const where = name === undefined ? '' : ` on ${options.runsOn ?? name}`
   note(called + where, { title: called + where, text: () => shown, ...(output.picture && { picture: output.picture }) })
   if (problem === undefined) return value.slice(-keptCharacters)
   const said = `\`${called}\`${where} ${problem}`
+  if (output.connection === 'refused') throw new AccessError('unreachable', said)
   throw output.timedOut ? new AccessError('timeout', said) : new Error(said)
 }
 
@@ -72,6 +73,23 @@ export function saySource(source: SourceLike): string {
   return parts.flatMap(part => (part ? withoutSecrets(part) : [])).join(', ')
 }
 
+/** For `--plan`: where it runs, what it does, and what it must show. */
+export function describeSource(source: SourceLike, node: string | undefined, target: Target): string {
+  const long = longForm(source)
+  const { command, expect = [], absent = [], extract, timeout } = long
+  const known = node === undefined ? target.nodes[0] : nodeOf(target, node)
+  const isShell = known !== undefined && goesToShell(long, target, known)
+  const how = isShell && hasRootShell(known) ? 'as root on' : isShell || known?.unwrapped ? 'on' : 'in the console of'
+  const where = command === undefined ? node && `for ${node}` : `${how} ${node ?? 'each node'}`
+  const conditions = [
+    ...expect.map(words => `shows "${words}"`),
+    ...absent.map(words => `not "${words}"`),
+    ...(extract === undefined ? [] : [`extract ${extract}`]),
+    ...(timeout === undefined ? [] : [`timeout ${timeout}`]),
+  ].join(', ')
+  return `${where ? `${where}: ` : ''}${saySource(long)}${conditions && ` (${conditions})`}`
+}
+
 function sayStep(step: PageStep): string {
   if ('fill' in step) return `fill "${step.fill}" with ${sayTyped(step.with)}`
   if ('tick' in step) return `tick "${step.tick}"`
@@ -82,4 +100,12 @@ function sayStep(step: PageStep): string {
 
 function sayTyped(text: string | { secret: string }): string {
   return typeof text === 'string' ? `"${text}"` : `the value of ${text.secret}`
+}
+
+/** What the target's `versionCommand` gives. On a product, a plain command goes to the root shell if there is one. */
+export function versionOn(node: string, source: SourceLike, options: Omit<Options, 'called'>): Promise<string> {
+  const called = 'versionCommand'
+  return typeof source === 'string' && nodeOf(options.access.target, node)?.root
+    ? runFor(node, called, source, options)
+    : runSource(source, { ...options, node, called })
 }

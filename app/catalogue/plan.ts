@@ -13,6 +13,7 @@ import type { CatalogueEntry } from './catalogue.ts'
 import { recoveryWatchTitle } from './recovery-watch.ts'
 import { Schedule, type PlannedEvent, type ScheduleOptions } from './schedule.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { saySource } from '../../harness/source.ts'
 
 type Say = (line: string) => void
 
@@ -62,7 +63,9 @@ function printTarget(target: Target, say: Say): void {
   say(`nodes: ${nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`).join(', ')}`)
   for (const [command, booted] of Map.groupBy(nodes, node => afterBootOf(target, node.name)))
     if (command !== undefined)
-      say(`after each boot of ${booted.map(node => node.name).join(', ')}, Haywire runs there: ${command.trim()}`)
+      say(
+        `after each boot of ${booted.map(node => node.name).join(', ')}, Haywire runs there: ${saySource(command).trim()}`,
+      )
   for (const line of systemOf(target).plannedChanges?.(target) ?? []) say(line)
   if (!workload) return say('workload: none')
   const things = count(workload.perSecond, allWrites[0]?.thing ?? 'record')

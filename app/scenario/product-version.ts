@@ -1,7 +1,7 @@
 // Collects the versions that the product under test reports, for the acceptance report.
-import { runFor } from '../../harness/own-commands.ts'
 import { dataNodesOf } from '../../harness/target/target.ts'
 import type { Session } from './session.ts'
+import { versionOn } from '../../harness/source.ts'
 
 const limitMs = 10_000
 
@@ -25,7 +25,7 @@ export async function noteProductVersions(
       ? []
       : await Promise.all(
           dataNodesOf(target.nodes).map(({ name }) =>
-            runFor(name, 'versionCommand', versionCommand, { access, signal, limitMs }).catch(() => ''),
+            versionOn(name, versionCommand, { access, signal, limitMs }).catch(() => ''),
           ),
         )
   for (const version of [...readInPeace.map(({ version }) => version), ...printed])

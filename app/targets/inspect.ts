@@ -4,7 +4,6 @@ import { AccessError, type Access, type Power } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { inspectDisks } from '../../harness/faults/disk/data-disks.ts'
 import { hazardsOn } from '../../harness/systems/hazards.ts'
-import { runFor } from '../../harness/own-commands.ts'
 import { versionOf } from '../../harness/faults/node/upgrade.ts'
 import { openHealth } from '../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
@@ -13,6 +12,7 @@ import { aborted, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
+import { versionOn } from '../../harness/source.ts'
 
 /** The result of testing one thing that the target file configures. */
 export interface TargetFinding {
@@ -100,9 +100,7 @@ export async function inspectTarget(
       ...(versionCommand === undefined
         ? []
         : dataNodesOf(nodes).map(({ name: node }) =>
-            inspect({ what: 'versionCommand', node }, signal =>
-              runFor(node, 'versionCommand', versionCommand, { access, signal }),
-            ),
+            inspect({ what: 'versionCommand', node }, signal => versionOn(node, versionCommand, { access, signal })),
           )),
       ...(upgrade && 'command' in upgrade && lackingFor(target, { needs: ['upgrade'] }) === undefined
         ? nodes.map(({ name: node }) =>

@@ -3,7 +3,7 @@ import { lookup } from 'node:dns/promises'
 import { isIP } from 'node:net'
 import { quote, type Access } from '../../harness/access.ts'
 import { isIndirect } from '../../harness/access/ssh/openssh/host.ts'
-import { nodeOf, shellOn } from '../../harness/own-commands.ts'
+import { lacksShell, nodeOf, shellOn } from '../../harness/own-commands.ts'
 import type { Target, TargetNode } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
@@ -47,6 +47,7 @@ export async function sessionOf(
   access: Access,
   signal: AbortSignal,
 ): Promise<{ from: string; at: string }> {
+  if (lacksShell(access.target, node)) return { from: '', at: '' }
   const { stdout } = await shellOn(access, node).run('echo "$SSH_CONNECTION"', { signal, timeoutMs: limitMs })
   const [from = '', , at = ''] = stdout.trim().split(' ')
   return { from, at }
@@ -66,6 +67,7 @@ async function resolved(name: string, node: TargetNode, access: Access, signal: 
   let found = here.map(({ address }) => address).find(isOnNetwork)
   for (const asked of new Set([node.name, ...access.target.nodes.map(other => other.name)])) {
     if (found !== undefined) break
+    if (lacksShell(access.target, asked)) continue
     const command = `getent ahostsv4 ${quote(name)} || getent hosts ${quote(name)}`
     const { stdout } = await shellOn(access, asked).run(command, { signal, timeoutMs: limitMs })
     found = stdout.split(/\s+/).find(isOnNetwork)

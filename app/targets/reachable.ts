@@ -2,12 +2,13 @@
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/systems/hazards.ts'
-import { hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
+import { hasConsole, hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { packagesToInstall } from './base-programs.ts'
 import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
 import { requireJumpHostsOutside } from './jump-hosts.ts'
 import { nodesWithAddresses } from './node-addresses.ts'
+import { lacksShell, requireAnswer } from '../../harness/own-commands.ts'
 
 /** Timeout for one login. */
 const loginLimitMs = 20_000
@@ -35,12 +36,15 @@ export async function requireReachable(
   { power, signal }: { power: boolean; signal: AbortSignal },
 ): Promise<Target> {
   const access = accessTo(target)
-  const { consoleLook } = systemOf(target)
+  const { consoleLook, unixLogin } = systemOf(target)
   const programs: string[][] = []
   const hazards: Hazard[] = []
   try {
     for (const node of target.nodes) {
-      await reach(node.name, () => access.console(node.name).run(consoleLook, { timeoutMs: loginLimitMs, signal }))
+      if (!lacksShell(target, node.name)) {
+        const shell = unixLogin && hasConsole(node) ? access.root(node.name) : access.console(node.name)
+        await reach(node.name, () => shell.run(consoleLook, { timeoutMs: loginLimitMs, signal }))
+      } else if (node.ssh ?? power) await reach(node.name, () => requireAnswer(access, node.name, signal))
       if (!hasRootShell(node)) continue
       const found = await reach(node.name, () => inspectAsRoot(access.root(node.name), signal), withoutRoot)
       const packages = packagesToInstall(found)

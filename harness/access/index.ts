@@ -3,12 +3,12 @@ import { createSocket } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import { AccessError, type Access, type Peripheral, type NetworkCard, type Power, type Shell } from '../access.ts'
 import { note } from '../scenario/steps/notes.ts'
-import { hasConsole, type SshAccess, type SshNode, type Target } from '../target/target.ts'
+import { addressOf, hasConsole, type SshAccess, type SshNode, type Target, type TargetNode } from '../target/target.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './ssh/login-shell.ts'
 import { notedShell } from './noted-shell.ts'
 import { isIndirect } from './ssh/openssh/host.ts'
-import { knockAt } from './ssh/knock.ts'
+import { knockAt, knockAtPort } from './ssh/knock.ts'
 import { openPower } from './power/index.ts'
 import { completionsAtPrompt, promptShell } from './prompt-shell.ts'
 import { plainShell, rootShell } from './shell.ts'
@@ -17,6 +17,8 @@ import { terminalShell } from './terminal.ts'
 import type { Transport } from './transport.ts'
 import { Dialogue } from './console/dialogue.ts'
 import { verbatimOnly } from './console/verbatim-only.ts'
+import { nodeOf } from '../own-commands.ts'
+import { textsIn } from './secrets.ts'
 
 /** The port of the discard protocol (RFC 863). */
 const discardPort = 9
@@ -40,14 +42,19 @@ export function openAccess<T extends Target>(
   const shells = new Map<string, Shell>()
   const powers = new Map<string, Power>()
 
-  function node(name: string): SshNode {
-    const found = target.nodes.find(candidate => candidate.name === name)
+  function known(name: string): TargetNode {
+    const found = nodeOf(target, name)
     if (!found)
       throw new AccessError(
         'missing',
         `the target ${target.name} has no node ${name}; its nodes are: ` +
           target.nodes.map(({ name }) => name).join(', '),
       )
+    return found
+  }
+
+  function node(name: string): SshNode {
+    const found = known(name)
     if (!found.ssh) throw new AccessError('missing', `the target ${target.name} has no SSH login for ${name}`)
     return { ...found, ssh: found.ssh }
   }
@@ -103,7 +110,7 @@ export function openAccess<T extends Target>(
     },
     power(name) {
       const driver = target.power
-      node(name)
+      known(name)
       if (!driver) throw new AccessError('missing', `the target ${target.name} has no power driver`)
       const kept = powers.get(name) ?? hangingUp(openPower(driver, name), () => hangUp(name))
       powers.set(name, kept)
@@ -111,7 +118,7 @@ export function openAccess<T extends Target>(
     },
     ports(name) {
       const driver = target.network
-      node(name)
+      known(name)
       if (!driver)
         throw new AccessError('missing', `the target ${target.name} has no commands that cut networks (\`network\`)`)
       const ports = commandPorts(driver, name)
@@ -135,7 +142,8 @@ export function openAccess<T extends Target>(
       if (!isIndirect(owner?.ssh?.openSsh)) await sendPacket(address)
     },
     knock(name, { withinMs, signal, address }) {
-      return knockAt(node(name), address, { withinMs, signal })
+      if (known(name).ssh) return knockAt(node(name), address, { withinMs, signal })
+      return knockAtPort({ host: address ?? addressOf(known(name)), port: portOnNodes(target) }, { withinMs, signal })
     },
     close() {
       for (const kept of connections.values()) kept.close()
@@ -171,6 +179,12 @@ function hangingUp(power: Power, hangUp: () => void): Power {
         }),
     ...(reinstall === undefined ? {} : { reinstall: (signal: AbortSignal) => reinstall(signal).finally(hangUp) }),
   }
+}
+
+/** The port of the target's first URL that has NODE as its host, or else that of HTTPS. */
+function portOnNodes(target: Target): number {
+  const url = URL.parse(textsIn(target).find(text => /^(?:https?|tcp):\/\/NODE\b/.test(text)) ?? '')
+  return Number(url?.port || (url?.protocol === 'http:' ? 80 : 443))
 }
 
 function sendPacket(address: string): Promise<void> {

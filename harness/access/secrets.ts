@@ -21,6 +21,12 @@ export function secretsOf(target: Target): string[] {
   })
 }
 
+/** Removes those secrets from a text. */
+export function redactorFor(target: Target): (text: string) => string {
+  const secrets = secretsOf(target).filter(secret => secret !== '')
+  return text => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+}
+
 function refsIn(part: unknown): SecretRef[] {
   if (typeof part !== 'object' || part === null) return []
   return Object.entries(part).flatMap(([key, value]) =>

@@ -3,7 +3,7 @@
 import { AccessError } from '../access.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { message } from '../message.ts'
-import { nodeOf, runFor, shellOn } from '../own-commands.ts'
+import { actionLimitMs, lacksShell, nodeOf, requireAnswer, shellOn } from '../own-commands.ts'
 import type { Target } from '../target/target.ts'
 import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
@@ -14,9 +14,9 @@ import { awaitBoot, isOff, type FencedNodes } from './fenced-nodes.ts'
 import type { HealReport } from './heal.ts'
 import { noted, openFaults, type BootPhase, type JournalBoot } from './journal.ts'
 import { bootLimitMs, faultLimitMs } from './limits.ts'
+import { runSource, timeoutOf } from '../source.ts'
+import type { SourceLike } from '../target/keys/source.ts'
 
-/** As long as for `onNodes.start`. */
-const commandMs = 180_000
 /** SSH answers before a boot has finished. A unit may wait for the cluster itself, so the wait has a limit. */
 const startupS = 60
 const awaitStartup = `waited=0
@@ -26,10 +26,10 @@ done`
 
 type Parts = FencedNodes & { history: HistoryWriter }
 /** Only the target of a generic cluster has these keys. */
-type NodeCommands = Partial<Record<'onNodes' | 'onWitnesses', { afterBoot?: string }>>
+type NodeCommands = Partial<Record<'onNodes' | 'onWitnesses', { afterBoot?: SourceLike }>>
 
 /** The node's command, if the target has one. */
-export function afterBootOf(target: Target, node: string): string | undefined {
+export function afterBootOf(target: Target, node: string): SourceLike | undefined {
   const { onNodes, onWitnesses } = target as NodeCommands
   return (nodeOf(target, node)?.role === 'witness' ? onWitnesses : onNodes)?.afterBoot
 }
@@ -56,9 +56,7 @@ export class AfterBoot {
   /** Journals the boots of the healthy cluster, once. No fault may be injected until this has succeeded. */
   async begin(signal: AbortSignal): Promise<void> {
     this.#begun ??= Promise.all(
-      this.#nodes.map(async node =>
-        this.#journal(node, 'ready', await requireBoot(this.#parts.access, node, signal, patientTimeoutMs)),
-      ),
+      this.#nodes.map(async node => this.#journal(node, 'ready', await this.#bootOf(node, signal, patientTimeoutMs))),
     ).catch((error: unknown) => {
       this.#begun = undefined
       throw error
@@ -78,6 +76,13 @@ export class AfterBoot {
     if (!this.#watched.includes(node)) return
     const isBooting = waits || this.#known(node)?.isOwed
     await (isBooting ? this.#on(node, { signal }) : this.#inTurn(node, signal)).catch(() => undefined)
+  }
+
+  /** For a boot that the power driver has shown. A node with a shell shows its boots itself. */
+  noteBoot(node: string, signal: AbortSignal): void {
+    if (!this.#isBare(node) || !this.#watched.includes(node)) return
+    this.#journal(node, 'owed')
+    void this.tryOn(node, signal)
   }
 
   /** For a node that a fault or its heal may have booted. Resolves with whether this call ran the command. */
@@ -101,7 +106,7 @@ export class AfterBoot {
           if (await this.#on(node, { signal, powersOn }))
             report.healed.push(`${node} has booted: \`afterBoot\` exited 0`)
         } catch (error) {
-          this.#journal(node, 'owed')
+          if (!this.#isBare(node)) this.#journal(node, 'owed')
           report.left.push(`${node} is not back: ${messageOf(error)}\n  by hand: ${sayAfterBootByHand(node)}`)
         }
       }),
@@ -118,6 +123,7 @@ export class AfterBoot {
     { signal, powersOn = false }: { signal?: AbortSignal | undefined; powersOn?: boolean },
   ): Promise<boolean> {
     const { access } = this.#parts
+    const commandMs = timeoutOf(afterBootOf(access.target, node)) ?? actionLimitMs
     using limit = limited(faultLimitMs(access.target) + commandMs, signal)
     const observe = async (until: AbortSignal): Promise<PollResult<boolean | Error>> => {
       const value = await this.#inTurn(node, until).catch(async (error: Error) => {
@@ -139,6 +145,19 @@ export class AfterBoot {
     return value
   }
 
+  #isBare(node: string): boolean {
+    return lacksShell(this.#parts.access.target, node)
+  }
+
+  /** A node without a shell has no boot id, so its boots are counted: it is in the next one if the command is owed. */
+  async #bootOf(node: string, signal: AbortSignal, timeoutMs?: number): Promise<Boot> {
+    const { access } = this.#parts
+    if (!this.#isBare(node)) return requireBoot(access, node, signal, timeoutMs)
+    const { boot = '0', isOwed } = this.#known(node) ?? {}
+    if (isOwed) await requireAnswer(access, node, signal)
+    return { id: isOwed ? String(Number(boot) + 1) : boot, ageMs: 0 }
+  }
+
   get #watched(): string[] {
     return this.#nodes.filter(node => this.#known(node))
   }
@@ -156,7 +175,7 @@ export class AfterBoot {
 
   async #runIfDue(node: string, signal: AbortSignal): Promise<boolean> {
     const isOurs = (await this.#parts.ownership?.successor()) === undefined
-    const boot = isOurs ? await requireBoot(this.#parts.access, node, signal) : undefined
+    const boot = isOurs ? await this.#bootOf(node, signal) : undefined
     const known = this.#known(node)
     if (!boot || this.#isUnrelated(boot, known)) {
       this.#journal(node, 'left')
@@ -181,12 +200,12 @@ export class AfterBoot {
     const failure = this.#failures.get(situation)
     if (failure) throw failure
     this.#journal(node, 'owed')
-    await shellOn(access, node).run(awaitStartup, { signal, timeoutMs: 2 * startupS * 1000 })
+    if (!this.#isBare(node)) await shellOn(access, node).run(awaitStartup, { signal, timeoutMs: 2 * startupS * 1000 })
     const after = Number(now(history.clock).toFixed(3))
     const record = (detail: string): void =>
       noted(() => history.append({ type: 'power', node, action: 'after-boot', after, detail }))
     try {
-      await runFor(node, 'afterBoot', afterBootOf(access.target, node) ?? '', { access, signal, limitMs: commandMs })
+      await runSource(afterBootOf(access.target, node) ?? '', { access, node, called: 'afterBoot', signal })
     } catch (cause) {
       signal.throwIfAborted()
       if (cause instanceof AccessError && cause.kind !== 'timeout') throw cause

@@ -1,6 +1,6 @@
 // Reads which boot a node is in, so that a reboot is noticed without a power driver.
 import type { Access } from '../access.ts'
-import { shellOn } from '../own-commands.ts'
+import { lacksShell, requireAnswer, shellOn } from '../own-commands.ts'
 
 /** Its samples say which boot each node was in when a scenario began and ended. */
 export const bootProbe = 'boot'
@@ -29,13 +29,14 @@ const tickMs = 10
 const script = `read -r id < /proc/sys/kernel/random/boot_id; read -r up _ < /proc/uptime
 read -r stat < /proc/1/stat; set -- \${stat##*) }; echo "boot $id \${20-0} $up"`
 
-/** Rejects if the node does not answer. Undefined if it answers but does not run Linux. */
+/** Rejects if the node does not answer. Undefined if it answers but has no Linux shell. */
 export async function readBoot(
   access: Access,
   node: string,
   signal: AbortSignal,
   timeoutMs = pollTimeoutMs,
 ): Promise<Boot | undefined> {
+  if (lacksShell(access.target, node)) return requireAnswer(access, node, signal).then(() => undefined)
   const { stdout } = await shellOn(access, node).run(script, { signal, timeoutMs })
   const [, id, ticks, uptimeS] = /^boot ([\da-f-]{36}) (\d+) (\d+\.\d+)\s*$/m.exec(stdout) ?? []
   return id === undefined ? undefined : { id: `${id} ${ticks}`, ageMs: Number(uptimeS) * 1000 - Number(ticks) * tickMs }

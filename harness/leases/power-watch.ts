@@ -11,6 +11,7 @@ import { bootProbe, powerProbe, readBoot, type Boot, type PowerSample } from './
 import { awaitBoot, powerOn, sayNotBack, type FencedNodes } from './fenced-nodes.ts'
 import { noted, type PowerPhase } from './journal.ts'
 import { inspectionTimeoutMs, lateFencingMs, powerEveryMs } from './limits.ts'
+import { lacksShell } from '../own-commands.ts'
 
 const bootEveryMs = 1000
 /** A node that answers has power, so its power driver is asked only after this much silence. */
@@ -87,7 +88,9 @@ export class PowerWatch implements Disposable {
         await this.#sampleBoot(node)
         await this.#lookAtPower(node)
         if (power) this.#journal(node, lastSeen(node) > -Infinity ? 'on' : 'left')
-        void this.#repeat(bootEveryMs, () => this.#lookAtBoot(node))
+        // A node without a shell has no boot id, and may allow few logins.
+        const isBare = lacksShell(this.#parts.access.target, node.name)
+        void this.#repeat(bootEveryMs, async () => (!isBare || node.state !== 'up') && this.#lookAtBoot(node))
         void this.#repeat(bootEveryMs, async () => node.state !== 'up' && this.#draw(node, node.state))
         if (power) void this.#repeat(powerEveryMs({ power }), () => this.#lookAtPower(node))
       }),
@@ -199,7 +202,10 @@ export class PowerWatch implements Disposable {
     else if (node.state === 'up' && isNew) this.#rebooted(node, bootedAt)
     node.boot = boot?.id ?? node.boot
     node.answeredAt = asked
-    if (node.state === 'booting' && hasReturned) await this.#isBack(node)
+    if (node.state === 'booting' && hasReturned) {
+      this.afterBoot.noteBoot(node.name, this.#over.signal)
+      await this.#isBack(node)
+    }
     if (isNew) void this.afterBoot.tryOn(node.name, this.#over.signal, { waits: true })
   }
 

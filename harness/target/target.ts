@@ -189,7 +189,7 @@ export function hasRootShell({ root, container }: Pick<TargetNode, 'root' | 'con
   return root !== undefined || container !== undefined
 }
 
-/** The prompt that is stored for a generic node without a console. */
+/** The prompt that is stored for a generic node without a console. Earlier runs have it too. */
 export const shellPrompt = '$'
 
 /** Whether a generic node's login leads to a product's console. */

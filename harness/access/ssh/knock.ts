@@ -34,6 +34,11 @@ export function knockAt(
   return knockFromHere(place, isOwn, options)
 }
 
+/** For a node without SSH. A standby may keep its port closed, so a refusal also shows that it has booted. */
+export async function knockAtPort(place: { host: string; port: number }, options: KnockOptions): Promise<Knock> {
+  return (await knockFromHere(place, () => true, options)) === 'silent' ? 'silent' : 'accepts'
+}
+
 async function knockFromHere(
   place: { host: string; port: number },
   isOwn: (ip: string | undefined) => boolean,

@@ -2,7 +2,7 @@
 import { quote, type Access } from '../../access.ts'
 import { patientTimeoutMs, requireBoot } from '../../leases/boot.ts'
 import { shellOn } from '../../own-commands.ts'
-import { dataNodesOf, hasContainers } from '../../target/target.ts'
+import { dataNodesOf, hasContainers, hasShell } from '../../target/target.ts'
 import type { Feature } from './feature.ts'
 import { serviceCalled } from './services.ts'
 import type { GenericTarget } from './target.ts'
@@ -13,12 +13,16 @@ const oftenDisabled = 'pacemaker'
 export const booting: Feature = {
   trials(target) {
     if (target.onNodes.afterBoot !== undefined) return [{ key: 'onNodes.afterBoot', see: tryReadingBoots }]
-    return hasContainers(target) ? [] : [{ key: 'onNodes.afterBoot', see: warnOfDisabled }]
+    return hasContainers(target) || !dataNodesOf(target.nodes).every(hasShell)
+      ? []
+      : [{ key: 'onNodes.afterBoot', see: warnOfDisabled }]
   },
 }
 
 async function tryReadingBoots(access: Access, signal: AbortSignal): Promise<string> {
-  for (const { name } of dataNodesOf(access.target.nodes)) await requireBoot(access, name, signal, patientTimeoutMs)
+  const nodes = dataNodesOf(access.target.nodes)
+  for (const { name } of nodes.filter(hasShell)) await requireBoot(access, name, signal, patientTimeoutMs)
+  if (!nodes.every(hasShell)) return 'it will run after each boot that Haywire causes or `power` shows (not run now)'
   return 'it will run after each boot of a node (not run now)'
 }
 

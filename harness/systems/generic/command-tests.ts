@@ -2,7 +2,7 @@
 import { quote, type Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { shellOn } from '../../own-commands.ts'
-import { dataNodesOf } from '../../target/target.ts'
+import { dataNodesOf, hasShell } from '../../target/target.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { CommandInspection } from '../contract/setup.ts'
 import { heldLogins } from './login.ts'
@@ -29,7 +29,7 @@ export function commandTests({ onNodes, onThisHost }: GenericTarget): CommandIns
 
 /** A file that only some nodes have may belong to the primary. One that no node has is probably a typo. */
 async function findLogFiles(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
-  const nodes = access.target.nodes.map(({ name }) => name)
+  const nodes = access.target.nodes.filter(hasShell).map(({ name }) => name)
   const lines: string[] = []
   const problems: string[] = []
   for (const file of access.target.onNodes.logs?.files ?? []) {

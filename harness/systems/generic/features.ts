@@ -9,8 +9,10 @@ import { registers } from './registers/index.ts'
 import { replication } from './replication/index.ts'
 import { topology } from './topology/index.ts'
 import { connections } from './connections/index.ts'
+import { appliances } from './appliances/index.ts'
 
 export const features: Feature[] = [
+  appliances,
   topology,
   quorum,
   fencing,

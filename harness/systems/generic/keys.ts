@@ -4,6 +4,7 @@ import { displayId } from '../../history/stored-ids.ts'
 import { absolutePath, command, failurePattern, folder, listed, pattern } from '../../target/keys/fields.ts'
 import { secretVariable } from '../../text/secrets-in-text.ts'
 import { maybeSecret } from './endpoint-schema.ts'
+import { source } from '../../target/keys/source.ts'
 
 export const guaranteeNames = [
   'no-automatic-failback',
@@ -59,15 +60,15 @@ export const onNodesKeys = {
     textKind: 'pattern',
     description: 'Variables for every command on a node. Each is a text, or a reference to a secret.',
   }),
-  holds: command
+  holds: source
     .optional()
-    .meta({ writtenAs: 'isPrimary', description: 'Exits 0 on the primary, and nonzero on the other nodes.' }),
-  whole: command
+    .meta({ writtenAs: 'isPrimary', description: 'Succeeds on the primary, and fails on the other nodes.' }),
+  whole: source
     .optional()
-    .meta({ writtenAs: 'healthCheck', description: 'Exits 0 if this node and the cluster are both healthy.' }),
-  stop: command.optional().describe("Stops the node's cluster services gracefully."),
-  start: command.optional().describe("Starts the node's cluster services again."),
-  afterBoot: command.optional().describe('Runs after each boot of the node, if the cluster does not start by itself.'),
+    .meta({ writtenAs: 'healthCheck', description: 'Succeeds if this node and the cluster are both healthy.' }),
+  stop: source.optional().describe("Stops the node's cluster services gracefully."),
+  start: source.optional().describe("Starts the node's cluster services again."),
+  afterBoot: source.optional().describe('Runs after each boot of the node, if the cluster does not start by itself.'),
   readContent: command.optional().describe("Like `clientCommands.readContent`, but reads the node's own copy."),
   services: z
     .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })

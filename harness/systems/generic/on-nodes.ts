@@ -2,11 +2,14 @@
 import { randomUUID } from 'node:crypto'
 import { stripVTControlCharacters } from 'node:util'
 import { quote, type Access, type Shell } from '../../access.ts'
-import { nodeOf, userShellOn } from '../../own-commands.ts'
+import { lacksShell, nodeOf, requireAnswer, userShellOn } from '../../own-commands.ts'
 import { leastTimeoutMs, type Cost } from './sampler/pace.ts'
 import { statusCommandKeys, type GenericTarget } from './target.ts'
 import { gistOf } from '../../text/gist.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
+import { isPlainCommand, longForm } from '../../source.ts'
+import type { SourceLike } from '../../target/keys/source.ts'
+import { askSource, type Asking, type Reads } from './sampler/ask-source.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
 export interface NodeWord {
@@ -28,6 +31,8 @@ export interface Ran {
   code: number
   stdout: string
   stderr: string
+  /** why a source other than a shell command did not say yes */
+  problem?: string
 }
 
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
@@ -108,14 +113,28 @@ export async function explainedWord(
   name: string,
   signal: AbortSignal,
   timeoutMs = leastTimeoutMs,
+  reads: Reads = new Map(),
 ): Promise<ExplainedWord> {
   const results: Ran[] = []
   const asked = questionsFor(access.target, name)
   // A node without commands must still answer.
-  if (asked.length === 0) await runOnNode(access, name, ':', { signal, timeoutMs })
+  if (asked.length === 0)
+    await (lacksShell(access.target, name)
+      ? requireAnswer(access, name, signal)
+      : runOnNode(access, name, ':', { signal, timeoutMs }))
   for (const { key, service, command } of asked)
-    results.push(await runOnNode(access, name, command, { signal, timeoutMs, name: nameOf(key, service) }))
+    results.push(
+      await askAbout(access, name, command, { about: key, reads, signal, timeoutMs, name: nameOf(key, service) }),
+    )
   return wordFrom(access.target, name, results)
+}
+
+/** Rejects only if the node gives no answer. */
+export function askAbout(access: Access, node: string, source: SourceLike, asking: Asking): Promise<Ran> {
+  const long = longForm(source)
+  return isPlainCommand(long, access.target, node)
+    ? runOnNode(access, node, long.command ?? '', asking)
+    : askSource(access, node, long, asking)
 }
 
 interface RunOptions {
@@ -176,7 +195,7 @@ export function wordFrom(target: GenericTarget, node: string, results: readonly 
     const said = saidBy(ran.code)
     if (service !== undefined) word.services = { ...word.services, [service]: said }
     if (!(key in word)) word[key] = said
-    if (said === null || (!said && /\S/.test(ran.stdout + ran.stderr)))
+    if (said === null || (!said && /\S/.test(ran.problem ?? ran.stdout + ran.stderr)))
       word.failures[failureKey(key, service)] = describeEnd(ran)
   }
   return word
@@ -185,7 +204,7 @@ export function wordFrom(target: GenericTarget, node: string, results: readonly 
 interface Question {
   key: StatusCommand
   service?: string
-  command: string
+  command: SourceLike
 }
 
 /** One line for each answer: `isPrimary: no (exited 1: standby)`. */
@@ -202,7 +221,7 @@ export function sayWord({ holds, whole: healthy, services, failures }: Explained
 /** The first answer for a key is the node's answer, so `holds` is that of the first service. */
 export function questionsFor(target: GenericTarget, node: string): Question[] {
   const { onNodes, onWitnesses, services } = target
-  const question = (key: StatusCommand, command: string | undefined): Question[] =>
+  const question = (key: StatusCommand, command: SourceLike | undefined): Question[] =>
     command === undefined ? [] : [{ key, command }]
   if (nodeOf(target, node)?.role === 'witness') return question('whole', onWitnesses?.healthCheck)
   const roles = services
@@ -215,7 +234,8 @@ export function questionsFor(target: GenericTarget, node: string): Question[] {
   return [...roles, ...question('whole', onNodes.whole)]
 }
 
-export function describeEnd({ code, stdout, stderr }: Ran): string {
+export function describeEnd({ code, stdout, stderr, problem }: Ran): string {
+  if (problem !== undefined) return withoutSecrets(problem)
   const output = withoutSecrets(stripVTControlCharacters(`${stdout}\n${stderr}`))
   const printed = oneLine(output.length > shownCharacters ? gistOf(output, shownCharacters) : output)
   const ended = code === timedOut ? 'timed out' : `exited ${code}`

@@ -4,6 +4,10 @@ import { userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target/target.ts'
 import type { ReadingResult, Reader, Reading } from '../contract/reading.ts'
 import { statusCommandKeys, type GenericTarget } from './target.ts'
+import { isPlainCommand, longForm } from '../../source.ts'
+import type { Source } from '../../target/keys/source.ts'
+import { askSource } from './sampler/ask-source.ts'
+import { saidBy } from './on-nodes.ts'
 
 /** Much longer than the probes wait: status commands often run into a timeout of their own for the lost node. */
 const limitS = 30
@@ -17,7 +21,10 @@ export function readings({ nodes, onNodes }: GenericTarget): Reading<GenericTarg
       called: `the command \`onNodes.${statusCommandKeys[key]}\``,
       source: 'the target file',
       node,
-      read: (reader: Reader<GenericTarget>) => run(command, node, reader),
+      read: (reader: Reader<GenericTarget>) =>
+        isPlainCommand(command, reader.access.target, node)
+          ? run(longForm(command).command ?? '', node, reader)
+          : ask(longForm(command), key, node, reader),
     }))
   })
 }
@@ -41,4 +48,16 @@ async function run(command: string, node: string, { access, signal }: Reader<Gen
   const why = noAnswer[code ?? 0]
   if (why !== undefined) throw new Error(why)
   return { told: `exit code ${code}` }
+}
+
+async function ask(
+  source: Source,
+  about: keyof typeof statusCommandKeys,
+  node: string,
+  { access, signal }: Reader<GenericTarget>,
+): Promise<ReadingResult> {
+  const asking = { about, name: statusCommandKeys[about], signal, timeoutMs: limitS * 1000, reads: new Map() }
+  const { code, problem } = await askSource(access, node, source, asking)
+  if (saidBy(code) === null) throw new Error(problem)
+  return { told: code === 0 ? 'yes' : 'no' }
 }

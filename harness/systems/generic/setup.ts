@@ -1,19 +1,21 @@
 // The questions of `haywire target new` for a generic cluster, and the tests that `haywire target check` runs on it.
 import type { Access } from '../../access.ts'
 import { endpointCaveatsOf } from '../../endpoints/caveats.ts'
-import { dataNodesOf } from '../../target/target.ts'
+import { dataNodesOf, hasConsole, type TargetNode } from '../../target/target.ts'
 import type { SetupQuestion, Setup } from '../contract/setup.ts'
 import { commandTests } from './command-tests.ts'
 import { features } from './features.ts'
 import { guaranteesTopic } from './guarantees-topic.ts'
 import { closedEndpoints } from './health.ts'
 import { notedEndpoints } from './noted-endpoints.ts'
-import { askNode, askNodes, sayAnswers, type NodeWord } from './on-nodes.ts'
+import { askNode, askNodes, explainedWord, questionsFor, sayAnswers, withFailures, type NodeWord } from './on-nodes.ts'
 import { CommandWriter } from './records.ts'
 import { calibrationTrials } from './sampler/calibration.ts'
 import { inspectServices } from './inspect-services.ts'
 import type { GenericTarget } from './target.ts'
 import { roleIn } from './topology/roles.ts'
+import { lacksShell, nodeOf, requireAnswer } from '../../own-commands.ts'
+import { mostTimeoutMs } from './sampler/pace.ts'
 
 const nothing = (): string => ''
 /** The test record that `target new` writes and removes. Its name is unique: an earlier one may still exist. */
@@ -126,13 +128,30 @@ export const setup: Setup<GenericTarget> = {
     ...features.flatMap(feature => feature.trials?.(target) ?? []),
   ],
   async introduce(access, node, signal) {
-    const { stdout } = await access.console(node).run('uname -n', { signal })
+    const known = nodeOf(access.target, node)
+    if (known && lacksShell(access.target, node))
+      return { role: await introduceAppliance(access, known, signal), others: [] }
+    const shell = known?.root && hasConsole(known) ? access.root(node) : access.console(node)
+    const { stdout } = await shell.run('uname -n', { signal })
     const name = stdout.trim().split('.')[0]
     // While `target new` discovers the nodes, the rest of the target does not exist yet.
     const { holds, whole: healthCheck } = access.target.onNodes ?? {}
     const word = (holds ?? healthCheck) === undefined ? {} : await askNode(access, node, signal)
     return { role: sayWord(word), ...(name ? { name } : {}), others: [] }
   },
+}
+
+async function introduceAppliance(
+  access: Access<GenericTarget>,
+  node: TargetNode,
+  signal: AbortSignal,
+): Promise<string> {
+  const kind = node.ssh ? (node.unwrapped ? 'commands are sent unwrapped' : 'a console, no Unix shell') : 'no SSH'
+  if (node.ssh ?? access.target.power) await requireAnswer(access, node.name, signal)
+  if (!access.target.onNodes || questionsFor(access.target, node.name).length === 0) return kind
+  const word = await explainedWord(access, node.name, signal, mostTimeoutMs)
+  if (word.holds === null) throw new Error(withFailures('its role is unknown', [[node.name, word]]))
+  return `${sayWord(word)} (${kind})`
 }
 
 /** Rejects if an endpoint gives no good answer; otherwise says what its probes will not notice. */

@@ -10,6 +10,8 @@ import { clientCommandKeys, guarantee, logs, onNodesKeys } from './keys.ts'
 import { removesOne, type GenericTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
 import { displayId } from '../../history/stored-ids.ts'
+import { shellPrompt } from '../../target/target.ts'
+import { loginKeys, withImpliedAccess } from './appliances/keys.ts'
 
 /** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
@@ -33,13 +35,10 @@ export const genericTargetSchema = schemaWith(
   {
     nodes: nodes({
       count: { min: 1, max: 99, else: 'a cluster has at least one node and at most 99' },
-      prompt: '$',
+      prompt: shellPrompt,
       byName: true,
-      own: nodeKeys,
-    }).transform(all =>
-      // A login as root is also a root shell.
-      all.map(node => (node.root || node.ssh.user !== 'root' ? node : { ...node, root: node.ssh })),
-    ),
+      own: { ...loginKeys, ...nodeKeys },
+    }).transform(all => all.map(withImpliedAccess)),
   },
   logs.refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`'),
 )

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import { limitKeys } from '../limit-names.ts'
 import { absolutePath, folder, name, selectivePattern, shellCommand, type ValuesOf } from './fields.ts'
+import { source } from './source.ts'
 
 export const serviceClock = z.strictObject({
   set: shellCommand.describe('Shifts the clock by `$HAYWIRE_OFFSET_S` seconds, such as `+600` or `-600`.'),
@@ -106,9 +107,7 @@ export const commonKeys = {
     .record(z.string(), serviceClock)
     .optional()
     .describe('By service, the commands that root runs to skew its clock.'),
-  versionCommand: shellCommand
-    .optional()
-    .describe("Prints the product's version on a node, for the acceptance report."),
+  versionCommand: source.optional().describe("Prints the product's version on a node, for the acceptance report."),
   ignoreFirewallRules: selectivePattern
     .optional()
     .describe('A regular expression for the firewall rules that may change during a scenario.'),

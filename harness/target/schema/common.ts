@@ -5,7 +5,7 @@ import { networkSchema } from '../../access/ports.ts'
 import { machineOf, powerSchema } from '../../access/power/index.ts'
 import { shellCommand, name } from '../keys/fields.ts'
 import { secretRef } from '../../access/secrets.ts'
-import type { SshNode, Target } from '../target.ts'
+import type { Target, TargetNode } from '../target.ts'
 import { hostKey, rootAccess, ssh, withRootLogin } from './ssh.ts'
 import { commonKeys, identityKeys } from '../keys/common.ts'
 
@@ -96,7 +96,7 @@ export function nodes({
     })
 }
 
-type Node = Pick<SshNode, 'name' | 'addresses' | 'ssh' | 'console' | 'root'>
+type Node = TargetNode
 
 /** Each duplicate, with the first item that has the same key. The usual cause is a line copied and not edited. */
 function alike<T>(all: readonly T[], keyOf: (one: T) => string | undefined): [T, T, string][] {
@@ -121,7 +121,7 @@ function addressesOf({ name, addresses }: Node, index: number) {
 
 function loginsOf({ name, ssh, root, console: { entry } }: Node, index: number) {
   return [
-    { node: name, ssh, entry, called: `ssh of ${name}`, path: [index, 'ssh', 'host'] },
+    ...(ssh ? [{ node: name, ssh, entry, called: `ssh of ${name}`, path: [index, 'ssh', 'host'] }] : []),
     ...(root ? [{ node: name, ssh: root, entry: '', called: `root of ${name}`, path: [index, 'root', 'host'] }] : []),
   ]
 }

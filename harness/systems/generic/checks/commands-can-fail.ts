@@ -9,7 +9,7 @@ import { takenIn } from '../../../checks/analysis/samples.ts'
 import { fromTo } from '../../../checks/analysis/say.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
-import { costCaveats } from '../sampler/caveats.ts'
+import { costCaveats, remoteCaveats } from '../sampler/caveats.ts'
 import { calibrationsIn } from '../sampler/pace.ts'
 import { records } from '../writes.ts'
 import { endpoints } from './endpoints.ts'
@@ -26,7 +26,9 @@ export const commandsCanFail: ReactiveCheck = {
   alsoIf: view => problemsIn(view).length > 0,
   judge: view =>
     conclude({ broken: [], missing: problemsIn(view), seen: () => finding('no command succeeded where it must fail') }),
-  measure: view => ({ caveats: [...costCaveats(calibrationsIn(view)), ...healthCaveats(view)] }),
+  measure: view => ({
+    caveats: [...costCaveats(calibrationsIn(view)), ...remoteCaveats(calibrationsIn(view)), ...healthCaveats(view)],
+  }),
 }
 
 /** Keeps a check from blaming the cluster for writes that only the command acknowledged. */

@@ -3,15 +3,16 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { faultStep, takes } from '../../../fault-step.ts'
 import { killProcess, killProcessKind, killProcessWith } from '../../../faults/process/kill-process.ts'
-import { runFor } from '../../../own-commands.ts'
 import { onService } from '../services.ts'
+import { runSource, saySource } from '../../../source.ts'
+import type { SourceLike } from '../../../target/keys/source.ts'
 
-type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: string; mayStayDown?: boolean }
+type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: SourceLike; mayStayDown?: boolean }
 
 export function killService(
   node: NodeLike,
   service: string,
-  start: string | undefined,
+  start: SourceLike | undefined,
   { mayStayDown = false } = {},
 ): Fault<Killed> {
   const { parameters, title } = onService(service, node, { whole: killProcess, alone: killProcessWith })
@@ -52,9 +53,11 @@ export const killServiceKind: FaultKind<Killed> = {
 
   async heal(parameters, node, context) {
     await killProcessKind.heal(parameters, node, context)
-    if (parameters.start !== undefined) await runFor(node, 'start', parameters.start, context)
+    if (parameters.start !== undefined) await runSource(parameters.start, { ...context, node, called: 'start' })
   },
 
   undo: (parameters, node, lease) =>
-    parameters.start === undefined ? killProcessKind.undo(parameters, node, lease) : `on ${node}: ${parameters.start}`,
+    parameters.start === undefined
+      ? killProcessKind.undo(parameters, node, lease)
+      : `on ${node}: ${saySource(parameters.start)}`,
 }

@@ -4,17 +4,33 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import { message } from '../../../message.ts'
-import { runFor } from '../../../own-commands.ts'
+import { nodeOf } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
-import { askNode } from '../on-nodes.ts'
+import { explainedWord, type ExplainedWord } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
+import {
+  describeSource,
+  goesToShell,
+  isPlainCommand,
+  longForm,
+  runSource,
+  saySource,
+  timeoutOf,
+} from '../../../source.ts'
+import type { SourceLike } from '../../../target/keys/source.ts'
+import { hasConsole } from '../../../target/target.ts'
+import { AccessError, type Access } from '../../../access.ts'
+import type { GenericTarget } from '../target.ts'
+import { messageOf } from '../../../text/error-text.ts'
 
 /** A graceful stop includes a switchover, which takes time. */
-const stoppedWithin = '60s'
+const stoppedWithinMs = 60_000
 
 interface StopNode {
-  stop: string
-  start: string
+  stop: SourceLike
+  start: SourceLike
+  /** set by `prepare` if neither the node's role nor the answer to `stop` could show the stop */
+  provenByHealth?: true
   /** the target's services; after `prepare`, only those that were running */
   services?: string[]
 }
@@ -48,29 +64,49 @@ export const stopNodeKind: FaultKind<StopNode> = {
   ],
 
   async prepare({ services = [], ...commands }, node, context) {
-    return { ...commands, services: await thoseThatRun(services, node, context) }
+    const before = showsSuccess(commands.stop, node, context) ? undefined : await wordOf(node, context)
+    if (before && !before.holds && !before.whole)
+      throw new Error(
+        `nothing could prove the stop of ${node}, which is not primary: add \`expect\` to \`onNodes.stop\``,
+      )
+    return {
+      ...commands,
+      ...(before && !before.holds && { provenByHealth: true }),
+      services: await thoseThatRun(services, node, context),
+    }
   },
 
-  inject: ({ stop }, node, context) => runFor(node, 'stop', stop, context),
+  inject: ({ stop }, node, context) => runSource(stop, { ...context, node, called: 'stop' }),
 
-  prove: (_parameters, node, { access, signal }) =>
+  prove: ({ stop, provenByHealth }, node, { access, signal }) =>
     proofOf(
       eventually(
-        `${node} is no longer primary`,
+        `${node} is no longer ${provenByHealth ? 'healthy' : 'primary'}`,
         async signal => {
           // An active-active cluster may have only a health check.
-          const { whole, holds = whole } = await askNode(access as Parameters<typeof askNode>[0], node, signal)
-          const observed = holds === false ? 'not primary' : holds ? 'still primary' : 'no answer'
-          return { value: holds, satisfied: holds === false, observed }
+          const { whole: healthy, holds = healthy, failures } = await wordOf(node, { access, signal })
+          const [value, state] = provenByHealth ? [healthy, 'healthy'] : [holds, 'primary']
+          const unknown = ['no answer', ...Object.values(failures).slice(0, 1)].join(': ')
+          const observed = value === false ? `not ${state}` : value ? `still ${state}` : unknown
+          return { value, satisfied: value === false, observed }
         },
-        { within: stoppedWithin, every: '200ms', signal },
+        { within: `${Math.max(stoppedWithinMs, timeoutOf(stop) ?? 0)}ms`, every: '200ms', signal },
       ),
     ),
 
-  heal: ({ start }, node, context) => runFor(node, 'start', start, context),
+  heal: ({ start }, node, context) =>
+    runSource(start, { ...context, node, called: 'start' }).catch(async (error: unknown) => {
+      // An appliance may refuse to start what runs, as after a stop that failed.
+      if (isPlainCommand(start, context.access.target, node) || error instanceof AccessError) throw error
+      const { holds, whole: healthy } = await wordOf(node, context)
+      if (!holds && !(healthy && /\balready\b/i.test(messageOf(error)))) throw error
+      return `${node} is already running`
+    }),
 
   async proveHealed({ start, services = [] }, node, context) {
-    if (services.length === 0) return { proven: true, evidence: `exited 0: ${start}` }
+    const success = showsSuccess(start, node, context) ? 'succeeded' : 'printed no known error'
+    const ended = isPlainCommand(start, context.access.target, node) ? 'exited 0' : success
+    if (services.length === 0) return { proven: true, evidence: `${ended}: ${saySource(start)}` }
     return proofOf(
       eventually(
         `${services.join(' and ')} run on ${node} again`,
@@ -84,7 +120,24 @@ export const stopNodeKind: FaultKind<StopNode> = {
     )
   },
 
-  undo: ({ start }, node) => `on ${node}: ${start}`,
+  plan: ({ stop, start }, node, target) => ({
+    do: [describeSource(stop, node, target)],
+    proof: [`the status of ${node} says that it is not primary`],
+    undo: [describeSource(start, node, target)],
+  }),
+
+  undo: ({ start }, node) => `on ${node}: ${saySource(start)}`,
+}
+
+function wordOf(node: string, { access, signal }: Pick<FaultContext, 'access' | 'signal'>): Promise<ExplainedWord> {
+  return explainedWord(access as Access<GenericTarget>, node, signal)
+}
+
+/** A console and a page have neither an exit code nor a status, so only an expected text shows their success. */
+function showsSuccess(action: SourceLike, name: string, { access: { target } }: FaultContext): boolean {
+  const [source, node] = [longForm(action), nodeOf(target, name)]
+  const isTyped = source.command !== undefined && node && hasConsole(node) && !goesToShell(source, target, node)
+  return source.expect !== undefined || (source.page === undefined && !isTyped)
 }
 
 export async function thoseThatRun(

@@ -1,5 +1,5 @@
 // Lists the commands of `inSync` and `checks` for calibration, each with the part of its output that a verdict uses.
-import { secretsOf } from '../../../access/secrets.ts'
+import { redactorFor } from '../../../access/secrets.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import type { Ran } from '../on-nodes.ts'
 import type { RepeatedCommand } from '../sampler/commands.ts'
@@ -11,12 +11,12 @@ import { momentsOf, usesPrimary, variablesAt, type Place } from './placeholders.
 import { failureOf } from './read-command.ts'
 import { placesOf } from './sources.ts'
 import { linesOf } from './synced-lines.ts'
+import { goesToShell } from '../../../source.ts'
 
 /** A command that is meant only for a fault, or for another role, may not be harmless on a healthy node. */
 export function measuredCommands(target: GenericTarget, primary: TargetNode | undefined): RepeatedCommand[] {
   const { inSync = {}, checks = {}, nodes } = target
-  const secrets = secretsOf(target).filter(secret => secret !== '')
-  const redacted = (text: string): string => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+  const redacted = redactorFor(target)
   const commandsOf = (
     key: string,
     source: NamedCheck,
@@ -25,15 +25,19 @@ export function measuredCommands(target: GenericTarget, primary: TargetNode | un
     const { command = source.clientCommand, on, exitCode } = source
     const isForRole = on === 'primary' || on === 'standbys' || usesPrimary(source)
     if (command === undefined || (isForRole && !primary) || !momentsOf(source).includes('before')) return []
-    return placesOf(source, nodes, primary).map(place => ({
-      key,
-      command,
-      node: source.command === undefined ? undefined : place.node?.name,
-      env: variablesAt(place),
-      answerIn: ({ code, stdout, stderr }: Ran) =>
-        answerIn({ text: stdout, errors: stderr, ...failureOf(code, exitCode) }, place),
-      shown: 'confidential' in source && source.confidential ? () => '' : redacted,
-    }))
+    const isScript = ({ node }: Place): boolean =>
+      source.command === undefined || (node !== undefined && !source.answers && goesToShell(source, target, node))
+    return placesOf(source, nodes, primary)
+      .filter(isScript)
+      .map(place => ({
+        key,
+        command,
+        node: source.command === undefined ? undefined : place.node?.name,
+        env: variablesAt(place),
+        answerIn: ({ code, stdout, stderr }: Ran) =>
+          answerIn({ text: stdout, errors: stderr, ...failureOf(code, exitCode) }, place),
+        shown: 'confidential' in source && source.confidential ? () => '' : redacted,
+      }))
   }
   return [
     ...Object.entries(inSync).flatMap(([name, item]) =>

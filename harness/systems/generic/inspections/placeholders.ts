@@ -17,9 +17,9 @@ export { placeholderNames } from '../../../target/keys/source.ts'
 
 export function variablesAt({ node, primary, variables }: Place): Record<string, string> {
   return {
-    ...variables,
     ...(node && { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) }),
     ...(primary && { HAYWIRE_PRIMARY: primary.name, HAYWIRE_PRIMARY_ADDRESS: addressOf(primary) }),
+    ...variables,
   }
 }
 

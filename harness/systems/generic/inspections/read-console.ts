@@ -37,7 +37,7 @@ export async function readVerbatim(
   const all = `${output.errors}\n${output.text}`
   // PowerShell goes on after an unknown command, and may then exit 0.
   const rejection = rejectionIn(code === 0 ? output.errors : all, node.console.errors)
-  if (rejection !== undefined) return { ...output, failure: 'rejected the command', unanswered: true }
+  if (rejection !== undefined) return { ...output, failure: 'rejected the command', unanswered: true, isRejected: true }
   if (exitCode === 'any' || code === exitCode) return output
   const complaint = complaintIn(all)
   return code === null ? { ...output, complaint } : { ...output, failure: `exited ${code}` }

@@ -1,5 +1,5 @@
 // Lets an `Access` read sources, on any system and in any process.
-import type { Access } from '../../../access.ts'
+import { AccessError, type Access } from '../../../access.ts'
 import { KeptBrowser } from '../../../access/browser/browser.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import type { SourceOptions } from '../../../source-result.ts'
@@ -10,6 +10,7 @@ import type { GenericTarget } from '../target.ts'
 import { answerIn, valueIn } from './judge.ts'
 import { readLimitS } from './output.ts'
 import { Sources } from './sources.ts'
+import { variablesAt } from './placeholders.ts'
 
 /** Without a `shared` browser, the first page starts one, which closes with the access. */
 export function withSources(access: Access, shared?: KeptBrowser): Access {
@@ -19,10 +20,17 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
     typeof node === 'string' ? nodeOf(target, node) : node
   return {
     ...access,
-    async readSource(source, { called, signal, node, primary, variables, limitMs = 1000 * readLimitS, isAction }) {
+    async readSource(
+      source,
+      { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction },
+    ) {
       const sources = new Sources(access as Access<GenericTarget>, browser, undefined, () => limitMs / 1000)
-      const place = { node: known(node), primary: known(primary), variables }
-      const output = await sources.read(called, source, place, signal, isAction)
+      const meant = { node: known(node), primary: known(primary), variables }
+      const place = runsOn === undefined ? meant : { ...meant, node: known(runsOn), variables: variablesAt(meant) }
+      const output = await sources.read(called, source, place, signal, isAction).catch((error: unknown) => {
+        // Samples and heals tell an unreachable node from a broken connection.
+        throw error instanceof AccessError && error.cause instanceof AccessError ? error.cause : error
+      })
       const { text, masked = text, errors = '' } = output
       const safe = (words: string): string => withoutSecrets(sources.redacted(words))
       const shown = asEvidence(sources.redacted(displayed(`${masked}\n${errors}`)))

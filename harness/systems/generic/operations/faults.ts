@@ -7,6 +7,7 @@ import { introduction, nodeOf } from '../../../own-commands.ts'
 import { addressOf, type Target, type TargetNode } from '../../../target/target.ts'
 import type { GenericTarget } from '../target.ts'
 import type { CommandFault } from './keys.ts'
+import { longForm } from '../../../source.ts'
 
 export const switchoverName = 'switchover'
 
@@ -35,7 +36,7 @@ export function switchover(primary: NodeLike, candidate: NodeLike, cluster: Pick
   const defined = definitionOf(switchoverName, cluster)
   return faultOf(switchoverName, nodeIn(cluster.target, primary), {
     title: message('fault.switchover', 'switchover from {node}', { node: nameOf(primary) }),
-    defined: { prove: `! ${inShell(onNodes.holds ?? '')}`, ...defined },
+    defined: { prove: `! ${inShell(longForm(onNodes.holds ?? '').command ?? '')}`, ...defined },
     env: { HAYWIRE_CANDIDATE: next.name, HAYWIRE_CANDIDATE_ADDRESS: addressOf(next) },
     // If the role comes back, that is a failback for the checks to judge.
     mayEndByItself: true,

@@ -9,6 +9,7 @@ import { hasRootShell, dataNodesOf } from '../../../target/target.ts'
 import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
 import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
+import { runSource, saySource } from '../../../source.ts'
 
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
 type OnCluster = Pick<FaultContext, 'access' | 'signal'>
@@ -48,7 +49,7 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
   },
 
   async inject({ stop, wipe }, node, context) {
-    await runFor(node, 'stop', stop, context)
+    await runSource(stop, { ...context, node, called: 'stop' })
     // The stop may have taken minutes, or brought the primary down.
     await requireSpare(node, context, 'stopped')
     return runFor(node, 'wipe', wipe, context)
@@ -61,8 +62,8 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
 
   heal: (...where) => stopNodeKind.heal(...where),
   proveHealed: (...where) => stopNodeKind.proveHealed(...where),
-  by: ({ stop, wipe }) => `${stop}; then \`onNodes.wipe\`: ${wipe}`,
-  undo: ({ start }, node) => `on ${node}: ${start} (Haywire cannot restore the data)`,
+  by: ({ stop, wipe }) => `${saySource(stop)}; then \`onNodes.wipe\`: ${wipe}`,
+  undo: ({ start }, node) => `on ${node}: ${saySource(start)} (Haywire cannot restore the data)`,
 }
 
 /** Rejects if the command gives no answer: exit codes from 124 on come from the shell. */

@@ -1,9 +1,10 @@
 // The keys of a target file for replication.
 import { command, type ValuesOf } from '../../../target/keys/fields.ts'
+import { source } from '../../../target/keys/source.ts'
 
 export const replicationKeys = {
   onNodes: {
-    replicatesFrom: command.optional().meta({
+    replicatesFrom: source.optional().meta({
       need: { id: 'upstream', called: "command that prints a node's upstream" },
       description: "Prints the node's upstream as a name or address, or nothing if it has none.",
     }),

@@ -3,10 +3,12 @@ import { isIP } from 'node:net'
 import { AccessError, quote, type Access } from '../../../access.ts'
 import { sayEnded } from '../../../host/commands.ts'
 import { isOnEachNode } from '../endpoint.ts'
-import { oneLine, runOnNode, timedOut, type Ran } from '../on-nodes.ts'
+import { askAbout, oneLine, runOnNode, timedOut, type Ran } from '../on-nodes.ts'
 import { leastTimeoutMs } from '../sampler/pace.ts'
 import type { GenericTarget } from '../target.ts'
 import type { Upstream } from './direction.ts'
+import type { Reads } from '../sampler/ask-source.ts'
+import { lacksShell } from '../../../own-commands.ts'
 
 const keptCharacters = 120
 
@@ -15,21 +17,29 @@ export async function upstreamOf(
   node: string,
   signal: AbortSignal,
   timeoutMs = leastTimeoutMs,
+  reads: Reads = new Map(),
 ): Promise<Upstream> {
   const command = access.target.onNodes.replicatesFrom ?? ''
-  const ran = await runOnNode(access, node, command, { signal, timeoutMs, name: 'replicatesFrom' })
+  const ran = await askAbout(access, node, command, {
+    about: 'upstream',
+    reads,
+    signal,
+    timeoutMs,
+    name: 'replicatesFrom',
+  })
   return upstreamFrom(ran, access, node, signal)
 }
 
 /** Rejects if the command failed. Exit code 1 with nothing but warnings means "no upstream", as it does for `grep`. */
 export async function upstreamFrom(
-  { code, stdout, stderr }: Ran,
+  { code, stdout, stderr, problem }: Ran,
   access: Access<GenericTarget>,
   node: string,
   signal: AbortSignal,
 ): Promise<Upstream> {
   const { target } = access
   if (code === timedOut) throw new AccessError('timeout', `\`replicatesFrom\` timed out on ${node}`)
+  if (problem !== undefined) throw new Error(`\`replicatesFrom\` on ${node} ${problem}`)
   const [printed, errors] = [plain(stdout), plain(stderr.replaceAll(/^.*\b(?:warn(?:ing)?|deprecated)\b.*$/gim, ''))]
   if (code !== 0 && (code !== 1 || printed + errors !== '')) {
     const advice = code === 1 && printed === '' ? ' (if that message is harmless, add `2>/dev/null`)' : ''
@@ -41,6 +51,7 @@ export async function upstreamFrom(
   const unknown: Upstream = { kind: 'unknown', name: printed }
   const known = find([host], target)
   if (known || !/^[a-z\d][\w.-]*$/.test(host) || isIP(host)) return known ?? unknown
+  if (lacksShell(target, node)) return find([host.split('.')[0] ?? host], target) ?? unknown
   // The node's own resolver decides what the name means.
   const resolved = await runOnNode(access, node, `getent ahosts ${quote(host)}`, {
     signal,

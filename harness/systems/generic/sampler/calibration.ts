@@ -7,11 +7,11 @@ import type { Calibrated } from '../../contract/system.ts'
 import { measuredEndpoints } from '../command-endpoints.ts'
 import { features } from '../features.ts'
 import type { GenericTarget } from '../target.ts'
-import { costCaveats } from './caveats.ts'
+import { costCaveats, remoteCaveats } from './caveats.ts'
 import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
-import { calibrationProbe, paceFor, type Calibration, type Cost } from './pace.ts'
+import { calibrationProbe, paceFor, pollRestMs, type Calibration, type Cost } from './pace.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access
@@ -42,7 +42,11 @@ export function calibrationTrials(target: GenericTarget): CommandInspection<Gene
     const costs = [...Map.groupBy(byNode.flat(), ({ key }) => key).values()]
       .map(all => all.reduce((most, one) => (one.cpuMs > most.cpuMs ? one : most)))
       .map(sayCost)
-    return [...costs, ...costCaveats(byNode).map(caveat => `warning: ${caveat}. Use a lighter command`)].join('\n')
+    return [
+      ...costs,
+      ...remoteCaveats(byNode),
+      ...costCaveats(byNode).map(caveat => `warning: ${caveat}. Use a lighter command`),
+    ].join('\n')
   }
   const commands = [...statusCommandsOf(target), ...measuredEndpoints(target), ...featureCommandsOf(target, undefined)]
   return commands.length > 0 ? [{ key: 'commands.calibration', see }] : []
@@ -85,14 +89,25 @@ function problemsIn(measured: Measurement[]): string[] {
   )
 }
 
-function calibrationOf({ key, node, probe, runs, cpuMs, tookMs }: Measurement, all: Measurement[]): Calibration {
-  const together = all.filter(other => other.node === node && other.probe === probe)
+function calibrationOf({ key, node, probe, runs, cpuMs, tookMs, ask }: Measurement, all: Measurement[]): Calibration {
+  const together = all.filter(other => other.node === node && (ask ? other.ask : other.probe === probe))
   const sum = (part: keyof Cost): number => together.reduce((total, other) => total + other[part], 0)
   const sampled = probe && paceFor(probe, { cpuMs: sum('cpuMs'), tookMs: sum('tookMs') })
-  return { key, runs, cpuMs, tookMs, ...(sampled && { sampled }) }
+  if (ask && sampled) sampled.everyMs = Math.round(sum('tookMs') + pollRestMs(sum('tookMs')))
+  return {
+    key,
+    runs,
+    cpuMs,
+    tookMs: ask ? sum('tookMs') : tookMs,
+    ...(ask && { fromHost: true }),
+    ...(sampled && { sampled }),
+  }
 }
 
-function sayCost({ key, runs, cpuMs, tookMs, sampled }: Calibration): string {
-  const cost = `${key}: takes ${sayMs(tookMs)}, ${sayMs(cpuMs)} of CPU (${runs} ${runs === 1 ? 'run' : 'runs'})`
+function sayCost({ key, runs, cpuMs, tookMs, sampled, fromHost }: Calibration): string {
+  const took = fromHost
+    ? `is asked from this host; a whole sample takes ${sayMs(tookMs)}`
+    : `takes ${sayMs(tookMs)}, ${sayMs(cpuMs)} of CPU`
+  const cost = `${key}: ${took} (${runs} ${runs === 1 ? 'run' : 'runs'})`
   return sampled ? `${cost}; runs every ${sayMs(sampled.everyMs)}, timeout ${sayMs(sampled.timeoutMs)}` : cost
 }

@@ -7,10 +7,7 @@ const usualPeriodMs = 1000
 
 /** Each list has the commands of one node. */
 export function costCaveats(byNode: Calibration[][]): string[] {
-  const everyMs = Math.max(
-    0,
-    ...byNode.flat().map(({ sampled }) => (sampled?.probe === 'flight' ? sampled.everyMs : 0)),
-  )
+  const everyMs = rolePeriodMs(byNode.flat().filter(({ fromHost }) => !fromHost))
   const share = Math.max(
     0,
     ...byNode.map(all => all.reduce((sum, { cpuMs, sampled }) => sum + (sampled ? cpuMs / sampled.everyMs : 0), 0)),
@@ -21,4 +18,17 @@ export function costCaveats(byNode: Calibration[][]): string[] {
     ...(everyMs > usualPeriodMs ? [`${rare}, so a short split brain can be missed`] : []),
     ...(share > cpuShare ? [`${heavy}, which is over their budget of ${Math.round(100 * cpuShare)} %`] : []),
   ]
+}
+
+export function remoteCaveats(byNode: Calibration[][]): string[] {
+  const everyMs = rolePeriodMs(byNode.flat().filter(({ fromHost }) => fromHost))
+  if (everyMs === 0) return []
+  return [
+    `less evidence: roles are asked from the test host, about every ${Math.ceil(everyMs / 1000)} s, ` +
+      'so a shorter split brain can be missed, and the role of an unreachable node is unknown',
+  ]
+}
+
+function rolePeriodMs(all: Calibration[]): number {
+  return Math.max(0, ...all.map(({ sampled }) => (sampled?.probe === 'flight' ? sampled.everyMs : 0)))
 }

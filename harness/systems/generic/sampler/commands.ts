@@ -1,8 +1,12 @@
 // Lists the user's commands that run again and again on a node.
-import { nodeOf } from '../../../own-commands.ts'
-import { questionsFor, type Ran } from '../on-nodes.ts'
+import { lacksShell, nodeOf } from '../../../own-commands.ts'
+import { askAbout, questionsFor, type Ran } from '../on-nodes.ts'
 import { statusCommandKeys, type GenericTarget } from '../target.ts'
-import type { StatusProbe } from './pace.ts'
+import { mostTimeoutMs, type StatusProbe } from './pace.ts'
+import type { Access } from '../../../access.ts'
+import { isPlainCommand, longForm, saySource } from '../../../source.ts'
+import type { SourceLike } from '../../../target/keys/source.ts'
+import type { Asking, Reads } from './ask-source.ts'
 
 /** A command that changes nothing, and whose answer stays the same on a healthy cluster. */
 export interface RepeatedCommand {
@@ -20,22 +24,54 @@ export interface RepeatedCommand {
   limitMs?: number
   /** set if the sampler runs it */
   probe?: StatusProbe
+  /** set if this host asks in place of the sampler */
+  ask?: (access: Access, signal: AbortSignal) => Promise<Ran>
 }
 
 type NodeCommand = RepeatedCommand & { node: string }
 
+interface StatusSource {
+  key: string
+  about: Asking['about']
+  source: SourceLike
+}
+
+const probes = { holds: 'flight', whole: 'word', upstream: 'upstream' } as const
+
 export function statusCommandsOn(target: GenericTarget, node: string): NodeCommand[] {
+  // The nth runs of all commands share their reads, as those of one sample do.
+  const rounds: Reads[] = []
+  return statusSourcesOn(target, node).map(({ key, about, source }): NodeCommand => {
+    let runs = 0
+    const ask: NodeCommand['ask'] = (access, signal) => {
+      const reads = (rounds[runs++] ??= new Map())
+      return askAbout(access, node, source, { about, name: key, signal, timeoutMs: mostTimeoutMs, reads })
+    }
+    return {
+      key,
+      node,
+      command: longForm(source).command ?? saySource(source),
+      probe: probes[about],
+      ...(about === 'upstream' && { answerIn: ({ code, stdout }: Ran) => `${code === 0} ${stdout}` }),
+      ...(isAskedFromHere(target, node) && { ask }),
+    }
+  })
+}
+
+/** The sampler on a node runs only plain shell commands. */
+export function isAskedFromHere(target: GenericTarget, node: string): boolean {
+  const sources = statusSourcesOn(target, node)
+  return lacksShell(target, node) || sources.some(({ source }) => !isPlainCommand(source, target, node))
+}
+
+export function statusSourcesOn(target: GenericTarget, node: string): StatusSource[] {
   const isWitness = nodeOf(target, node)?.role === 'witness'
-  const upstream = isWitness ? undefined : target.onNodes.replicatesFrom
+  const source = isWitness ? undefined : target.onNodes.replicatesFrom
   const section = isWitness ? 'onWitnesses' : 'onNodes'
-  const asked = questionsFor(target, node).map(({ key, service, command }): NodeCommand => ({
+  const asked = questionsFor(target, node).map(({ key, service, command }): StatusSource => ({
     key: `${service === undefined ? section : `services.${service}`}.${statusCommandKeys[key]}`,
-    node,
-    command,
-    probe: key === 'holds' ? 'flight' : 'word',
+    about: key,
+    source: command,
   }))
-  const answerIn = ({ code, stdout }: Ran): string => `${code === 0} ${stdout}`
-  return upstream === undefined
-    ? asked
-    : [...asked, { key: 'onNodes.replicatesFrom', node, command: upstream, answerIn, probe: 'upstream' }]
+  return source === undefined ? asked : [...asked, { key: 'onNodes.replicatesFrom', about: 'upstream', source }]
 }

@@ -5,6 +5,7 @@ import { userShellOn } from '../../../own-commands.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import type { GenericTarget } from '../target.ts'
 import { mostTimeoutMs } from './pace.ts'
+import { goesToShell, longForm } from '../../../source.ts'
 
 /** One problem for each command that cannot be tried, because it changes the cluster or needs `setup`. */
 export async function notInstalled(access: Access<GenericTarget>, signal: AbortSignal): Promise<string[]> {
@@ -14,9 +15,16 @@ export async function notInstalled(access: Access<GenericTarget>, signal: AbortS
     if (absent !== undefined && !problems.has(key)) problems.set(key, sayAbsent(key, place, absent))
   }
   for (const key of ['stop', 'start', 'read', 'readContent'] as const)
-    for (const { name } of dataNodesOf(nodes))
-      found(`onNodes.${key}`, name, await absentIn(userShellOn(access, name), onNodes[key] ?? '', signal))
+    for (const node of dataNodesOf(nodes)) {
+      const source = longForm(onNodes[key] ?? '')
+      if (!goesToShell(source, access.target, node)) continue
+      found(`onNodes.${key}`, node.name, await absentIn(userShellOn(access, node.name), source.command ?? '', signal))
+    }
   const here = { env: {}, folder: onThisHost.folder, limitMs: mostTimeoutMs, signal }
+  for (const key of ['stop', 'start', 'afterBoot'] as const) {
+    const programs = programsIn(longForm(onNodes[key] ?? '').clientCommand ?? '')
+    found(`onNodes.${key}`, 'this host', await absentAmong(programs, script => runHere(script, here)))
+  }
   for (const key of workload ? (['write', 'read', 'readContent', 'remove', 'set', 'get'] as const) : []) {
     // `setup` may build a client.
     const programs = programsIn(onThisHost[key] ?? '').filter(name => !onThisHost.once || !name.includes('/'))

@@ -36,12 +36,14 @@ export async function measureCommand(
   signal: AbortSignal,
 ): Promise<Measurement> {
   const shell = shellFor(access, asked)
-  const runs = await runSeries(shell, asked, signal)
+  const { ask } = asked
+  const nextSeries = (): Promise<(Ran & Cost)[]> =>
+    ask ? askSeries(() => ask(access, signal)) : runSeries(shell, asked, signal)
+  const runs = await nextSeries()
   // `2>/dev/null` also hides the shell's complaint.
-  const absent = runs.map(absenceIn).find(Boolean) ?? (await absentIn(shell, asked.command, signal))
+  const absent = runs.map(absenceIn).find(Boolean) ?? (ask ? undefined : await absentIn(shell, asked.command, signal))
   const isOpen = (changes: number): boolean => absent === undefined && changes > 0 && changes < flickerChanges
-  for (let done = 1; done < mostSeries && isOpen(changesIn(runs, asked)); done += 1)
-    runs.push(...(await runSeries(shell, asked, signal)))
+  for (let done = 1; done < mostSeries && isOpen(changesIn(runs, asked)); done += 1) runs.push(...(await nextSeries()))
   const mean = (key: keyof Cost): number => Math.round(runs.reduce((sum, run) => sum + run[key], 0) / runs.length)
   const problem = problemIn(runs, asked, absent)
   return {
@@ -89,6 +91,16 @@ async function runSeries(
   return runs
 }
 
+/** The CPU time of such a source is unknown. */
+async function askSeries(ask: () => Promise<Ran>): Promise<(Ran & Cost)[]> {
+  const runs: (Ran & Cost)[] = []
+  while (runs.length < series.leastRuns && runs.every(({ code }) => saidBy(code) !== null)) {
+    const started = performance.now()
+    runs.push({ ...(await ask()), cpuMs: 0, tookMs: performance.now() - started })
+  }
+  return runs
+}
+
 /** What dash, bash, BusyBox, and programs that start another one print. A pipeline hides their exit code. */
 const notFound = new RegExp(
   String.raw`^(?:\S*sh|sudo|\S+(?=: (?:line )?\d+:)): .*: (?:command )?not found$|` +
@@ -108,7 +120,7 @@ function isLate({ code, tookMs }: Ran & Cost, limitMs = Infinity): boolean {
 
 function problemIn(runs: (Ran & Cost)[], asked: RepeatedCommand, absent: string | undefined): string | undefined {
   const { key, node = thisHost, limitMs } = asked
-  if (absent !== undefined) return sayAbsent(key, node, absent)
+  if (absent !== undefined) return asked.ask ? `\`${key}\` on ${node}: ${absent}` : sayAbsent(key, node, absent)
   if (limitMs && runs.every(run => isLate(run, limitMs)))
     return (
       `\`${key}\` takes ${sayMs(Math.min(...runs.map(({ tookMs }) => tookMs)))} or more without any fault, ` +
@@ -124,8 +136,8 @@ function problemIn(runs: (Ran & Cost)[], asked: RepeatedCommand, absent: string 
       .split('\n')
       .filter(line => printed.some(lines => !lines.has(line)))
       .join('\n') || text
-  const say = ({ code, stdout, stderr }: Ran): string =>
-    describeEnd({ code, stdout: unlikeOthers(shown(stdout)), stderr: shown(stderr) })
+  const say = ({ stdout, stderr, ...ended }: Ran): string =>
+    describeEnd({ ...ended, stdout: unlikeOthers(shown(stdout)), stderr: shown(stderr) })
   const said = kinds.flatMap(([first, ...same]) => (first ? `${same.length + 1} ${say(first)}` : []))
   return (
     `\`${key}\` flickers on ${node} without any fault. Of ${runs.length} runs, ${said.slice(0, 3).join('; ')}. ` +

@@ -32,6 +32,8 @@ export interface Calibration extends Cost {
   runs: number
   /** only for a command that the sampler runs; `everyMs` applies while nothing happens */
   sampled?: { probe: StatusProbe; everyMs: number; timeoutMs: number }
+  /** this host asks, so its CPU time is unknown */
+  fromHost?: true
 }
 
 /** Even a quick command may take seconds on a busy node, and killing it would waste its work. */
@@ -56,6 +58,11 @@ export function timeoutFor(tookMs: number, usualMs: number): number {
 /** The rest after a command that runs without the sampler. Its CPU time is unknown, so all of its time counts. */
 export function restAfterMs(tookMs: number): number {
   return Math.min(tookMs / paces.word.share, paces.word.longestRestMs)
+}
+
+/** The rest between two samples that this host takes of a node. */
+export function pollRestMs(tookMs: number): number {
+  return Math.max(paces.word.shortestMs, Math.min(restAfterMs(tookMs), paces.flight.longestRestMs))
 }
 
 /** One list for each node. */

@@ -1,4 +1,4 @@
-// Writes one node's status to the history: from its sampler, or by running each command if the node has no Python.
+// Writes one node's status to the history: from its sampler, or by asking from this host if it cannot have one.
 import { AccessError, type Access } from '../../../access.ts'
 import type { HistoryEvent } from '../../../history/history.ts'
 import { rounded } from '../../../probes/samples.ts'
@@ -7,8 +7,8 @@ import { now, sinceStart } from '../../../time/clock.ts'
 import { explainedWord, wordFrom, type ExplainedWord } from '../on-nodes.ts'
 import { upstreamFrom, upstreamOf } from '../replication/upstream.ts'
 import type { GenericTarget } from '../target.ts'
-import { statusCommandsOn } from './commands.ts'
-import { calibrationProbe, leastTimeoutMs, paces, restAfterMs, type Calibration, type StatusProbe } from './pace.ts'
+import { isAskedFromHere, statusCommandsOn } from './commands.ts'
+import { calibrationProbe, leastTimeoutMs, pollRestMs, type Calibration, type StatusProbe } from './pace.ts'
 import { SamplerSession, type NodeSample, type Request } from './session.ts'
 
 /** A node that has not replied for this long gets a failed sample, and then another one at each such interval. */
@@ -18,6 +18,9 @@ const reconnectMs = { unreachable: 500, otherwise: 2000 }
 /** A node that could not run the sampler may only have been booting. */
 const withoutSamplerMs = 30_000
 
+/** For this long after a fault or a heal, a node without a sampler is asked more often. */
+const hurryMs = 20_000
+
 export class NodeWatch {
   readonly #access: Access<GenericTarget>
   readonly #node: string
@@ -26,6 +29,8 @@ export class NodeWatch {
   /** the probes that say what can be seen from this host */
   readonly #live: StatusProbe[]
   #request: Request = { hurry: false, sample: false, timeoutMs: leastTimeoutMs }
+  readonly #neverHasSampler: boolean
+  #hurriesUntil = -Infinity
   #busy = false
   #dueAt = 0
   #pollsUntil = -Infinity
@@ -42,7 +47,8 @@ export class NodeWatch {
     this.#session = new SamplerSession(access, node, record)
     const hasUpstream = statusCommandsOn(access.target, node).some(({ probe }) => probe === 'upstream')
     this.#live = hasUpstream ? ['word', 'upstream'] : ['word']
-    this.#silentAt = now(sampling.clock) + leastTimeoutMs
+    this.#neverHasSampler = isAskedFromHere(access.target, node)
+    this.#silentAt = this.#neverHasSampler ? Infinity : now(sampling.clock) + leastTimeoutMs
   }
 
   /** Call it several times a second, with what the run has done since the last call. */
@@ -54,7 +60,12 @@ export class NodeWatch {
     for (const event of events)
       if (event.type === 'sample' && event.probe === calibrationProbe && event.node === this.#node)
         request.timeoutMs = Math.max(request.timeoutMs, (event.value as Calibration).sampled?.timeoutMs ?? 0)
-    const polls = t < this.#pollsUntil
+    if (this.#neverHasSampler && request.hurry) {
+      request.hurry = false
+      this.#hurriesUntil = t + hurryMs
+      this.#dueAt = t
+    }
+    const polls = this.#neverHasSampler || t < this.#pollsUntil
     if (this.#session.ask(request)) {
       this.#request = { ...request, hurry: false, sample: false }
       this.#silentAt = t + silenceMs
@@ -115,7 +126,7 @@ export class NodeWatch {
 
   async #poll(t: number): Promise<void> {
     const { clock, signal } = this.#sampling
-    const asking = [this.#access, this.#node, signal, this.#request.timeoutMs] as const
+    const asking = [this.#access, this.#node, signal, this.#request.timeoutMs, new Map()] as const
     this.#request.sample = false
     const [word, upstream] = await Promise.all(
       this.#live.map(async probe => {
@@ -127,8 +138,9 @@ export class NodeWatch {
     const answer = JSON.stringify([word, upstream], (key, value: unknown) => (key === 'failures' ? undefined : value))
     const confirming = answer !== this.#polled.answer && !this.#polled.confirming
     this.#polled = { answer, confirming }
-    const restMs = Math.min(restAfterMs(now(clock) - t), paces.flight.longestRestMs)
-    this.#dueAt = confirming ? t : now(clock) + Math.max(paces.word.shortestMs, restMs)
+    const tookMs = now(clock) - t
+    const restMs = Math.min(pollRestMs(tookMs), t < this.#hurriesUntil ? Math.max(500, 2 * tookMs) : Infinity)
+    this.#dueAt = confirming ? t : now(clock) + restMs
     if (word && 'error' in word) this.#pollsUntil = -Infinity
   }
 

@@ -1,6 +1,7 @@
 // The keys of a target file that say which nodes serve what.
 import { z } from 'zod'
-import { command, listed, type ValuesOf } from '../../../target/keys/fields.ts'
+import { listed, type ValuesOf } from '../../../target/keys/fields.ts'
+import { source } from '../../../target/keys/source.ts'
 
 /** Every sample of a node runs the commands of all services, one after the other. */
 const mostServices = 8
@@ -8,7 +9,7 @@ const mostServices = 8
 const endpoints = z.array(z.string()).min(1, 'needs at least one endpoint')
 
 const service = z.strictObject({
-  isPrimary: command.describe("Exits 0 on this service's primary."),
+  isPrimary: source.describe("Succeeds on this service's primary."),
   endpoints: z
     .union([endpoints, z.string().transform(listed).pipe(endpoints)], {
       error: 'must be names of endpoints: [ web ]',
@@ -19,8 +20,8 @@ const service = z.strictObject({
 export const topologyKeys = {
   onWitnesses: z
     .strictObject({
-      healthCheck: command.optional().describe('Exits 0 if the witness is healthy.'),
-      afterBoot: command.optional().describe('Runs after each boot of the witness.'),
+      healthCheck: source.optional().describe('Succeeds if the witness is healthy.'),
+      afterBoot: source.optional().describe('Runs after each boot of the witness.'),
     })
     .optional()
     .describe('Commands that run on each witness, in place of `onNodes`.'),

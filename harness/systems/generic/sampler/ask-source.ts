@@ -1,0 +1,75 @@
+// Answers a question about a node's status from any source, in the terms of a shell command.
+import { AccessError, type Access } from '../../../access.ts'
+import { redactorFor } from '../../../access/secrets.ts'
+import { nodeOf } from '../../../own-commands.ts'
+import { note } from '../../../scenario/steps/notes.ts'
+import { readSource, type SourceResult } from '../../../source.ts'
+import type { Source } from '../../../target/keys/source.ts'
+import { absentTextIn, answerIn, valueIn, type Judging } from '../inspections/judge.ts'
+import type { Output } from '../inspections/output.ts'
+import type { Ran } from '../on-nodes.ts'
+
+/** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
+export type Reads = Map<string, Promise<SourceResult>>
+
+export interface Asking {
+  about: 'holds' | 'whole' | 'upstream'
+  /** the title of the evidence */
+  name: string
+  signal: AbortSignal
+  timeoutMs: number
+  reads: Reads
+}
+
+const codes = { yes: 0, no: 1, failed: 2, timedOut: 124, unknown: 125, rejected: 127 }
+
+/** Rejects if the node cannot be reached. */
+export async function askSource(access: Access, node: string, source: Source, asking: Asking): Promise<Ran> {
+  const { about, name, signal, timeoutMs, reads } = asking
+  const { target } = access
+  const { expect: _expect, absent: _absent, extract: _extract, timeout: _timeout, ...how } = source
+  const id = JSON.stringify(how)
+  const reading = reads.get(id) ?? readSource(source, { access, node, called: name, signal, limitMs: timeoutMs })
+  reads.set(id, reading)
+  const { output: read, shown } = await reading
+  if (read.connection === 'lost' && reads.keys().next().value === id)
+    throw new AccessError(read.timedOut ? 'timeout' : 'unreachable', `\`${name}\` for ${node} ${read.failure}`)
+  note(reading, { title: `status on ${node}`, text: () => shown })
+  // Each question decides for itself what an error message means.
+  const output = read.complaint === undefined ? read : { ...read, failure: undefined }
+  const judging = { place: { node: nodeOf(target, node) }, shown, nodes: target.nodes }
+  const { answer, problem } = judges[about](source, output, judging)
+  const redacted = redactorFor(target)
+  if (answer)
+    return {
+      code: codes.yes,
+      stdout: about === 'upstream' ? redacted(valueIn(source, read.text) ?? '') : '',
+      stderr: '',
+    }
+  const unanswered = read.isRejected ? codes.rejected : read.timedOut ? codes.timedOut : codes.unknown
+  const code = answer === null ? unanswered : about === 'upstream' ? codes.failed : codes.no
+  return { code, stdout: '', stderr: '', problem: redacted(problem ?? '') }
+}
+
+const judges: Record<Asking['about'], typeof answerIn> = {
+  holds: roleIn,
+  whole(source, output, judging) {
+    const said = answerIn(source, output, judging)
+    return said.answer === null && output.complaint !== undefined ? { ...said, answer: false } : said
+  },
+  // If `extract` finds nothing in a good answer, the node has no upstream.
+  upstream: ({ extract: _, ...source }, output, judging) => answerIn(source, output, judging),
+}
+
+/** A claim counts even beside an error about something else. With `absent`, only its texts or a closed port say no. */
+function roleIn(source: Source, output: Output, judging: Judging): ReturnType<typeof answerIn> {
+  const said = answerIn(source, output, judging)
+  if (said.answer || absentTextIn(source, output, judging) !== undefined || output.connection) return said
+  const errors = output.complaint?.split('\n')
+  if (errors && source.expect) {
+    const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
+    if (answerIn(source, { text: rest.join('\n') }, judging).answer) return { answer: true }
+  }
+  if (!source.absent || output.unanswered || output.timedOut) return said
+  return { answer: null, problem: `${said.problem} (if that means "not primary", add it to \`absent\`)` }
+}
