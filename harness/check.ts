@@ -59,6 +59,8 @@ export interface Check {
   needs?: Need[]
   /** It concerns only some clusters: a target that lacks this capability leaves it out, and does not report it. */
   optIn?: Need
+  /** With `optIn`: such a target does report it, as not applicable for this reason. */
+  inapplicable?: string
   /** It makes no sense on a target that has this capability, which leaves it out and does not report it. */
   unless?: Need
   /**

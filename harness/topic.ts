@@ -62,3 +62,16 @@ export type Topic = (typeof topics)[number]
 export function isCritical({ topic }: { topic?: Topic }): boolean {
   return topic === 'split brain' || topic === 'data loss'
 }
+
+const withoutFault: (Topic | undefined)[] = [
+  'outage',
+  'errors in logs',
+  'sync of nodes',
+  'GUI and CLI checks',
+  'changes after recovery',
+]
+
+/** False for the standard checks that also judge a scenario without a fault. */
+export function needsFault(check: { topic?: Topic }): boolean {
+  return !isCritical(check) && !withoutFault.includes(check.topic)
+}

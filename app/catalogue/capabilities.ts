@@ -212,6 +212,19 @@ export function checksOn(target: Target, scenario: ScenarioChecks): string[] {
   return obstaclesOn(target, scenario).flatMap(([check, why]) => (why ? [] : check))
 }
 
+/** The checks that have nothing to judge in this scenario on this target, so that a pass does not lack them. */
+export function inapplicableOn(target: Target, scenario: Scenario): { check: string; why: string }[] {
+  const { promises, checksNeedingFault = [] } = scenario
+  const meets = needsMetBy(target)
+  const why = message('reason.scenario-has-no-fault', 'the scenario injects no fault')
+  return [
+    ...concerning(target, checksNeedingFault, meets).map(check => ({ check, why })),
+    ...systemOf(target).checks.flatMap(({ name, optIn, inapplicable }) =>
+      inapplicable && optIn && promises.includes(name) && !meets(optIn) ? { check: name, why: inapplicable } : [],
+    ),
+  ]
+}
+
 /** Leaves out the `optIn` checks that the target has not opted in to, and those that it rules out. */
 function concerning(target: Target, checkNames: string[], meets: (need: string) => boolean): string[] {
   const left = systemOf(target).checks.filter(

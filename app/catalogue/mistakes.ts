@@ -1,6 +1,6 @@
 // Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
 import { checkTitle, type Check } from '../../harness/check.ts'
-import { disruptionValues, failureOf, withDefaults, type Disruption } from '../../harness/scenario/disruption.ts'
+import { disruptionValues, failureOf, faultDespiteNone, withDefaults, type Disruption } from '../../harness/scenario/disruption.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import type { Fault } from '../../harness/fault.ts'
 import { knownNeeds } from '../../harness/target/needs.ts'
@@ -122,6 +122,11 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
   if (failed)
     return failed.error instanceof ClusterUsedInDryRun ? [] : [`its dry run failed: ${messageOf(failed.error)}`]
   if (disruption === 'procedure') return []
+  if (disruption.failure === 'none' && faults.length > 0) return [faultDespiteNone]
+  if (disruption.failure === 'none' && asserted.length + customChecks.length === 0)
+    return ['the scenario has no fault and verifies nothing. Add an assertion, such as t.check().']
+  // Only the run shows which of several disruptions happen.
+  if (scenario.variants) return []
   return [
     ...wrongDefaults(disruption, faults, target),
     ...checks
@@ -185,7 +190,7 @@ function assertedInTime(
  */
 function wrongDefaults(stated: Disruption, faults: Fault[], { nodes }: Target): string[] {
   if (stated.failure !== undefined || stated.duringUpgrade) return []
-  if (faults.length === 0) return ['the scenario injects no fault. Add one with t.cluster.inject().']
+  if (faults.length === 0) return ["the scenario injects no fault. Add one with t.cluster.inject(), or state disruption: { failure: 'none' }."]
   const failures = faults.map(({ kind, parameters }) => failureOf[faultKinds[kind]?.effect(parameters) ?? 'hurt'])
   const failure = (['partition', 'node-loss'] as const).find(worst => failures.includes(worst)) ?? failures[0]
   // In a dry run the first node is the primary.

@@ -3,6 +3,7 @@ import type { Scenario, ScenarioLimit, Variant } from '../../harness/scenario/sc
 
 /** It has the checks of all, and the most lenient limits. Each round of faults is then judged by its own variant. */
 export function mixedScenario(variants: readonly (Scenario & Variant)[]): Scenario | undefined {
+  // A body may leave out what a full disk cannot do.
   const first = variants.find(({ facts }) => facts.failure === 'disk-full') ?? variants[0]
   if (!first) return undefined
   const { facts: _, ...scenario } = first

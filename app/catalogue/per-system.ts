@@ -3,7 +3,7 @@ import { genericScenario } from '../../harness/compat/generic-scenario.ts'
 import { withStoredChecks } from '../../harness/compat/stored-checks.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { ScenarioDefinition, ScenarioOptions } from '../../harness/scenario/define.ts'
-import { isCritical } from '../../harness/topic.ts'
+import { isCritical, needsFault } from '../../harness/topic.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import { portableOf } from '../../harness/scenario/portable-scenario.ts'
 import { definitionOf, withReleasedNames, type AnyScenario } from '../../harness/compat/released-names.ts'
@@ -97,10 +97,18 @@ function finished(
   const overlaps =
     disruption !== 'procedure' && disruptionsOf(disruption).some(({ failure }) => failure === 'overlapping')
   const customChecks = checks.filter(check => typeof check !== 'string')
+  const hasNoFault = disruption !== 'procedure' && disruptionsOf(disruption)[0]?.failure === 'none'
+  const standard = systemOf(scenario).checks
+  const listed = checks.map(check => (typeof check === 'string' ? resolveId('check', check, standard) : check.name))
+  const checksNeedingFault = (hasNoFault ? standard.filter(needsFault) : [])
+    .map(({ name }) => name)
+    .filter(name => scenario.promises.includes(name) && !listed.includes(name))
+  // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
+  const leftOut = overlaps && !scenario.variants ? ['cluster-converges'] : checksNeedingFault
   return {
     ...scenario,
-    // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
-    promises: criticalFirst(scenario).filter(check => !overlaps || check !== 'cluster-converges'),
+    ...(hasNoFault && { checksNeedingFault }),
+    promises: criticalFirst(scenario).filter(check => !leftOut.includes(check)),
     ...(overlaps && { faultsMayOverlap: true }),
     ...(needs.includes('upgrade') && { limit: timeout }),
     ...(customChecks.length > 0 && { customChecks }),

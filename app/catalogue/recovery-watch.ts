@@ -16,11 +16,11 @@ export interface RecoveryWatchPlan {
   betweenFaults: boolean
 }
 
-/** Undefined if the scenario leaves no cluster to watch. */
+/** Undefined if the scenario leaves no cluster to watch, or has no fault to recover from. */
 export function recoveryWatchOf(target: Target, scenario: Scenario): RecoveryWatchPlan | undefined {
-  if (scenario.destroys === 'for good') return undefined
+  if (scenario.destroys === 'for good' || scenario.checksNeedingFault) return undefined
   const limits = { recoveryWatchMs: stated(systemOf(target).recoveryWatch(target)) }
-  const { recoveryWatchMs = 0 } = limitsFor({ bounds: limits }, target).bounds
+  const { recoveryWatchMs = 0 } = limitsFor({ ...scenario, bounds: limits }, target).bounds
   const failback = 'no-automatic-failback'
   return {
     limits,

@@ -4,7 +4,7 @@ import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
 import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario/scenario.ts'
 import { hasContainers } from '../../harness/target/target.ts'
-import { checksOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
+import { checksOn, inapplicableOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
@@ -18,7 +18,10 @@ export function announce(
   const { target, without } = context
   const hostCrowdedMs = hasContainers(target) ? hostCrowdedByContainers : hostCrowded
   const common = { hostCrowdedMs, ...recoveryWatchOf(target, scenario)?.limits }
-  const { bounds, boundSources } = limitsFor({ bounds: { ...common, ...scenario.bounds } }, target)
+  const limitsWith = (own: Scenario['bounds']): ReturnType<typeof limitsFor> =>
+    limitsFor({ ...scenario, bounds: { ...common, ...own } }, target)
+  const { bounds, boundSources } = limitsWith(scenario.bounds)
+  const inapplicable = inapplicableOn(target, scenario)
   const unseen = unseenOn(target, scenario)
   const checks = checksOn(target, scenario).filter(check => !without.includes(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }
@@ -31,13 +34,23 @@ export function announce(
     ...(title !== undefined && { title }),
     statement,
   }))
+  const disruptions = scenario.variants?.map(({ facts: { failure, affects }, promises, bounds: own }) => ({
+    failure,
+    affects,
+    checks: checks.filter(check => promises.includes(check)),
+    ...limitsWith(own),
+  }))
   history.append({
     type: 'scenario',
     scenario: scenario.id,
     phase: 'begin',
     title: scenario.title,
     covers: scenario.covers,
+    ...(scenario.expected && { expected: scenario.expected }),
     promises: checks,
+    ...(disruptions && { disruptions }),
+    ...(inapplicable.length > 0 && { inapplicable }),
+    ...(scenario.checksNeedingFault && { withoutFault: true }),
     ...(customChecks.length > 0 ? { customChecks } : {}),
     bounds,
     boundSources,

@@ -43,6 +43,8 @@ import type { Session } from './session.ts'
 import { isSteady, recordSettled, settlesWithin, steadyWithinFor } from './steady.ts'
 import { foregone, redForGood } from './stop-early.ts'
 import { gatherUnsyncedWrites } from './unsynced-writes.ts'
+import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
+import { faultDespiteNone } from '../../harness/scenario/disruption.ts'
 
 /** Timeouts for reading back and fetching evidence, and for saving the packet capture. */
 const afterwards: Duration = '3min'
@@ -51,7 +53,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const refused = await resultIfNotStarted(scenario, session)
   if (refused) return refused
   const { context, system, access, browser, history, journal, ownership, interrupted } = session
-  const { target } = context
+  const target = withStatedLimits(context.target, scenario)
 
   const ended = new AbortController()
   const decided = new AbortController()
@@ -78,7 +80,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   })
   using live = new LiveView(context.historyPath)
   const recovery = new RecoveryWatch(scenario, session, { limit, live })
-  const holds = new Holds(live, session)
+  const holds = new Holds(live, { system, context: { ...context, target } })
   const facts = followFacts(context.historyPath, system.watch(target))
   const { evidenceDir, without } = context
   const story = new Story({
@@ -100,6 +102,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const opened = await system.open({
     cluster: new Cluster(target, access, {
       async inject(fault, options) {
+        if (scenario.checksNeedingFault) throw new Error(faultDespiteNone)
         if (leases.open === 0 && !options?.atOnce) {
           await recovery.beforeFault()
           const failure = failureSoFar(live.read(), decisive)
@@ -186,6 +189,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     await clients.start(signal)
     await gatherUnsyncedWrites(scenario, access, signal)
     await baseline.recorded(signal)
+    if (scenario.checksNeedingFault) story.stage('observe')
     await Promise.race([scenario.body(opened.given as never), aborted(signal)])
     if (story.unsettled.length > 0)
       throw new Error(`the scenario ended without awaiting: ${story.unsettled.join(', ')}`)

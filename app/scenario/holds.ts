@@ -14,7 +14,7 @@ import { milliseconds } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
 import { afterFailoverMs, hasOneRole } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
-import { primariesAt } from './roles.ts'
+import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
 import type { Session } from './session.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
 

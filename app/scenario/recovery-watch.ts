@@ -15,7 +15,7 @@ import { milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { recoveryWatchOf, recoveryWatchTitle, type RecoveryWatchPlan } from '../catalogue/recovery-watch.ts'
 import { WatchedReturns, type Return } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
-import { primariesAt } from './roles.ts'
+import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
 import type { Session } from './session.ts'
 
 /** How long missing evidence may extend a phase: more than two rounds of the slowest status probes. */

@@ -5,6 +5,7 @@ import { evidenceOf, lacks } from './analysis/evidence.ts'
 import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overloaded-host.ts'
 import { atTime } from './analysis/say.ts'
 import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
+import { roundsOf } from './analysis/rounds.ts'
 
 /** If `alsoIf` is true, it also judges a scenario that does not list it, and a target without its `needs`. */
 export interface ReactiveCheck extends Check {
@@ -19,7 +20,7 @@ export type NamedVerdict = Verdict & { check: string; scenario?: string }
  */
 export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: readonly string[]): NamedVerdict[] {
   const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
-    name => checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
+    name => !roundsOf(view).unused.includes(name) && checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
   )
   const leftOut = [...(view.run?.plan?.without ?? []), ...Object.keys(view.run?.target?.notApplicable ?? {})]
   const called = checks.flatMap(check => (isCalledFor(check, view) && !leftOut.includes(check.name) ? check.name : []))
@@ -46,14 +47,34 @@ function isCalledFor(check: Check | ReactiveCheck, view: ScenarioView): boolean 
 
 function verdictOf(view: ScenarioView, name: string, check: Check | undefined): Verdict {
   const lacking = check && isCalledFor(check, view) ? undefined : check?.needs?.find(need => lacks(view, need))
-  const own = check && lacking === undefined ? judgeInTime(view, check) : undefined
+  const own = check && lacking === undefined ? ownVerdicts(view, check) : []
   const asserted = stepsVerdict(view, name)
-  const verdicts = [own, asserted].filter(verdict => verdict !== undefined)
+  const verdicts = [...own, asserted].filter(verdict => verdict !== undefined)
   const outcome = worst(verdicts.map(({ verdict }) => verdict))
   const verdict =
     verdicts.find(candidate => candidate.verdict === outcome) ??
-    unknown(lacking === undefined ? `there is no check ${name}` : `the target has no ${lacking.replaceAll('-', ' ')}`)
+    unknown(lacking === undefined ? (check ? 'it does not apply to what this scenario did' : `there is no check ${name}`) : `the target has no ${lacking.replaceAll('-', ' ')}`)
   return verdict.verdict === 'pass' ? doubted(view, verdict) : verdict
+}
+
+/** One verdict, unless the scenario mixes disruptions: then a check judges the rounds that it is meant for. */
+function ownVerdicts(view: ScenarioView, check: Check): Verdict[] {
+  const { rounds, whole, unused } = roundsOf(view)
+  const isCalled = isCalledFor(check, view)
+  if (!isCalled && (unused.includes(check.name) || isInapplicable(view, check.name))) return []
+  const own = rounds.filter(({ checks }) => checks.includes(check.name)).map(round => round.view)
+  const watched = own.filter(round => check.unwatched?.(round) === undefined)
+  const ofRounds = (): Verdict[] => watched.map(round => judgeInTime(round, check))
+  if (watched.length > 0 && own.length < rounds.length)
+    return [...ofRounds(), ...(isCalled ? [judgeInTime(whole, check)] : [])]
+  // The whole has the most lenient limits, and shows any gap in the evidence.
+  const limitsDiffer = check.bounds.some(limit => own.some(({ bounds }) => bounds[limit] !== whole.bounds[limit]))
+  const missed = limitsDiffer ? ofRounds().filter(({ verdict, undecided }) => verdict === 'fail' || undecided) : []
+  return [judgeInTime(whole, check), ...missed]
+}
+
+function isInapplicable({ begin }: ScenarioView, name: string): boolean {
+  return Array.isArray(begin?.inapplicable) && begin.inapplicable.some(one => one?.check === name)
 }
 
 function judgeInTime(view: ScenarioView, check: Check): Verdict {

@@ -110,3 +110,5 @@ export function disruptionsOf(stated: Disruption | readonly Disruption[] = {}): 
   if (faults.length === 0) return [withDefaults({ failure: 'none' })]
   return [...new Map(faults.map(facts => [JSON.stringify(facts), facts])).values()]
 }
+
+export const faultDespiteNone = "the scenario injects a fault, but its `disruption` says { failure: 'none' }."

@@ -103,6 +103,8 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   bounds: Record<string, ScenarioLimit>
   /** the limits that its author states, which no target overrides */
   statedLimits?: LimitValues | undefined
+  /** present if it injects no fault: the standard checks that it leaves out for that reason */
+  checksNeedingFault?: string[]
   /** present if it mixes disruptions */
   variants?: Variant[]
   /** its timeout: a scenario that hangs is inconclusive */

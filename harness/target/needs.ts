@@ -46,6 +46,7 @@ const generic = [
   'lasting-login',
   'linearizable', // the guarantee of that name
   'login',
+  'logins',
   'logs',
   'majority',
   'named-checks', // `checks` that hold before the first fault or after recovery

@@ -134,7 +134,7 @@ export function scopeOf(
 /** At most one for each fault. Its longest outage may be a write stall that has a limit, while its reads have none. */
 function outagesWithoutLimit(view: ObservedScenario): Outage[] {
   const { outages = [], sightings = [] } = view.measures
-  const mayLackLimit = view.bounds.readGapMs === undefined ? sightings : []
+  const mayLackLimit = view.bounds.readGapMs === undefined || view.begin?.disruptions ? sightings : []
   const ofAllClients = mayLackLimit.filter(({ affects }) => affects !== undefined).toSorted((a, b) => b.ms - a.ms)
   return outages.flatMap(longest => {
     const ofFault = [longest, ...ofAllClients.filter(({ id }) => id === longest.id)]
@@ -204,6 +204,7 @@ function notCheckedIn(
       why: `not applicable: ${reason}`,
       notApplicable: true as const,
     })),
+    ...(view.begin?.inapplicable ?? []).map(one => ({ ...one, notApplicable: true as const })),
     ...(view.begin?.unseen ?? []),
     ...(view.begin?.promises ?? []).flatMap(name => {
       const why = judged.has(name) ? undefined : view.unwatched.get(name)

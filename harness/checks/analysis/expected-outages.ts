@@ -88,7 +88,8 @@ function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolea
 
 /** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */
 function mustNotNotice(view: ScenarioView, { surface, node }: Stream): boolean {
-  if (!surface) return false
+  // If disruptions are mixed, only the view of one round can tell.
+  if (!surface || view.begin?.disruptions?.length) return false
   if ((limitOf(view, 'outageMs')?.limit ?? 0) <= packetMs) return true
   const guaranteed = view.begin?.promises?.includes(storedId('check', 'no-read-outage')) === true && node === undefined
   return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit

@@ -22,8 +22,10 @@ export function watchOf(view: ScenarioView): TimeWindow {
   const { faults, steps, first, last } = evidenceOf(view)
   const acts = [...faults, ...steps.filter(step => step.stage !== 'judge')]
   const to = acts.reduce((latest, event) => Math.max(latest, event.t), -Infinity)
+  // Earlier steps are those of the runner, which may come before the recorders have started.
+  const ownStep = view.begin?.withoutFault ? steps.find(({ stage }) => stage !== 'steady') : undefined
   return {
-    from: faults[0]?.t ?? steps[0]?.t ?? view.begin?.t ?? first,
+    from: faults[0]?.t ?? (ownStep ?? steps[0])?.t ?? view.begin?.t ?? first,
     to: acts.length > 0 ? to : (view.end?.t ?? last),
   }
 }

@@ -76,6 +76,7 @@ export const scenarioEvent = z
       .boolean()
       .optional()
       .describe('With begin: the next fault may come before the cluster has recovered from the last one.'),
+    withoutFault: z.literal(true).optional().describe('With begin: it is meant to inject no fault.'),
     customChecks: z
       .array(z.strictObject({ name: z.string(), title: z.string().optional(), statement: z.string() }))
       .optional()

@@ -45,9 +45,11 @@ export class EvidenceFolder {
     // In turn, because they share one browser and each has a timeout.
     const pictures: (Uint8Array | undefined)[] = []
     for (const { picture } of isPictured ? last : []) pictures.push(await picture?.())
-    return last.flatMap(({ title, text }, index) => {
+    return last.flatMap(({ title, text, isJudged }, index) => {
+      const printed = text()
+      const judgedLines = printed.split('\n').flatMap((line, at) => (isJudged?.(line) ? at + 1 : []))
       const files = [
-        { title, content: Buffer.from(text()), contentType: 'text/plain', ending: 'txt', most: notesBytes },
+        { title, content: Buffer.from(printed), contentType: 'text/plain', ending: 'txt', most: notesBytes },
         {
           title,
           content: pictures[index],
@@ -59,7 +61,8 @@ export class EvidenceFolder {
       return files.flatMap(({ content, most, ...file }) => {
         if (!content || this.#notesBytes + content.length > most) return []
         this.#notesBytes += content.length
-        return [this.keep(step, called, { ...file, content })]
+        const kept = this.keep(step, called, { ...file, content })
+        return [file.ending === 'txt' && judgedLines.length > 0 ? { ...kept, judgedLines } : kept]
       })
     })
   }

@@ -1,8 +1,12 @@
 // Compares an observed value with the expected part of it, and describes the difference in one line.
 import type { PollResult } from '../../time/eventually.ts'
+import { markJudged } from './notes.ts'
 
 /** The expected part of a value: any field may be left out, and a regular expression may stand for a string. */
 export type Partially<T> = T extends object ? { [K in keyof T]?: Partially<T[K]> | undefined } : T | RegExp
+
+/** Between the keys of a path. A key may contain dots. */
+const separator = '\0'
 
 /**
  * A poll result that is satisfied if every expected field matches. A RegExp matches a string. The `observed` text shows
@@ -10,10 +14,11 @@ export type Partially<T> = T extends object ? { [K in keyof T]?: Partially<T[K]>
  */
 export function shows<T>(value: T, expected: Partially<NoInfer<T>>): PollResult<T> {
   const differences = differencesOf(value, expected, '')
+  markJudged(wordsIn(differences.length === 0 ? seenOf(value, expected) : differences.map(({ seen }) => seen)))
   const observed =
     differences.length === 0
       ? say(seenOf(value, expected))
-      : differences.map(({ path, seen }) => `${path} ${say(seen)}`).join(', ')
+      : differences.map(({ path, seen }) => labelled(path, seen)).join(', ')
   return { value, satisfied: differences.length === 0, observed }
 }
 
@@ -38,27 +43,42 @@ function differencesOf(value: unknown, expected: unknown, path: string): { path:
     differencesOf(
       (value as Record<string, unknown> | null | undefined)?.[key],
       part,
-      path === '' ? key : `${path}.${key}`,
+      path === '' ? key : path + separator + key,
     ),
   )
 }
 
-/** One line of text for any plain value: `cluster Normal, active.node primary-node`. */
+/** One line of text for any plain value: `cluster: Normal, active node: primary-node`. */
 export function say(value: unknown): string {
   if (value instanceof RegExp) return String(value)
   if (Array.isArray(value)) return value.length === 0 ? 'none' : `[${value.map(say).join('; ')}]`
   if (typeof value !== 'object' || value === null)
     return value === undefined ? 'absent' : value === '' ? '(blank)' : String(value as string | number | boolean)
   return Object.entries(flat(value))
-    .map(([path, part]) => `${path} ${say(part)}`)
+    .map(([path, part]) => labelled(path, part))
     .join(', ')
+}
+
+/** `active.publicAddress` reads `active public address`. Names and addresses that serve as keys stay as they are. */
+function labelled(path: string, value: unknown): string {
+  const words = path
+    .split(separator)
+    .map(key => (/^[a-z]+(?:[A-Z][a-z]+)+$/.test(key) ? key.replaceAll(/(?=[A-Z])/g, ' ').toLowerCase() : key))
+  return path === '' ? say(value) : `${words.join(' ')}: ${say(value)}`
+}
+
+/** Patterns for the texts in a value. Numbers and flags are left out, because they would match unrelated lines. */
+function wordsIn(value: unknown): RegExp[] {
+  if (typeof value === 'object' && value !== null) return Object.values(value).flatMap(wordsIn)
+  const lines = typeof value === 'string' ? value.split('\n').filter(line => line.trim() !== '') : []
+  return lines.map(line => new RegExp(`(?<![\\w-])${RegExp.escape(line.trim())}(?![\\w-])`))
 }
 
 function flat(value: object, prefix = ''): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(value).flatMap(([key, part]) =>
       typeof part === 'object' && part !== null && !Array.isArray(part) && !(part instanceof RegExp)
-        ? Object.entries(flat(part as object, `${prefix}${key}.`))
+        ? Object.entries(flat(part as object, prefix + key + separator))
         : [[`${prefix}${key}`, part]],
     ),
   )

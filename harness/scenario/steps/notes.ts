@@ -7,6 +7,8 @@ export interface Note {
   title: string
   /** Called only if the note is kept. Must not contain secrets. */
   text(): string
+  /** Whether this line of the text is one that the step has judged. */
+  isJudged?(line: string): boolean
   /** A screenshot of the page as it is now, or undefined if there is none. */
   picture?(): Promise<Uint8Array | undefined>
 }
@@ -16,6 +18,11 @@ const underWay = new AsyncLocalStorage<Notes>()
 /** Adds a note to the current step. It replaces any earlier note for the same `place`, such as a browser tab. */
 export function note(place: unknown, taken: Note): void {
   underWay.getStore()?.take(place, taken)
+}
+
+/** Marks the lines that the current poll has judged, in those of its notes that are not marked yet. */
+export function markJudged(patterns: readonly RegExp[]): void {
+  underWay.getStore()?.mark(line => patterns.some(pattern => line.search(pattern) >= 0))
 }
 
 /** Closes a page. If the current step has a note of it, the page stays open for a screenshot until the step ends. */
@@ -38,6 +45,10 @@ class Notes {
     if (this.#isOver) return
     this.#byPlace.delete(place)
     this.#byPlace.set(place, taken)
+  }
+
+  mark(isJudged: (line: string) => boolean): void {
+    for (const [place, taken] of this.#byPlace) this.#byPlace.set(place, { isJudged, ...taken })
   }
 
   holds(page: unknown, close: () => Promise<void>): boolean {

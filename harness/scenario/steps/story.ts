@@ -11,6 +11,8 @@ import { answersCheck, sayAnswer } from './answers.ts'
 import { NoteTaker } from './notes.ts'
 import { resolveId } from '../../history/stored-ids.ts'
 import { noSourceSteps, type SourceSteps, type StepCluster } from '../source-steps.ts'
+import { AccessError } from '../../access.ts'
+import { mistakeInPoll, requireExpectation } from './expectation-mistakes.ts'
 
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
 
@@ -34,11 +36,13 @@ export interface Expectation<T> {
   unreadable?: string
   /** the expected state in words, for the report */
   expected: string
+  /** one poll: whether the condition is `satisfied`, what was `observed` in words, and the `value` to resolve with */
   look(signal: AbortSignal): Promise<PollResult<T>>
   /** passes as soon as the condition holds within this time */
   within?: Duration
   /** passes if the condition holds for this long; without `within` and `for`, it must hold now */
   for?: Duration
+  /** the time between polls; default: 50 ms */
   every?: Duration
   /** `look` has a side effect that later steps need, so it runs once even if the check is left out */
   acts?: boolean
@@ -161,6 +165,7 @@ export class Story {
    * hold. If its check is left out or a reading is unavailable, it records that and asserts nothing.
    */
   async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
+    requireExpectation(title, expectation)
     const check = resolveId('check', expectation.check, this.#checks)
     const { expected, rows, within, for: duration, needs = [], action } = expectation
     const step = this.#next()
@@ -196,7 +201,13 @@ export class Story {
     this.#history.append({ ...common, phase: 'begin' })
     this.#unsettled.add(title)
     using taker = new NoteTaker()
-    const observe = (signal: AbortSignal): Promise<PollResult<T>> => taker.during(() => expectation.look(signal))
+    const observe = async (signal: AbortSignal): Promise<PollResult<T>> => {
+      const result = await taker.during(() => expectation.look(signal))
+      const mistake = mistakeInPoll(result)
+      // It says nothing about the cluster.
+      if (mistake) throw new AccessError('broken', mistake)
+      return result
+    }
     const end = async (outcome: Outcome, observed: string, wait?: NotObserved): Promise<void> => {
       const seenLast = wait?.observations.at(-1)?.observed
       const evidence = await (expectation.evidence?.(this.signal) ?? this.#keepNotes(common, taker, outcome))

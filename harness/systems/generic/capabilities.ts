@@ -40,6 +40,13 @@ export const capabilities: Record<string, GenericCapability> = {
   },
   content: onThisHost('readContent', "command that prints each record's content"),
   login: onThisHost('logIn', 'command that logs a client in'),
+  logins: {
+    has: ({ onThisHost, promises, checks = {}, inSync = {} }) =>
+      onThisHost.logIn !== undefined ||
+      promises.includes('login-survives') ||
+      [...Object.values(checks), ...Object.values(inSync)].some(({ loginSteps }) => loginSteps !== undefined),
+    called: 'login of a client',
+  },
   services: {
     has: ({ onNodes }) => onNodes.services !== undefined,
     called: 'services to kill or pause (add `onNodes.services`)',

@@ -32,7 +32,8 @@ export async function expectClusteringPage(expressway: Expressway, node: Cluster
           stateOf(address).test(state) && page.certificates[address] ? [] : [`${address}: ${state}`],
         ),
       ]
-      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
+      const peers = Object.entries(page.peers).map(([address, state]) => `${address}: ${state}`)
+      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || `all fields; ${peers.join(', ')}` }
     },
   })
 }

@@ -154,7 +154,8 @@ export async function expectReset(
           ? [`${set.path}: ${set.value}`]
           : []),
       ]
-      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
+      const kept = `no peers, the address ${addresses.join()}, and the same ${keys.length} option keys`
+      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || kept }
     },
   })
   await story.expect(message('step.certificates-after-reset', 'the certificates of {node} after the reset', { node }), {
@@ -174,7 +175,8 @@ export async function expectReset(
           .filter(subject => trusted.includes(subject) !== before.keepsCertificates)
           .map(subject => `${before.keepsCertificates ? 'no longer' : 'still'} trusts ${subject}`),
       ]
-      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || 'as expected' }
+      const seen = `${isSame ? 'the same' : 'a new'} certificate; trusted CAs: ${trusted.join(', ') || 'none'}`
+      return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || seen }
     },
   })
 }

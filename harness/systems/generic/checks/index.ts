@@ -25,9 +25,14 @@ import { recordsKeepTheirOrder } from './records-keep-their-order.ts'
 import { primaryTakesOver } from './primary-takes-over.ts'
 import { noNeedlessFailover } from './no-needless-failover.ts'
 import { storedId } from '../../../history/stored-ids.ts'
+import { message } from '../../../message.ts'
 
 const endpoint = 'an endpoint'
 const service = 'the service'
+const withLogins: Partial<Check> = {
+  optIn: 'logins',
+  inapplicable: message('reason.no-logins', 'the target file describes no login of a client'),
+}
 
 const general = generalChecks({
   endpoint,
@@ -84,8 +89,8 @@ const general = generalChecks({
   },
   contentIsIntact: { readers: contentReaders, ...differing({ needs: ['workload', 'content'] }) },
   failedWritesWorkWhenRepeated: {},
-  loginWorksOrEnds: differing({ needs: ['login'] }),
-  loginSurvives: differing({ needs: ['login', 'lasting-login'] }),
+  loginWorksOrEnds: differing({ ...withLogins, needs: ['login'] }),
+  loginSurvives: differing({ ...withLogins, needs: ['login', 'lasting-login'] }),
   outageWithinLimit: {
     statement: 'Every endpoint answers again within the outage limit.',
     writes: records,

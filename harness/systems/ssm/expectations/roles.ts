@@ -2,10 +2,12 @@
 import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
 import { commandOn } from '../../../scenario/titles.ts'
-import { say, shows, type Partially } from '../../../scenario/steps/matching.ts'
+import { shows, type Partially } from '../../../scenario/steps/matching.ts'
 import type { HaStatus, Lag } from '../parse/ha-status.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import type { SsmParts } from './parts.ts'
+import { markJudged } from '../../../scenario/steps/notes.ts'
+import { linesAbout, roleLine, sayStatus } from './status-words.ts'
 
 export async function activeServer(ssm: SsmParts): Promise<ClusterNode> {
   const roles = await Promise.all(
@@ -32,12 +34,14 @@ export async function expectStatus(
 ): Promise<HaStatus | undefined> {
   return ssm.story.expect(commandOn('ha_status', node), {
     check: 'console-as-documented',
-    expected: say(expected),
+    expected: sayStatus(expected),
     every: '500ms',
     ...wait,
     look: async signal => {
       const { status } = await ssm.console.haStatus(node, signal)
-      return shows(withPlainLags(status), expected)
+      markJudged(linesAbout(expected))
+      const found = shows(withPlainLags(status), expected)
+      return { ...found, observed: sayStatus(found.value, expected) || found.observed }
     },
   })
 }
@@ -64,6 +68,7 @@ export async function expectMasterDespite(
       rows: ['SSM-16', ...(early || ssm.story.dryRun ? ['SSM-17'] : [])],
       look: async signal => {
         const { replication, failedActions } = (await ssm.console.haStatus(survivor, signal)).status
+        markJudged([roleLine])
         const failed = [...(early?.failedActions ?? []), ...failedActions].map(
           ({ operation, node, reason }) => `${operation} on ${node} (${reason})`,
         )

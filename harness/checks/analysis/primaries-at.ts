@@ -1,6 +1,6 @@
 // Who was primary at a time, by what the nodes had said until then.
-import type { ScenarioView } from '../../harness/check.ts'
-import { healthOf } from '../../harness/checks/analysis/phases.ts'
+import type { ScenarioView } from '../../check.ts'
+import { healthOf } from './phases.ts'
 
 /** A node counts until it has denied the role twice in a row, so one that has fallen silent still counts. */
 export function primariesAt(view: ScenarioView, t: number): string[] {

@@ -1,0 +1,106 @@
+// Splits a scenario that mixes disruptions into its rounds of faults, each with the checks and limits of its kind.
+import type { ScenarioView } from '../../check.ts'
+import type { HistoryEvent, OpEvent, ScenarioEvent } from '../../history/history.ts'
+import { failureOf } from '../../scenario/disruption.ts'
+import { evidenceOf, isRecord, memoized, nodesOf } from './evidence.ts'
+import { jointAmong } from './joint-faults.ts'
+import { timelineOf, type Episode } from './phases.ts'
+import { primariesAt } from './primaries-at.ts'
+
+type Kind = NonNullable<ScenarioEvent['disruptions']>[number]
+
+export interface Round {
+  checks: string[]
+  /** from the recovery before its first fault until the next round */
+  view: ScenarioView
+}
+
+export interface Rounds {
+  rounds: Round[]
+  /** the whole scenario, with the checks that all its rounds have */
+  whole: ScenarioView
+  /** the checks that belong only to disruptions that did not happen */
+  unused: string[]
+}
+
+/** No rounds if all faults were of one kind. */
+export const roundsOf = memoized((view): Rounds => {
+  const kinds = Array.isArray(view.begin?.disruptions) ? view.begin.disruptions.filter(isKind) : []
+  const episodes = kinds.length > 0 ? timelineOf(view).episodes : []
+  const matched = episodes.map(episode => ({ episode, kind: closest(kinds, episode, view) }))
+  const [first] = matched
+  if (!first) return { rounds: [], whole: view, unused: [] }
+  const roundsWith = (check: string): number => matched.filter(({ kind }) => kind.checks.includes(check)).length
+  const unused = kinds.flatMap(({ checks }) => checks).filter(check => roundsWith(check) === 0)
+  if (matched.every(({ kind }) => kind === first.kind)) return { rounds: [], whole: judgedAs(first.kind, view), unused }
+  const shared = first.kind.checks.filter(check => roundsWith(check) === matched.length)
+  return {
+    rounds: matched.map(({ episode, kind }, index) => ({
+      checks: kind.checks,
+      view: judgedAs(kind, partOf(view, episode, { previous: episodes[index - 1], next: episodes[index + 1] })),
+    })),
+    whole: judgedAs({ checks: shared, bounds: view.bounds, boundSources: view.begin?.boundSources ?? {} }, view),
+    unused,
+  }
+})
+
+function isKind(kind: unknown): boolean {
+  return isRecord(kind) && Array.isArray(kind.checks) && isRecord(kind.bounds)
+}
+
+/** Which nodes were hit matters more than how. */
+function closest(kinds: Kind[], episode: Episode, view: ScenarioView): Kind {
+  const harmful = episode.faults.filter(({ effect }) => effect !== 'unharmed')
+  const faults = harmful.length > 0 ? harmful : episode.faults
+  const failures: string[] = faults.map(({ effect }) => failureOf[effect])
+  const hit = nodesOf(view).filter(name => faults.some(({ node }) => node === name))
+  const affected = affectedBy(hit, episode.requested, view)
+  const overlaps = jointAmong(episode.faults).length > 1
+  const fit = ({ failure, affects }: Kind): number =>
+    (affected.includes(affects) ? 6 - affected.indexOf(affects) : 0) +
+    (failure === 'overlapping' ? (overlaps ? 8 : -1) : failures.includes(failure) ? 2 : 0)
+  return kinds.reduce((best, kind) => (fit(kind) > fit(best) ? kind : best))
+}
+
+/** The values of `affects` that describe these nodes, the best first. A standby's rules need proof of its role. */
+function affectedBy(hit: string[], t: number, view: ScenarioView): string[] {
+  if (hit.length > 1) return hit.length === nodesOf(view).length ? ['all', 'several'] : ['several', 'all']
+  const primaries = primariesAt(view, t)
+  return primaries.length > 0 && hit.some(node => !primaries.includes(node)) ? ['standby'] : ['primary']
+}
+
+function judgedAs(
+  { checks, bounds, boundSources }: Omit<Kind, 'failure' | 'affects'>,
+  view: ScenarioView,
+): ScenarioView {
+  const begin = view.begin && { ...view.begin, promises: checks, bounds, boundSources, disruptions: [] }
+  return { ...view, begin, bounds: { ...view.run?.bounds, ...bounds } }
+}
+
+/** A request that is under way when the next fault comes belongs to no round. */
+function partOf(
+  view: ScenarioView,
+  { faults, requested }: Episode,
+  { previous, next }: Record<'previous' | 'next', Episode | undefined>,
+): ScenarioView {
+  const from = previous ? (previous.recovered < requested ? previous.recovered : previous.healed) : -Infinity
+  const to = next?.requested ?? Infinity
+  const isInside = (t: number): boolean => t >= from && t < to
+  const { ops, samples } = evidenceOf(view)
+  const idOf = ({ client, id }: OpEvent): string => `${client} ${id}`
+  const outside = new Set(ops.filter(({ t }) => !isInside(t)).map(idOf))
+  // What was read only before the scenario's first fault is the baseline of every round.
+  const baselineEnd = timelineOf(view).episodes[0]?.requested ?? requested
+  const readOnce = new Set(
+    [...samples].flatMap(([probe, all]) => (all.some(({ t }) => t >= baselineEnd && t < requested) ? [] : probe)),
+  )
+  const belongs = (event: HistoryEvent): boolean => {
+    if (event.type === 'fault') return faults.some(({ id }) => id === event.id)
+    if (event.type === 'op') return !outside.has(idOf(event))
+    if (event.type === 'step' && event.changed) return event.t < to
+    if (event.type !== 'sample') return isInside(event.t)
+    if (event.t < baselineEnd && readOnce.has(event.probe)) return true
+    return event.t >= from && event.t + (event.tookMs ?? 0) < to
+  }
+  return { ...view, end: next ? undefined : view.end, events: view.events.filter(belongs) }
+}
