@@ -1,6 +1,12 @@
 // Finds the mistakes in a user's scenario before anything is run, and says how to correct them.
 import { checkTitle, type Check } from '../../harness/check.ts'
-import { disruptionValues, failureOf, faultDespiteNone, withDefaults, type Disruption } from '../../harness/scenario/disruption.ts'
+import {
+  disruptionValues,
+  failureOf,
+  faultDespiteNone,
+  withDefaults,
+  type Disruption,
+} from '../../harness/scenario/disruption.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import type { Fault } from '../../harness/fault.ts'
 import { knownNeeds } from '../../harness/target/needs.ts'
@@ -190,7 +196,8 @@ function assertedInTime(
  */
 function wrongDefaults(stated: Disruption, faults: Fault[], { nodes }: Target): string[] {
   if (stated.failure !== undefined || stated.duringUpgrade) return []
-  if (faults.length === 0) return ["the scenario injects no fault. Add one with t.cluster.inject(), or state disruption: { failure: 'none' }."]
+  if (faults.length === 0)
+    return ["the scenario injects no fault. Add one with t.cluster.inject(), or state disruption: { failure: 'none' }."]
   const failures = faults.map(({ kind, parameters }) => failureOf[faultKinds[kind]?.effect(parameters) ?? 'hurt'])
   const failure = (['partition', 'node-loss'] as const).find(worst => failures.includes(worst)) ?? failures[0]
   // In a dry run the first node is the primary.

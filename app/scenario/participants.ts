@@ -16,7 +16,7 @@ import { watchServiceClocks } from '../../harness/probes/service-clock.ts'
 import type { ProductLog } from '../../harness/logs.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { Story } from '../../harness/scenario/steps/story.ts'
-import type { ScenarioTeardown } from '../../harness/systems/contract/observer.ts'
+import type { Observer, ScenarioTeardown } from '../../harness/systems/contract/observer.ts'
 import { now } from '../../harness/time/clock.ts'
 import { limited, type Deadline } from '../../harness/time/deadline.ts'
 import type { Writer } from '../../harness/workload/workload.ts'
@@ -34,12 +34,13 @@ import { probesPast } from './steady.ts'
 import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
+import { runsCommands } from '../catalogue/runs-commands.ts'
 
 /** Timeout for reading the table after recovery, and then repeating the entries that differ. */
 const readingLimitMs = 360_000
 
 /** If a participant fails, the scenario goes on but is inconclusive. */
-interface Participant {
+interface Participant extends Pick<Observer, 'beforeChange'> {
   /** names the step in the message if it fails */
   begins: string
   ends: string
@@ -102,14 +103,16 @@ function isWanted(evidence: ExtraEvidence, { session, checks: judged }: Around):
   return session.system.checks.some(check => judged.includes(check.name) && check.evidence?.includes(evidence))
 }
 
-function observers({ session, facts, story, losses, checks }: Around): Participant[] {
+function observers({ scenario, session, facts, story, losses, checks }: Around): Participant[] {
   const { system, access, browser, history, journal, ownership, context, calibrated } = session
   const changes = new Leases({ access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) })
-  return system.observers({ changes, access, browser, history, facts, story, checks, calibrated }).map(observer => {
+  const parts = { changes, access, browser, history, facts, story, checks, calibrated }
+  return system.observers({ ...parts, runsCommands: () => runsCommands(context.target, scenario) }).map(observer => {
     const failures: unknown[] = []
     return {
       begins: observer.name,
       ends: observer.name,
+      ...(observer.beforeChange && { beforeChange: observer.beforeChange.bind(observer) }),
       async start(signal) {
         if (observer.beforeHeal) {
           const after = endOfHistory(context.historyPath)
@@ -138,6 +141,7 @@ function snapshotsBefore({ scenario, session, snapshots, found }: Around): Parti
     begins: 'cluster state before the first fault',
     ends: '',
     start: async signal => noteUnreadable(scenario, session, await snapshots.before(signal, found)),
+    beforeChange: (nodes, signal) => snapshots.beforeChange(nodes, signal),
   }
 }
 

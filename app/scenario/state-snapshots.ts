@@ -16,6 +16,9 @@ import { readAll, type ReadingFound } from './readings.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import { sealed } from './sealed.ts'
 import type { Session } from './session.ts'
+import { deliberateChanges, withChanges } from '../../harness/checks/analysis/deliberate-changes.ts'
+import type { AfterChange } from '../../harness/systems/contract/observer.ts'
+import { changedOnPurpose } from '../../harness/scenario/titles.ts'
 
 type Entry = Pick<Reading, 'name' | 'called' | 'node' | 'sameDuringLoss' | 'listsTestData'>
 
@@ -63,6 +66,26 @@ export class StateSnapshots {
     this.#before = [...latest.values()]
     this.#tell(this.#before)
     return this.#before
+  }
+
+  /** Reads these nodes before and after a command of the scenario, to learn what it changes. */
+  async beforeChange(nodes: string[], signal: AbortSignal): Promise<AfterChange> {
+    const { history, read, mayDiffer } = this.#options
+    const entries = this.#readable().filter(({ node }) => node === undefined || nodes.includes(node))
+    const readNow = async (): Promise<StateSnapshot[]> => {
+      const found: StateSnapshot[] = []
+      await read(entries, result => found.push(this.#snapshot('after', result)), signal)
+      return found
+    }
+    const before = await readNow()
+    return async () => {
+      const baseline = this.#before ?? []
+      const changed = deliberateChanges({ baseline, before, after: await readNow() }, mayDiffer)
+      if (changed.length === 0) return
+      this.#before = withChanges(baseline, changed)
+      const title = changedOnPurpose(changed.map(({ fact }) => fact))
+      history.append({ type: 'step', step: `changed#${now(history.clock)}`, phase: 'end', title, changed })
+    }
   }
 
   /** Never rejects: the heal comes next. */

@@ -20,7 +20,9 @@ export type NamedVerdict = Verdict & { check: string; scenario?: string }
  */
 export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: readonly string[]): NamedVerdict[] {
   const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
-    name => !roundsOf(view).unused.includes(name) && checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
+    name =>
+      !roundsOf(view).unused.includes(name) &&
+      checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
   )
   const leftOut = [...(view.run?.plan?.without ?? []), ...Object.keys(view.run?.target?.notApplicable ?? {})]
   const called = checks.flatMap(check => (isCalledFor(check, view) && !leftOut.includes(check.name) ? check.name : []))
@@ -53,7 +55,13 @@ function verdictOf(view: ScenarioView, name: string, check: Check | undefined): 
   const outcome = worst(verdicts.map(({ verdict }) => verdict))
   const verdict =
     verdicts.find(candidate => candidate.verdict === outcome) ??
-    unknown(lacking === undefined ? (check ? 'it does not apply to what this scenario did' : `there is no check ${name}`) : `the target has no ${lacking.replaceAll('-', ' ')}`)
+    unknown(
+      lacking === undefined
+        ? check
+          ? 'it does not apply to what this scenario did'
+          : `there is no check ${name}`
+        : `the target has no ${lacking.replaceAll('-', ' ')}`,
+    )
   return verdict.verdict === 'pass' ? doubted(view, verdict) : verdict
 }
 

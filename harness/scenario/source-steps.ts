@@ -58,6 +58,9 @@ export interface StepCluster {
   primary(among?: readonly ClusterNode[]): Promise<ClusterNode>
 }
 
+/** The name of the `action` that `t.run()` records. */
+export const runAction = 'run'
+
 /** For a story that neither a run nor a dry run has made. */
 export const noSourceSteps: SourceSteps = { unique: '', run: refuse, check: refuse, read: refuse, compare: refuse }
 

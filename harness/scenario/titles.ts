@@ -11,3 +11,10 @@ export function commandOn(command: string, node: NodeLike): string {
 export function pageTitle(page: string): string {
   return message('step.product-page', '{page}', { page })
 }
+
+/** Says what a scenario's own command has changed. */
+export function changedOnPurpose(names: string[]): string {
+  return message('step.changed-on-purpose', 'changed by this step, and expected from now on: {names}', {
+    names: [...new Set(names)].join(', '),
+  })
+}

@@ -15,7 +15,7 @@ export function causesIn({ begin, end, events }: ScenarioView): string[] {
   const has = (fault: FaultEvent[], phase: FaultEvent['phase']): boolean => fault.some(event => event.phase === phase)
   const stillFaulty = faults.filter(fault => has(fault, 'proven') && !has(fault, 'healed')).flat()
   return [
-    ...(faults.length === 0 && !view.begin?.withoutFault && end.error !== undefined ? ['no fault was injected'] : []),
+    ...(faults.length === 0 && !begin.withoutFault && end.error !== undefined ? ['no fault was injected'] : []),
     ...faults
       .filter(fault => !has(fault, 'proven'))
       .flatMap(fault => fault.filter(({ phase }) => phase === 'requested'))

@@ -180,7 +180,10 @@ async function expectGarbageLogged(
         return {
           value: missing,
           satisfied: missing.length === 0,
-          observed: missing.length > 0 ? `no new line for ${missing.join(', ')}` : `new lines for ${Object.keys(ignored).join(', ')}`,
+          observed:
+            missing.length > 0
+              ? `no new line for ${missing.join(', ')}`
+              : `new lines for ${Object.keys(ignored).join(', ')}`,
         }
       },
     },

@@ -20,6 +20,7 @@ import { atTime, limitOf } from '../analysis/say.ts'
 import type { ReactiveCheck } from '../judge.ts'
 import { changingFacts } from '../recovery/same-output-after-recovery.ts'
 import { hasSurvivors } from '../rules.ts'
+import { baselineAt } from '../analysis/deliberate-changes.ts'
 
 export const survivorProbe = 'survivor'
 
@@ -89,7 +90,7 @@ function roundsOf(view: ScenarioView, snapshots: StateSnapshot[]): Round[] {
 
 function wrongIn(view: ScenarioView, { faults, latest }: Round): Finding[] {
   const during = `during ${faults.map(named).join(' and ')}`
-  const differences = differencesIn(snapshotsOf(view).before, latest, allowedDifferencesOf(view))
+  const differences = differencesIn(baselineAt(view, latest[0]?.t), latest, allowedDifferencesOf(view))
   return latest.flatMap(snapshot => {
     const { t, unread } = snapshot
     if (unread !== undefined)

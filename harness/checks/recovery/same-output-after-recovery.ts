@@ -18,6 +18,7 @@ import {
 } from '../analysis/snapshots.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { baselineAt } from '../analysis/deliberate-changes.ts'
 
 /** A reason spells out this many differences, and counts the rest. */
 const shown = 12
@@ -61,7 +62,7 @@ export const sameOutputAfterRecovery: Check = {
       ? undefined
       : 'no page or command could be read before the first fault',
   judge(view) {
-    const { before, after } = snapshotsOf(view)
+    const [before, { after }] = [baselineAt(view), snapshotsOf(view)]
     const readable = before.filter(({ facts }) => facts)
     if (readable.length === 0)
       return unknown(message('reason.nothing-was-read-before-first-fault', 'nothing was read before the first fault'))

@@ -7,15 +7,16 @@ import type { Question } from '../../person.ts'
 import type { Target } from '../../target/target.ts'
 import { answersCheck } from './answers.ts'
 import { Story, type Expectation, type Stage, type StepOptions } from './story.ts'
+import { requireExpectation } from './expectation-mistakes.ts'
 
 /** One thing that a scenario would do. */
 export type DryRunEvent =
   | { does: 'stage'; stage: Stage }
-  | { does: 'step'; title: string; byPerson?: true; for?: Duration }
+  | ({ does: 'step'; title: string; byPerson?: true; for?: Duration } & StepOptions)
   | { does: 'measure'; probe: string; node: string }
   | ({ does: 'expect'; title: string; byPerson?: true } & Pick<
       Expectation<unknown>,
-      'check' | 'expected' | 'rows' | 'within' | 'for'
+      'check' | 'expected' | 'rows' | 'within' | 'for' | 'action'
     >)
   | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
   | { does: 'command'; command: string; timeout?: Duration }
@@ -60,11 +61,10 @@ export class RehearsedStory extends Story {
     this.#emit({ does: 'measure', probe, node })
   }
 
-  override async expect<T>(
-    title: string,
-    { check, expected, within, for: length, rows }: Expectation<T>,
-  ): Promise<undefined> {
-    this.#emit({ does: 'expect', title, check, expected, within, for: length, rows })
+  override async expect<T>(title: string, expectation: Expectation<T>): Promise<undefined> {
+    requireExpectation(title, expectation)
+    const { check, expected, within, for: length, rows, action } = expectation
+    this.#emit({ does: 'expect', title, check, expected, within, for: length, rows, ...(action && { action }) })
     return undefined
   }
 }

@@ -20,9 +20,13 @@ export interface Observer {
    * has the events since `start`. A scenario that fails or is interrupted heals without it.
    */
   beforeHeal?(view: ScenarioView, signal: AbortSignal): Promise<unknown>
+  /** Runs before each `t.run()`, with the nodes that can be read. Its result is called after that command. */
+  beforeChange?(nodes: string[], signal: AbortSignal): Promise<AfterChange>
   /** Runs after the clients have stopped and their records were read back, and before those are removed. */
   stop?(ending: ScenarioTeardown): Promise<unknown>
 }
+
+export type AfterChange = () => Promise<void>
 
 export interface ObserverParts<T extends Target = Target> {
   access: Access<T>
@@ -37,6 +41,8 @@ export interface ObserverParts<T extends Target = Target> {
   changes: Pick<Leases, 'inject'>
   /** the ids of the checks that judge the scenario on this target */
   checks: string[]
+  /** whether the scenario calls `t.run()` */
+  runsCommands?: () => Promise<boolean>
 }
 
 export interface ScenarioTeardown {

@@ -22,9 +22,10 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     limit: '30min',
     ...(needs.includes('wipe') && { destroys: 'for a while' }),
     // A scenario with a fault on every node, or on none, does not have to know which one is the primary.
-    needs: losesQuorum(facts) || facts.failure === 'none'
-      ? needs
-      : [...needs, 'holder', ...(facts.affects === 'standby' ? (['standby'] as const) : [])],
+    needs:
+      losesQuorum(facts) || facts.failure === 'none'
+        ? needs
+        : [...needs, 'holder', ...(facts.affects === 'standby' ? (['standby'] as const) : [])],
     uses: ['workload', 'recorder'],
     body,
   }

@@ -33,7 +33,11 @@ export async function expectClusteringPage(expressway: Expressway, node: Cluster
         ),
       ]
       const peers = Object.entries(page.peers).map(([address, state]) => `${address}: ${state}`)
-      return { value: page, satisfied: wrong.length === 0, observed: wrong.join(', ') || `all fields; ${peers.join(', ')}` }
+      return {
+        value: page,
+        satisfied: wrong.length === 0,
+        observed: wrong.join(', ') || `all fields; ${peers.join(', ')}`,
+      }
     },
   })
 }

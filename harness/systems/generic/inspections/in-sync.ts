@@ -22,6 +22,8 @@ export interface Comparison {
   before?: string[] | undefined
   /** set if those are the result of the item's change */
   changedOn?: string
+  /** set if they are the result of a command of the scenario */
+  byCommand?: true
   /** the lines that they had before this command ran */
   formerly?: { lines: string[]; command: keyof ItemChange }
 }
@@ -33,7 +35,7 @@ const shownChanges = 12
 export async function lookAtItem(
   name: string,
   item: SyncedItem,
-  { places, sources, before, changedOn, formerly }: Comparison & { places: Place[]; sources: Sources },
+  { places, sources, before, changedOn, byCommand, formerly }: Comparison & { places: Place[]; sources: Sources },
   signal: AbortSignal,
 ): Promise<PollResult<string[] | undefined>> {
   const results = await readEach(item, places, async place => {
@@ -50,7 +52,11 @@ export async function lookAtItem(
     }
   })
   const copies = results.filter(result => 'lines' in result)
-  const differences = differencesAmong(copies, before, changedOn && `the change made on ${changedOn}`)
+  const differences = differencesAmong(
+    copies,
+    before,
+    byCommand ? 'the result of the steps' : changedOn && `the change made on ${changedOn}`,
+  )
   const problems = [
     ...results.flatMap(result => ('problem' in result ? sources.redacted(`${result.where} ${result.problem}`) : [])),
     ...differences.map(({ summary }) => summary),

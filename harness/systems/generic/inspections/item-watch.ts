@@ -10,12 +10,15 @@ import { nodesStayInSync } from './checks.ts'
 import { fingerprintOf, type Fingerprint } from './fingerprint.ts'
 import { lookAtItem, type Comparison } from './in-sync.ts'
 import type { Source, SyncedItem } from './keys.ts'
-import { placesOf, type Sources } from './sources.ts'
+import { placesOf, readEach, type Sources } from './sources.ts'
+import { withPipefail } from './read-command.ts'
+import { changesBetween, linesOf } from './synced-lines.ts'
 
 export interface WatchParts {
   access: Access
   sources: Sources
   changes: Pick<Leases, 'inject'>
+  runsCommands?: () => Promise<boolean>
   /** Resolves with undefined unless the assertion passes. */
   expect<T>(
     title: string,
@@ -59,7 +62,34 @@ export class ItemWatch {
     this.#original = await this.#expect(title, this.#parts.sources.target.nodes, {})
     this.#current = { before: this.#original }
     const reader = { name: this.name, item: this.#item, sources: this.#parts.sources }
-    if (this.#original && this.#item.change) this.#fingerprint = await fingerprintOf(reader, signal)
+    // After a command of the scenario, an undo might never lead back to the original lines.
+    if (this.#original && this.#item.change && !(await this.#parts.runsCommands?.()))
+      this.#fingerprint = await fingerprintOf(reader, signal)
+  }
+
+  /**
+   * Call the result after a command of the scenario. If that has changed a copy that was right before, it resolves with
+   * true, and all nodes must show the new lines from then on.
+   */
+  async beforeCommand(nodes: TargetNode[], signal: AbortSignal): Promise<() => Promise<boolean>> {
+    const { sources } = this.#parts
+    const expected = this.#current.before ?? []
+    const isExpected = (lines?: string[]): boolean =>
+      lines !== undefined && changesBetween(expected, lines).length === 0
+    const read = (): Promise<(string[] | undefined)[]> =>
+      readEach(this.#item, placesOf(this.#item, nodes), async place => {
+        const output = await sources
+          .read(`inSync.${this.name}`, withPipefail(this.#item), place, signal)
+          .catch(() => undefined)
+        const found = output && linesOf(this.#item, output, { place, redacted: text => sources.redacted(text) })
+        return found && 'lines' in found ? found.lines : undefined
+      })
+    const before = await read()
+    return async () => {
+      const changed = (await read()).find((lines, index) => lines && isExpected(before[index]) && !isExpected(lines))
+      if (changed) this.#current = { ...this.#current, before: changed, byCommand: true }
+      return changed !== undefined
+    }
   }
 
   async compare(title: string, nodes: TargetNode[]): Promise<void> {
@@ -132,7 +162,8 @@ export class ItemWatch {
 
 const uncheckedContent = 'the content was not checked, so equal errors could pass (add `expect`)'
 
-function expectationOf({ before, changedOn }: Comparison): string {
+function expectationOf({ before, changedOn, byCommand }: Comparison): string {
+  if (byCommand) return message('reason.lines-after-command', 'on every node, the lines as the steps have changed them')
   if (!before) return message('reason.same-lines-everywhere', 'the same lines on every node')
   return changedOn === undefined
     ? message('reason.same-lines-as-before', 'the same lines as before the first fault')

@@ -5,7 +5,7 @@ import type { Expectation } from '../../../scenario/steps/story.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import { now } from '../../../time/clock.ts'
 import { milliseconds } from '../../../time/duration.ts'
-import type { Observer, ObserverParts, ScenarioTeardown } from '../../contract/observer.ts'
+import type { AfterChange, Observer, ObserverParts, ScenarioTeardown } from '../../contract/observer.ts'
 import type { Calibrated } from '../../contract/system.ts'
 import { closedEverywhere } from '../health.ts'
 import { timeoutsFor } from '../limits.ts'
@@ -21,6 +21,7 @@ import { readLimitS } from './output.ts'
 import { isOnEachNode, momentsOf } from './placeholders.ts'
 import { situationAt } from './situation.ts'
 import { Sources } from './sources.ts'
+import { changedOnPurpose } from '../../../scenario/titles.ts'
 
 export class Inspector implements Observer {
   readonly name = 'GUI and CLI checks'
@@ -66,6 +67,17 @@ export class Inspector implements Observer {
     ])
     if (isSettled) await this.#change({ intact: reach.intact, away: nodes(situation.away) }, signal)
     story.stage('heal')
+  }
+
+  async beforeChange(names: string[], signal: AbortSignal): Promise<AfterChange> {
+    const nodes = this.#sources.target.nodes.filter(({ name }) => names.includes(name))
+    // In turn, because pages share one browser.
+    const watches = new Map<string, () => Promise<boolean>>()
+    for (const item of this.#items) watches.set(item.name, await item.beforeCommand(nodes, signal))
+    return async () => {
+      for (const [name, hasChanged] of watches)
+        if (await hasChanged()) await this.#parts.story.step(changedOnPurpose([name]), async () => undefined)
+    }
   }
 
   async stop({ finished, healed, decided }: ScenarioTeardown): Promise<void> {

@@ -12,9 +12,10 @@ const clusterWords: Record<string, string> = {
 
 /** Says only the parts that `asked` has. */
 export function sayStatus(status: Partially<HaStatus>, asked = status): string {
-  const { cluster, pcsd, daemons, failedActions, replication } = status
+  const { cluster, pcsd, daemons, failedActions } = status
+  const [replication, wanted] = [fieldsOf(status.replication), fieldsOf(asked.replication)]
   return [
-    ...(asked.replication && replication ? sayReplication(replication, asked.replication) : []),
+    ...(wanted && replication ? sayReplication(replication, wanted) : []),
     asked.cluster && (clusterWords[String(cluster)] ?? say(cluster)),
     asked.pcsd && `PCSD status: ${say(pcsd) || 'none'}`,
     asked.daemons && `daemons: ${say(daemons) || 'none'}`,
@@ -29,7 +30,7 @@ export function linesAbout({ pcsd, daemons, failedActions, replication }: Partia
   return [
     /^\s*(?:Error: |HA is not enabled)/,
     replication ? roleLine : undefined,
-    replication?.toStandby && /^[\s|]*[\da-f]*[.:][\da-f.:]+\s*\||^\s*\(0 rows\)/,
+    fieldsOf(replication)?.toStandby && /^[\s|]*[\da-f]*[.:][\da-f.:]+\s*\||^\s*\(0 rows\)/,
     pcsd && /^\s*\S+(?: \(\S+\))?: (?:Online|Offline|Unable)/,
     daemons && /^\s*\S+: [a-z-]+\/[a-z-]+\s*$/,
     failedActions && /^\s*Failed (?:Resource )?Actions:/,
@@ -41,16 +42,22 @@ function sayReplication(
   asked: Partially<Replication>,
 ): (string | undefined)[] {
   if (role === 'down') return ['the database is not running']
-  const other = [peer?.name, peer?.address && `(${say(peer.address)})`].filter(Boolean).join(' ')
+  const { name, address } = fieldsOf(peer) ?? {}
+  const other = [name, address && `(${say(address)})`].filter(Boolean).join(' ')
   const direction = other && `, replicating ${role === 'slave' ? 'from' : 'to'} ${other}`
   const standbys = toStandby.map(({ clientAddr, state, writeLag, flushLag, replayLag } = {}) => {
     const lags = [writeLag, flushLag, replayLag].filter(lag => lag !== undefined)
     return ['standby', clientAddr, state, lags.length > 0 && `with lags ${lags.join(', ')}`].filter(Boolean).join(' ')
   })
-  const replayed = replayLocation instanceof RegExp ? 'a replay location' : `replay location ${replayLocation ?? 'none'}`
+  const replayed =
+    replayLocation instanceof RegExp ? 'a replay location' : `replay location ${replayLocation ?? 'none'}`
   return [
     `replication${role === undefined ? '' : ` ${say(role)}`}${direction}`,
     asked.toStandby && (standbys.join(', ') || 'no standby connected'),
     asked.replayLocation === undefined ? undefined : replayed,
   ]
+}
+
+function fieldsOf<T>(part: T | RegExp): T | undefined {
+  return part instanceof RegExp ? undefined : part
 }

@@ -17,6 +17,7 @@ import type { Host, HostInventory } from '../access/hosts.ts'
 import { hostsPageRead } from '../readings/pages.ts'
 import type { ZstackTarget } from '../target.ts'
 import { storedId } from '../../../history/stored-ids.ts'
+import { markJudged } from '../../../scenario/steps/notes.ts'
 
 /** Where the VM is expected to run, and which node to ask (`by`). */
 interface Place {
@@ -103,7 +104,7 @@ export class Zstack {
   async expectStatus(node: ClusterNode, expected: Partially<ZshaWord>, wait: ExpectOptions = {}): Promise<void> {
     await this.story.expect(commandOn('zsha status', node), {
       check: 'console-as-documented',
-      expected: say(expected),
+      expected: say(inWords(expected)),
       every: '500ms',
       ...wait,
       look: async signal => {
@@ -114,7 +115,9 @@ export class Zstack {
         )
         if (unreported && expected[unreported] !== 'done.')
           throw new AccessError('broken', `zsha status on ${node} does not report ${unreported}`)
-        return shows(word, unreported ? { ...expected, [unreported]: null } : expected)
+        // The console names nodes by their addresses.
+        markJudged([/\b\d+(?:\.\d+){3}\b/, /\bhost io\b/i])
+        return shows(inWords(word), inWords(unreported ? { ...expected, [unreported]: null } : expected))
       },
     })
   }
@@ -268,4 +271,16 @@ export class Zstack {
       look: signal => health(this.cluster, this.api, signal),
     })
   }
+}
+
+const statusWords: Record<keyof ZshaWord, string> = {
+  runsOn: 'the management VM runs on',
+  services: 'HA services run on',
+  alive: 'members that are alive',
+  hostIo: 'test of the shared volume',
+  configuration: 'configuration',
+}
+
+function inWords(status: Partially<ZshaWord>): object {
+  return Object.fromEntries(Object.entries(status).map(([key, value]) => [statusWords[key as keyof ZshaWord], value]))
 }

@@ -1,0 +1,39 @@
+// What a scenario's own command has changed becomes the baseline. Any other difference still counts.
+import type { ScenarioView } from '../../check.ts'
+import type { MayDiffer, StepEvent } from '../../history/history.ts'
+import { evidenceOf } from './evidence.ts'
+import { changesIn, idOf, snapshotsOf, type StateSnapshot } from './snapshots.ts'
+
+type Changes = NonNullable<StepEvent['changed']>
+
+/** The facts that were as in the baseline just before the command, and differ just after it. */
+export function deliberateChanges(
+  { baseline, before, after }: Record<'baseline' | 'before' | 'after', StateSnapshot[]>,
+  allowed: MayDiffer[],
+): Changes {
+  const drifted = changesIn(baseline, before, allowed)
+  return changesIn(baseline, after, allowed)
+    .filter(({ face }) => before.some(one => one.facts && idOf(one) === idOf(face)))
+    .filter(({ face, fact }) => !drifted.some(one => one.fact === fact && idOf(one.face) === idOf(face)))
+    .map(({ face: { reading }, fact, was, is }) => ({ reading, fact, from: was, to: is }))
+}
+
+/** A change is expected on every node that had the same value, also on one that was away. */
+export function withChanges(baseline: StateSnapshot[], changes: Changes): StateSnapshot[] {
+  return baseline.map(snapshot => {
+    const { facts } = snapshot
+    const own = changes.filter(
+      ({ reading, fact, from }) => reading === snapshot.reading && (facts?.[fact] ?? '') === from,
+    )
+    return facts
+      ? { ...snapshot, facts: { ...facts, ...Object.fromEntries(own.map(one => [one.fact, one.to])) } }
+      : snapshot
+  })
+}
+
+/** What the cluster has to show at this time. */
+export function baselineAt(view: ScenarioView, t = Infinity): StateSnapshot[] {
+  return evidenceOf(view)
+    .steps.flatMap(step => (step.t < t && Array.isArray(step.changed) ? [step.changed] : []))
+    .reduce(withChanges, snapshotsOf(view).before)
+}
