@@ -7,6 +7,8 @@ import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { lackingFor } from './capabilities.ts'
 import { displayId, resolveId } from '../../harness/history/stored-ids.ts'
+import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
+import { addSourceSteps } from './add-source-steps.ts'
 
 export class ClusterUsedInDryRun extends Error {
   override name = 'ClusterUsedInDryRun'
@@ -34,12 +36,13 @@ export async function dryRun(
     },
   )
   const leases = new RehearsedLeases(faultKinds, target, tell)
-  const cluster = new Cluster(target, unreachable as never, leases)
+  const cluster = new Cluster(withStatedLimits(target, scenario), unreachable as never, leases)
   const system = systemOf(target)
   const checks = [...(scenario.customChecks ?? []), ...system.checks]
   const story = new RehearsedStory(scenario.id, event =>
     tell(event.does === 'expect' ? { ...event, check: resolveId('check', event.check, checks) } : event),
   )
+  addSourceSteps(story, target)
   await scenario.body(system.rehearse({ cluster, story }) as never)
   return leases.mostAtOnce
 }

@@ -43,6 +43,10 @@ function strict(t: ScenarioContext, calls: Calls): ScenarioContext {
     ...t,
     cluster: overriding<Cluster>(t.cluster, injections),
     observe: (name, node, source) => calls.track('t.observe()', t.observe(name, node, source)),
+    run: (source, options) => calls.track('t.run()', t.run(source, options)),
+    check: (check, options) => calls.track('t.check()', t.check(check, options)),
+    read: (source, options) => calls.track('t.read()', t.read(source, options)),
+    compare: (value, options) => calls.track('t.compare()', t.compare(value, options)),
     expectServed(by, ...more: unknown[]) {
       if (!Array.isArray(by) || by.length === 0 || !by.every(node => node instanceof ClusterNode))
         throw new TypeError(

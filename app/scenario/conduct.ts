@@ -45,6 +45,7 @@ import { foregone, redForGood } from './stop-early.ts'
 import { gatherUnsyncedWrites } from './unsynced-writes.ts'
 import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
 import { faultDespiteNone } from '../../harness/scenario/disruption.ts'
+import { connectOwnSteps } from './own-steps.ts'
 
 /** Timeouts for reading back and fetching evidence, and for saving the packet capture. */
 const afterwards: Duration = '3min'
@@ -169,6 +170,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     limit,
     found: known ? undefined : session.readInPeace,
   })
+  await using _steps = connectOwnSteps(story, session, { live, participants })
   for (const { begins, start } of participants) await attempt(begins, async () => start?.(signal))
 
   const until = checks.filter(check => context.until.includes(check))

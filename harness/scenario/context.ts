@@ -4,7 +4,7 @@ import { observe, type ObservationSource } from './observe.ts'
 import type { Duration } from '../time/duration.ts'
 import type { Fault } from '../fault.ts'
 import type { Stage, StepOptions, Story } from './steps/story.ts'
-import type { SourceSteps } from './source-steps.ts'
+import type { SourceSteps, StepCluster } from './source-steps.ts'
 
 /** What a scenario works with. It is the same on every kind of cluster. */
 export interface ScenarioContext extends SourceSteps {
@@ -121,7 +121,7 @@ export interface Upgrades {
 }
 
 /** What a system supplies for a scenario's context. */
-export interface ClusterDriver extends BasicDriver, Partial<ServiceFaults> {
+export interface ClusterDriver extends BasicDriver, Partial<ServiceFaults>, Pick<StepCluster, 'primariesAmong'> {
   upgrades: Upgrades
 }
 

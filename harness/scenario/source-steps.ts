@@ -56,6 +56,8 @@ export interface SourceSteps {
 export interface StepCluster {
   cluster: Cluster
   primary(among?: readonly ClusterNode[]): Promise<ClusterNode>
+  /** Asks only these nodes, once. Absent if any node can name the primary. */
+  primariesAmong?(nodes: readonly ClusterNode[], signal: AbortSignal): Promise<ClusterNode[]>
 }
 
 /** The name of the `action` that `t.run()` records. */

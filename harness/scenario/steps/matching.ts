@@ -3,9 +3,7 @@ import type { PollResult } from '../../time/eventually.ts'
 import { markJudged } from './notes.ts'
 
 /** The expected part of a value: any field may be left out, and a regular expression may stand for a string. */
-export type Partially<T> = T extends object
-  ? { [K in keyof T]?: Partially<T[K]> | undefined }
-  : T | RegExp
+export type Partially<T> = T extends object ? { [K in keyof T]?: Partially<T[K]> | undefined } : T | RegExp
 
 /** Between the keys of a path. A key may contain dots. */
 const separator = '\0'

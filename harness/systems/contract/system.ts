@@ -31,6 +31,7 @@ import type { Reading } from './reading.ts'
 import type { Setup } from './setup.ts'
 import type { Words } from './labels.ts'
 import { keyCapabilities } from './key-capabilities.ts'
+import type { WebUi } from './web-ui.ts'
 
 /** A probe that takes its time: a console, a page, a database. Slow probes run in a separate process. */
 export interface SlowProbe<T extends Target = Target> extends SlowFacts {
@@ -143,6 +144,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   warnings?(target: T, needs: Scenario['needs']): string[]
   /** absent if its logs are not read */
   log?(target: T): ProductLog
+  /** what a step's `page: /path` opens; absent if the target file describes that itself */
+  webUi?(target: T): WebUi
   /** the labels that its readings look for */
   words: Words
   /** what scenarios read from it; each must also work on a healthy cluster */

@@ -32,7 +32,7 @@ import { setup } from './setup.ts'
 import { expresswayTargetSchema } from './target-schema.ts'
 import type { ExpresswayTarget } from './target.ts'
 import { presentation } from './presentation.ts'
-import { words } from './labels.ts'
+import { wordingFor, words } from './labels.ts'
 
 /** Each assertion has its own timeout, so pages may take longer to load on a busy host. */
 const timeoutFactor = 3
@@ -56,6 +56,10 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   },
   log: () => productLog,
   words,
+  webUi(target) {
+    const { username, password, login: send } = wordingFor(target)
+    return { ...target.web, url: `https://NODE:${target.web.port}`, labels: { username, password, send } }
+  },
   readings,
   mayDiffer,
   // No document says where a peer stores its settings, so they are read from the console.

@@ -81,6 +81,14 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
     return value as ClusterNode
   }
 
+  /** In an active-active cluster, the first node stands in for the primary. */
+  async primariesAmong(nodes: readonly ClusterNode[], signal: AbortSignal): Promise<ClusterNode[]> {
+    const asked = dataNodesOf(nodes)
+    return this.cluster.target.activeActive
+      ? asked.slice(0, 1)
+      : (await this.holding(asked, signal, this.#service, 1)).holding
+  }
+
   async expectServed(nodes: readonly ClusterNode[]): Promise<void> {
     const by = dataNodesOf(nodes)
     if (by.length === 0) throw new Error(`${sayNodes(nodes)} cannot serve: a witness only votes`)

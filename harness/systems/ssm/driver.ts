@@ -3,10 +3,11 @@ import { message } from '../../message.ts'
 import type { ClusterDriver } from '../../scenario/context.ts'
 import type { Ssm } from './expectations/expectations.ts'
 import { withOwnUpgrades } from '../shared/rolling-upgrade.ts'
+import { SsmConsole } from './access/console.ts'
 
 export function driverOf(ssm: Ssm): ClusterDriver {
   const { cluster, story, timeouts } = ssm
-  return withOwnUpgrades({
+  const driver = withOwnUpgrades({
     cluster,
     story,
     detectionTime: timeouts.alone,
@@ -24,4 +25,11 @@ export function driverOf(ssm: Ssm): ClusterDriver {
       await ssm.expectFollows(cluster.otherThan(active), active)
     },
   })
+  return {
+    ...driver,
+    async primariesAmong(nodes, signal) {
+      const answers = await Promise.all(nodes.map(node => new SsmConsole(cluster.access).haStatus(node, signal)))
+      return nodes.filter((_, index) => answers[index]?.status.replication?.role === 'master')
+    },
+  }
 }

@@ -35,7 +35,7 @@ import { SsmEnvironment } from './access/products.ts'
 import { SsmRest } from './access/rest.ts'
 import { presentation } from './presentation.ts'
 import { urlAt } from './access/server-at.ts'
-import { words } from './labels.ts'
+import { wordingFor, words } from './labels.ts'
 
 export const ssm = systemWith<Ssm, SsmTarget>({
   name: 'ssm',
@@ -55,6 +55,10 @@ export const ssm = systemWith<Ssm, SsmTarget>({
   },
   log: productLog,
   words,
+  webUi(target) {
+    const { username, password, logIn: send } = wordingFor(target)
+    return { ...target.gui, labels: { username, password, send } }
+  },
   readings,
   mayDiffer,
   residue: nodeState,

@@ -38,7 +38,7 @@ import { setup } from './setup.ts'
 import { zstackTargetSchema } from './target-schema.ts'
 import type { ZstackTarget } from './target.ts'
 import { presentation } from './presentation.ts'
-import { words } from './labels.ts'
+import { wordingFor, words } from './labels.ts'
 import { ZstackZones } from './workload/zones.ts'
 
 export const zstack = systemWith<Zstack, ZstackTarget>({
@@ -54,6 +54,10 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
   log: productLog,
   words,
+  webUi(target) {
+    const { account: username, password, logIn: send } = wordingFor(target)
+    return { ...target.managementVm, url: target.managementVm.ui, labels: { username, password, send } }
+  },
   readings,
   mayDiffer,
   residue: nodeState,

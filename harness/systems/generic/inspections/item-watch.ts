@@ -11,7 +11,6 @@ import { fingerprintOf, type Fingerprint } from './fingerprint.ts'
 import { lookAtItem, type Comparison } from './in-sync.ts'
 import type { Source, SyncedItem } from './keys.ts'
 import { placesOf, readEach, type Sources } from './sources.ts'
-import { withPipefail } from './read-command.ts'
 import { changesBetween, linesOf } from './synced-lines.ts'
 
 export interface WatchParts {
@@ -78,9 +77,7 @@ export class ItemWatch {
       lines !== undefined && changesBetween(expected, lines).length === 0
     const read = (): Promise<(string[] | undefined)[]> =>
       readEach(this.#item, placesOf(this.#item, nodes), async place => {
-        const output = await sources
-          .read(`inSync.${this.name}`, withPipefail(this.#item), place, signal)
-          .catch(() => undefined)
+        const output = await sources.readItem(this.name, this.#item, place, signal).catch(() => undefined)
         const found = output && linesOf(this.#item, output, { place, redacted: text => sources.redacted(text) })
         return found && 'lines' in found ? found.lines : undefined
       })

@@ -36,9 +36,12 @@ export const syncedItem = z.strictObject({
 export const namedCheck = z.strictObject({
   ...sourceFields,
   primary: pattern.optional().describe('A regular expression whose first group names the primary.'),
-  when: oneOrMore(z.enum(moments))
+  when: oneOrMore(z.enum([...moments, 'step']))
     .optional()
-    .describe('When to check. Default: `[before, after]`, and also `during` if the check refers to the primary.'),
+    .describe(
+      'When to check. Default: `[before, after]`, and also `during` if the check refers to the primary. ' +
+        '`step`: only where a step names it.',
+    ),
   on: z
     .union([z.enum(['all', 'primary', 'standbys']), nodeNames], {
       error: 'must be all, primary, standbys, or a list of nodes: [ node-1 ]',

@@ -12,6 +12,8 @@ import { quoted } from './text.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import { nothingChecked, whyEmptyProof } from './empty-proof.ts'
 import { problemIn } from './judge.ts'
+import { judgedOutput, sayEach } from './judged-lines.ts'
+import { message } from '../../../message.ts'
 
 /** The nodes that can be asked. */
 export interface Reach {
@@ -21,15 +23,15 @@ export interface Reach {
   impaired: TargetNode[]
 }
 
-export function expectationOf({ command, clientCommand, exitCode = 0, expect, absent, primary }: NamedCheck): string {
-  const hasExitCode = (command ?? clientCommand) !== undefined && exitCode !== 'any'
+export function expectationOf({ exitCode, expect, absent, extract, primary }: NamedCheck): string {
   const parts = [
     ...(expect ?? []).map(quoted),
     ...(absent ?? []).map(words => `no ${quoted(words)}`),
     ...(primary === undefined ? [] : ['the name of the primary']),
-    ...(hasExitCode ? [`exit code ${exitCode}`] : []),
+    ...(extract === undefined ? [] : [`a match for ${extract}`]),
+    ...(typeof exitCode === 'number' ? [`exit code ${exitCode}`] : []),
   ]
-  return parts.length > 0 ? listed(parts) : 'a good answer'
+  return parts.length > 0 ? listed(parts) : message('reason.no-error', 'success, without an error')
 }
 
 /** Undefined if the check refers to the primary, and there is not exactly one. */
@@ -61,18 +63,15 @@ export async function lookAtCheck(
     const shown = asEvidence(sources.redacted(displayed(`${output.masked ?? output.text}\n${output.errors ?? ''}`)))
     const problem = problemIn(check, output, { place, shown, nodes: sources.target.nodes })
     const picture = problem === undefined ? output.picture : await picturedNow(output.picture)
-    return { where: placeName(check, place), place, output, shown, problem, picture }
+    const judged = judgedOutput(check, output, { place, redacted: text => sources.redacted(text) })
+    return { judged, where: placeName(check, place), place, output, shown, problem, picture }
   })
   const wrong = results.filter(({ problem }) => problem !== undefined)
   // A step keeps only its last notes.
-  for (const { where, shown, picture } of [...results.filter(result => !wrong.includes(result)), ...wrong])
-    if (shown !== '' || picture)
-      note(where, { title: `${name}: ${where}`, text: () => shown, ...(picture && { picture }) })
-  const byProblem = Map.groupBy(wrong, ({ problem }) => problem)
+  for (const { where, shown, judged, picture } of [...results.filter(result => !wrong.includes(result)), ...wrong])
+    if (shown !== '' || picture) note(where, { title: `${name}: ${where}`, ...judged, ...(picture && { picture }) })
   const observed =
-    wrong.length > 0
-      ? Array.from(byProblem, ([problem, all]) => `${listed(all.map(({ where }) => where))} ${problem}`).join('; ')
-      : `as expected on ${listed(results.map(({ where }) => where))}`
+    wrong.length > 0 ? sayEach(wrong, ({ problem }) => problem) : sayEach(results, ({ judged }) => judged.said)
   if (wrong.length > 0 && wrong.every(({ output }) => output.timedOut)) throw new OnlyTimeouts(observed)
   for (const { where, place, output, shown } of wrong.length > 0 ? [] : results) {
     const { nodes } = sources.target

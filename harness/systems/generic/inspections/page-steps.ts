@@ -6,17 +6,21 @@ import type { PageStep } from './keys.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { hasWords } from './text.ts'
 import { textOf } from './page-text.ts'
+import { alternatives } from '../../contract/labels.ts'
+
+/** A step of a built-in product's login, whose field or button has one of these labels. */
+export type LabelledStep = PageStep & { labels?: readonly string[] }
 
 export async function take(step: PageStep, reader: PageReader, place: Place, signal: AbortSignal): Promise<void> {
   const at = (text: string): string => filledIn(text, place)
   if ('fill' in step) {
     const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
-    await reader.fill(step.fill, value, signal, { enter: step.enter ?? false })
+    await reader.fill(labelOf(step) ?? step.fill, value, signal, { enter: step.enter ?? false })
   } else if ('click' in step) {
     const { click, beside, confirm } = step
     await reader.confirming(
       question => confirm !== undefined && hasWords(question, at(confirm)),
-      () => reader.press(at(click), signal, beside ? { beside: at(beside) } : {}),
+      () => reader.press(labelOf(step) ?? at(click), signal, beside ? { beside: at(beside) } : {}),
     )
   } else if ('untick' in step) await reader.tick(at(step.untick), signal, false)
   else if ('tick' in step) await reader.tick(at(step.tick), signal)
@@ -33,7 +37,11 @@ export function sendingStepOf(steps: PageStep[]): PageStep | undefined {
 }
 
 export function isPossible(step: PageStep, seen: Seen): boolean {
-  if ('fill' in step) return seen.field(step.fill) !== undefined
+  if ('fill' in step) return seen.field(labelOf(step) ?? step.fill) !== undefined
   if ('waitFor' in step) return hasWords(textOf(seen), step.waitFor)
   return seen.shows('click' in step ? step.click : 'tick' in step ? step.tick : step.untick)
+}
+
+function labelOf({ labels }: LabelledStep): RegExp | undefined {
+  return labels && new RegExp(`(?:${alternatives(labels)})`, 'i')
 }

@@ -52,5 +52,8 @@ export function refersToPrimary(check: NamedCheck): boolean {
 
 /** By default, only a check about the primary holds during a fault: any other may rightly show the fault. */
 export function momentsOf(check: NamedCheck): Moment[] {
-  return check.when ?? (refersToPrimary(check) ? ['before', 'during', 'after'] : ['before', 'after'])
+  return (
+    check.when?.filter(moment => moment !== 'step') ??
+    (refersToPrimary(check) ? ['before', 'during', 'after'] : ['before', 'after'])
+  )
 }

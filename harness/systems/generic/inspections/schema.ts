@@ -81,7 +81,7 @@ function itemMistakes(item: SyncedItem): Mistake[] {
   ]
 }
 
-function checkMistakes(check: NamedCheck): Mistake[] {
+export function checkMistakes(check: NamedCheck): Mistake[] {
   const { page, module, exitCode, expect, primary, when } = check
   const provesNothing = (page !== undefined && module === undefined) || exitCode === 'any'
   return [

@@ -81,8 +81,8 @@ export class Sources {
     return this.#secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
   }
 
-  async closePages(): Promise<void> {
-    await Promise.all(Array.from(this.#sessions.values(), session => session.close()))
+  closePages(): Promise<void> {
+    return closePagesIn(this.#browser)
   }
 
   #read(key: string, source: Source, place: Place, limits: ReadLimits): Promise<Output> {
@@ -107,6 +107,10 @@ export class Sources {
     this.#sessions.set(id, session)
     return session.read(place, signal, { source, url, isAction })
   }
+}
+
+export async function closePagesIn(browser: KeptBrowser): Promise<void> {
+  await Promise.all(Array.from(sessions.get(browser)?.values() ?? [], session => session.close()))
 }
 
 /** Where a source is read, if these nodes can be asked. */

@@ -116,7 +116,7 @@ export class Zstack {
         if (unreported && expected[unreported] !== 'done.')
           throw new AccessError('broken', `zsha status on ${node} does not report ${unreported}`)
         // The console names nodes by their addresses.
-        markJudged([/\b\d+(?:\.\d+){3}\b/, /\bhost io\b/i])
+        markJudged([/\b\d+(?:\.\d+){3}\b/, /Host I\/O|^done\./])
         return shows(inWords(word), inWords(unreported ? { ...expected, [unreported]: null } : expected))
       },
     })

@@ -1,0 +1,91 @@
+// Finds the lines of an output that decide a check, for the evidence and for the words of the report.
+import { listed } from '../../../checks/analysis/say.ts'
+import type { Note } from '../../../scenario/steps/notes.ts'
+import { displayed } from '../../../text/displayed-text.ts'
+import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
+import type { NamedCheck } from './keys.ts'
+import type { Output } from './output.ts'
+import { filledIn, type Place } from './placeholders.ts'
+import { hasWords, nearestLine, quoted } from './text.ts'
+
+/** How many lines a sentence quotes, and how many are rescued from the middle of a long output. */
+const most = { quoted: 4, rescued: 50 }
+
+export interface JudgedOutput extends Pick<Note, 'text' | 'isJudged'> {
+  /** what a good output showed; it completes the sentence `node-1 …` */
+  said: string
+}
+
+/** Selects the lines of a remembered value. */
+export type LineFilter = (line: string) => boolean
+
+export function judgedOutput(
+  check: NamedCheck,
+  { text, masked = text, errors = '' }: Output,
+  {
+    place,
+    redacted,
+    isCompared,
+  }: { place: Place; redacted(text: string): string; isCompared?: LineFilter | undefined },
+): JudgedOutput {
+  const whole = redacted(displayed(`${masked}\n${errors}`))
+  const all = withoutSecrets(whole)
+    .split('\n')
+    .filter(line => line.trim() !== '')
+  const decisive = new Set(isCompared ? all.filter(isCompared) : decisiveLines(check, all, place))
+  const lines = all.filter(line => decisive.has(line)).map(line => line.trim())
+  const judged = new Set(lines)
+  const absent = (check.absent ?? []).map(words => `no ${quoted(redacted(filledIn(words, place)))}`)
+  const shown = [...(judged.size > 0 ? [quotedLines([...judged])] : []), ...absent]
+  return {
+    said:
+      shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${all.length > 0 ? `: ${quoted(all.join(' '))}` : ''}`,
+    isJudged: line => judged.has(line.trim()),
+    text() {
+      const kept = asEvidence(whole)
+      const cut = lines.filter(line => !kept.includes(line)).slice(0, most.rescued)
+      return cut.length > 0 ? `${kept}\n\nFrom the part that is left out:\n${asEvidence(cut.join('\n'))}` : kept
+    },
+  }
+}
+
+export function quotedLines(lines: string[]): string {
+  const more = lines.length - most.quoted
+  return `${lines.slice(0, most.quoted).map(quoted).join(', ')}${more > 0 ? ` (and ${more} more)` : ''}`
+}
+
+/** `a and b showed "x"; c exited 1` */
+export function sayEach<T extends { where: string }>(results: T[], say: (result: T) => string | undefined): string {
+  return Array.from(
+    Map.groupBy(results, say),
+    ([said, all]) => `${listed(all.map(({ where }) => where))} ${said}`,
+  ).join('; ')
+}
+
+function decisiveLines(
+  { expect = [], absent = [], extract, primary }: NamedCheck,
+  lines: string[],
+  place: Place,
+): string[] {
+  const text = lines.join('\n')
+  const matching = (pattern: string): string[] =>
+    [...text.matchAll(new RegExp(pattern, 'gm'))].slice(0, most.rescued).flatMap(({ 0: match, index }) => {
+      const first = text.slice(0, index).split('\n').length - 1
+      return lines.slice(first, first + match.trimEnd().split('\n').length)
+    })
+  const having = (words: string): string[] => {
+    const found = lines.filter(line => hasWords(line, words))
+    // On a page, a label and its value may be two lines.
+    const spansLines = found.length === 0 && hasWords(text, words)
+    return spansLines ? matching(words.trim().split(/\s+/).map(RegExp.escape).join('\\s+')) : found
+  }
+  return [
+    ...expect.flatMap(written => {
+      const words = filledIn(written, place)
+      const found = having(words)
+      return found.length > 0 ? found : nearestLine(text, words)
+    }),
+    ...absent.flatMap(words => having(filledIn(words, place))),
+    ...[extract, primary].flatMap(pattern => (pattern === undefined ? [] : matching(pattern))),
+  ]
+}
