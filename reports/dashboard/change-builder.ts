@@ -14,7 +14,9 @@ import type { Lane, Presentation, Tally } from '../../harness/presentation.ts'
 import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { freshMs, takeFault, takeSample, type Faults, type Silent, type LatestStates } from '../known.ts'
+import { PlanProgress } from '../plan-progress.ts'
 import { inShort } from '../say.ts'
+import { caseName } from '../test-plan/words.ts'
 import { titleIn } from '../verdict/check-titles.ts'
 import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
@@ -48,6 +50,7 @@ export class ChangeBuilder {
   /** the events of the current scenario */
   #events: HistoryEvent[] = []
   #t = 0
+  readonly #plan = new PlanProgress()
   readonly #faults: Faults = new Map()
   readonly #words: LatestStates = new Map()
   readonly #silent: Silent = new Map()
@@ -85,6 +88,7 @@ export class ChangeBuilder {
 
   #take(event: HistoryEvent): Change[] {
     const { t } = event
+    const numbered = this.#plan.take(event)
     switch (event.type) {
       case 'run':
         this.#run = event
@@ -94,11 +98,8 @@ export class ChangeBuilder {
         return this.#scenario(event)
       case 'step':
         return [
-          { t, ...stepChange(event) },
-          ...(event.evidence ?? []).flatMap((evidence): Change[] => {
-            const kind = kindOf(evidence)
-            return kind ? [{ t, of: 'evidence', title: evidence.title, kind, path: evidence.path }] : []
-          }),
+          numbered ? { t, of: 'numbered', ...numbered } : { t, ...stepChange(event) },
+          ...evidenceChanges(event, numbered ?? this.#plan.current),
         ]
       case 'fault': {
         const { title, effect, blow } = takeFault(this.#faults, event)
@@ -145,7 +146,8 @@ export class ChangeBuilder {
 
   #scenario(event: ScenarioEvent): Change[] {
     const { t, phase, error } = event
-    const title = event.title ?? this.#begin?.title ?? event.scenario
+    const first = this.#plan.caseOf(event.scenario)
+    const title = first ? caseName(first) : (event.title ?? this.#begin?.title ?? event.scenario)
     const version = event.productVersions?.join(', ')
     this.#stalls.clear()
     if (phase === 'end') {
@@ -293,7 +295,8 @@ function runChange({ target, clock }: RunEvent): RunChange {
   }
 }
 
-function stepChange({ step, phase, title, stage = '', check, observed, outcome, within }: StepEvent): StepChange {
+function stepChange(event: StepEvent): StepChange {
+  const { step, phase, title, stage = '', check, observed, outcome, within, attested } = event
   return {
     of: 'step',
     step,
@@ -303,8 +306,21 @@ function stepChange({ step, phase, title, stage = '', check, observed, outcome, 
     check,
     observed,
     outcome,
+    attestedBy: attested?.by,
     ...(within === undefined ? {} : { limitMs: milliseconds(within) }),
   }
+}
+
+/** The last of each kind stays on the screen, so those with judged lines come last. */
+function evidenceChanges({ t, evidence = [] }: StepEvent, numbered: EvidenceChange['step']): Change[] {
+  const step = numbered && { case: numbered.case, number: numbered.number }
+  return evidence
+    .toSorted((a, b) => Number('judgedLines' in a) - Number('judgedLines' in b))
+    .flatMap((one): Change[] => {
+      const { title, path, judgedLines } = one
+      const kind = kindOf(one)
+      return kind ? [{ t, of: 'evidence', title, kind, path, judgedLines, step }] : []
+    })
 }
 
 /** Logs are left out, because they cannot be read on a projector. */

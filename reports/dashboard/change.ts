@@ -12,12 +12,15 @@ import type { DataLoss, Lane } from '../../harness/presentation.ts'
 import type { Decision } from '../acceptance/decision.ts'
 import type { LostData, Result } from '../acceptance/objectives.ts'
 import type { ClusterKind } from '../cluster-kind.ts'
+import type { NumberedStep } from '../plan-progress.ts'
 import type { Ending } from '../run-file.ts'
+import type { PlanResult } from '../test-plan/words.ts'
 
 export type Change = { t: number } & (
   | RunChange
   | ScenarioChange
   | StepChange
+  | ({ of: 'numbered' } & NumberedStep)
   | FaultChange
   | ThingChange
   | MadeChange
@@ -54,6 +57,7 @@ export interface ScenarioChange {
 export interface StepChange extends Pick<StepEvent, 'step' | 'phase' | 'title' | 'check' | 'outcome' | 'observed'> {
   of: 'step'
   stage: string
+  attestedBy?: string
   /** its timeout */
   limitMs?: number
 }
@@ -118,6 +122,17 @@ export interface EvidenceChange {
   title: string
   kind: 'text' | 'picture'
   path: string
+  judgedLines?: number[]
+  /** the numbered step that it belongs to */
+  step?: Pick<NumberedStep, 'case' | 'number'>
+}
+/** The result of a case of a test plan. */
+export interface CaseLine {
+  name: string
+  result: PlanResult
+  attested: boolean
+  reasons: string[]
+  steps: { name: string; result: PlanResult; expected: string[]; observed: string[]; attestedBy?: string }[]
 }
 /** The verdict on the whole run. It is sent again if a new open issue changes it. */
 export interface EndChange {
@@ -131,6 +146,8 @@ export interface EndChange {
   /** why it is not accepted outright, the most serious first */
   reasons: string[]
   scenarios: { title: string; ending: Ending; why: string }[]
+  /** if the run followed a test plan, all its cases in order */
+  plan?: { title: string; cases: CaseLine[] }
   /** an outage that exceeded its limit, or else the longest; absent if none was measured */
   outage?: { ms: number; limitMs?: number; result: Result }
   /** absent if no write was acknowledged */

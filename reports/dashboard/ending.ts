@@ -7,9 +7,11 @@ import { leadingRecoveryTime, lostDataIn, resultOn } from '../acceptance/objecti
 import { countingIn, readRuns, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
 import { openIssuesIn, acceptanceDecisionOf, countingChecks } from '../acceptance/decision.ts'
 import type { Glossary } from '../glossary.ts'
+import { planResultsOf, type CaseResults } from '../test-plan/results.ts'
+import { caseName } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import type { Opening } from '../verdict/open-run.ts'
-import type { EndChange } from './change.ts'
+import type { CaseLine, EndChange } from './change.ts'
 
 export class RunEnd {
   /** with its reruns */
@@ -41,6 +43,7 @@ export class RunEnd {
     const shown = leadingRecoveryTime(counting)
     const { decision, findings, scope } = acceptanceDecisionOf(tested, parts, openIssuesIn(parts, {}))
     const { passed, failed, undecided, notChecked } = scope
+    const plan = planResultsOf(parts)
     return {
       of: 'end',
       ending: this.run.verdict,
@@ -52,9 +55,26 @@ export class RunEnd {
         findingLine({ ...finding, shortfall: shortfall && { ...shortfall, causes: [] } }, words),
       ),
       outage: shown && { ms: shown.outage.ms, limitMs: shown.outage.boundMs, result: shown.result },
+      plan: plan && { title: plan.title, cases: plan.cases.map(one => caseLine(one, words)) },
       data: lostDataIn(counting),
       splitBrain: resultOn('split brain', countingChecks(tested, parts)),
       scenarios: this.run.scenarios.map(({ title, verdict, why }) => ({ title, ending: verdict, why })),
     }
+  }
+}
+
+function caseLine(one: CaseResults, { translate, translateReason }: ReportWording): CaseLine {
+  return {
+    name: caseName(one),
+    result: one.result,
+    attested: one.attested,
+    reasons: one.reasons.map(translate),
+    steps: one.steps.map(({ number, title, result, expected, observed, attested }) => ({
+      name: `${number}. ${translate(title)}`,
+      result,
+      expected: expected.map(translateReason),
+      observed: observed.map(translateReason),
+      attestedBy: attested?.by,
+    })),
   }
 }

@@ -1,5 +1,5 @@
 // Feeds the dashboard from a run's folder, either while the history is written or after the run has ended.
-import { closeSync, existsSync, fstatSync, openSync, readSync } from 'node:fs'
+import { closeSync, existsSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate as others, setTimeout as pause } from 'node:timers/promises'
 import { messageOf } from '../../harness/text/error-text.ts'
@@ -45,6 +45,8 @@ export class Follower {
   readonly #over = new AbortController()
   readonly #following: Promise<void>
   readonly #number: number
+  /** the evidence with judged lines, which is served whole so that their numbers hold */
+  readonly #judged = new Set<string>()
   #lasts: boolean
   #trouble = ''
   #end: RunEnd | undefined
@@ -119,6 +121,7 @@ export class Follower {
     const file = exhibits.resolve(inside)
     if (file === undefined) return undefined
     if (/\.(png|jpe?g|webp)$/.test(file)) return { picture: file }
+    if (this.#judged.has(path)) return { text: this.#clean(readFileSync(file, 'utf8').replaceAll('\r', '')) }
     const shown = exhibits.read({ title: '', path: inside, contentType: 'text/plain' })
     if (shown.kind !== 'text') return undefined
     return { text: this.#clean([shown.head, shown.tail].filter(Boolean).join('\n…\n')) }
@@ -175,6 +178,7 @@ export class Follower {
   }
 
   #send(changes: Change[]): void {
+    for (const change of changes) if (change.of === 'evidence' && change.judgedLines) this.#judged.add(change.path)
     this.#feed.add(
       this.#number,
       changes.map(change =>

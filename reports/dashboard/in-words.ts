@@ -9,6 +9,7 @@ export function inWords(change: Change, { translate, translateReason }: Translat
     case 'scenario':
     case 'fault':
       return { ...change, title: translate(change.title) }
+    case 'numbered':
     case 'step':
       return { ...change, title: translate(change.title), observed: perhaps(change.observed) }
     case 'thing':

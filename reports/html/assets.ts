@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-export const style = ['style.css', 'page/investigation.css'].map(read).join('\n')
+export const style = ['style.css', 'page/investigation.css', 'page/test-plan.css'].map(read).join('\n')
 
 /** A module comes after those that it imports. */
 const modules = [

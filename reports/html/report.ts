@@ -6,6 +6,7 @@ import type { Reason, Report, StepReport } from '../model.ts'
 import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { count, precise, sayCounted } from '../say.ts'
+import { sayCases } from '../test-plan/words.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { script, style } from './assets.ts'
@@ -18,6 +19,7 @@ import { listedScenarios, overviewSection, type Concluded, type ListedScenario }
 import { packScenario, type PackedScenario } from './pack.ts'
 import { runChecksSection, scenarioSection } from './scenario.ts'
 import { scopeSection } from './scope.ts'
+import { evidenceShownBy, planSections } from './test-plan.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 
@@ -37,12 +39,15 @@ export function htmlReport(report: Report, exhibits: Exhibits, options: PageOpti
   const packed = report.scenarios.map(scenario =>
     packScenario(scenario, { run: report, exhibits, baseline: baselines?.get(scenario.id) }),
   )
+  const plan = report.plan && planSections(report.plan, exhibits)
   const shown = exhibitsOf(report, exhibits)
   const listed = listedScenarios(report, concluded)
-  const several = listed.length > 1
+  const several = listed.length > 1 || plan !== undefined
   const sections = report.scenarios.map((scenario, index) => {
     const trend = nights.length > 0 ? nightsOf(scenario.id, nights) : undefined
-    return scenarioSection(scenario, { number: index + 1, several, nights: trend, packed: packed[index], known, shown })
+    const attempts = report.plan?.cases.flatMap(one => one.attempts)
+    const cases = attempts?.findLast(attempt => attempt.scenario.id === scenario.id)?.chain ?? []
+    return scenarioSection(scenario, { number: index + 1, several, nights: trend, packed: packed[index], known, shown, cases })
   })
   // A list, a fault that was not healed or a damaged run comes before any failure.
   const opensOnFailure = !several && report.ending === 'fail' && report.damage.length === 0
@@ -53,14 +58,14 @@ export function htmlReport(report: Report, exhibits: Exhibits, options: PageOpti
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
 <meta name="referrer" content="no-referrer">
-<title>${endingWords[report.ending]}: ${report.run}, Haywire report</title>
+<title>${headlineOf(report).text}: ${report.run}, Haywire report</title>
 <style>${new Markup(style)}</style>
 </head>
 <body${new Markup(opensOnFailure ? ' data-opens-on-failure' : '')}>
 ${icons}
 ${verdictFirst(report, { ...options, listed, packed })}
 <main>
-${several && overviewSection(listed, known)}
+${plan ?? (several && overviewSection(listed, known))}
 ${sections}
 ${runChecksSection(report.runChecks)}
 ${scopeSection(report.scope)}
@@ -74,15 +79,15 @@ ${howToRead(report)}
 }
 
 /** Steps that did not pass are read first, so that their pictures are embedded before the size budget is used up. */
-function exhibitsOf({ scenarios }: Report, exhibits: Exhibits): Map<StepReport, Exhibit[]> {
+function exhibitsOf({ scenarios, plan }: Report, exhibits: Exhibits): Map<StepReport, Exhibit[]> {
   const steps = scenarios.flatMap(({ stages }) => stages.flatMap(stage => stage.steps))
-  const logs = new Set(scenarios.flatMap(logEvidenceOf))
+  const logs = scenarios.flatMap(logEvidenceOf).map(({ path }) => path)
+  const shownElsewhere = new Set([...logs, ...(plan ? evidenceShownBy(plan, exhibits) : [])])
   const isOpen = ({ outcome }: StepReport): boolean => outcome !== undefined && outcome !== 'pass'
   return new Map(
     [...steps.filter(isOpen), ...steps.filter(step => !isOpen(step))].map(step => [
       step,
-      // The lines of the logs are beside the timeline.
-      step.evidence.map(evidence => (logs.has(evidence) ? exhibits.link(evidence) : exhibits.read(evidence))),
+      step.evidence.map(evidence => (shownElsewhere.has(evidence.path) ? exhibits.link(evidence) : exhibits.read(evidence))),
     ]),
   )
 }
@@ -91,12 +96,15 @@ type Shown = PageOptions & { listed: ListedScenario[]; packed: (PackedScenario |
 
 function verdictFirst(report: Report, shown: Shown): Markup {
   const { concluded, listed, known = [] } = shown
-  return html`<header class="top ${report.ending}"><div>
+  const { plan } = report
+  const { tone, text } = headlineOf(report)
+  return html`<header class="top ${tone}"><div>
 <p class="brand"><span><b>Haywire</b> · high-availability test report</span><span>${report.target.name} · <time datetime="${report.startedAt}">${sayDate(report.startedAt)}</time></span></p>
-<h1>${icon(report.ending)} ${endingWords[report.ending]}</h1>
+<h1>${icon(tone)} ${text}</h1>
 <p class="lead tested ${clusterKindOf(report.target)}"><b>Tested:</b> ${sayTested(report)}</p>
+${plan && html`<p class="lead"><b>${sentence(plan.title)} ${sayCases(plan)}.</b></p>`}
 <p class="lead"><b>${sentence(sayScope(report.scope))}</b></p>
-<p class="lead">${leadOf(report, concluded?.takes !== undefined)}</p>
+<p class="lead">${leadOf(report, concluded?.takes !== undefined || plan !== undefined)}</p>
 ${concluded?.takes && rerunNotice(report, concluded.takes)}
 ${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
@@ -104,6 +112,15 @@ ${knownNotice(listed, known)}
 ${reasonsFirst(report, shown)}
 ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
+}
+
+/** A run of some cases can pass, while others of its plan have failed earlier or were not run. */
+function headlineOf({ ending, plan }: Report): { tone: Report['ending']; text: string } {
+  const results = new Set(ending === 'pass' ? plan?.cases.map(({ result }) => result) : [])
+  if (results.has('fail')) return { tone: 'fail', text: 'This run passed, but the plan has failed' }
+  if (results.has('not run') || results.has('inconclusive'))
+    return { tone: 'inconclusive', text: 'This run passed, but the plan is incomplete' }
+  return { tone: ending, text: endingWords[ending] }
 }
 
 function knownNotice(scenarios: ListedScenario[], known: KnownFailure[]): Markup | false {
@@ -117,11 +134,12 @@ function knownNotice(scenarios: ListedScenario[], known: KnownFailure[]): Markup
 
 /** With several scenarios, the list below has their reasons, and only those of the run as a whole stay here. */
 function reasonsFirst(
-  { reasons, scenarios }: Report,
+  { reasons, scenarios, plan, ending }: Report,
   { concluded, listed, packed, known = [] }: Shown,
 ): Markup | false {
   if (listed.length > 1) return reasonList(concluded?.reasons?.filter(({ scenario }) => !scenario) ?? reasons)
-  const { id = '' } = scenarios[0] ?? {}
+  const { id = '', reasons: own = [] } = scenarios[0] ?? {}
+  if (plan && ending === 'fail') return reasonList(reasons.filter(({ why }) => !own.some(one => one.why === why)))
   return reasonList(
     reasons,
     ({ check = '', verdict }) =>
@@ -145,8 +163,8 @@ function isIn({ scenarios }: Report, id: string): boolean {
   return scenarios.some(scenario => scenario.id === id)
 }
 
-function leadOf({ ending, scenarios, damage }: Report, inParts: boolean): string {
-  const [only] = scenarios.length === 1 && !inParts ? scenarios : []
+function leadOf({ ending, scenarios, damage }: Report, isList: boolean): string {
+  const [only] = scenarios.length === 1 && !isList ? scenarios : []
   const tested = only ? `Scenario: ${sentence(only.title)} ` : ''
   switch (ending) {
     case 'pass':
@@ -242,7 +260,9 @@ writes, so it is a little longer than the outage.</dd></div>
 failover, fencing or a promotion. Promotion lasts until the new primary reports its role.
 The last phase ends with the clients' outage.</dd></div>
 <div><dt>Acknowledged, refused, unknown</dt><dd>An acknowledged write was confirmed by the cluster. A refused write certainly had no effect. If there was no response, the write may or may not exist, and both are accepted.</dd></div>
-<div><dt>Verified requirement</dt><dd>A requirement from the vendor's documentation is verified only by an assertion that passed in this run.</dd></div>
+<div><dt>Verified requirement</dt><dd>A requirement from the vendor's documentation is verified only by an assertion that passed in this run.
+One from a test plan is verified if all its cases passed.</dd></div>
+<div><dt>Attested</dt><dd>A person confirmed the step or carried it out. Haywire did not measure it.</dd></div>
 <div><dt>Times</dt><dd>All times are in seconds since the start of the run, on the same clock as <code>history.jsonl</code> and the console output.</dd></div>
 ${kinds.map(([kind, what]) => html`<div><dt>${displayId('fault', kind)}</dt><dd>${what}</dd></div>`)}
 </dl></section>`

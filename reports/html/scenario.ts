@@ -9,9 +9,10 @@ import type { ScenarioNights } from '../trends/nightly-runs.ts'
 import { failoverPart } from './failover-part.ts'
 import { failureLink, failurePart } from './failure-part.ts'
 import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
-import { html, Markup, withCode } from './markup.ts'
+import { html, withCode, type Markup } from './markup.ts'
 import { nightsPart } from './nights.ts'
 import type { PackedScenario } from './pack.ts'
+import { stepPart } from './step-part.ts'
 import { timelineFigure } from './timeline-figure.ts'
 import {
   checkWords,
@@ -23,7 +24,6 @@ import {
   sayMoment,
   tallyPart,
   word,
-  type Tone,
 } from './words.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 
@@ -36,6 +36,7 @@ export function scenarioSection(
     packed,
     known,
     shown,
+    cases,
   }: {
     number: number
     /** with several scenarios each shows its own result; otherwise the page header does */
@@ -46,6 +47,8 @@ export function scenarioSection(
     packed: PackedScenario | undefined
     known: KnownFailure[]
     shown: Map<StepReport, Exhibit[]>
+    /** the cases of a test plan that it ran, which have their own sections */
+    cases: string[]
   },
 ): Markup {
   const anchors = new Map(
@@ -56,8 +59,16 @@ export function scenarioSection(
   const failures = packed?.failures ?? []
   const beside = ({ name, verdict }: CheckReport): Markup | false =>
     verdict === 'fail' && html`${failureLink(number, name, failures)}${knownLabel(knownAs(known, id, name))}`
+  const isCase = cases.length > 0
+  const heading = isCase ? `Timeline and checks of ${cases.join(', ')}` : title
+  const steps = html`<p class="tools muted">Open a step to see what was expected, what was observed, and the console
+output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(
+    ({ stage, steps }) => html`<div class="stage"><h4>${sayStage(stage)}</h4>
+<div>${steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`,
+  )}`
+  const foldedSteps = html`<details><summary>All steps, including Haywire's own</summary>${steps}</details>`
   return html`<section class="card scenario" id="s${number}">
-<header id="${id}">${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${title}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>${several && html`<a class="back" href="#scenarios">All scenarios</a>`}</header>
+<header id="${id}">${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${heading}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>${several && html`<a class="back" href="#scenarios">All ${isCase ? 'cases' : 'scenarios'}</a>`}</header>
 ${failurePart(scenario, { number, failures, known, anchors })}
 ${several && html`<div class="${ending}">${reasonList(reasons.filter(({ verdict }) => verdict !== 'fail'))}</div>`}
 ${packed && timelineFigure(scenario, number, packed)}
@@ -65,8 +76,8 @@ ${faults.length > 0 && html`<h3>Faults and outages</h3>${faults.map((fault, inde
 ${made.length > 0 && html`<h3>Client writes</h3>${made.map(tallyPart)}`}
 ${nights && nightsPart(nights)}
 ${checks.length + scenario.unseen.length > 0 && checkPart(scenario, anchors, beside)}
-${stages.length > 0 && html`<h3>Steps</h3><p class="tools muted">Open a step to see what was expected, what was observed, and the console output or screenshot. <button type="button" data-unfold>Open all</button></p>${stages.map(stage => html`<div class="stage"><h4>${sayStage(stage.stage)}</h4><div>${stage.steps.map(step => stepPart(step, anchors.get(step.step) ?? '', shown.get(step) ?? []))}</div></div>`)}`}
-${rows.length > 0 && rowTable(rows, anchors)}
+${stages.length > 0 && (isCase ? foldedSteps : html`<h3>Steps</h3>${steps}`)}
+${rows.length > 0 && !isCase && rowTable(rows, anchors)}
 </section>`
 }
 
@@ -170,63 +181,6 @@ function assertionPart(assertions: Assertions, anchors: Map<string, string>): Ma
   const { summary, first, others } = assertions
   const link = ({ step, title }: StepReport): Markup => html`<a href="#${anchors.get(step) ?? ''}">${title}</a>`
   return html`${first && html`${link(first)}${summary.slice(first.title.length)}\n`}${others.length > 0 && html`<details><summary>${first ? sayOthers(assertions) : summary}</summary><ul>${others.map(step => html`<li class="${step.outcome ?? 'none'}">${icon(step.outcome ?? 'none')} ${link(step)}</li>`)}</ul></details>`}`
-}
-
-function stepPart(step: StepReport, anchor: string, exhibits: Exhibit[]): Markup {
-  const tone: Tone = step.outcome ?? (step.to === undefined ? 'unknown' : 'none')
-  const told = step.outcome ? checkWords[step.outcome] : step.to === undefined ? 'Never ended' : ''
-  const wanted = tone === 'fail' || tone === 'unknown'
-  const head = html`${told ? icon(tone) : html`<span class="icon"></span>`}<b>${step.title}</b>${wanted && html`<span class="word ${tone}">${told}</span>`}${[...new Set(exhibits.map(exhibitWord))].map(kind => html`<span class="tag">${kind}</span>`)}<span class="time">${sayMoment(step.from)}${step.to !== undefined && step.to > step.from && `, took ${precise(step.to - step.from)}`}</span>`
-  const empty =
-    step.expected === undefined &&
-    step.observed === undefined &&
-    step.rows.length === 0 &&
-    step.check === undefined &&
-    exhibits.length === 0
-  if (empty) return html`<div class="step ${tone}" id="${anchor}"><p class="title">${head}</p></div>`
-  return html`<details class="step ${tone}" id="${anchor}"${new Markup(wanted ? ' open' : '')}><summary class="title">${head}</summary>
-<dl>${step.expected !== undefined && html`<dt>Expected</dt><dd>${step.expected}</dd>`}${step.observed !== undefined && html`<dt>Observed</dt><dd>${capped(step.observed)}</dd>`}
-${(step.rows.length > 0 || step.check) && html`<dt>Counts toward</dt><dd>${[...(step.check ? [step.check] : []), ...step.rows].join(', ')}</dd>`}</dl>
-${exhibits.length > 0 && html`<div class="exhibits">${exhibits.map(exhibitPart)}</div>`}</details>`
-}
-
-const observedCharacters = 4000
-
-function capped(text: string): string {
-  return text.length <= observedCharacters
-    ? text
-    : `${text.slice(0, observedCharacters)}… (${(text.length - observedCharacters).toLocaleString('en')} more characters in history.jsonl)`
-}
-
-function exhibitWord({ kind }: Exhibit): string {
-  return { text: 'transcript', picture: 'screenshot', file: 'file' }[kind]
-}
-
-function exhibitPart(exhibit: Exhibit): Markup {
-  const { title, path } = exhibit
-  if (exhibit.kind === 'file')
-    return html`<div class="exhibit"><h5>${title} ${exhibit.linked ? fileLink(path, sayBytes(exhibit.bytes)) : html`<span class="muted">${path}</span>`}</h5>${exhibit.why && html`<p class="muted">${exhibit.why}</p>`}</div>`
-  if (exhibit.kind === 'picture')
-    return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5><img alt="Screenshot: ${title}" src="${new Markup(exhibit.dataUri)}" loading="lazy" decoding="async"></div>`
-  return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5><pre tabindex="0">${textOf(exhibit)}</pre></div>`
-}
-
-function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): (string | Markup)[] {
-  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript: ${fileLink(path, path)} …</span>`
-  return leftOutBytes > 0 ? [head, gap, tail] : [head]
-}
-
-/** Relative and percent-encoded, so that it can only point to a file next to the report. */
-function fileLink(path: string, text: string): Markup {
-  return html`<a href="./${path.split('/').map(encodeURIComponent).join('/')}">${text}</a>`
-}
-
-function sayBytes(bytes: number): string {
-  return bytes < 1000
-    ? `${bytes} bytes`
-    : bytes < 1_000_000
-      ? `${Math.round(bytes / 1000)} kB`
-      : `${(bytes / 1_000_000).toFixed(1)} MB`
 }
 
 function rowTable(rows: RowReport[], anchors: Map<string, string>): Markup {

@@ -5,6 +5,8 @@ import type { Glossary } from '../glossary.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending, ScenarioEnd } from '../run-file.ts'
 import { count, inShort } from '../say.ts'
+import type { PlanResults } from '../test-plan/results.ts'
+import { sayCases } from '../test-plan/words.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
@@ -12,6 +14,7 @@ import { sayScope } from '../verdict/scope.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
 import { figureLines } from './figure-lines.ts'
 import { LogQuotes } from './log-quotes.ts'
+import { caseLines } from './plan-lines.ts'
 import { atMost, findingIn, reasonLines } from './reason-lines.ts'
 import { noteLines } from './scope-lines.ts'
 import { withPlainIds } from '../plain-ids.ts'
@@ -29,10 +32,10 @@ export const words: Record<Ending, string> = {
 /** The length of the summary of one scenario, in lines. Instructions for healing by hand may exceed it. */
 const mostLines = { pass: 8, other: 15 }
 
-/** With a glossary, a failure quotes the nodes' logs. */
-export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): string {
+/** With a glossary, a failure quotes the nodes' logs. A test plan lists its cases instead of scenarios. */
+export function endText(runDir: string, run: JudgedRun, glossary?: Glossary, plan?: PlanResults): string {
   const passed = run.verdict === 'pass'
-  const head = ['', headline(run), indented(subject(run))]
+  const head = ['', headline(run), indented(plan ? `${oneLine(plan.title)}, ${sayCases(plan)}` : subject(run))]
   const facts = [
     ...(run.verdict === 'unhealed' ? ['Run `haywire heal` to try again.'] : []),
     ...figureLines(run),
@@ -40,7 +43,8 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   ]
   const links = [...reportLines(runDir, run), ...(passed || run.again === undefined ? [] : [`rerun   ${run.again}`])]
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
-  const why = whyLines(run, room, glossary && new LogQuotes(runDir, run, glossary))
+  const logs = glossary && new LogQuotes(runDir, run, glossary)
+  const why = plan ? [...caseLines(plan), ...whyLines(besidesCases(run, plan), room, logs)] : whyLines(run, room, logs)
   const notes = passed ? noteLines(run.scope, room) : []
   return withPlainIds([...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n'))
 }
@@ -87,6 +91,18 @@ function titleOf({ id, title }: ScenarioEnd): string {
 function plantedLine({ planted = [] }: JudgedRun): string[] {
   const defects = planted.map(({ name, what }) => `${name}: ${what}`)
   return defects.length > 0 ? [oneLine(`planted defect: ${defects.join('; ')}`)] : []
+}
+
+/** What a case's line cannot say: the reasons of the whole run, a precondition in full, and how to heal by hand. */
+function besidesCases(run: RunVerdict, { cases }: PlanResults): RunVerdict {
+  const ofCases = new Set(cases.flatMap(({ attempts }) => attempts.map(({ scenario }) => scenario.id)))
+  const said = run.scenarios.filter(({ id, verdict }) => ofCases.has(id) && verdict !== 'unhealed' && verdict !== 'unfit')
+  const texts = new Set(said.flatMap(reasonsOf).map(({ why }) => why))
+  return {
+    ...run,
+    reasons: run.reasons.filter(({ why }) => !texts.has(why)),
+    scenarios: run.scenarios.map(one => (said.includes(one) ? { ...one, verdict: 'pass' } : one)),
+  }
 }
 
 /** The reasons of the run as a whole, then those of each scenario that did not pass. */

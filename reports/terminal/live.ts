@@ -17,10 +17,13 @@ import {
   type LatestState,
   type LatestStates,
 } from '../known.ts'
+import { PlanProgress, type NumberedStep } from '../plan-progress.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import { faultStates, precise, sayFirst, sayStage } from '../say.ts'
+import { caseName, sayAttested } from '../test-plan/words.ts'
 import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
+import { stepLine, stepName } from './plan-lines.ts'
 import { Progress } from './progress.ts'
 import type { Paint, Screen } from './screen.ts'
 import { remindEveryMs, sayWaiting } from './waiting.ts'
@@ -40,6 +43,7 @@ interface LiveState {
   faulted: boolean
   /** passed assertions of one stage that are not printed yet; they share one line */
   held: { first: string; more: number; stage: string; t: number } | undefined
+  plan: PlanProgress
   faults: Faults
   words: LatestStates
   silent: Silent
@@ -57,6 +61,7 @@ export function emptyState(): LiveState {
     since: { t: 0, paused: false },
     faulted: false,
     held: undefined,
+    plan: new PlanProgress(),
     faults: new Map(),
     words: new Map(),
     silent: new Map(),
@@ -72,13 +77,17 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
     state.since = { t: event.t, paused: event.type === 'pause' && event.phase === 'begin' }
   if (event.type === 'scenario' || event.type === 'fault') state.faulted = event.type === 'fault'
   const line = (text: string, t = event.t): string[] => [...heldSoFar(state, paint), lineAt(t, text, paint)]
+  const numbered = state.plan.take(event)
+  if (numbered) return takeNumbered(state, numbered, paint).flatMap(text => line(text))
   switch (event.type) {
     case 'run':
       state.target = event.target.name
       return []
     case 'scenario': {
       state.step = undefined
-      state.scenario = event.phase === 'begin' ? { title: event.title ?? event.scenario } : undefined
+      const first = state.plan.caseOf(event.scenario)
+      const title = first ? caseName(first) : (event.title ?? event.scenario)
+      state.scenario = event.phase === 'begin' ? { title } : undefined
       return state.scenario ? line(paint('bold', oneLine(state.scenario.title))) : heldSoFar(state, paint)
     }
     case 'step':
@@ -140,9 +149,17 @@ function heldSoFar(state: LiveState, paint: Paint): string[] {
   return [lineAt(t, `${paint('green', '✓')} ${oneLine(first)}${others}`, paint)]
 }
 
+/** A case that continues another has no scenario of its own, so its first step prints its heading. */
+function takeNumbered(state: LiveState, step: NumberedStep, paint: Paint): string[] {
+  if (step.state !== 'running') return [stepLine(step, paint)]
+  if (state.scenario?.title === step.caseName) return []
+  state.scenario = { title: step.caseName }
+  return [paint('bold', oneLine(step.caseName))]
+}
+
 function takeStep(
   state: LiveState,
-  { t, phase, title, stage = '', outcome, observed, seenLast, within }: StepEvent,
+  { t, phase, title, stage = '', outcome, observed, seenLast, within, attested }: StepEvent,
   line: (text: string) => string[],
   paint: Paint,
 ): string[] {
@@ -151,7 +168,8 @@ function takeStep(
     return []
   }
   if (state.step?.title === title) state.step = undefined
-  if (outcome === undefined) return []
+  if (outcome === undefined || state.plan.current) return []
+  if (outcome === 'pass' && attested) return line(`${paint('green', '✓')} ${oneLine(`${title}. ${sayAttested(attested)}`)}`)
   if (outcome !== 'pass') {
     const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
     // After a wait, the first line of `observed` only repeats the title.
@@ -198,10 +216,11 @@ function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
   return lineAt(nowT, oneLine([waiting, ...(seen.length > 0 ? [sayFirst(seen)] : [])].join('; ')), paint)
 }
 
-function awaited({ scenario, step, faults, since, faulted }: LiveState): string {
+function awaited({ scenario, step, faults, since, faulted, plan }: LiveState): string {
   if (since.paused) return 'you to continue the run'
   const changing = [...faults.values()].find(({ phase }) => phase === 'requested' || phase === 'healed')
   if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be healed'}`
+  if (plan.current) return stepName(plan.current)
   if (step) return `the step "${step.title}"`
   if (!scenario) return 'a healthy cluster before the scenario starts'
   if (!faulted) return 'the probes and clients to start'
@@ -231,6 +250,7 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint, progress?:
     '',
     `${paint('bold', oneLine(scenario?.title ?? state.target))}  ${paint('dim', clockText(nowT))}`,
     ...(progress === undefined ? [] : [row('progress', progress)]),
+    ...(state.plan.current ? [row('case', stepName(state.plan.current))] : []),
     row(
       oneLine(sayStage(step?.stage || 'step')),
       step
@@ -306,7 +326,7 @@ interface Live {
 
 /**
  * Follows a history while it is written. It only reads the file, so it cannot affect the run. With several scenarios
- * it prints one line for each; with one scenario, a line for each notable step.
+ * it prints one line for each; with one scenario or a test plan, a line for each notable step.
  */
 export function followLive(
   path: string,
@@ -333,6 +353,7 @@ export function followLive(
   const progress = new Progress(expectedMs, now())
   const withProgress = (line: string): string => [line, progress.say(now()) ?? []].flat().join('; ')
   let saidAt = now()
+  let isBrief = several
   const say = (lines: string[]): void => {
     if (lines.length === 0) return
     screen.say(lines.join('\n'))
@@ -342,10 +363,11 @@ export function followLive(
     say(
       history.read().flatMap(event => {
         if (event.type === 'scenario') checks.unshift(...customChecksIn({ begin: event }))
+        if (event.type === 'test-plan') isBrief = false
         const lines = take(state, event, presentation, screen.paint)
         if (event.type === 'scenario' && event.phase === 'begin' && !screen.live && expectedMs.length > 0)
           return [withProgress(lines.at(-1) ?? '')]
-        return several && event.type !== 'pause' ? [] : lines
+        return isBrief && event.type !== 'pause' ? [] : lines
       }),
     )
   const following = (async () => {
@@ -353,17 +375,19 @@ export function followLive(
       refresh()
       if (screen.live) screen.show(blockOf(state, now(), screen.paint, progress.say(now())))
       else if (now() - saidAt >= remindEveryMs)
-        say([...(several ? [] : heldSoFar(state, screen.paint)), withProgress(waitingLine(state, now(), screen.paint))])
+        say([...(isBrief ? [] : heldSoFar(state, screen.paint)), withProgress(waitingLine(state, now(), screen.paint))])
       await pause(pollMs, undefined, { signal: over.signal }).catch(() => undefined)
     }
     refresh()
-    if (!several) say(heldSoFar(state, screen.paint))
+    if (!isBrief) say(heldSoFar(state, screen.paint))
     history.close()
     screen.show([])
   })()
   return {
     ended(scenario) {
       progress.scenarioEnded(now())
+      // A scenario's last steps come before its result.
+      if (!over.signal.aborted) refresh()
       if (several) say([endingLine({ ...scenario, failures: withTitles(scenario.failures ?? [], checks) })])
     },
     async stop() {

@@ -9,7 +9,7 @@ import { byCause } from '../verdict/topics.ts'
 type OfCheck = Reason & { check: string }
 
 /** Three rows of a terminal. The report has the full text. */
-const mostCharacters = 360
+export const mostCharacters = 360
 const shownLines = 8
 
 /** The check that stands for all that did not pass. */

@@ -3,7 +3,7 @@
 import { get } from './connection.js'
 import { open } from './dialogs.js'
 import { byId, element, write } from './dom.js'
-import { say } from './words.js'
+import { say, sayNumbered } from './words.js'
 
 /** @import { EvidenceChange } from '../change.ts' */
 
@@ -23,13 +23,18 @@ export async function drawEvidence(kind, evidence) {
   if (shown[kind] !== evidence.path) return
   // If loading fails, do not leave the previous evidence in its place.
   place.hidden = content === undefined
-  const { title } = evidence
+  const { step, judgedLines = [] } = evidence
+  const title = step ? sayNumbered(step, evidence.title) : evidence.title
   write(/** @type {Element} */ (place.querySelector('h2')), title)
   const button = /** @type {HTMLButtonElement} */ (place.querySelector('button'))
   button.ariaLabel = `${say('open')}: ${title}`
   if (typeof content === 'string') {
-    write(/** @type {Element} */ (place.querySelector('pre')), content.trim())
-    button.onclick = () => open(title, element('pre', content.trim()))
+    const lines = content.trimEnd().split('\n')
+    const draw = () => lines.map((line, index) => element(judgedLines.includes(index + 1) ? 'mark' : 'span', `${line}\n`))
+    // The panel has room for a few lines, so it shows only those that were judged.
+    const judged = draw().filter(line => line.matches('mark'))
+    place.querySelector('pre')?.replaceChildren(...(judged.length > 0 ? judged : [content.trim()]))
+    button.onclick = () => open(title, element('pre', ...draw()))
   } else if (content) {
     const image = /** @type {HTMLImageElement} */ (place.querySelector('img'))
     URL.revokeObjectURL(image.src)

@@ -1,7 +1,8 @@
 // @ts-check
-// Draws the event list: each fault with its outage, the steps that did not pass, and viewers' comments.
+// Draws the event list: each fault with its outage, a test plan's steps, other notable steps, and viewers' comments.
 import { element, fillBar, redraw, unbroken } from './dom.js'
-import { say, sayClock, sayMs } from './words.js'
+import { markOf } from './story.js'
+import { say, sayAttested, sayClock, sayMs, sayNumbered } from './words.js'
 
 /** @import { Moment } from './tape.js' */
 
@@ -16,12 +17,19 @@ export function drawNotes(place, moment) {
         figure:
           note.severity === undefined ? '' : say(note.severity === 'before go-live' ? 'before-go-live' : note.severity),
       }
+    if (note.of === 'numbered')
+      return {
+        t: note.t,
+        kind: note.state,
+        text: sayAttested(sayNumbered(note, note.title), note),
+        figure: note.state === 'running' ? '…' : note.state === 'done' ? say('done') : markOf(note.state),
+      }
     if (note.of === 'step')
       return {
         t: note.t,
         kind: note.outcome ?? '',
-        text: note.title,
-        figure: note.outcome === 'fail' ? '✗' : '?',
+        text: sayAttested(note.title, note),
+        figure: note.outcome ? markOf(note.outcome) : say('done'),
       }
     const measured = note.faults.map(({ id }) => {
       const outage = moment.outages.get(id)
@@ -38,7 +46,7 @@ export function drawNotes(place, moment) {
       figure: known === undefined ? '' : known === 0 ? say('no-interruption') : sayMs(known),
     }
   })
-  redraw(place, lines, () =>
+  const changed = redraw(place, [lines, place.clientHeight], () =>
     lines.length === 0
       ? [element('li.none', say('nothing-was-broken-yet'))]
       : lines.map(({ t, kind, text, figure, ms, limitMs }) => {
@@ -55,5 +63,5 @@ export function drawNotes(place, moment) {
           return item
         }),
   )
-  place.scrollTop = place.scrollHeight
+  if (changed) place.scrollTop = place.scrollHeight
 }

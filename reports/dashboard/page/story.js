@@ -1,7 +1,7 @@
 // @ts-check
 // Describes the current step in one sentence, for viewers who do not know the product.
 import { byId, element, redraw, write } from './dom.js'
-import { say, sayClock, sayMs } from './words.js'
+import { say, sayAttested, sayClock, sayMs } from './words.js'
 
 /** @import { Moment } from './tape.js' */
 
@@ -26,6 +26,9 @@ const ends = /** @type {const} */ ({ healed: 'undoing', 'proven-healed': 'undone
  * @property {string} [mood] a fault, how something ended, or a pause
  */
 
+/** A longer headline needs a smaller font to be shown whole. */
+const headlineCharacters = 100
+
 /** @param {Moment} moment */
 export function drawStory(moment) {
   const stage = stages.find(one => one === moment.stage)
@@ -40,6 +43,7 @@ export function drawStory(moment) {
   const { question, sentence, detail = '', mood = '' } = describe(moment, stage ? say(arc[stage][1]) : '')
   write(byId('question'), question)
   write(byId('sentence'), sentence)
+  byId('sentence').classList.toggle('long', sentence.length > headlineCharacters)
   write(byId('detail'), detail)
   byId('doing').dataset.mood = mood
   speakSoon([question, sentence, mood === '' ? '' : detail].filter(Boolean).join(' '))
@@ -60,12 +64,40 @@ function speakSoon(text) {
 
 /** @param {Moment} moment @param {string} question @returns {Narration} */
 function describe(moment, question) {
-  const { last, scenario, end, pause, steps, nowT } = moment
+  const { scenario, end, pause, numbered } = moment
   if (pause) return describePause(pause, moment)
   if (end) return describeRun(end, moment)
   if (!scenario) return { question: say('run-begins'), sentence: say('we-wait-until-cluster-healthy') }
   if (scenario.phase === 'end') return { question: say('were-all-checks-kept'), ...describeEnd(moment) }
-  if (!last) return { question: say('what-we-about-to-show'), sentence: scenario.title }
+  return numbered ? describeNumbered(numbered, moment) : describeLatest(moment, question)
+}
+
+/**
+ * The headline is the user's step. What Haywire does for it goes below.
+ * @param {import('./tape.js').Numbered} step @param {Moment} moment @returns {Narration}
+ */
+function describeNumbered(step, moment) {
+  const { case: id, number, steps, title, expected, state, t } = step
+  const outcome = state === 'running' || state === 'done' ? undefined : state
+  const inner = state === 'running' && moment.last && moment.last.t >= t ? describeLatest(moment, '') : undefined
+  const progress = [inner?.sentence.includes(title) ? '' : inner?.sentence, inner?.detail].filter(Boolean).join(' · ')
+  return {
+    question: say('case-and-step', { id, number, steps }),
+    sentence: title,
+    detail: [
+      expected && say('step-expected', { text: expected }),
+      state === 'running' ? progress : sayOutcome({ ...step, outcome }),
+    ]
+      .filter(Boolean)
+      .join('\n'),
+    mood: inner?.mood === 'fault' ? 'fault' : outcome,
+  }
+}
+
+/** @param {Moment} moment @param {string} question @returns {Narration} */
+function describeLatest(moment, question) {
+  const { last, scenario, steps, nowT } = moment
+  if (!last) return { question: say('what-we-about-to-show'), sentence: scenario?.title ?? '' }
   if (last.of === 'fault') return { question, ...describeFault(last, moment), mood: 'fault' }
   const [step = last] = steps.values()
   const lastsMs = nowT - step.t
@@ -85,18 +117,14 @@ function describe(moment, question) {
         .filter(Boolean)
         .join(' · '),
     }
+  return { question, sentence: step.title, detail: sayOutcome(step), mood: step.outcome }
+}
+
+/** @param {{ outcome?: string, observed?: string, attestedBy?: string }} step */
+function sayOutcome(step) {
   const { outcome, observed = '' } = step
-  return {
-    question,
-    sentence: step.title,
-    detail:
-      outcome === 'pass'
-        ? say('as-expected')
-        : outcome
-          ? `${say(outcome === 'fail' ? 'not-as-expected' : 'could-not-be-seen')}: ${observed}`
-          : say('done'),
-    mood: outcome,
-  }
+  if (outcome === undefined || outcome === 'pass') return sayAttested(say(outcome ? 'as-expected' : 'done'), step)
+  return `${sayAttested(say(outcome === 'fail' ? 'not-as-expected' : 'could-not-be-seen'), step)}: ${observed}`
 }
 
 /** @param {import('../change.ts').FaultChange} fault @param {Moment} moment */
@@ -151,6 +179,7 @@ export const endings = /** @type {const} */ ({
 
 /** @param {string} result */
 export function markOf(result) {
+  if (result === 'none') return '–'
   return result === 'pass' ? '✓' : result === 'fail' || result === 'unhealed' ? '✗' : '?'
 }
 
@@ -182,10 +211,10 @@ function meaningOf({ ending, decision, vetoed }, cluster) {
 
 /** @param {import('../change.ts').EndChange} end @param {Moment} moment @returns {Narration} */
 function describeRun(end, moment) {
-  const { ending, decision, scenarios, checks, reasons } = end
+  const { ending, decision, scenarios, checks, reasons, plan } = end
   const passed = scenarios.filter(one => one.ending === 'pass').length
   const counts = [
-    scenarios.length === 1 ? '' : say('scenarios-passed', { count: passed, all: scenarios.length }),
+    plan ? sayCases(plan.cases) : scenarios.length === 1 ? '' : say('scenarios-passed', { count: passed, all: scenarios.length }),
     sayCounts(checks),
   ]
   return {
@@ -197,6 +226,11 @@ function describeRun(end, moment) {
 }
 
 const mostReasons = 2
+
+/** @param {import('../change.ts').CaseLine[]} cases */
+function sayCases(cases) {
+  return say('cases-passed', { count: cases.filter(({ result }) => result === 'pass').length, all: cases.length })
+}
 
 /** @param {import('../change.ts').EndChange['checks']} checks */
 function sayCounts({ passed, failed, undecided, notChecked }) {

@@ -6,6 +6,7 @@
 /** @typedef {OutageChange & { fromT: number }} Outage */
 /** @typedef {Extract<Change, { of: 'pause' }>} Pause */
 /** @typedef {Extract<Change, { of: 'remark' }>} Remark */
+/** @typedef {Extract<Change, { of: 'numbered' }>} Numbered */
 /** @typedef {{ of: 'blow', t: number, faults: FaultChange[] }} Blow faults that begin together */
 
 export class Moment {
@@ -22,8 +23,11 @@ export class Moment {
   /** the steps in progress; some scenarios query several nodes at once
    * @type {Map<string, StepChange & { t: number }>} */
   steps = new Map()
-  /** the event list: faults, steps that did not pass, and comments
-   * @type {(Blow | Remark | StepChange & { t: number })[]} */
+  /** the test plan's step that is in progress or has just ended
+   * @type {Numbered | undefined} */
+  numbered
+  /** the event list: faults, a test plan's steps, others that did not pass or were attested, and comments
+   * @type {(Blow | Numbered | Remark | StepChange & { t: number })[]} */
   notes = []
   /** since when no write has been acknowledged, while that lasts
    * @type {number | undefined} */
@@ -74,7 +78,12 @@ export class Moment {
         this.stage = change.stage || this.stage
         if (change.phase === 'begin') this.steps.set(change.step, change)
         else this.steps.delete(change.step)
-        if (change.outcome === 'fail' || change.outcome === 'unknown') this.notes.push(change)
+        if (this.numbered?.state === 'running') return
+        if (this.numbered?.state !== 'fail') this.numbered = undefined
+        if (change.outcome === 'fail' || change.outcome === 'unknown' || change.attestedBy) this.notes.push(change)
+        return
+      case 'numbered':
+        this.#numbered(change)
         return
       case 'fault':
         this.faults.set(change.id, change)
@@ -119,12 +128,21 @@ export class Moment {
   #begin(scenario) {
     this.scenario = scenario
     this.last = undefined
+    this.numbered = undefined
     this.steps.clear()
     this.notes = []
     this.stage = 'steady'
     this.faults.clear()
     this.made.clear()
     this.verdicts = []
+  }
+
+  /** @param {Numbered} step */
+  #numbered(step) {
+    if (step.state === 'running') this.notes.push(step)
+    else this.notes = this.notes.map(note => (note === this.numbered ? { ...step, t: note.t } : note))
+    this.numbered = step
+    if (this.scenario) this.scenario = { ...this.scenario, title: step.caseName }
   }
 
   /** @param {FaultChange & { t: number }} fault */

@@ -54,3 +54,13 @@ export function sayClock(ms) {
   const hours = Math.floor(seconds / 3600)
   return `${hours > 0 ? `${hours}:` : ''}${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
 }
+
+/** `5.10 step 2: TEXT` @param {{ case: string, number: number }} step @param {string} text */
+export function sayNumbered({ case: id, number }, text) {
+  return say('numbered-step', { id, number, text })
+}
+
+/** Marks a result that rests on a person's word. @param {string} text @param {{ attestedBy?: string }} step */
+export function sayAttested(text, { attestedBy: by }) {
+  return by === undefined ? text : `${text} (${say('attested-by', { by })})`
+}

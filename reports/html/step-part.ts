@@ -1,0 +1,84 @@
+// Renders one step of a scenario in report.html, with its transcripts and screenshots.
+import type { Exhibit, NumberedLine } from '../evidence.ts'
+import type { StepReport } from '../model.ts'
+import { precise } from '../say.ts'
+import { sayAttested } from '../test-plan/words.ts'
+import { html, Markup } from './markup.ts'
+import { checkWords, icon, sayMoment, type Tone } from './words.ts'
+
+export function stepPart(step: StepReport, anchor: string, exhibits: Exhibit[]): Markup {
+  const tone: Tone = step.outcome ?? (step.to === undefined ? 'unknown' : 'none')
+  const told = step.outcome ? checkWords[step.outcome] : step.to === undefined ? 'Never ended' : ''
+  const number = step.planStep && `${step.planStep.case} step ${step.planStep.number}: `
+  const wanted = tone === 'fail' || tone === 'unknown'
+  const tags = [...(step.attested ? ['attested'] : []), ...exhibits.map(exhibitWord)]
+  const head = html`${told ? icon(tone) : html`<span class="icon"></span>`}<b>${number}${step.title}</b>${wanted && html`<span class="word ${tone}">${told}</span>`}${[...new Set(tags)].map(kind => html`<span class="tag">${kind}</span>`)}<span class="time">${sayMoment(step.from)}${step.to !== undefined && step.to > step.from && `, took ${precise(step.to - step.from)}`}</span>`
+  const empty =
+    step.expected === undefined &&
+    step.observed === undefined &&
+    step.rows.length === 0 &&
+    step.check === undefined &&
+    tags.length === 0
+  if (empty) return html`<div class="step ${tone}" id="${anchor}"><p class="title">${head}</p></div>`
+  return html`<details class="step ${tone}" id="${anchor}"${new Markup(wanted ? ' open' : '')}><summary class="title">${head}</summary>
+<dl>${step.expected !== undefined && html`<dt>Expected</dt><dd>${step.expected}</dd>`}${step.observed !== undefined && html`<dt>Observed</dt><dd>${capped(step.observed)}</dd>`}
+${(step.rows.length > 0 || step.check) && html`<dt>Counts toward</dt><dd>${[...(step.check ? [step.check] : []), ...step.rows].join(', ')}</dd>`}</dl>
+${attestedPart(step)}${exhibitList(exhibits)}</details>`
+}
+
+export function attestedPart({ attested }: Pick<StepReport, 'attested'>): Markup | undefined {
+  return attested && html`<p class="attested"><b>${sayAttested(attested)}.</b> ${attested.note}</p>`
+}
+
+export function exhibitList(exhibits: Exhibit[]): Markup | false {
+  return exhibits.length > 0 && html`<div class="exhibits">${exhibits.map(exhibitPart)}</div>`
+}
+
+const observedCharacters = 4000
+
+export function capped(text: string): string {
+  return text.length <= observedCharacters
+    ? text
+    : `${text.slice(0, observedCharacters)}… (${(text.length - observedCharacters).toLocaleString('en')} more characters in history.jsonl)`
+}
+
+function exhibitWord({ kind }: Exhibit): string {
+  return { text: 'transcript', picture: 'screenshot', file: 'file' }[kind]
+}
+
+function exhibitPart(exhibit: Exhibit): Markup {
+  const { title, path } = exhibit
+  if (exhibit.kind === 'file')
+    return html`<div class="exhibit"><h5>${title} ${exhibit.linked ? fileLink(path, sayBytes(exhibit.bytes)) : html`<span class="muted">${path}</span>`}</h5>${exhibit.why && html`<p class="muted">${exhibit.why}</p>`}</div>`
+  if (exhibit.kind === 'picture')
+    return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5><img alt="Screenshot: ${title}" src="${new Markup(exhibit.dataUri)}" loading="lazy" decoding="async"></div>`
+  const whole = html`<pre tabindex="0">${textOf(exhibit)}</pre>`
+  const judged =
+    exhibit.judged &&
+    html`<div class="judged">${exhibit.judged.map(numberedLine)}</div>
+<details><summary>The marked lines were judged. Show all lines</summary>${whole}</details>`
+  return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5>${judged ?? whole}</div>`
+}
+
+function numberedLine({ number, text, judged }: NumberedLine): Markup {
+  return html`<pre data-line="${number}"${judged && new Markup(' role="mark"')}>${text}</pre>`
+}
+
+function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): (string | Markup)[] {
+  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript: ${fileLink(path, path)} …</span>`
+  return leftOutBytes > 0 ? [head, gap, tail] : [head]
+}
+
+/** Relative and percent-encoded, so that it can only point to a local file. */
+export function fileLink(path: string, text: string, hash = ''): Markup {
+  return html`<a href="./${path.split('/').map(encodeURIComponent).join('/')}${hash}">${text}</a>`
+}
+
+function sayBytes(bytes: number): string {
+  return bytes < 1000
+    ? `${bytes} bytes`
+    : bytes < 1_000_000
+      ? `${Math.round(bytes / 1000)} kB`
+      : `${(bytes / 1_000_000).toFixed(1)} MB`
+}
+
