@@ -47,13 +47,15 @@ function summaryOf(step: StepReport): string {
   return `${step.title}: expected ${step.expected}; ${sayObserved(step)}`
 }
 
+type Observation = Pick<StepReport, 'observed' | 'seenLast' | 'within' | 'for' | 'from' | 'to'>
+
 /** Of a step that polls, only the last observation is shown. */
-export function sayObserved(step: StepReport): string {
+export function sayObserved(step: Observation): string {
   const { observed = '', seenLast } = step
   return seenLast === undefined ? observed : `${sayWait(step)} ${seenLast}`
 }
 
-function sayWait({ within, for: duration, from, to = from }: StepReport): string {
+function sayWait({ within, for: duration, from, to = from }: Observation): string {
   if (duration !== undefined)
     return `had to last ${sayMs(milliseconds(duration))}, but after ${sayMs(to - from)} observed:`
   return within === undefined ? 'observed:' : `timed out after ${sayMs(milliseconds(within))}, last observed:`

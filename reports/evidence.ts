@@ -29,11 +29,11 @@ const harmless = /\.(txt|log|json|jsonl|csv|png|jpe?g|webp|pcap|pcapng|zip|gz)$/
 
 /** Reads evidence from one run's folder. Pictures are embedded until their budget is used up. */
 export class Exhibits {
-  readonly #folder: string
+  readonly folder: string
   #leftBytes = picturesBytes
 
   constructor(folder: string) {
-    this.#folder = realpathSync(folder)
+    this.folder = realpathSync(folder)
   }
 
   read(evidence: Evidence): Exhibit {
@@ -83,8 +83,8 @@ export class Exhibits {
   /** The real path of the file, or undefined if it is missing or outside the run's folder. */
   resolve(path: string): string | undefined {
     try {
-      const file = realpathSync(resolve(this.#folder, path))
-      return file.startsWith(this.#folder + sep) && statSync(file).isFile() ? file : undefined
+      const file = realpathSync(resolve(this.folder, path))
+      return file.startsWith(this.folder + sep) && statSync(file).isFile() ? file : undefined
     } catch {
       return undefined
     }

@@ -49,7 +49,15 @@ export class PlanProgress {
     const planned = this.#cases.find(one => one.id === id)
     if (!planned) return undefined
     const { title, expected } = planned.steps[number - 1] ?? event
-    return { case: id, caseName: caseName(planned), number, steps: planned.steps.length, title, expected, state: 'running' }
+    return {
+      case: id,
+      caseName: caseName(planned),
+      number,
+      steps: planned.steps.length,
+      title,
+      expected,
+      state: 'running',
+    }
   }
 
   #result(): Pick<NumberedStep, 'state' | 'observed' | 'attestedBy'> {

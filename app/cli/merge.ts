@@ -1,6 +1,7 @@
 // `haywire merge`: combines the runs of several machines into one run with one report.
 import { Command } from 'commander'
 import { endText } from '../../reports/terminal/end-text.ts'
+import { glossary } from '../run/glossary.ts'
 import { mergeRuns } from '../run/merge.ts'
 import { strictHelp } from './help.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
@@ -13,7 +14,7 @@ export function mergeCommand(): Command {
     .option('--strict', strictHelp)
     .action(async (runs: string[], { json, ...options }: { out?: string; json?: boolean; strict?: boolean }) => {
       const { runDir, concluded } = await mergeRuns(runs, options)
-      process.stdout.write(json ? `${jsonText(concluded)}\n` : `${endText(runDir, concluded)}\n`)
+      process.stdout.write(json ? `${jsonText(concluded)}\n` : `${endText(runDir, concluded, glossary())}\n`)
       process.exitCode = concluded.exitCode
     })
 }

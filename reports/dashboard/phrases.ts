@@ -145,7 +145,7 @@ const english = {
   'case-and-step': 'Case {id}, step {number} of {steps}',
   'step-expected': 'Expected: {text}',
   'step-observed': 'Observed: {text}',
-  'attested': 'attested',
+  attested: 'attested',
   'attested-by': 'attested by {by}',
   'cases-passed': '{count} of {all} cases passed',
   'not-run': 'not run',

@@ -47,7 +47,15 @@ export function htmlReport(report: Report, exhibits: Exhibits, options: PageOpti
     const trend = nights.length > 0 ? nightsOf(scenario.id, nights) : undefined
     const attempts = report.plan?.cases.flatMap(one => one.attempts)
     const cases = attempts?.findLast(attempt => attempt.scenario.id === scenario.id)?.chain ?? []
-    return scenarioSection(scenario, { number: index + 1, several, nights: trend, packed: packed[index], known, shown, cases })
+    return scenarioSection(scenario, {
+      number: index + 1,
+      several,
+      nights: trend,
+      packed: packed[index],
+      known,
+      shown,
+      cases,
+    })
   })
   // A list, a fault that was not healed or a damaged run comes before any failure.
   const opensOnFailure = !several && report.ending === 'fail' && report.damage.length === 0
@@ -87,7 +95,9 @@ function exhibitsOf({ scenarios, plan }: Report, exhibits: Exhibits): Map<StepRe
   return new Map(
     [...steps.filter(isOpen), ...steps.filter(step => !isOpen(step))].map(step => [
       step,
-      step.evidence.map(evidence => (shownElsewhere.has(evidence.path) ? exhibits.link(evidence) : exhibits.read(evidence))),
+      step.evidence.map(evidence =>
+        shownElsewhere.has(evidence.path) ? exhibits.link(evidence) : exhibits.read(evidence),
+      ),
     ]),
   )
 }

@@ -14,17 +14,7 @@ import { nightsPart } from './nights.ts'
 import type { PackedScenario } from './pack.ts'
 import { stepPart } from './step-part.ts'
 import { timelineFigure } from './timeline-figure.ts'
-import {
-  checkWords,
-  endingWords,
-  icon,
-  reasonList,
-  rowWords,
-  sayLength,
-  sayMoment,
-  tallyPart,
-  word,
-} from './words.ts'
+import { checkWords, endingWords, icon, reasonList, rowWords, sayLength, sayMoment, tallyPart, word } from './words.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 
 export function scenarioSection(

@@ -81,4 +81,3 @@ function sayBytes(bytes: number): string {
       ? `${Math.round(bytes / 1000)} kB`
       : `${(bytes / 1_000_000).toFixed(1)} MB`
 }
-

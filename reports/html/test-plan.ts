@@ -39,7 +39,9 @@ function exhibitsOf({ cases }: PlanResults, own: Exhibits): Map<StepResults, Exh
   return new Map(
     [...Map.groupBy(steps, step => step.in)].flatMap(([path, those]) => {
       const files = path === '' ? own : new Exhibits(join(own.folder, path))
-      return those.map(({ step }) => [step, step.evidence.map(one => ({ ...files.read(one), path: join(path, one.path) }))] as const)
+      return those.map(
+        ({ step }) => [step, step.evidence.map(one => ({ ...files.read(one), path: join(path, one.path) }))] as const,
+      )
     }),
   )
 }
@@ -95,7 +97,7 @@ ${sayScope(scenario.scope)}. ${remark} ${link}</p>`
 
 function requirementSection({ requirements }: PlanResults): Markup | false {
   const rows = requirements.map(
-    ({ id, statement, outcome = 'none', provenBy }) => html`<tr><td>${word(outcome, rowWords[outcome])}</td>
+    ({ id, statement, outcome = 'none' as const, provenBy }) => html`<tr><td>${word(outcome, rowWords[outcome])}</td>
 <td><b>${id}</b> ${statement}</td><td data-label="Cases">${provenBy.join(', ')}</td></tr>`,
   )
   return (

@@ -5,6 +5,8 @@ import type { Glossary } from '../glossary.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { Ending, ScenarioEnd } from '../run-file.ts'
 import { count, inShort } from '../say.ts'
+import { planRunAt } from '../test-plan/earlier-runs.ts'
+import { openPlan } from '../test-plan/open-plan.ts'
 import type { PlanResults } from '../test-plan/results.ts'
 import { sayCases } from '../test-plan/words.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
@@ -32,8 +34,9 @@ export const words: Record<Ending, string> = {
 /** The length of the summary of one scenario, in lines. Instructions for healing by hand may exceed it. */
 const mostLines = { pass: 8, other: 15 }
 
-/** With a glossary, a failure quotes the nodes' logs. A test plan lists its cases instead of scenarios. */
-export function endText(runDir: string, run: JudgedRun, glossary?: Glossary, plan?: PlanResults): string {
+/** With a glossary, a failure quotes the nodes' logs, and a test plan lists its cases instead of scenarios. */
+export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): string {
+  const plan = glossary && planRunAt(runDir) && openPlan(runDir, glossary)
   const passed = run.verdict === 'pass'
   const head = ['', headline(run), indented(plan ? `${oneLine(plan.title)}, ${sayCases(plan)}` : subject(run))]
   const facts = [
@@ -96,7 +99,9 @@ function plantedLine({ planted = [] }: JudgedRun): string[] {
 /** What a case's line cannot say: the reasons of the whole run, a precondition in full, and how to heal by hand. */
 function besidesCases(run: RunVerdict, { cases }: PlanResults): RunVerdict {
   const ofCases = new Set(cases.flatMap(({ attempts }) => attempts.map(({ scenario }) => scenario.id)))
-  const said = run.scenarios.filter(({ id, verdict }) => ofCases.has(id) && verdict !== 'unhealed' && verdict !== 'unfit')
+  const said = run.scenarios.filter(
+    ({ id, verdict }) => ofCases.has(id) && verdict !== 'unhealed' && verdict !== 'unfit',
+  )
   const texts = new Set(said.flatMap(reasonsOf).map(({ why }) => why))
   return {
     ...run,

@@ -169,7 +169,8 @@ function takeStep(
   }
   if (state.step?.title === title) state.step = undefined
   if (outcome === undefined || state.plan.current) return []
-  if (outcome === 'pass' && attested) return line(`${paint('green', '✓')} ${oneLine(`${title}. ${sayAttested(attested)}`)}`)
+  if (outcome === 'pass' && attested)
+    return line(`${paint('green', '✓')} ${oneLine(`${title}. ${sayAttested(attested)}`)}`)
   if (outcome !== 'pass') {
     const mark = outcome === 'fail' ? paint('red', '✗') : paint('yellow', '?')
     // After a wait, the first line of `observed` only repeats the title.

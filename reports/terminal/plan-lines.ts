@@ -36,11 +36,15 @@ export function caseLines({ cases }: PlanResults): string[] {
 const mostReasons = 2
 
 function findingOf({ reasons, steps }: CaseResults): string[] {
-  const { expected = [], observed = [] } = steps.find(({ result }) => result === 'fail' || result === 'inconclusive') ?? {}
+  const { expected = [], observed = [] } =
+    steps.find(({ result }) => result === 'fail' || result === 'inconclusive') ?? {}
   const compared = Object.entries({ expected, observed }).flatMap(([name, texts]) =>
     texts.length > 0 ? `  ${name}: ${short(texts.join('; '))}` : [],
   )
-  return reasons.slice(0, mostReasons).map(short).toSpliced(1, 0, ...compared)
+  return reasons
+    .slice(0, mostReasons)
+    .map(short)
+    .toSpliced(1, 0, ...compared)
 }
 
 function short(text: string): string {

@@ -30,8 +30,6 @@ export async function dashboardAnimation(page: Page, runDir: string): Promise<Bu
     await page.setViewportSize(viewport)
     await page.emulateMedia({ colorScheme: 'dark' })
     await page.goto(address)
-    // The slider gets its length once the page has received the whole run.
-    await page.waitForFunction(() => Number(document.querySelector<HTMLInputElement>('#seek')?.max) > 1)
     const shots: Buffer[] = []
     for (const { t } of frames) shots.push(await shotAt(page, t))
     return await sharp(shots, { join: { animated: true } })
@@ -57,6 +55,14 @@ function framesOf(history: History): Frame[] {
 }
 
 async function shotAt(page: Page, t: number): Promise<Buffer> {
+  await seekTo(page, t)
+  return page.screenshot({ animations: 'disabled' })
+}
+
+/** Pauses the replay at that moment, and waits until it is drawn. */
+export async function seekTo(page: Page, t: number): Promise<void> {
+  // The slider gets its length once the page has received the whole run.
+  await page.waitForFunction(() => Number(document.querySelector<HTMLInputElement>('#seek')?.max) > 1)
   await page.evaluate(async t => {
     const slider = document.querySelector('#seek') as HTMLInputElement
     slider.value = String(t)
@@ -68,7 +74,6 @@ async function shotAt(page: Page, t: number): Promise<Buffer> {
     await redrawn()
     await redrawn()
   }, t)
-  return page.screenshot({ animations: 'disabled' })
 }
 
 /** Runs in the page, which then hides its panel of raw command output: nobody could read that in an animation. */

@@ -30,7 +30,8 @@ export async function drawEvidence(kind, evidence) {
   button.ariaLabel = `${say('open')}: ${title}`
   if (typeof content === 'string') {
     const lines = content.trimEnd().split('\n')
-    const draw = () => lines.map((line, index) => element(judgedLines.includes(index + 1) ? 'mark' : 'span', `${line}\n`))
+    const draw = () =>
+      lines.map((line, index) => element(judgedLines.includes(index + 1) ? 'mark' : 'span', `${line}\n`))
     // The panel has room for a few lines, so it shows only those that were judged.
     const judged = draw().filter(line => line.matches('mark'))
     place.querySelector('pre')?.replaceChildren(...(judged.length > 0 ? judged : [content.trim()]))

@@ -214,7 +214,11 @@ function describeRun(end, moment) {
   const { ending, decision, scenarios, checks, reasons, plan } = end
   const passed = scenarios.filter(one => one.ending === 'pass').length
   const counts = [
-    plan ? sayCases(plan.cases) : scenarios.length === 1 ? '' : say('scenarios-passed', { count: passed, all: scenarios.length }),
+    plan
+      ? sayCases(plan.cases)
+      : scenarios.length === 1
+        ? ''
+        : say('scenarios-passed', { count: passed, all: scenarios.length }),
     sayCounts(checks),
   ]
   return {
