@@ -1,8 +1,9 @@
 // Starts and stops a noisy neighbour: a load process that consumes one of a node's resources.
-import type { FaultContext, FaultKind } from '../fault.ts'
+import type { FaultContext, FaultKind, FaultPlan } from '../fault.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed } from './armed-undo.ts'
 import { asRoot, goneWithPower, unlessOff } from './on-node.ts'
 import { endProgram, endProgramByHand, findProcessScript, proveProgramEnded, startProgram } from './own-program.ts'
+import { rootRuns, armedRuns } from './planned.ts'
 
 export async function beginNeighbour(
   program: string,
@@ -14,6 +15,11 @@ export async function beginNeighbour(
   await asRoot(node, arm({ lease, undo: endProgram(lease), afterMs: deadlineMs }), context)
   context.armed(`the node stops the load process automatically after ${deadlineMs} ms`)
   await asRoot(node, `${onlyIfArmed(lease)}\n${startProgram(lease, program, ...words)}`, context)
+}
+
+/** For `--plan`. `does` completes "a Python program that". */
+export function plannedNeighbour(node: string, does: string): Pick<FaultPlan, 'do' | 'undo'> {
+  return { do: armedRuns(node, `start a Python program that ${does}`), undo: [rootRuns(node, 'kill that program')] }
 }
 
 /** Reads a file of the process in /proc; empty if it is not running. */

@@ -27,6 +27,10 @@ export const commands = {
   schema,
   can: ({ freezer }) => (freezer ? ['freezer'] : []),
   machineOf: (_, node) => node,
+  plan({ freezer, ...own }, node, action) {
+    const command = { ...freezer, frozen: freezer?.status, ...own }[action]
+    return `on the test host, with HAYWIRE_NODE=${node}: ${command}`
+  },
   open: commandPower,
 } satisfies Driver<z.infer<typeof schema>>
 

@@ -14,6 +14,6 @@ export interface Driver<Settings extends { driver: string }> {
   /** The machine that it controls for a node, as named in messages; undefined if the settings have none. */
   machineOf(settings: Settings, node: string): string | undefined
   /** For `--plan`: where it would run what. */
-  plan?(settings: Settings, node: string, action: PowerAction): string
+  plan(settings: Settings, node: string, action: PowerAction): string
   open(settings: Settings, node: string): Power
 }

@@ -46,6 +46,17 @@ export const engine = {
   can: ({ sidecars }) => (sidecars ? ['freezer'] : ['freezer', 'reinstall']),
   // A twin that is not up yet has no containers.
   machineOf: ({ containers }, node) => `container ${containers[node] ?? node}`,
+  plan(_settings, node, action) {
+    const verbs = {
+      off: 'take down the links of, and then kill,',
+      on: 'start',
+      freeze: 'drop the packets of, and then pause,',
+      thaw: 'unpause and reconnect',
+      status: 'inspect',
+      frozen: 'inspect',
+    }
+    return `with the container engine: ${verbs[action]} the container of ${node}`
+  },
   open({ socket, containers }, node) {
     const container = containers[node]
     if (container === undefined) throw new AccessError('missing', `the power driver names no container for ${node}`)

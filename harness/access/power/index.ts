@@ -1,9 +1,9 @@
 // Lists the power drivers by their names in a target file.
 import { z } from 'zod'
 import type { Power } from '../../access.ts'
-import type { PowerDriver } from '../../target/target.ts'
+import type { PowerDriver, Target } from '../../target/target.ts'
 import { commands } from './commands.ts'
-import type { Driver, PowerAbility } from './driver.ts'
+import type { Driver, PowerAbility, PowerAction } from './driver.ts'
 import { engine } from './engine.ts'
 import { ipmi } from './ipmi.ts'
 import { libvirt } from './libvirt.ts'
@@ -31,6 +31,11 @@ export function openPower(settings: PowerDriver, node: string): Power {
       await power.off(signal)
     },
   }
+}
+
+/** For `--plan`: where the target's driver would run what. */
+export function plannedPower({ power }: Pick<Target, 'power'>, node: string, action: PowerAction): string {
+  return power ? driverOf(power).plan(power, node, action) : `the target has no power control for ${node}`
 }
 
 export function powerCan(settings: PowerDriver | undefined, ability: PowerAbility): boolean {

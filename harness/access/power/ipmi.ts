@@ -40,6 +40,10 @@ export const ipmi = {
     const bmc = bmcs[node]
     return bmc && `BMC ${bmc.host}${bmc.port === usualPort ? '' : `:${bmc.port}`}`
   },
+  plan({ bmcs, username, cipherSuite = 3 }, node, action) {
+    const bmc = { host: 'BMC', port: usualPort, username, ...bmcs[node] }
+    return `on the test host: ${ipmitool(bmc, cipherSuite, action).join(' ')}`
+  },
   open: ipmiPower,
 } satisfies Driver<z.infer<typeof schema>>
 
@@ -64,12 +68,11 @@ function ipmiPower({ bmcs, cipherSuite, settleMs, ...login }: z.infer<typeof sch
 
   async function withSuite(suite: number, command: string, signal: AbortSignal): Promise<string> {
     const secret = readSecret(password)
-    const to = ['-I', 'lanplus', '-H', host, '-p', String(port), '-U', username, '-C', String(suite)]
-    const { code, killedBy, stdout, stderr } = await runProgram(
-      // The operator role is enough to control power. Only -v prints why a session could not be opened.
-      ['ipmitool', ...to, '-L', 'OPERATOR', '-E', '-v', 'chassis', 'power', command],
-      { called, env: { LC_ALL: 'C', IPMI_PASSWORD: secret, IPMITOOL_PASSWORD: secret }, signal },
-    )
+    const { code, killedBy, stdout, stderr } = await runProgram(ipmitool({ host, port, username }, suite, command), {
+      called,
+      env: { LC_ALL: 'C', IPMI_PASSWORD: secret, IPMITOOL_PASSWORD: secret },
+      signal,
+    })
     if (code === 0) return stdout.trim()
     if (suiteRefused.test(stderr)) {
       const tried = cipherSuite === undefined ? usualSuites.join(' and no ') : String(suite)
@@ -106,6 +109,16 @@ function ipmiPower({ bmcs, cipherSuite, settleMs, ...login }: z.infer<typeof sch
     },
     settleMs,
   )
+}
+
+function ipmitool(
+  { host, port, username }: { host: string; port: number; username: string },
+  suite: number,
+  command: string,
+): [string, ...string[]] {
+  const to = ['-I', 'lanplus', '-H', host, '-p', String(port), '-U', username, '-C', String(suite)]
+  // The operator role is enough to control power. Only -v prints why a session could not be opened.
+  return ['ipmitool', ...to, '-L', 'OPERATOR', '-E', '-v', 'chassis', 'power', command]
 }
 
 class SuiteRefused extends AccessError {}

@@ -61,6 +61,19 @@ export const libvirt = {
     if (found === undefined) return undefined
     return typeof found === 'string' ? `domain ${found} at ${uri}` : `domain ${found.domain} at ${found.uri}`
   },
+  plan({ uri, domains }, node, action) {
+    const found = domains[node] ?? 'DOMAIN'
+    const at = typeof found === 'string' ? { uri, domain: found } : found
+    const verbs = {
+      off: 'destroy',
+      on: 'start',
+      freeze: 'suspend',
+      thaw: 'resume',
+      status: 'domstate',
+      frozen: 'domstate',
+    }
+    return `on the test host: virsh --quiet --connect ${at.uri} ${verbs[action]} --domain ${at.domain}`
+  },
   open({ uri, domains }, node) {
     const found = domains[node]
     if (found === undefined) throw new AccessError('missing', `the power driver names no domain for ${node}`)

@@ -91,6 +91,13 @@ export const redfish = {
     // One BMC may control all systems of a chassis.
     return `BMC ${origin}${pathname.replace(/\/$/, '')}${bmc.system === undefined ? '' : `, system ${bmc.system}`}`
   },
+  plan({ bmcs }, node, action) {
+    const request =
+      action === 'on' || action === 'off'
+        ? `POST ComputerSystem.Reset with ResetType ${resetTypes[action].join(' or ')}`
+        : "GET the system's PowerState"
+    return `by Redfish at ${bmcs[node]?.url}: ${request}`
+  },
   open: redfishPower,
 } satisfies Driver<z.infer<typeof schema>>
 

@@ -8,6 +8,7 @@ import { milliseconds, type Duration } from '../../time/duration.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, goneWithPower, serviceMs, unlessOff } from '../on-node.ts'
 import { inspected, isInBoot, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 /** The tolerance of the proofs, in s. Clocks are compared in whole seconds, and a command takes a moment. */
 const toleranceS = 5
@@ -114,6 +115,12 @@ read -r up _ < /proc/uptime; echo "clock $(date +%s) \${up%.*}"`,
     if (early) return early
     return isOffBy(0, found, node, context)
   },
+
+  plan: ({ offsetS }, node) => ({
+    do: armedRuns(node, `systemctl stop TIME_DAEMON; ${step(offsetS)}`),
+    proof: [rootRuns(node, 'compare date +%s with /proc/uptime')],
+    undo: [rootRuns(node, `${step(-offsetS)}; systemctl start TIME_DAEMON`)],
+  }),
 
   undo: (_parameters, node, lease) =>
     `as root on ${node}: sh ${undoFile(lease)}; ${disarmByHand(lease)}; then compare \`date\` with a correct clock`,

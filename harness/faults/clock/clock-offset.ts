@@ -11,6 +11,7 @@ import type { ServiceClock } from '../../target/target.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 import { savedEnvironment } from '../saved-environment.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 /** The service may pick up the offset only periodically, and an overloaded server answers slowly. */
 const seenWithin = '10s'
@@ -108,6 +109,17 @@ export const clockOffsetKind: FaultKind<ClockOffset> = {
     const early = await proofIfOffOrArmed(node, context)
     if (early) return early
     return proofOf(becomes(0, parameters, node, context))
+  },
+
+  plan({ service, offsetS }, node, { clocks }) {
+    const lacking = `the target has no \`clocks.${service}\``
+    const { set = lacking, show = lacking, unset = lacking } = clocks?.[service] ?? {}
+    return {
+      do: armedRuns(node, `export HAYWIRE_OFFSET_S=${signed(offsetS)}\n${set}`),
+      proof: [rootRuns(node, show)],
+      undo: [rootRuns(node, unset)],
+      undoProof: [rootRuns(node, show)],
+    }
   },
 
   undo: (_parameters, node, lease) => `as root on ${node}: sh /run/haywire-${lease}.undo; ${disarmByHand(lease)}`,

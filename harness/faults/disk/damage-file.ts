@@ -95,6 +95,13 @@ export const damageFileKind: FaultKind<DamageFile> = {
       : { proven: false, why: `the original bytes of the file on ${node} have not been restored` }
   },
 
+  plan: ({ how, path, offset }, node) => ({
+    do: [
+      `on the data disk of ${node}: ${how === 'flip' ? 'flip a bit of' : 'truncate'} ${path} at ${offset ?? 'its middle'}`,
+    ],
+    proof: ['the file is read back, and has the damage'],
+  }),
+
   undo: (_parameters, node, lease) =>
     `as root on ${node}, or in the container haywire-disks-ID of a compose project: ` +
     `python3 /usr/lib/haywire/damage.py repair ${lease}`,

@@ -1,7 +1,7 @@
 // Finds the file system of a node's database, decides whether a fault may touch it, and tests whether it is writable.
 import { quote } from '../../access.ts'
 import type { FaultContext } from '../../fault.ts'
-import { databaseDiskOf } from '../../target/target.ts'
+import { databaseDiskOf, type Target } from '../../target/target.ts'
 import { asRoot, type NodeAccess } from '../on-node.ts'
 
 export interface DatabaseDisk {
@@ -51,6 +51,17 @@ readlink -f "/sys/dev/block/$(${deviceOf(path)})"`,
         'a disk fault there could break the node and lock Haywire out',
     )
   return disk
+}
+
+/** For `--plan`: the disk as far as the target file tells it. */
+export function assumedDisk(target: Target): DatabaseDisk {
+  return { path: 'PATH', user: 'USER', ...databaseDiskOf(target), mountPoint: 'MOUNT_POINT', type: '', sizeGiB: 0 }
+}
+
+/** For `--plan`: what `tryWrite` does. */
+export function plannedWrite(node: string, target: Target): string {
+  const { user, path } = assumedDisk(target)
+  return `as ${user} on ${node}: try to write 4 KiB to a new file in ${path}, and delete it`
 }
 
 /** The folder of the operating system that is on the same file system as the path, if there is one. */

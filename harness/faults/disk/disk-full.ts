@@ -12,9 +12,12 @@ import {
   mountColumn,
   onlyIfMounted,
   tryWrite,
+  plannedWrite,
+  assumedDisk,
   type DatabaseDisk,
 } from './database-disk.ts'
 import { asRoot, proofOf } from '../on-node.ts'
+import { anyLease, rootRuns, armedRuns } from '../planned.ts'
 
 /** Space that other processes free meanwhile is taken in the next round. */
 const fullWithin = '15s'
@@ -125,6 +128,13 @@ export const diskFullKind: FaultKind<DiskFull> = {
       ),
     )
   },
+
+  plan: (_parameters, node, target) => ({
+    do: armedRuns(node, fill(assumedDisk(target), anyLease)),
+    proof: [plannedWrite(node, target)],
+    undo: [rootRuns(node, `rm -f ${fileOf(assumedDisk(target), anyLease)}`)],
+    undoProof: [plannedWrite(node, target)],
+  }),
 
   undo: ({ found }, node, lease) =>
     `as root on ${node}: rm -f ${found?.path ?? 'PATH'}/haywire-${lease}.fill; ${disarmByHand(lease)}`,

@@ -9,6 +9,7 @@ import { arm, disarm, disarmByHand, onlyIfArmed, undoFile, proofIfOffOrArmed } f
 import { databaseDisk, deviceOf, systemFolders, systemFolderWith } from './database-disk.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
 import { inspected, isInBoot, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 const [leastMs, mostMs] = [10, 5000]
 /** The kernel counts the delay in ticks of at most 10 ms. */
@@ -65,7 +66,7 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: undelay(volumes), afterMs: deadlineMs }), context)
     context.armed(`the node removes the delay automatically after ${deadlineMs} ms`)
-    const delay = rewrite(volumes, `s/ linear \\([^ ]* [0-9]*\\) *$/ delay \\1 ${delayMs}/`)
+    const delay = addDelay(volumes, delayMs)
     await asRoot(node, `${onlyInBoot(boot)}\n${onlyIfArmed(lease)}\n${delay}`, { ...context, lastsMs: swapMs })
   },
 
@@ -110,6 +111,12 @@ export const diskLatencyKind: FaultKind<DiskLatency> = {
       ? { proven: true, evidence: `${found.volumes.join(', ')} of ${node} has no delay` }
       : { proven: false, why: `${left.join(', ')} of ${node} still has a delay` }
   },
+
+  plan: ({ delayMs }, node) => ({
+    do: armedRuns(node, addDelay(['VOLUME'], delayMs)),
+    proof: [rootRuns(node, 'dmsetup table --target delay, and time a direct read of 4 KiB')],
+    undo: [rootRuns(node, undelay(['VOLUME']))],
+  }),
 
   undo: (_parameters, node, lease) => `as root on ${node}: sh ${undoFile(lease)}; ${disarmByHand(lease)}`,
 }
@@ -195,4 +202,8 @@ async function delayedOf(volumes: string[], node: string, context: Context): Pro
   return volumes.filter(volume =>
     tables.split('\n').some(line => line.startsWith(`${volume}: `) && line.includes(' delay ')),
   )
+}
+
+function addDelay(volumes: string[], delayMs: number): string {
+  return rewrite(volumes, `s/ linear \\([^ ]* [0-9]*\\) *$/ delay \\1 ${delayMs}/`)
 }

@@ -4,8 +4,18 @@ import { bootLimitMs } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
-import { databaseDisk, known, onlyIfMounted, tryWrite, type DatabaseDisk, type WriteEnd } from './database-disk.ts'
+import {
+  databaseDisk,
+  known,
+  onlyIfMounted,
+  tryWrite,
+  plannedWrite,
+  type DatabaseDisk,
+  type WriteEnd,
+} from './database-disk.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
+import { anyLease, rootRuns } from '../planned.ts'
+import { plannedPower } from '../../access/power/index.ts'
 
 /** The kernel rejects writes as soon as the error is injected. */
 const readOnlyWithin = '5s'
@@ -117,6 +127,13 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
       ),
     )
   },
+
+  plan: (_parameters, node, target) => ({
+    do: [rootRuns(node, tellOfError('DEVICE', anyLease))],
+    proof: [plannedWrite(node, target)],
+    undo: [plannedPower(target, node, 'off'), plannedPower(target, node, 'on')],
+    undoProof: [plannedWrite(node, target)],
+  }),
 
   undo: ({ found }, node) =>
     `power-cycle ${node}, which checks and mounts the file system. Or stop whatever uses it, and then as root on ${node}: umount ${found?.mountPoint ?? 'MOUNT-POINT'}; e2fsck -p /dev/${found?.device ?? 'DEVICE'}; mount ${found?.mountPoint ?? 'MOUNT-POINT'}`,

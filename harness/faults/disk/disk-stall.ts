@@ -7,9 +7,10 @@ import { faultStep, optional, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { directoryOf, disksOf } from './data-disks.ts'
-import { beginNeighbour, neighbour } from '../neighbour.ts'
+import { beginNeighbour, neighbour, plannedNeighbour } from '../neighbour.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { findProcessScript, proveProgramEnded } from '../own-program.ts'
+import { rootRuns } from '../planned.ts'
 
 /** An overloaded node takes seconds to start Python, and the engine to start or end a container. */
 const within = '20s'
@@ -79,6 +80,11 @@ export const diskStallKind: FaultKind<DiskStall> = {
     }
     return proofOf(eventually(`${directory} of ${node} takes writes`, observe, { within, signal: context.signal }))
   },
+
+  plan: ({ directory }, node) => ({
+    ...plannedNeighbour(node, `keeps the disk of ${directory || 'the data'} frozen while it runs (disk-stall.py)`),
+    proof: [rootRuns(node, `touch -c DIRECTORY still waits after ${stalledAfterMs} ms`)],
+  }),
 }
 
 async function proveStalled(directory: string, node: string, context: FaultContext): Promise<Proof> {

@@ -6,8 +6,9 @@ import type { Fault, FaultKind } from '../../fault.ts'
 import { message } from '../../message.ts'
 import { requirePython } from '../../python.ts'
 import { eventually } from '../../time/eventually.ts'
-import { beginNeighbour, neighbour, ofNeighbour } from '../neighbour.ts'
+import { beginNeighbour, neighbour, ofNeighbour, plannedNeighbour } from '../neighbour.ts'
 import { asRoot, proofOf } from '../on-node.ts'
+import { rootRuns } from '../planned.ts'
 
 /** An overloaded node takes seconds to start Python. */
 const busyWithin = '20s'
@@ -15,6 +16,7 @@ const busyWithin = '20s'
 const mostMiB = 64
 const leastMiB = 8
 const shareOfRoom = 0.1
+const usualFolder = '/var/tmp'
 const program = readFileSync(join(import.meta.dirname, 'disk-traffic.py'), 'utf8')
 
 interface DiskTraffic {
@@ -56,7 +58,7 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
 
   async prepare(_parameters, node, context) {
     await asRoot(node, requirePython, context)
-    const folder = context.access.target.databaseDisk?.path ?? '/var/tmp'
+    const folder = context.access.target.databaseDisk?.path ?? usualFolder
     const said = (await asRoot(node, `stat --file-system --format '%T %a %S' ${folder}`, context)).trim()
     const [type = '', blocks, blockBytes] = said.split(' ')
     if (['tmpfs', 'ramfs'].includes(type)) throw new Error(`${folder} of ${node} is in memory, not on a disk`)
@@ -94,4 +96,12 @@ export const diskTrafficKind: FaultKind<DiskTraffic> = {
       ),
     )
   },
+
+  plan: (_parameters, node, { databaseDisk }) => ({
+    ...plannedNeighbour(
+      node,
+      `keeps writing and reading up to ${mostMiB} MiB in ${databaseDisk?.path ?? usualFolder} (disk-traffic.py)`,
+    ),
+    proof: [rootRuns(node, 'cat /proc/PID/io')],
+  }),
 }

@@ -4,6 +4,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { message } from '../../message.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { rootRuns } from '../planned.ts'
 
 interface AddIpv6Address {
   /** with its prefix length */
@@ -50,11 +51,7 @@ export const addIpv6AddressKind: FaultKind<AddIpv6Address> = {
 
   async inject({ address, found }, node, context) {
     if (!found) throw new Error('the network card of the node is not known: call prepare first')
-    await asRoot(
-      node,
-      `${allow(found.device, '0')}\nip -6 address replace ${address} dev ${found.device} nodad`,
-      context,
-    )
+    await asRoot(node, add(address, found.device), context)
   },
 
   prove: ({ address, found }, node, context) => has(address, found, node, context),
@@ -82,6 +79,11 @@ export const addIpv6AddressKind: FaultKind<AddIpv6Address> = {
       : { proven: false, why: `${found.device} of ${node} still has ${address}` }
   },
 
+  plan: ({ address }, node) => ({
+    do: [rootRuns(node, add(address, 'DEVICE'))],
+    proof: [rootRuns(node, 'ip -6 address lists it')],
+  }),
+
   undo: ({ address, found }, node) =>
     `as root on ${node}: ip -6 address del ${address} dev ${found?.device ?? 'DEVICE'}; sysctl -w net.ipv6.conf.${found?.device ?? 'DEVICE'}.disable_ipv6=${found?.disabled ?? '1'}`,
 }
@@ -103,4 +105,8 @@ async function has(
   return seen.includes(address)
     ? { proven: true, evidence: `${found.device} of ${node} has ${address}` }
     : { proven: false, why: `${found.device} of ${node} has no ${address}` }
+}
+
+function add(address: string, device: string): string {
+  return `${allow(device, '0')}\nip -6 address replace ${address} dev ${device} nodad`
 }

@@ -10,6 +10,7 @@ import { passing } from './partition/passing.ts'
 import { requireSessionSurvives, survey, whyNotIsolate, type Plan } from './partition/survey.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 /** A card negotiates its link for some seconds, and a bond may be told to wait longer (`updelay`). */
 const rejoinedWithin = '120s'
@@ -95,6 +96,13 @@ const linksDown: Omit<FaultKind<BondLinks>, 'name' | 'what' | 'effect'> = {
     const rejoined = await proofOf(eventually(`${found.bond} of ${node} uses its links again`, observe, waiting))
     return rejoined.proven ? passing(rejoined.evidence, found.answering, node, context) : rejoined
   },
+
+  plan: ({ network }, node) => ({
+    do: armedRuns(node, `${set(['LINK'], 'down')}, in the bond of the network ${network}`),
+    proof: [rootRuns(node, 'cat /sys/class/net/LINK/flags')],
+    undo: [rootRuns(node, set(['LINK'], 'up'))],
+    undoProof: [`the links work again within ${rejoinedWithin}`],
+  }),
 
   undo: ({ found }, node, lease) =>
     `as root on ${node}: ${set(found?.links ?? ['LINK'], 'up')}; ${disarmByHand(lease)}`,

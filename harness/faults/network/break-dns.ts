@@ -13,6 +13,7 @@ import { deleteTable, ifTable } from './nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { endProgram, endProgramByHand, proveProgramEnded, startProgram } from '../own-program.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { anyLease, rootRuns, armedRuns } from '../planned.ts'
 
 /** How DNS fails: queries time out (`gone`), resolve to a wrong address, or return NXDOMAIN (`no such name`). */
 export type DnsFailure = 'gone' | 'wrong address' | 'no such name'
@@ -127,6 +128,15 @@ export const breakDnsKind: FaultKind<BrokenDns> = {
     if (said.trim() !== '') return { proven: false, why: `DNS is still blocked on ${node}` }
     return proveProgramEnded(node, `DNS is no longer blocked on ${node}`, context)
   },
+
+  plan: ({ failure }, node) => ({
+    do: [
+      ...armedRuns(node, `nft -f - <<'EOF'\n${ruleset(anyLease, failure)}EOF`),
+      ...(failure === 'gone' ? [] : [rootRuns(node, `start name-server.py on port ${port}`)]),
+    ],
+    proof: [rootRuns(node, `look up haywire.example; ${caughtBy(anyLease)}`)],
+    undo: [rootRuns(node, end(anyLease))],
+  }),
 
   undo: (_parameters, node, lease) =>
     `as root on ${node}: nft delete table ${table(lease)}; ${endProgramByHand(lease)}; ${disarmByHand(lease)}`,

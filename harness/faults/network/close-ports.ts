@@ -9,8 +9,10 @@ import { applyWithRollback, disarmByHand } from '../armed-undo.ts'
 import { cardsOf, ways } from './partition/firewall.ts'
 import { nft, nftTable, peerMatches } from './partition/nft.ts'
 import { survey, type Plan } from './partition/survey.ts'
-import { goneAndPassing, takeAway } from './partition/undoing.ts'
+import { goneAndPassing, takeAway, plannedRules } from './partition/undoing.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
+import { anyLease } from '../planned.ts'
+import { assumedLinks } from './partition/assumed.ts'
 
 /** An overloaded node takes seconds to send a packet and to count it. */
 const countedWithin = '20s'
@@ -115,6 +117,12 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
     return plan
       ? goneAndPassing(nft.whetherThere(context.lease, 'drop'), plan, node, context)
       : { proven: true, evidence: 'it was never injected' }
+  },
+
+  plan({ ports }, node, target) {
+    const links = assumedLinks({ peers: target.nodes.map(({ name }) => name) }, node, target)
+    const begin = `nft -f - <<'EOF'\n${rulesetFor(anyLease, ports, links)}EOF`
+    return plannedRules(node, { begin, counters: nft.counters(anyLease, 'drop'), end: nft.end(anyLease, 'drop') })
   },
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${nft.undo(lease, 'drop')}; ${disarmByHand(lease)}`,

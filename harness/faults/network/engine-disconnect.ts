@@ -109,6 +109,11 @@ export const engineDisconnectKind: FaultKind<EngineDisconnect> = {
     )
   },
 
+  plan: ({ from }, node) => ({
+    do: [`with the container engine: disconnect the container of ${node} from ${from.join(', ')}`],
+    proof: [`its network cards there are gone within ${goneWithin}`],
+  }),
+
   undo: ({ found }, node) =>
     `with the container engine that runs ${node}: ${found?.cards.map(({ network, address, device }) => `docker network connect --ip ${address} ${network} CONTAINER, then in the container, if the interface has another name, ip link set dev NEW name ${device}`).join('; ') ?? 'docker network connect NETWORK CONTAINER'}`,
 }

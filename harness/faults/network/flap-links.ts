@@ -8,10 +8,12 @@ import { arm, disarmByHand, onlyIfArmed, undoFile } from '../armed-undo.ts'
 import { nft } from './partition/nft.ts'
 import { requireSessionSurvives, survey, whyNotIsolate, type Plan } from './partition/survey.ts'
 import { lockFile, parseBlips, resultFile, rulesFile, timedCuts } from './partition/timed.ts'
-import { goneAndPassing, takeAway } from './partition/undoing.ts'
+import { goneAndPassing, takeAway, plannedRules } from './partition/undoing.ts'
 import { asRoot, unlessOff } from '../on-node.ts'
 import { hasFirewall } from './partition/ports.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { anyLease } from '../planned.ts'
+import { assumedLinks } from './partition/assumed.ts'
 
 /** A flap that overruns by more than this is not proven, in ms: the host was too busy to end it. */
 const slackMs = 250
@@ -142,6 +144,17 @@ export const flapLinksKind: FaultKind<LinkFlaps> = {
     return plan
       ? goneAndPassing(nft.whetherThere(context.lease, 'drop'), plan, node, context)
       : { proven: true, evidence: 'it was never injected' }
+  },
+
+  plan({ widthsMs, pauseMs }, node, target) {
+    const rules = nft.begin({
+      lease: anyLease,
+      direction: 'both',
+      manner: 'drop',
+      plan: assumedLinks({}, node, target),
+    })
+    const begin = `for ${widthsMs.join(', ')} ms in turn, ${pauseMs} ms apart: ${rules}`
+    return plannedRules(node, { begin, counters: nft.counters(anyLease, 'drop'), end: nft.end(anyLease, 'drop') })
   },
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${nft.undo(lease, 'drop')}; ${disarmByHand(lease)}`,

@@ -8,11 +8,13 @@ import { eventually } from '../../time/eventually.ts'
 import { applyWithRollback, disarmByHand } from '../armed-undo.ts'
 import { survey, type Plan } from './partition/survey.ts'
 import { packets } from './partition/test-packets.ts'
-import { goneAndPassing, takeAway } from './partition/undoing.ts'
+import { goneAndPassing, takeAway, plannedRules } from './partition/undoing.ts'
 import { outgoing, type Impairer, type Impairment } from './impair/impairment.ts'
 import { netem } from './impair/netem.ts'
 import { relay } from './impair/relay.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
+import { anyLease } from '../planned.ts'
+import { assumedLinks } from './partition/assumed.ts'
 
 /** An overloaded node takes seconds to send a packet and to count it. */
 const seenWithin = '20s'
@@ -179,6 +181,12 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
     if (!parameters.plan) return { proven: true, evidence: 'it was never injected' }
     const { tool, plan } = known(parameters)
     return goneAndPassing(tool.whetherThere({ lease: context.lease, plan }), plan, node, context)
+  },
+
+  plan({ impairment, networks, peers }, node, target) {
+    const links = { lease: anyLease, impairment, plan: assumedLinks({ from: networks, peers }, node, target) }
+    const begin = `${netem.begin(links)}\n# If netem cannot be used, a Python program (relay.py) impairs the packets.`
+    return plannedRules(node, { begin, counters: netem.counters(links), end: netem.end(links) })
   },
 
   undo({ tool = 'netem', plan }, node, lease) {

@@ -18,8 +18,11 @@ import {
   type PartitionScope,
   type Plan,
 } from './partition/survey.ts'
-import { goneAndPassing, takeAway } from './partition/undoing.ts'
+import { goneAndPassing, takeAway, plannedRules } from './partition/undoing.ts'
 import { asRoot, unlessOff } from '../on-node.ts'
+import { anyLease } from '../planned.ts'
+import { assumedLinks } from './partition/assumed.ts'
+import type { Target } from '../../target/target.ts'
 
 const nftAdvice =
   ' (nft needs the egress hook for it; to use iptables instead, ' +
@@ -134,7 +137,7 @@ const onNode: LastingKind<Isolation> = {
   ],
 
   async prepare(parameters, node, context) {
-    const tool = context.access.target.capabilities.nft ? nft : iptables
+    const tool = firewallOf(context.access.target)
     const { direction, manner = 'drop' } = parameters
     const plan = await survey(parameters, node, context, { keepSilent: true })
     requireSessionSurvives(plan, node)
@@ -183,8 +186,16 @@ const onNode: LastingKind<Isolation> = {
     return goneAndPassing(tool.whetherThere(context.lease, manner), plan, node, context)
   },
 
-  undo: ({ tool = 'nft', manner = 'drop' }, node, lease) =>
-    `as root on ${node}: ${firewalls[tool].undo(lease, manner)}; ${disarmByHand(lease)}`,
+  plan({ direction, manner = 'drop', ...scope }, node, target) {
+    const tool = firewallOf(target)
+    const begin = tool.begin({ lease: anyLease, direction, manner, plan: assumedLinks(scope, node, target) })
+    return plannedRules(node, { begin, counters: tool.counters(anyLease, manner), end: tool.end(anyLease, manner) })
+  },
+
+  undo({ tool, manner = 'drop' }, node, lease, target) {
+    const firewall = !tool && target ? firewallOf(target) : firewalls[tool ?? 'nft']
+    return `as root on ${node}: ${firewall.undo(lease, manner)}; ${disarmByHand(lease)}`
+  },
 }
 
 export const isolateKind = orByPorts(onNode, {
@@ -198,6 +209,10 @@ export const isolateKind = orByPorts(onNode, {
     return from ?? all
   },
 })
+
+function firewallOf({ capabilities }: Target): Firewall {
+  return capabilities.nft ? nft : iptables
+}
 
 /** What `prepare` found. */
 function known(

@@ -11,6 +11,8 @@ import { passing } from './partition/passing.ts'
 import { hasRoot, orByPorts, type ByPorts, type LastingKind } from './partition/ports.ts'
 import { requireSessionSurvives, survey, whyNotIsolate, type Plan } from './partition/survey.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
+import { deviceOn } from './partition/assumed.ts'
 
 /** The link is down as soon as the command returns. */
 const downWithin = '5s'
@@ -121,6 +123,15 @@ const onNode: LastingKind<LinkDown> = {
     return missing.length > 0
       ? { proven: false, why: `${found.device} of ${node} is up, but lacks the route ${missing.join(' and ')}` }
       : passing(said, found.answering, node, context)
+  },
+
+  plan({ network }, node) {
+    const device = deviceOn(network)
+    return {
+      do: armedRuns(node, `ip link set dev ${device} down`),
+      proof: [rootRuns(node, `cat /sys/class/net/${device}/flags`)],
+      undo: [rootRuns(node, `ip link set dev ${device} up, and restore its routes and IPv6 addresses`)],
+    }
   },
 
   undo: ({ found }, node, lease) =>

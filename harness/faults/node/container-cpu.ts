@@ -2,6 +2,8 @@
 import type { Container, CpuLimit } from '../../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { asRoot, goneWithPower, unlessOff } from '../on-node.ts'
+import { rootRuns } from '../planned.ts'
+import { hasContainers } from '../../target/target.ts'
 
 interface Throttle {
   percent: number
@@ -58,7 +60,15 @@ export function orByEngine<P extends Throttle>(kind: FaultKind<P>): FaultKind<P>
         : { proven: true, evidence: `${node} is no longer throttled` }
     },
 
-    undo(parameters, node, lease) {
+    plan(parameters, node, target) {
+      if (!hasContainers(target) && kind.plan) return kind.plan(parameters, node, target)
+      const limit = `with the container engine: limit the container of ${node} to ${parameters.percent} % of one CPU`
+      return { do: [limit], proof: [rootRuns(node, readQuota)] }
+    },
+
+    undo(parameters, node, lease, target) {
+      if (!parameters.before && target && hasContainers(target))
+        return `docker update --cpus FORMER_LIMIT CONTAINER, for the container of ${node}`
       if (!parameters.before) return kind.undo(parameters, node, lease)
       const { nanoCpus, quota } = parameters.before
       const option = nanoCpus > 0 ? `--cpus ${nanoCpus / 1e9}` : `--cpu-quota ${quota || -1}`

@@ -6,6 +6,8 @@ import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
 import { catchUpClock, clockLagMs, readClock, type ClockReading } from '../clock/thawed-clock.ts'
+import { rootRuns } from '../planned.ts'
+import { plannedPower } from '../../access/power/index.ts'
 
 /** A hypervisor answers only when it is done. */
 const frozenWithin = '10s'
@@ -106,12 +108,22 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
     return lagMs === 0 ? thawed : { proven: false, why: `the clock of ${node} is ${lagMs} ms behind` }
   },
 
+  plan: (_parameters, node, target) => ({
+    do: [plannedPower(target, node, 'freeze')],
+    proof: [plannedPower(target, node, 'frozen'), `${node} runs no command within ${frozenWithin}`],
+    undo: [
+      plannedPower(target, node, 'thaw'),
+      ...(sharesHostClock({ target }) ? [] : [rootRuns(node, 'set the clock, if it fell behind')]),
+    ],
+    undoProof: [`${node} runs a command within ${thawedWithin}`],
+  }),
+
   undo: (_parameters, node) =>
     `thaw ${node}: its power driver's thaw command, or virsh resume, then set its clock (virsh domtime --now); a container: docker unpause NAME, then docker exec NAME nft delete table netdev haywire_frozen`,
 }
 
 /** The clock of a container keeps running while it is frozen. */
-function sharesHostClock({ target }: FaultContext['access']): boolean {
+function sharesHostClock({ target }: Pick<FaultContext['access'], 'target'>): boolean {
   return target.power?.driver === 'engine'
 }
 

@@ -10,6 +10,8 @@ import { eventually, type PollResult } from '../../time/eventually.ts'
 import { inspectKdump, sayNewDumps, type Kdump } from './kdump.ts'
 import { asRoot, proofOf } from '../on-node.ts'
 import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
+import { rootRuns } from '../planned.ts'
+import { plannedPower } from '../../access/power/index.ts'
 
 const crashedWithin = '30s'
 /** A kernel answers a connection attempt by itself, however busy the node is. A lost packet is sent again after 1 s. */
@@ -72,15 +74,11 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
     const guard = onlyInBoot(inspected(boot))
     const rebootS = context.access.target.power ? Math.ceil(context.deadlineMs / 1000) : unpoweredRebootS
     context.armed(`the node reboots automatically after ${rebootS} s, unless it has a kernel.panic of its own`)
-    // The pause lets the command's answer leave the node. The last line is reached only if the kernel has survived.
-    const crash = `sleep 0.2
-read -r usual < ${panicTimeout}
-[ $usual != 0 ] || echo ${rebootS} > ${panicTimeout} || exit 1
-echo c > ${trigger}
-echo $usual > ${panicTimeout}`
-    await asRoot(node, `${guard}\n(${crash}) </dev/null >/dev/null 2>&1 &`, context).catch((error: unknown) => {
-      if (!(error instanceof AccessError) || !['broken', 'timeout'].includes(error.kind)) throw error
-    })
+    await asRoot(node, `${guard}\n(${crash(rebootS)}) </dev/null >/dev/null 2>&1 &`, context).catch(
+      (error: unknown) => {
+        if (!(error instanceof AccessError) || !['broken', 'timeout'].includes(error.kind)) throw error
+      },
+    )
   },
 
   prove({ boot }, node, { access, signal }) {
@@ -127,6 +125,18 @@ echo $usual > ${panicTimeout}`
     return proofOf(eventually(`${node} runs again`, observe, { within, every: '1s', signal }))
   },
 
+  plan: (_parameters, node, target) => ({
+    do: [rootRuns(node, crash(target.power ? 'DEADLINE' : unpoweredRebootS))],
+    proof: [`${node} is silent or has rebooted within ${crashedWithin}`],
+    undo: target.power
+      ? [
+          `wait for kdump, if it runs; then, only if ${node} is still silent:`,
+          plannedPower(target, node, 'off'),
+          plannedPower(target, node, 'on'),
+        ]
+      : [`wait until ${node} has rebooted`],
+  }),
+
   undo: ({ kdump }, node) =>
     `if ${node} does not answer${kdump ? ' and kdump has finished' : ''}, reset it or switch it off and on`,
 }
@@ -171,4 +181,13 @@ async function requireOthersAnswer(node: string, { access, signal }: FaultContex
   const knocks = await Promise.all(others.map(({ name }) => access.knock(name, { withinMs: lastChanceMs, signal })))
   if (knocks.every(knock => knock === 'silent'))
     throw new Error(`no node answers, so ${node} may be running and out of this host's reach; it was not reset`)
+}
+
+function crash(rebootS: number | string): string {
+  // The pause lets the command's answer leave the node. The last line is reached only if the kernel has survived.
+  return `sleep 0.2
+read -r usual < ${panicTimeout}
+[ $usual != 0 ] || echo ${rebootS} > ${panicTimeout} || exit 1
+echo c > ${trigger}
+echo $usual > ${panicTimeout}`
 }

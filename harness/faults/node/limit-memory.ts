@@ -7,10 +7,11 @@ import { faultStep, takes } from '../../fault-step.ts'
 import { message } from '../../message.ts'
 import { python, requirePython } from '../../python.ts'
 import { type PollResult, eventually } from '../../time/eventually.ts'
-import { beginNeighbour, neighbour, ofNeighbour } from '../neighbour.ts'
+import { beginNeighbour, neighbour, ofNeighbour, plannedNeighbour } from '../neighbour.ts'
 import { asRoot, proofOf, type NodeAccess } from '../on-node.ts'
 import { findProcessScript } from '../own-program.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { rootRuns } from '../planned.ts'
 
 /** In ms. Every page has to be written once; on an overloaded host, 150 MiB took 24 s. */
 const startsMs = 60_000
@@ -125,6 +126,11 @@ export const limitMemoryKind: FaultKind<MemoryLimit> = {
       ),
     )
   },
+
+  plan: ({ percent }, node) => ({
+    ...plannedNeighbour(node, `takes memory until ${percent} % is free (less-memory.py)`),
+    proof: [rootRuns(node, 'read the free memory, and the size of that program')],
+  }),
 }
 
 /**

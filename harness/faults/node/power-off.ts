@@ -5,8 +5,10 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import { bootLimitMs } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
-import type { Fault, FaultKind } from '../../fault.ts'
+import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
+import { plannedPower } from '../../access/power/index.ts'
+import type { Target } from '../../target/target.ts'
 
 /** A BMC reports "off" some seconds after the command; a container engine does at once. */
 const offWithin = '30s'
@@ -119,7 +121,19 @@ export const powerOffKind: FaultKind<PowerOff> = {
     )
   },
 
+  plan: (_parameters, node, target) => plannedPowerOff(node, target),
+
   undo: (_parameters, node) => `switch ${node} on`,
+}
+
+export function plannedPowerOff(node: string, target: Target): FaultPlan {
+  const status = plannedPower(target, node, 'status')
+  return {
+    do: [plannedPower(target, node, 'off')],
+    proof: [status, `${node} is off and silent within ${offWithin}`],
+    undo: [plannedPower(target, node, 'on')],
+    undoProof: [status, `${node} is on and accepts connections within ${bootLimitMs(target) / 1000}s`],
+  }
 }
 
 /** A BMC may lose power together with its node. Then only the node's silence can be observed. */

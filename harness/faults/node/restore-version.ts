@@ -57,5 +57,10 @@ export const restoreVersionKind = (
       : { proven: false, why: `${node} runs ${is}; before: ${former}` }
   },
 
+  plan: ({ version }, node) => ({
+    do: [sayCommand(version, node)],
+    proof: ['it prints a version'],
+  }),
+
   undo: ({ back }, node) => sayCommand(back, node),
 })

@@ -5,12 +5,16 @@ import type { Fault, FaultKind } from '../../fault.ts'
 import { bootLimitMs } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
-import { powerOffKind } from './power-off.ts'
+import { powerOffKind, plannedPowerOff } from './power-off.ts'
+import { rootRuns } from '../planned.ts'
+import { hasContainers } from '../../target/target.ts'
 
 const commandLimitMs = 20_000
 const commandNotFound = 127
 /** How long a node must not answer to count as silent, in ms. */
 const silentForMs = 500
+
+const command = 'systemctl poweroff'
 
 type ShutDown = Record<string, never>
 
@@ -49,7 +53,7 @@ export const shutDownKind: FaultKind<ShutDown> = {
     // The connection may be closed before the command has ended.
     const ended = await access
       .root(node)
-      .run('systemctl poweroff', { signal, timeoutMs: commandLimitMs })
+      .run(command, { signal, timeoutMs: commandLimitMs })
       .catch((error: unknown) => {
         if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
         return undefined
@@ -68,4 +72,9 @@ export const shutDownKind: FaultKind<ShutDown> = {
       { within: `${bootLimitMs(access.target)}ms`, every: '200ms', signal },
     )
   },
+
+  plan: (_parameters, node, target) => ({
+    ...plannedPowerOff(node, target),
+    do: [hasContainers(target) ? `with the container engine: stop the container of ${node}` : rootRuns(node, command)],
+  }),
 }

@@ -9,6 +9,7 @@ import { orByEngine } from './container-cpu.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { whyNotThrottle } from './real-time.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 /** The slice in which systemd runs services. Haywire's own shell is outside it. */
 const slice = 'system.slice'
@@ -86,11 +87,7 @@ export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: end, afterMs: deadlineMs }), context)
     context.armed(`the node removes the quota automatically after ${deadlineMs} ms`)
-    await asRoot(
-      node,
-      `${onlyIfArmed(lease)}\nsystemctl set-property --runtime ${slice} ${property}=${percent}%`,
-      context,
-    )
+    await asRoot(node, `${onlyIfArmed(lease)}\n${setQuota(percent)}`, context)
   },
 
   prove({ percent }, node, context) {
@@ -141,6 +138,13 @@ export const throttleCpuKind: FaultKind<CpuThrottle> = orByEngine<CpuThrottle>({
       : { proven: false, why: `the services of ${node} still have the quota ${said.quota}` }
   },
 
+  plan: ({ percent }, node) => ({
+    do: armedRuns(node, setQuota(percent)),
+    proof: [rootRuns(node, loop)],
+    undo: [rootRuns(node, end)],
+    undoProof: [rootRuns(node, askQuota)],
+  }),
+
   undo: (_parameters, node, lease) =>
     `as root on ${node}: systemctl set-property --runtime ${slice} ${property}=; ${disarmByHand(lease)}`,
 })
@@ -174,3 +178,7 @@ cat /sys/fs/cgroup$group/cpu.max /sys/fs/cgroup/cpu$group/cpu.cfs_quota_us /sys/
 
 /** Runs a busy loop and prints its user, system and wall-clock time, in s. */
 const loop = `systemd-run --quiet --scope --slice=${slice} bash --norc -c "TIMEFORMAT='%U %S %R'; time timeout ${loopS} sh -c 'while :; do :; done'; :" 2>&1`
+
+function setQuota(percent: number): string {
+  return `systemctl set-property --runtime ${slice} ${property}=${percent}%`
+}

@@ -81,7 +81,11 @@ export const upgradeKind: FaultKind<Upgrade> = {
     evidence: `${node} runs ${await versionOf(node, version, context)}`,
   }),
 
-  by: ({ command, back = command, backwards }, node) => sayCommand(backwards ? back : command, node),
+  plan: ({ command, back = command, backwards, version }, node) => ({
+    do: [sayCommand(backwards ? back : command, node)],
+    proof: [sayCommand(version, node), `it prints another version within ${toldWithin}`],
+    undo: ['wait until that command has ended'],
+  }),
 
   undo: ({ back, backwards }, node) =>
     back === undefined

@@ -4,12 +4,22 @@ import { nameOf, type NodeLike } from '../../cluster.ts'
 import { message, nested } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { limited } from '../../time/deadline.ts'
-import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
+import type { Fault, FaultContext, FaultKind, FaultPlan, Proof } from '../../fault.ts'
 import { faultStep, optional, takes } from '../../fault-step.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
 import { alsoInContainers, type KilledInContainer } from './main-process.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from '../on-node.ts'
-import { processesOf, runningService, runsAs, sayService, signalAll, stillThere, type Service } from './processes.ts'
+import {
+  processesOf,
+  runningService,
+  runsAs,
+  sayService,
+  signalAll,
+  stillThere,
+  plannedSignal,
+  type Service,
+} from './processes.ts'
+import { rootRuns } from '../planned.ts'
 
 /** SIGKILL takes effect when the process is next scheduled; one in uninterruptible sleep waits for its disk. */
 const goneWithin = '5s'
@@ -144,11 +154,21 @@ export const killProcessKind: FaultKind<KillProcess> = alsoInContainers<KillProc
     )
   },
 
+  plan: plannedKill,
+
   undo: ({ found }, node) =>
     found?.service.unit
       ? `as root on ${node}: systemctl start ${found.service.unit.id}, if it should run there`
       : `nothing to undo on ${node}; the cluster restarts its own services`,
 })
+
+export function plannedKill(service: KillProcess, node: string): FaultPlan & { undo: string[] } {
+  return {
+    do: [rootRuns(node, plannedSignal('KILL', service))],
+    proof: [`those processes are gone within ${goneWithin}`],
+    undo: [rootRuns(node, 'systemctl start UNIT, if it is an enabled unit that has stayed down')],
+  }
+}
 
 /** Haywire does not start what a boot would not start, because the cluster manager may have moved it on purpose. */
 async function leftToCluster(service: Service, node: string, context: FaultContext): Promise<Proof> {

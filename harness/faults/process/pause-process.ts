@@ -7,7 +7,16 @@ import { faultStep, optional, takes } from '../../fault-step.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
-import { processesOf, runningService, sayService, signalAll, stillThere, type Service } from './processes.ts'
+import {
+  processesOf,
+  runningService,
+  sayService,
+  signalAll,
+  stillThere,
+  plannedSignal,
+  type Service,
+} from './processes.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 /** A process stops when it is next scheduled. */
 const stoppedWithin = '5s'
@@ -155,6 +164,12 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
       ),
     )
   },
+
+  plan: (service, node) => ({
+    do: armedRuns(node, plannedSignal('STOP', service)),
+    proof: [`those processes are stopped within ${stoppedWithin}`],
+    undo: [rootRuns(node, plannedSignal('CONT', service))],
+  }),
 
   undo: ({ found }, node, lease) =>
     `as root on ${node}: sh /run/haywire-${lease}.undo, or kill -CONT ${found?.processes.map(({ pid }) => pid).join(' ') ?? 'PID…'}; then ${disarmByHand(lease)}`,

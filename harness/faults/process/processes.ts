@@ -31,6 +31,12 @@ export function sayService({ names = [] }: Partial<Pick<Service, 'names'>>): str
     : (names[0] ?? 'a service')
 }
 
+/** For `--plan`. */
+export function plannedSignal(signal: string, { names, argument }: Pick<Service, 'names' | 'argument'>): string {
+  const which = argument === undefined ? '' : ` with the argument ${argument}`
+  return `kill -${signal} PID, for each process of ${names.join(', ')}${which}`
+}
+
 export interface SeenProcess extends ProcessIdentity {
   /** its first 15 characters */
   name: string

@@ -8,6 +8,7 @@ import { eventually, type PollResult } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
 import { asRoot, proofOf, serviceMs, serviceWithin, unlessOff } from '../on-node.ts'
 import { processesOf } from './processes.ts'
+import { rootRuns, armedRuns } from '../planned.ts'
 
 interface StopService {
   unit: string
@@ -71,7 +72,7 @@ export const stopServiceKind: FaultKind<StopService> = {
     const { lease, deadlineMs } = context
     await asRoot(node, arm({ lease, undo: startAll(parameters), afterMs: deadlineMs }), context)
     context.armed(`the node starts ${unit} automatically after ${deadlineMs} ms`)
-    await asRoot(node, `${onlyIfArmed(lease)}\nsystemctl stop --no-block ${quote(unit)}`, context)
+    await asRoot(node, `${onlyIfArmed(lease)}\n${stop(unit)}`, context)
   },
 
   prove: ({ unit }, node, context) => untilTheyAre(['inactive', 'failed'], [unit], node, context),
@@ -98,6 +99,12 @@ export const stopServiceKind: FaultKind<StopService> = {
     if (early) return early
     return untilTheyAre(['active'], unitsOf(parameters), node, context)
   },
+
+  plan: (parameters, node) => ({
+    do: armedRuns(node, stop(parameters.unit)),
+    proof: [rootRuns(node, `systemctl show reports it as inactive within ${serviceWithin}`)],
+    undo: [rootRuns(node, `${startAll(parameters)}, and the units that stopped with it`)],
+  }),
 
   undo: (parameters, node, lease) =>
     `as root on ${node}: systemctl start ${unitsOf(parameters).join(' ')}; ${disarmByHand(lease)}`,
@@ -151,4 +158,8 @@ async function inspect(unit: string, node: string, context: FaultContext): Promi
           .match(/[^\s"]+/g) ?? [],
     ),
   }
+}
+
+function stop(unit: string): string {
+  return `systemctl stop --no-block ${quote(unit)}`
 }

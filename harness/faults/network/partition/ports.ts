@@ -36,7 +36,7 @@ export function hasFirewall({ nodes, capabilities: { nft, iptables } }: Target):
 }
 
 /** A fault that inspects the node before it is injected, and before it is undone. */
-export type LastingKind<P> = FaultKind<P> & Required<Pick<FaultKind<P>, 'prepare' | 'inForce'>>
+export type LastingKind<P> = FaultKind<P> & Required<Pick<FaultKind<P>, 'prepare' | 'inForce' | 'plan'>>
 
 /** Makes the fault use switch ports if the target has commands for them and its nodes have no packet filter. */
 export function orByPorts<P extends ByPorts>(
@@ -68,8 +68,28 @@ export function orByPorts<P extends ByPorts>(
     inForce: (parameters, ...where) => way(parameters).inForce(parameters, ...where),
     heal: (parameters, ...where) => way(parameters).heal(parameters, ...where),
     proveHealed: (parameters, ...where) => way(parameters).proveHealed(parameters, ...where),
+    plan(parameters, node, target) {
+      if (!cutByPorts(target)) return kind.plan(parameters, node, target)
+      const all = Object.keys(target.nodes.find(({ name }) => name === node)?.addresses ?? {})
+      const each = (what: 'cut' | 'mend' | 'status'): string[] =>
+        networks(parameters, all).map(
+          network =>
+            `on the test host, with HAYWIRE_NODE=${node} and HAYWIRE_NETWORK=${network}: ${target.network?.[what]}`,
+        )
+      return {
+        do: each('cut'),
+        proof: [...each('status'), `${node} is silent there within ${silentWithin}`],
+        undo: each('mend'),
+        undoProof: [...each('status'), `${node} answers within ${answersWithin}`],
+      }
+    },
     undo: (parameters, node, lease, target) =>
-      (target && cutByPorts(target) ? byPorts : way(parameters)).undo(parameters as P & Required<ByPorts>, node, lease),
+      (target && cutByPorts(target) ? byPorts : way(parameters)).undo(
+        parameters as P & Required<ByPorts>,
+        node,
+        lease,
+        target,
+      ),
   }
 }
 

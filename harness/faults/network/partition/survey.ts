@@ -12,7 +12,7 @@ import { peerLimitMs, pings, sendTo } from './test-packets.ts'
 import { showTopology, Topology } from './topology.ts'
 
 /** Runs before all other rules on a card. A later partition precedes earlier ones, so that each counts its packets. */
-const firstPriority = -500
+export const firstPriority = -500
 
 export type Direction = 'both' | 'in' | 'out'
 

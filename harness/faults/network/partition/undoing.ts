@@ -1,13 +1,24 @@
 // Removes a partition and proves that it is gone, whichever tool created it.
-import type { FaultContext, Proof } from '../../../fault.ts'
+import type { FaultContext, Proof, FaultPlan } from '../../../fault.ts'
 import { disarm, whetherArmed } from '../../armed-undo.ts'
 import { asRoot, goneWithPower, unlessOff } from '../../on-node.ts'
 import { passing } from './passing.ts'
 import type { Plan } from './survey.ts'
+import { rootRuns, armedRuns } from '../../planned.ts'
 
 /** `end`: shell commands that remove whatever exists of the partition. */
 export async function takeAway(end: string, node: string, context: FaultContext): Promise<void> {
   await unlessOff(node, context, () => asRoot(node, `(${end}) || exit 1\n${disarm(context.lease)}`, context))
+}
+
+/** For `--plan`: the scripts of a fault that installs rules, and proves them by their counters. */
+export function plannedRules(node: string, scripts: Record<'begin' | 'counters' | 'end', string>): FaultPlan {
+  return {
+    do: armedRuns(node, scripts.begin),
+    proof: [`send test packets between ${node} and its peers`, rootRuns(node, scripts.counters)],
+    undo: [rootRuns(node, scripts.end)],
+    undoProof: ['the rules and the timer are gone, and the peers answer pings as before'],
+  }
 }
 
 /**

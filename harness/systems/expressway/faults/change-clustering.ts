@@ -63,6 +63,11 @@ export const changeClusteringKind: FaultKind<ChangeClustering> = {
     return alarms.includes(restartAlarm) ? restarted(node) : undefined
   },
 
+  plan: ({ fields }, node) => ({
+    do: [`on ${node}: System > Clustering, ${JSON.stringify(fields)}, Save`],
+    proof: ['the page shows these values'],
+  }),
+
   undo: ({ fields, before }, node) =>
     `on ${node}: System > Clustering, ${Object.keys(fields)
       .map(label => `${label} ${before ? `= ${before[label] ?? ''}` : 'as it was'}`)

@@ -7,6 +7,7 @@ import { eventually } from '../../../time/eventually.ts'
 import { timeoutsFor } from '../limits.ts'
 import { ExpresswayConsole, observeWhetherAway } from '../access/console.ts'
 import { restartedKind } from './restarted.ts'
+import { rootRuns } from '../../../faults/planned.ts'
 
 /** The peers use Mnesia, which always gives its schema file this name. */
 const file = 'schema.DAT'
@@ -40,7 +41,6 @@ export const databaseDamagedKind: FaultKind<Record<string, never>> = {
   },
 
   async inject(parameters, node, context) {
-    const damage = `${places(file)} | while read -r it; do [ -e "$it.undamaged" ] || cp -p "$it" "$it.undamaged"; echo damaged > "$it"; echo "$it"; done`
     if ((await asRoot(node, damage, context)).trim() === '') throw new Error(`${node} has no ${file}`)
     await restartedKind.inject(parameters, node, context)
   },
@@ -59,6 +59,11 @@ export const databaseDamagedKind: FaultKind<Record<string, never>> = {
     await asRoot(node, `${places(kept)} | while read -r it; do rm -f "$it"; done`, context)
   },
 
+  plan: (_parameters, node) => ({
+    do: [rootRuns(node, damage), `in the console of ${node}: xCommand Restart`],
+    proof: [`${node} stops answering`],
+  }),
+
   undo: (_parameters, node) =>
     `on ${node}, as root: copy each ${kept} over the ${file} beside it, and restart the software`,
 }
@@ -74,3 +79,6 @@ async function untilConsoleAnswers(node: string, { access, signal }: FaultContex
     { within: timeoutsFor(access.target).healthy, signal },
   )
 }
+
+const damage = `${places(file)} | while read -r it; do [ -e "$it.undamaged" ] || cp -p "$it" "$it.undamaged";
+echo damaged > "$it"; echo "$it"; done`

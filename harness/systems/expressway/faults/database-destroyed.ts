@@ -4,6 +4,7 @@ import type { Fault, FaultKind } from '../../../fault.ts'
 import { asRoot } from '../../../faults/on-node.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { restartedKind } from './restarted.ts'
+import { rootRuns } from '../../../faults/planned.ts'
 
 const command = 'clusterdb_destroy_and_purge_data.sh'
 
@@ -22,4 +23,9 @@ export const databaseDestroyedKind: FaultKind<Record<string, never>> = {
   async inject(_parameters, node, context) {
     await asRoot(node, command, context)
   },
+
+  plan: (_parameters, node) => ({
+    do: [rootRuns(node, command)],
+    proof: [`${node} stops answering`],
+  }),
 }

@@ -56,6 +56,11 @@ export const diagnosticLoggingKind: FaultKind<DiagnosticLogging> = {
 
   proveHealed: (_parameters, node, context) => offers(start, node, context),
 
+  plan: (_parameters, node) => ({
+    do: [`on ${node}: ${loggingPage.join(' > ')}, with tcpdump, ${start}`],
+    proof: [`the page offers ${stop}`],
+  }),
+
   undo: (_parameters, node) => `on ${node}: ${loggingPage.join(' > ')}, ${stop}`,
 }
 

@@ -57,6 +57,11 @@ export const mapAddressKind: FaultKind<MapAddress> = {
 
   proveHealed: ({ fqdn }, node, context) => isMapped(fqdn, false, node, context),
 
+  plan: (mapping, node) => ({
+    do: [`in the console of ${node}: ${command('Add', mapping)}`],
+    proof: [`${node} lists the mapping`],
+  }),
+
   undo: (mapping, node) => `on ${node}: ${command('Delete', mapping)}`,
 }
 

@@ -42,7 +42,11 @@ export const newSoftwareKind: FaultKind<SoftwarePackage> = {
   prove: (_parameters, node, context) => proveAway(node, timeoutsFor(context.access.target).healthy, context),
   heal: () => Promise.resolve(),
   proveHealed: (_parameters, node, context) => proveBack(node, timeoutsFor(context.access.target).healthy, context),
-  by: ({ file }) => `Maintenance > Upgrade, with ${file}`,
+  plan: ({ file }, node) => ({
+    do: [`on ${node}: Maintenance > Upgrade, with ${file}`],
+    proof: [`${node} stops answering`],
+  }),
+
   undo: ({ version }, node) => `it cannot be undone: ${node} keeps ${version}`,
 }
 

@@ -65,6 +65,11 @@ export const replaceCertificateKind: FaultKind<ReplaceCertificate> = {
 
   afterwards: async (node, context) => ((await stateOf(node, context)).waits ? restarted(node) : undefined),
 
+  plan: ({ which }, node) => ({
+    do: [`on ${node}: Maintenance > Security > Server certificate, upload the certificate \`${which}\` and its key`],
+    proof: [`${node} asks for a restart`],
+  }),
+
   undo: (_parameters, node) =>
     `on ${node}: Maintenance > Security > Server certificate, upload the valid certificate and its key; restart`,
 }

@@ -38,6 +38,11 @@ export const restartedKind: FaultKind<Restarted> = {
   prove: (_parameters, node, context) => proveAway(node, goneWithin, context),
   heal: () => Promise.resolve(),
   proveHealed: (_parameters, node, context) => proveBack(node, timeoutsFor(context.access.target).outage, context),
+  plan: (_parameters, node) => ({
+    do: [`in the console of ${node}: xCommand Restart`],
+    proof: [`${node} stops answering`],
+  }),
+
   undo: (_parameters, node) => `wait until ${node} shows its login page`,
 }
 

@@ -52,6 +52,11 @@ export const settingKind: FaultKind<Set> = {
       ? Promise.resolve({ proven: true, evidence: 'nothing was set' })
       : is(path, before, node, context),
 
+  plan: ({ path, value }, node) => ({
+    do: [`in the console of ${node}: ${typed(path, value)}`],
+    proof: [`${node} shows that value`],
+  }),
+
   undo: ({ path, before }, node) => `on ${node}: ${before === undefined ? `${path} as it was` : typed(path, before)}`,
 }
 

@@ -1,6 +1,6 @@
 // A partition whose rules are on the other nodes only, so that it lasts while the partitioned node reboots.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import type { Fault, FaultKind, Proof } from '../../../fault.ts'
+import type { Fault, FaultKind, Proof, FaultPlan } from '../../../fault.ts'
 import { isolate, isolateKind } from '../../../faults/network/isolate.ts'
 import { message } from '../../../message.ts'
 
@@ -52,8 +52,21 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
   },
   proveHealed: (parameters, _node, context) =>
     provenOnEach(parameters, (isolation, peer) => isolateKind.proveHealed(isolation, peer, context)),
-  undo: ({ rules }, node, lease) =>
-    `to unblock ${node}, ${rules.map(rule => isolateKind.undo(rule.isolation, rule.peer, lease)).join('; then ')}`,
+  plan({ rules }, _node, target) {
+    const plans = rules.map(({ isolation, peer }) => isolateKind.plan(isolation, peer, target))
+    const all = (part: keyof FaultPlan): string[] => [...new Set(plans.flatMap(plan => plan[part] ?? []))]
+    return {
+      do: all('do'),
+      proof: all('proof'),
+      undo: all('undo'),
+      undoProof: all('undoProof'),
+    }
+  },
+
+  undo({ rules }, node, lease, target) {
+    const undos = rules.map(({ isolation, peer }) => isolateKind.undo(isolation, peer, lease, target))
+    return `to unblock ${node}, ${undos.join('; then ')}`
+  },
 }
 
 type Action<T> = (isolation: Isolation, peer: string) => Promise<T>

@@ -3,6 +3,7 @@
 import type { Fault, FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { faultStep, optional, takes } from '../../../fault-step.ts'
 import { message } from '../../../message.ts'
+import { rootRuns } from '../../../faults/planned.ts'
 
 /**
  * `slow`: answers after `seconds`. `away`: its port is closed. `short-lived`: its certificates expire after `seconds`.
@@ -52,6 +53,11 @@ export const centralBehaviourKind: FaultKind<Behaviour> = {
   },
 
   proveHealed: (behaviour, _node, context) => provenBy(ordersFor(behaviour), 'ended', context),
+
+  plan: behaviour => ({
+    do: [rootRuns(softwareCentral, ordersFor(behaviour).begin)],
+    proof: [`${softwareCentral} reports that behaviour`],
+  }),
 
   undo: behaviour => `\`${ordersFor(behaviour).end}\` in a root shell of ${softwareCentral}`,
 }

@@ -100,6 +100,11 @@ export const haStopKind: FaultKind<HaStop> = {
     )
   },
 
+  plan: (_parameters, node) => ({
+    do: [`in the console of ${node}: ha_cluster_stop`],
+    proof: [`${node} reports a stopped cluster, and its peer no replication to it, within ${seenByPeerWithin}`],
+  }),
+
   undo: (_parameters, node) => `ha_cluster_start in the console of ${node}`,
 }
 

@@ -72,6 +72,14 @@ export const productRegistrationKind: FaultKind<Registration> = {
     return { proven: true, evidence: `${node} is ${status}${status === 'UNREGISTERED' ? '' : advice}` }
   },
 
+  plan(_parameters, node, target) {
+    const product = (target as SsmTarget).licensing?.product
+    return {
+      do: [`in the console of ${node}: ${product ? commandOf(product, 'register') : 'register'}`],
+      proof: [`${node} reports that it is registered`],
+    }
+  },
+
   undo(_parameters, node, _lease, target) {
     const product = (target as SsmTarget | undefined)?.licensing?.product
     const command = product ? ` with \`${commandOf(product, 'deregister')}\`` : ''

@@ -31,7 +31,7 @@ export function changedPassword({
   restore,
   byKey,
 }: Machine): Required<
-  Pick<FaultKind<ChangedPassword>, 'prepare' | 'inject' | 'prove' | 'inForce' | 'heal' | 'proveHealed'>
+  Pick<FaultKind<ChangedPassword>, 'prepare' | 'inject' | 'prove' | 'inForce' | 'heal' | 'proveHealed' | 'plan'>
 > {
   const digest = async (node: string, context: FaultContext): Promise<string> =>
     createHash('sha256')
@@ -56,6 +56,14 @@ export function changedPassword({
     )
 
   return {
+    plan: (_parameters, node) => ({
+      do: [
+        `as root ${where(node)}: save root's entry of /etc/shadow; ${change('').command}, with a temporary password`,
+      ],
+      proof: [`as root ${where(node)}: ${entry}`],
+      undo: [`as root ${where(node)}, with the saved entry as $line: ${restore}`],
+    }),
+
     async prepare(_parameters, node, context) {
       if (!byKey(node, context))
         throw new Error(`root needs SSH key login ${where(node)} before its password can be changed`)

@@ -63,5 +63,10 @@ export const haltVmKind: FaultKind<HaltVm> = {
 
   heal: async () => undefined,
   proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the HA suite restarts the VM' }),
+  plan: () => ({
+    do: ['as root in the management VM: halt -p'],
+    proof: [`the VM is off or has restarted within ${goneWithin}`],
+  }),
+
   undo: (_parameters, node) => `nothing to undo on ${node}: the HA suite restarts the VM`,
 }

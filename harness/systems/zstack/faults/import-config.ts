@@ -65,6 +65,12 @@ export const importConfigKind: FaultKind<ImportConfig> = {
   proveHealed: ({ before }, _node, context) =>
     before ? isShown(before, context) : Promise.resolve({ proven: true, evidence: 'nothing was imported' }),
 
+  plan: ({ change }, node) => ({
+    do: [`on ${node}: zsha import-config FILE, with the current configuration and ${JSON.stringify(change)}`],
+    proof: ['the nodes show the new configuration'],
+    undo: [`on ${node}: zsha import-config FILE, with the former configuration`],
+  }),
+
   undo: (_parameters, node) =>
     `on ${node}: zsha export-config, correct the file, zsha import-config /tmp/current.config.json`,
 }

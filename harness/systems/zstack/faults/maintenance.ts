@@ -85,6 +85,15 @@ export const maintenanceKind: FaultKind<Maintenance> = {
       ),
     ),
 
+  plan(_parameters, node) {
+    const request = 'by the API: PUT /hosts/UUID/actions, with changeHostState'
+    return {
+      do: [`${request} maintain`],
+      proof: [`the API shows ${node} in maintenance mode`],
+      undo: [`${request} enable`],
+    }
+  },
+
   undo: (_parameters, node) => `enable the host of ${node} in the web UI (启用)`,
 }
 

@@ -66,5 +66,10 @@ export const migrateKind: FaultKind<Migrate> = {
   prove: async () => ({ proven: true, evidence: 'zsha migrate has returned' }),
   heal: async () => undefined,
   proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the VM stays where it is' }),
+  plan: ({ to, by, on }, node) => ({
+    do: [`on ${on ?? node}: zsha migrate ${by.toUpperCase()}, with the ${by} of ${to}`],
+    proof: ['the command returns'],
+  }),
+
   undo: ({ to }, node) => `nothing to undo; use zsha migrate if you want to move the VM from ${to} back to ${node}`,
 }

@@ -91,6 +91,12 @@ export const savePlatformStateKind: FaultKind<SavePlatformState> = {
       ),
     ),
 
+  plan: () => ({
+    do: ['by the API: read the HA switch, and the states of hosts and VMs'],
+    proof: ['the API answers'],
+    undo: ['by the API: restore those that have changed'],
+  }),
+
   undo: ({ haSwitch = 'its previous value', hosts = {} }, node) =>
     `in the web UI (cluster of ${node}): set 云主机高可用全局开关 to ${haSwitch}, set the hosts to ${Object.values(hosts).join(', ') || 'their previous states'}, and start the VMs that were running`,
 }

@@ -9,6 +9,7 @@ import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-no
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { shownBy, type ClusterConfiguration } from '../access/cluster-configuration.ts'
+import { anyLease, rootRuns, armedRuns } from '../../../faults/planned.ts'
 
 type VolumeFailure = 'hangs' | 'read-only' | 'gone'
 
@@ -110,6 +111,15 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
     return left.trim() === ''
       ? { proven: true, evidence: `Haywire left nothing at ${parameters.found.folder} on ${node}` }
       : { proven: false, why: `${node}: ${left.trim()}` }
+  },
+
+  plan({ how }, node) {
+    const assumed = { how, found: { folder: 'FOLDER', mounts: 1, servers: ['FILE_SERVER'] } }
+    return {
+      do: armedRuns(node, doing(assumed, anyLease)),
+      proof: [rootRuns(node, inspectionScript(assumed, anyLease))],
+      undo: [rootRuns(node, undoing(assumed, anyLease))],
+    }
   },
 
   undo: (parameters, node, lease) =>

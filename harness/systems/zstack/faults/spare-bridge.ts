@@ -5,6 +5,7 @@ import { faultStep, takes } from '../../../fault-step.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
+import { rootRuns } from '../../../faults/planned.ts'
 
 /** The name of the bridge that `spareBridge` adds. */
 export const spareBridgeName = 'haywire0'
@@ -52,22 +53,7 @@ export const spareBridgeKind: FaultKind<SpareBridge> = {
   },
 
   async inject({ linked }, node, context) {
-    const [inside, outside] = ends
-    const add = `ip link add name ${spareBridgeName} type bridge`
-    await asRoot(
-      node,
-      [
-        'set -e',
-        `${add} forward_delay 0 2>/dev/null || ${add}`,
-        `ip link set dev ${spareBridgeName} up`,
-        `ip link add name ${inside} type veth peer name ${outside}`,
-        `ip link set dev ${inside} master ${spareBridgeName}`,
-        ...ends.map(end => `ip link set dev ${end} up`),
-        // A bridge without any port reports a link, so add a port and take its peer down.
-        ...(linked ? [] : [`ip link set dev ${outside} down`]),
-      ].join('\n'),
-      context,
-    )
+    await asRoot(node, creation(linked), context)
   },
 
   prove: ({ linked }, node, context) =>
@@ -102,6 +88,11 @@ export const spareBridgeKind: FaultKind<SpareBridge> = {
       : { proven: false, why: `${node} still has ${spareBridgeName}` }
   },
 
+  plan: ({ linked }, node) => ({
+    do: [rootRuns(node, creation(linked))],
+    proof: [`${spareBridgeName} has ${linked ? 'a' : 'no'} link within ${linkedWithin}`],
+  }),
+
   undo: (_parameters, node) => `as root on ${node}: ip link delete ${ends[0]}; ip link delete ${spareBridgeName}`,
 }
 
@@ -110,4 +101,19 @@ async function linkOf(node: string, context: FaultContext): Promise<string> {
   const at = `/sys/class/net/${spareBridgeName}`
   const sample = `if [ ! -e ${at} ]; then echo none; elif [ "$(cat ${at}/carrier 2>/dev/null)" = 1 ]; then echo yes; else echo no; fi`
   return (await asRoot(node, sample, context)).trim()
+}
+
+function creation(linked: boolean): string {
+  const [inside, outside] = ends
+  const add = `ip link add name ${spareBridgeName} type bridge`
+  return [
+    'set -e',
+    `${add} forward_delay 0 2>/dev/null || ${add}`,
+    `ip link set dev ${spareBridgeName} up`,
+    `ip link add name ${inside} type veth peer name ${outside}`,
+    `ip link set dev ${inside} master ${spareBridgeName}`,
+    ...ends.map(end => `ip link set dev ${end} up`),
+    // A bridge without any port reports a link, so add a port and take its peer down.
+    ...(linked ? [] : [`ip link set dev ${outside} down`]),
+  ].join('\n')
 }

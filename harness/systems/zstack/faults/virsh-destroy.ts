@@ -4,6 +4,7 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { asRoot, proofOf } from '../../../faults/on-node.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { commandOn } from '../../../scenario/titles.ts'
+import { rootRuns } from '../../../faults/planned.ts'
 
 /** The VM's libvirt domain name, which is the same on every node. */
 const domain = 'ZStack Management Node VM'
@@ -50,6 +51,11 @@ export const virshDestroyKind: FaultKind<VirshDestroy> = {
 
   heal: async () => undefined,
   proveHealed: async () => ({ proven: true, evidence: 'nothing to undo; the HA suite restarts the VM' }),
+  plan: (_parameters, node) => ({
+    do: [rootRuns(node, `virsh destroy '${domain}'`)],
+    proof: [`the VM is off or has restarted within ${goneWithin}`],
+  }),
+
   undo: (_parameters, node) => `nothing to undo on ${node}: the HA suite restarts the VM`,
 }
 

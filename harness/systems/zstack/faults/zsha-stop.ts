@@ -68,6 +68,11 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
       }),
     ),
 
+  plan: (_parameters, node) => ({
+    do: [`on ${node}: zsha stop`],
+    proof: [`the management VM and the HA services stop within ${stoppedWithin}`],
+  }),
+
   undo: (_parameters, node) => `zsha start on ${node}`,
 }
 
