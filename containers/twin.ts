@@ -17,6 +17,8 @@ export interface Twin {
   demonstrations: Readonly<Record<string, Variant>>
   /** capabilities that it provides only on request, because they slow down its start */
   extras: readonly string[]
+  /** the extras that it gets without a request */
+  alwaysWanted?: readonly string[]
   /** the host resources that it needs, which determine how many twins can run in parallel */
   uses: { processors: number; memoryMiB: number }
   /**

@@ -7,12 +7,13 @@ export type ClusterKind = 'simulator' | 'twin' | 'containers' | 'real'
 /** `twin` is set for every cluster that Haywire starts, but a cluster folder runs real software, not a simulation. */
 export function clusterKindOf({
   twin,
+  twinOf,
   simulator,
   system,
-}: Pick<RunEvent['target'], 'twin' | 'simulator' | 'system'>): ClusterKind {
+}: Pick<RunEvent['target'], 'twin' | 'twinOf' | 'simulator' | 'system'>): ClusterKind {
   if (simulator) return 'simulator'
   if (!twin) return 'real'
-  return system === 'described' ? 'containers' : 'twin'
+  return system === 'described' && twinOf === undefined ? 'containers' : 'twin'
 }
 
 export function productVersionsIn(events: History): string[] {

@@ -48,6 +48,7 @@ export interface Report {
     name: string
     system: string
     twin: boolean
+    twinOf?: string
     simulator?: boolean
     /** the endpoints that clients connect to */
     endpoints: { name: string; address: string }[]
@@ -218,6 +219,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
       name: run.target,
       system,
       twin: begin?.target.twin ?? false,
+      ...(begin?.target.twinOf && { twinOf: begin.target.twinOf }),
       ...(begin?.target.simulator && { simulator: true }),
       endpoints: (begin && presentation?.addresses(begin.target)) ?? [],
       nodes,

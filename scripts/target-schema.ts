@@ -1,6 +1,7 @@
 // Builds the JSON Schema of target files, with which editors complete and validate them.
 import { jsonSchemaOf, type JsonSchema } from '../app/input/content.ts'
 import { fenceDevicesSchema } from '../app/targets/fence-devices.ts'
+import { twinOfSchema } from '../app/targets/twin-of.ts'
 import { vmSchema } from '../app/targets/vm-settings.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
 import { containerTargetSchema, genericTargetSchema } from '../harness/systems/generic/target-schema.ts'
@@ -50,6 +51,7 @@ function inClusterFolder(generic: JsonSchema): JsonSchema {
     properties: {
       ...generic.properties,
       nodes: { ...nodes, items: { ...(nodes.items as JsonSchema), optionalKeys: ['ssh'] } },
+      twinOf: jsonSchemaOf(twinOfSchema),
       vm: jsonSchemaOf(vmSchema),
       fenceDevices: jsonSchemaOf(fenceDevicesSchema),
     },

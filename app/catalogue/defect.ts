@@ -93,8 +93,8 @@ export function plantedDefects(system: string): Defect[] {
 }
 
 /** Refuses a defect for another system, or for nodes that the twin does not have. */
-export function checkDefects(defects: Defect[], target: Pick<Target, 'system' | 'nodes'>): void {
-  const { system, nodes } = target
+export function checkDefects(defects: Defect[], target: Pick<Target, 'system' | 'nodes' | 'twinOf'>): void {
+  const { twinOf: system = target.system, nodes } = target
   const generic = 'onThisHost' in target ? (target as GenericTarget) : undefined
   const names = [...nodes.map(({ name }) => name), ...(generic && hasClientCommands(generic) ? [clients] : [])]
   for (const defect of defects) {

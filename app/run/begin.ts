@@ -55,6 +55,7 @@ export function beginRun(
       name,
       system,
       twin,
+      ...(target.twinOf && { twinOf: target.twinOf }),
       ...(target.simulator && { simulator: true }),
       ...(target.ignoreFirewallRules && { ignoreFirewallRules: target.ignoreFirewallRules }),
       ...(target.notApplicable && { notApplicable: target.notApplicable }),

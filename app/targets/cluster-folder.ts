@@ -10,6 +10,7 @@ import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'
 import { fenceDevicesOf } from './fence-devices.ts'
 import { readTargetText } from './target-file.ts'
+import { productTwinFor } from './twin-of.ts'
 import { vmSettingsOf } from './vm-settings.ts'
 
 /**
@@ -20,17 +21,25 @@ export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | un
   const folder = exampleClusters.includes(nameOrPath) ? join(clustersFolder, nameOrPath) : resolve(nameOrPath)
   const file = join(folder, 'target.yaml')
   if (!existsSync(file)) return undefined
-  if (!existsSync(join(folder, 'Dockerfile')))
-    throw new ExitError(exitCodes.usage, `${folder} has no Dockerfile; add one that builds its nodes`)
-  let labKeys: { fenceDevices?: unknown; vm?: unknown } = {}
+  let labKeys: { fenceDevices?: unknown; vm?: unknown; twinOf?: unknown } = {}
   const target = readTargetText(readLimited(file), file, content => {
-    const { fenceDevices, vm, ...rest } = content as typeof labKeys
-    labKeys = { fenceDevices, vm }
+    const { fenceDevices, vm, twinOf, ...rest } = content as typeof labKeys
+    labKeys = { fenceDevices, vm, twinOf }
     return withLogins(rest)
   })
   if (target.system !== 'described')
     throw new ExitError(exitCodes.usage, `${file}: \`system\` must be "generic" in a cluster folder`)
   requireNetworks(target, file)
+  const isBuilt = existsSync(join(folder, 'Dockerfile'))
+  if (labKeys.twinOf !== undefined) {
+    if (isBuilt || asVms || labKeys.vm || labKeys.fenceDevices)
+      throw new ExitError(
+        exitCodes.usage,
+        `${file}: \`twinOf\` cannot be used with a Dockerfile, virtual machines or \`fenceDevices\``,
+      )
+    return productTwinFor(labKeys.twinOf, target as GenericTarget, folder, file)
+  }
+  if (!isBuilt) throw new ExitError(exitCodes.usage, `${folder} has no Dockerfile; add one that builds its nodes`)
   refuseMisspeltFolders(target, folder)
   const vm = vmSettingsOf(labKeys.vm, target, file)
   return clusterTwin(basename(folder), folder, target as GenericTarget, {

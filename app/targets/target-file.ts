@@ -83,6 +83,7 @@ export function targetFileText({
   ownMemory: _o,
   netem: _n,
   basicNft: _b,
+  twinOf: _t,
   ...target
 }: Target): string {
   const yaml = stringify(withCurrentNames(target, aliasesFor(target)), { lineWidth: 0 })

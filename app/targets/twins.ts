@@ -182,7 +182,7 @@ async function up(
     image,
     defects: defects.filter(hasScript),
     demonstration: variantOf(twin, demonstration),
-    wanted: new Set(wanted),
+    wanted: new Set([...wanted, ...(twin.alwaysWanted ?? [])]),
     ...(keep ? {} : { owner: identityOf(process.pid) }),
     say,
     signal,

@@ -1,9 +1,7 @@
 // Adapts the `inSync` and `checks` of a cluster folder to its running containers.
-import { resolve } from 'node:path'
 import type { InspectionKeys, Source } from '../../harness/systems/generic/inspections/keys.ts'
 import { withPipefail } from '../../harness/systems/generic/inspections/read-command.ts'
-
-const filesAt = ['secret', 'password', 'ca', 'certificate', 'privateKey', 'passphrase']
+import { withPathsIn } from './paths.ts'
 
 /** Client commands run on the client machine, and relative paths start at the folder. */
 export function placedInspections(
@@ -15,12 +13,13 @@ export function placedInspections(
   const items = Object.entries(inSync ?? {}).map(
     ([name, item]) => [name, item.clientCommand ? withPipefail(item) : item] as const,
   )
-  return JSON.parse(JSON.stringify({ inSync: inSync && Object.fromEntries(items), checks }), (key, value: unknown) => {
-    if (typeof value !== 'string') return value
-    if (key === 'clientCommand') return byClients(value)
-    if (key === 'module') return resolve(folder, value)
-    return filesAt.includes(key) ? value.replace(/(?<=^file:).+/, path => resolve(folder, path)) : value
-  }) as InspectionKeys
+  const placed = withPathsIn(
+    { inSync: inSync && Object.fromEntries(items), checks },
+    { secrets: folder, modules: folder },
+  )
+  return JSON.parse(JSON.stringify(placed), (key, value: unknown) =>
+    key === 'clientCommand' && typeof value === 'string' ? byClients(value) : value,
+  ) as InspectionKeys
 }
 
 export function inspectsFromClient({ inSync = {}, checks = {} }: InspectionKeys): boolean {

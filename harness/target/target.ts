@@ -155,6 +155,8 @@ export interface Hazard {
 export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   system: string
   nodes: TargetNode[]
+  /** the product whose twin runs as this generic cluster */
+  twinOf?: string
   /** the absolute path of the compose file whose services are the nodes */
   compose?: string
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */

@@ -29,6 +29,7 @@ const target = z.object({
   name: z.string(),
   system: z.string(),
   twin: z.boolean(),
+  twinOf: z.string().optional().describe('The product whose twin ran as this generic cluster.'),
   simulator: z.boolean().optional().describe('The target file says that the product is only simulated.'),
   notApplicable: z
     .record(z.string(), z.string())

@@ -11,6 +11,7 @@ import { readdressed } from '../../../containers/generic/networks.ts'
 import { defectFiles } from '../../../containers/twin-defects.ts'
 import { variantOf, unbuilt } from '../../../containers/twin-lab.ts'
 import { firstVariant } from '../../../containers/twin.ts'
+import { clusterKindOf } from '../../../reports/cluster-kind.ts'
 
 /** A folder with these files. */
 function folder(files: Record<string, string>): string {
@@ -136,4 +137,39 @@ test.each([
   ['{ a: 192.0.2.21, b: 192.0.2.21 }', 'gives b 192.0.2.21, which is taken'],
 ])('fenceDevices: %s is refused', (devices, why) => {
   expect(() => withDevices(devices)).toThrow(`\`fenceDevices\` ${why}`)
+})
+
+const appliance = `
+name: appliance
+system: generic
+twinOf: ssm
+nodes:
+  - { name: primary-node, addresses: { public: 192.0.2.11 } }
+  - { name: secondary-node, addresses: { public: 192.0.2.9 } }
+endpoints: { gui: { url: 'https://192.0.2.14:8443/', ca: 'file:ca.crt' } }
+`
+
+test("a product's twin runs as a generic cluster without a root login, and is still reported as a twin", () => {
+  const twin = clusterIn(folder({ 'target.yaml': appliance }))
+  expect(Object.keys(twin.demonstrations)).toEqual(['B'])
+  expect(twin.alwaysWanted).toContain('as-appliance')
+  const up = twin.target({ ...unbuilt(twin, 'B'), dir: '/lab', address: () => '10.9.8.7' })
+  expect(up.nodes.map(({ addresses, ssh, root }) => [addresses.public, ssh.user, root])).toEqual([
+    ['10.9.8.11', 'admin', undefined],
+    ['10.9.8.9', 'admin', undefined],
+  ])
+  expect(up).toMatchObject({
+    system: 'described',
+    doors: { gui: { url: 'https://10.9.8.14:8443/', ca: 'file:/lab/ca.crt' } },
+  })
+  expect(clusterKindOf(up)).toBe('twin')
+  checkDefects([readDefect('containers/ssm/defects/automatic-failback')], up)
+})
+
+test.for([
+  [{ 'target.yaml': appliance.replace('.2.9', '.2.8') }, 'public: gateway .1, primary-node .5, secondary-node .10'],
+  [{ 'target.yaml': appliance.replace('ssm', 'sms') }, '`twinOf` must be one of: ssm, zstack, expressway'],
+  [{ 'target.yaml': appliance, Dockerfile: '' }, '`twinOf` cannot be used with a Dockerfile'],
+])('a mistake with twinOf is refused: %$', ([files, message]) => {
+  expect(() => clusterIn(folder(files))).toThrow(message)
 })

@@ -1,0 +1,13 @@
+// Resolves the relative paths in a cluster folder's target file.
+import { resolve } from 'node:path'
+
+const filesAt = ['secret', 'password', 'ca', 'certificate', 'privateKey', 'passphrase']
+
+/** `folders` are where the relative paths of secrets and of modules start. */
+export function withPathsIn<T>(written: T, folders: { secrets: string; modules: string }): T {
+  return JSON.parse(JSON.stringify(written), (key, value: unknown) => {
+    if (typeof value !== 'string') return value
+    if (key === 'module') return resolve(folders.modules, value)
+    return filesAt.includes(key) ? value.replace(/(?<=^file:).+/, path => resolve(folders.secrets, path)) : value
+  }) as T
+}
