@@ -43,6 +43,9 @@ export function htmlReport(report: Report, exhibits: Exhibits, options: PageOpti
   const shown = exhibitsOf(report, exhibits)
   const listed = listedScenarios(report, concluded)
   const several = listed.length > 1 || plan !== undefined
+  // A list, a fault that was not healed or a damaged run comes before any failure.
+  const opensOnFailure = !several && report.ending === 'fail' && report.damage.length === 0
+  const tested = opensOnFailure && testedLine(report)
   const sections = report.scenarios.map((scenario, index) => {
     const trend = nights.length > 0 ? nightsOf(scenario.id, nights) : undefined
     const attempts = report.plan?.cases.flatMap(one => one.attempts)
@@ -55,10 +58,9 @@ export function htmlReport(report: Report, exhibits: Exhibits, options: PageOpti
       known,
       shown,
       cases,
+      tested,
     })
   })
-  // A list, a fault that was not healed or a damaged run comes before any failure.
-  const opensOnFailure = !several && report.ending === 'fail' && report.damage.length === 0
   return `<!doctype html>\n${String(html`<html lang="en">
 <head>
 <meta charset="utf-8">
@@ -111,7 +113,7 @@ function verdictFirst(report: Report, shown: Shown): Markup {
   return html`<header class="top ${tone}"><div>
 <p class="brand"><span><b>Haywire</b> · high-availability test report</span><span>${report.target.name} · <time datetime="${report.startedAt}">${sayDate(report.startedAt)}</time></span></p>
 <h1>${icon(tone)} ${text}</h1>
-<p class="lead tested ${clusterKindOf(report.target)}"><b>Tested:</b> ${sayTested(report)}</p>
+${testedLine(report)}
 ${plan && html`<p class="lead"><b>${sentence(plan.title)} ${sayCases(plan)}.</b></p>`}
 <p class="lead"><b>${sentence(sayScope(report.scope))}</b></p>
 <p class="lead">${leadOf(report, concluded?.takes !== undefined || plan !== undefined)}</p>
@@ -122,6 +124,10 @@ ${knownNotice(listed, known)}
 ${reasonsFirst(report, shown)}
 ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
+}
+
+function testedLine(report: Report): Markup {
+  return html`<p class="lead tested ${clusterKindOf(report.target)}"><b>Tested:</b> ${sayTested(report)}</p>`
 }
 
 /** A run of some cases can pass, while others of its plan have failed earlier or were not run. */

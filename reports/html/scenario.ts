@@ -27,6 +27,7 @@ export function scenarioSection(
     known,
     shown,
     cases,
+    tested,
   }: {
     number: number
     /** with several scenarios each shows its own result; otherwise the page header does */
@@ -39,6 +40,8 @@ export function scenarioSection(
     shown: Map<StepReport, Exhibit[]>
     /** the cases of a test plan that it ran, which have their own sections */
     cases: string[]
+    /** what was tested, if the page opens here instead of at its top */
+    tested: Markup | false
   },
 ): Markup {
   const anchors = new Map(
@@ -59,7 +62,7 @@ output or screenshot. <button type="button" data-unfold>Open all</button></p>${s
   const foldedSteps = html`<details><summary>All steps, including Haywire's own</summary>${steps}</details>`
   return html`<section class="card scenario" id="s${number}">
 <header id="${id}">${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${heading}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>${several && html`<a class="back" href="#scenarios">All ${isCase ? 'cases' : 'scenarios'}</a>`}</header>
-${failurePart(scenario, { number, failures, known, anchors })}
+${tested}${failurePart(scenario, { number, failures, known, anchors })}
 ${several && html`<div class="${ending}">${reasonList(reasons.filter(({ verdict }) => verdict !== 'fail'))}</div>`}
 ${packed && timelineFigure(scenario, number, packed)}
 ${faults.length > 0 && html`<h3>Faults and outages</h3>${faults.map((fault, index) => faultPart(fault, scenario, packed && failoverPart(index, packed)))}`}

@@ -20,7 +20,7 @@ const windows = [
 ]
 
 /** Each of these opens in full on a click, is repeated elsewhere, or is only for screen readers. */
-const mayBeCut = '.lines .message, .evidence .open, #result .why, #scenario, .unseen'
+const mayBeCut = '.lines li, .evidence .open, #result .why, #scenario, .unseen'
 
 const glossary = realGlossary()
 

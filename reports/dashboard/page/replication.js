@@ -16,7 +16,7 @@ export function upstreamNow(moment, node) {
     moment.things.get(`node ${node}`)?.words.find(({ upstream }) => upstream !== undefined)
   if (!word || word.style === 'down' || moment.isAway(node)) return undefined
   // A standby names its upstream until it notices that it is gone.
-  return word.upstream === undefined || moment.isAway(word.upstream) ? null : word.upstream
+  return moment.isAway(word.upstream) ? undefined : (word.upstream ?? null)
 }
 
 /**

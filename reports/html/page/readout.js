@@ -35,6 +35,7 @@ function factsAt(scenario, t, spanMs) {
   for (const text of new Set(near.map(({ text }) => text))) facts.push(['Failed check', text])
   const outage = outages.find(outage => t >= outage.from && t <= outage.to)
   if (outage) facts.push(['Outage', outage.text])
+  for (const [from, to, , text] of scenario.phases) if (t >= from && t < to) facts.push(['Failover', text])
   for (const fault of faults) {
     const phase = phasesOf(fault).findLast(({ at }) => at <= t)
     if (phase && phase.word !== 'healed') facts.push([fault.title, `${phase.word} for ${sayMs(t - phase.at)}`])

@@ -103,13 +103,15 @@ export class Timeline {
     const context = this.canvas.getContext('2d')
     const beside = this.gutter() > 0
     for (const lane of this.lanes) {
+      // A thin lane belongs to the one above it.
+      if (lane.thin) y -= gap
       context.font = labelFont(lane)
       lane.lines = wrap(context, lane.label, (beside ? this.gutter() : width) - labelIndent(lane) - 8)
       const labelHeight = lane.lines.length * lineHeight
       const height = beside ? Math.max(lane.height, labelHeight) : labelHeight + 2 + lane.height
       lane.labelY = beside ? y + (height - labelHeight) / 2 : y
       lane.y = y + Math.round((height - lane.height) / (beside ? 2 : 1))
-      y += height + (lane.thin ? 2 : gap)
+      y += height + gap
     }
     this.height = y + 4
     this.canvas.style.height = `${this.height}px`

@@ -1,0 +1,64 @@
+// report.html, the dashboard and the console use a test plan's ids, order and words.
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { readHistory } from '../../../harness/history/history.ts'
+import { presentation } from '../../../harness/systems/ssm/presentation.ts'
+import { writeReports } from '../../../reports/index.ts'
+import { endText } from '../../../reports/terminal/end-text.ts'
+import { emptyState, take } from '../../../reports/terminal/live.ts'
+import { openRun } from '../../../reports/verdict/open-run.ts'
+import { replayed } from '../dashboard/dashboard.ts'
+import { glossary } from '../literal.ts'
+import { judgedLine, recordPlanRun, type LiteralCase } from './literal.ts'
+
+const cases: LiteralCase[] = [
+  { id: '5.10', title: '<i>Failover</i>\u001B[2J', steps: ['fault', 'attested'] },
+  { id: '5.11', continues: '5.10' },
+  { id: '5.2', steps: ['pass', 'fail', 'unreached'] },
+  { id: '5.3', chosen: false },
+  { id: '5.4', notApplicable: 'No SAN here' },
+]
+
+async function pageOf(planned: LiteralCase[]): Promise<string> {
+  const { html } = await writeReports(recordPlanRun(planned), { glossary, allureReport: false })
+  return readFileSync(html, 'utf8')
+}
+
+function textsOf(page: string, pattern: RegExp): string[] {
+  return (page.match(pattern) ?? []).map(part => part.replaceAll(/(?:<[^>]*>|\s)+/g, ' ').trim())
+}
+
+test('report.html has every case, and each step with its judged line or its witness', async () => {
+  const page = await pageOf(cases)
+  expect(textsOf(page, /<section class="card case.*?<\/h2>/gs)).toMatchInlineSnapshot()
+  expect(textsOf(page, /<li [^>]*id="c3-2".*?<\/dl>/gs)).toMatchInlineSnapshot()
+  expect(page).toContain(`<pre data-line="40" role="mark">${judgedLine}</pre>`)
+  expect(page).toContain('<b>Attested by A. Rossi, not measured.</b> Both green')
+  const links = [...page.matchAll(/<a [^>]*href="#([^"]*)"/g)].map(([, id]) => id)
+  expect(links.filter(id => !page.includes(` id="${id}"`))).toEqual([])
+})
+
+test.for([
+  { other: { notApplicable: 'No SAN here' }, headline: 'Passed' },
+  { other: { chosen: false }, headline: 'This run passed, but the plan is incomplete' },
+])('headline: $headline', async ({ other, headline }) => {
+  expect(textsOf(await pageOf([{ id: '1' }, { id: '2', ...other }]), /<h1>.*<\/h1>/g)).toEqual([headline])
+})
+
+test('the console prints each numbered step once', () => {
+  const state = emptyState()
+  const events = readHistory(join(recordPlanRun(cases), 'history.jsonl'))
+  expect(events.flatMap(event => take(state, event, presentation, (_, text) => text))).toMatchInlineSnapshot()
+})
+
+test('the summary names the case and the step that failed', () => {
+  const folder = recordPlanRun(cases)
+  expect(endText(folder, openRun(folder, glossary).run, glossary).replace(folder, 'RUN')).toMatchInlineSnapshot()
+})
+
+test('the dashboard ticks only a step that was checked', async () => {
+  const tape = await replayed(recordPlanRun([{ id: '1', steps: ['pass', 'fault', 'not checked', 'fail'] }]), glossary)
+  const states = tape.at(Infinity).notes.flatMap(note => (note.of === 'numbered' ? note.state : []))
+  expect(states).toEqual(['pass', 'done', 'unknown', 'fail'])
+})
