@@ -201,7 +201,7 @@ test('every sample of the VIP is in the timeline, at full resolution', () => {
     '  by SQL',
     'secondary-node',
     '  by SQL',
-    'page',
+    'HA status in the GUI',
   ])
   // An outage stands at the door that saw it: the client's, then the harness's.
   expect(data.outages.map(({ row }) => data.rows[row]?.label)).toEqual(['VIP by TCP from the client', 'VIP by TCP'])

@@ -57,7 +57,7 @@ test.each<[Happened, string, string]>([
 ])('the last screen after %j has three results, and only a proven one is green', async (happened, result, value) => {
   const { end } = (await replayed(recordRun(happened), realGlossary())).at(Infinity)
   expect(end && keyResults(end)).toMatchObject([
-    { name: 'outage', value: '4.0 s', more: happened.sparse ? 'no limit set' : 'limit 30 s' },
+    { name: 'outage', value: '4.00 s', more: happened.sparse ? 'no limit set' : 'limit 30 s' },
     { name: 'data loss', value, result },
     { value: 'not checked', result: 'none' },
   ])

@@ -31,8 +31,10 @@ test('one line for each notable step, whatever a node prints', () => {
   ]
   expect(told(events).join('\n')).toMatchInlineSnapshot(`
     "    0.0 s  power loss hands over
+        0.0 s  injecting: a loses power
         0.1 s  injected: a loses power
         1.5 s  ✗ b serves: not within 30s
+        5.0 s  healing: a loses power
         7.0 s  healed: a loses power"
   `)
 })
@@ -75,7 +77,8 @@ test('passed assertions share a line for each stage, and an endpoint that respon
     ]).join('\n'),
   ).toMatchInlineSnapshot(`
     "    2.0 s  ✓ the console, and 1 more passed
-        4.6 s  VIP responds again after 2.5 s
+        4.6 s  VIP stopped responding at 2.1 s
+        4.6 s  VIP responds again
         5.0 s  ✓ b serves"
   `)
 })
@@ -98,7 +101,10 @@ test('an open port is not enough: an endpoint is back when each of its protocols
       sample(9000, 'https', web(200)),
       ended,
     ]).join('\n'),
-  ).toMatchInlineSnapshot(`"    9.0 s  VIP responds again after 8.0 s"`)
+  ).toMatchInlineSnapshot(`
+    "    3.0 s  VIP stopped responding at 1.0 s
+        9.0 s  VIP responds again"
+  `)
 })
 
 const block = (presentation: Presentation, events: HistoryEvent[], t: number): string => {
@@ -123,12 +129,12 @@ test('the status block: step, open faults with age and deadline, endpoints, node
   expect(block(ssm, events, 3750)).toMatchInlineSnapshot(`
     "
     power loss hands over  0:03
-     observe     b serves 750 ms
+     during      b serves 750 ms
      fault       a loses power: injected (started 1.8 s ago, heals automatically in 58 s)
      VIP         no answer for 1.3 s
-     nodes       a no database, b standby
-     cluster     page Normal
-     accounts    1 acknowledged, 0 refused, 0 unknown"
+     nodes       a: database not ready, b: standby
+     cluster     HA status in the GUI: Normal
+     test data   accounts: 1 acknowledged, 0 refused, 0 unknown"
   `)
   // What nobody has said for a while is no longer known.
   expect(block(ssm, events, 30_000)).not.toMatch(/VIP|nodes|page/)
@@ -158,7 +164,7 @@ test('a system without a shared address: many endpoints share a line, in the wor
     "
       0:00
      step        waiting for a healthy cluster before the scenario starts
-     endpoints   p1 answers, p2 answers, p3 timeout, p4 answers"
+     endpoints   p1: answers, p2: answers, p3: timeout, p4: answers"
   `)
 })
 

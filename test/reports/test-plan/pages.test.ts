@@ -31,8 +31,20 @@ function textsOf(page: string, pattern: RegExp): string[] {
 
 test('report.html has every case, and each step with its judged line or its witness', async () => {
   const page = await pageOf(cases)
-  expect(textsOf(page, /<section class="card case.*?<\/h2>/gs)).toMatchInlineSnapshot()
-  expect(textsOf(page, /<li [^>]*id="c3-2".*?<\/dl>/gs)).toMatchInlineSnapshot()
+  expect(textsOf(page, /<section class="card case.*?<\/h2>/gs)).toMatchInlineSnapshot(`
+    [
+      "Passed 5.10 &lt;i&gt;Failover&lt;/i&gt;",
+      "Passed 5.11 Title of 5.11",
+      "Failed 5.2 Title of 5.2",
+      "Not run 5.3 Title of 5.3",
+      "Not applicable 5.4 Title of 5.4",
+    ]
+  `)
+  expect(textsOf(page, /<li [^>]*id="c3-2".*?<\/dl>/gs)).toMatchInlineSnapshot(`
+    [
+      "2. Action 2 Failed Expected b is the master replication master Observed b is a standby",
+    ]
+  `)
   expect(page).toContain(`<pre data-line="40" role="mark">${judgedLine}</pre>`)
   expect(page).toContain('<b>Attested by A. Rossi, not measured.</b> Both green')
   const links = [...page.matchAll(/<a [^>]*href="#([^"]*)"/g)].map(([, id]) => id)
@@ -49,12 +61,42 @@ test.for([
 test('the console prints each numbered step once', () => {
   const state = emptyState()
   const events = readHistory(join(recordPlanRun(cases), 'history.jsonl'))
-  expect(events.flatMap(event => take(state, event, presentation, (_, text) => text))).toMatchInlineSnapshot()
+  expect(events.flatMap(event => take(state, event, presentation, (_, text) => text))).toMatchInlineSnapshot(`
+    [
+      "    1.0 s  5.10 <i>Failover</i>",
+      "    3.0 s  injecting: power off a",
+      "    4.0 s  injected: power off a",
+      "    5.0 s  healing: power off a",
+      "    6.0 s  healed: power off a",
+      "    7.0 s  · 5.10 step 1: Action 1",
+      "   11.0 s  ✓ 5.10 step 2: Action 2. Attested by A. Rossi, not measured",
+      "   12.0 s  5.11 Title of 5.11",
+      "   15.0 s  ✓ 5.11 step 1: Action 1",
+      "   19.0 s  5.2 Title of 5.2",
+      "   23.0 s  ✓ 5.2 step 1: Action 1",
+      "   27.0 s  ✗ 5.2 step 2: Action 2: b is a standby",
+    ]
+  `)
 })
 
 test('the summary names the case and the step that failed', () => {
   const folder = recordPlanRun(cases)
-  expect(endText(folder, openRun(folder, glossary).run, glossary).replace(folder, 'RUN')).toMatchInlineSnapshot()
+  expect(endText(folder, openRun(folder, glossary).run, glossary).replace(folder, 'RUN')).toMatchInlineSnapshot(`
+    "
+    FAILED: 1 check failed, 1 inconclusive, 2 passed
+      HA acceptance, 5 cases: 2 passed, 1 failed, 1 not run, 1 not applicable
+      ✓ 5.10 <i>Failover</i> (attested)
+      ✓ 5.11 Title of 5.11
+      ✗ 5.2 Title of 5.2
+          Step 2 failed: Action 2
+            expected: b is the master; replication master
+            observed: b is a standby
+      – 5.3 Title of 5.3: not run. It was not selected
+      – 5.4 Title of 5.4: not applicable. No SAN here
+      outage: 4.31 s ± 14 ms after power-off on a (limit 30 s)
+    run     RUN
+    rerun   npx haywire run ssm/power-loss --target lab"
+  `)
 })
 
 test('the dashboard ticks only a step that was checked', async () => {

@@ -47,12 +47,12 @@ test('a server: by its own record, and by its database', () => {
   ]).toEqual([
     { ...sql, style: 'active', text: 'primary', more: 'timeline 3, streaming to 10.0.0.4' },
     { ...sql, style: 'standby', text: 'standby', more: 'timeline ?, receiver streaming' },
-    { ...sql, style: 'down', text: 'no database', more: 'refused' },
+    { ...sql, style: 'down', text: 'database not ready', more: 'refused' },
   ])
 })
 
 test('the page, and what is not shown', () => {
-  const page = { about: 'cluster', name: 'page', by: '' }
+  const page = { about: 'cluster', name: 'HA status in the GUI', by: '' }
   expect([
     told({ probe: 'gui', value: { cluster: 'Normal', heartbeat: 'Connected' } }),
     told({ probe: 'gui', value: { cluster: 'Degraded', heartbeat: 'Disconnected' } }),
@@ -62,7 +62,7 @@ test('the page, and what is not shown', () => {
   ]).toEqual([
     { ...page, style: 'good', text: 'Normal', more: 'Connected' },
     { ...page, style: 'warning', text: 'Degraded', more: 'Disconnected' },
-    { ...page, style: 'bad', text: 'no page', more: 'unreachable' },
+    { ...page, style: 'bad', text: 'not readable', more: 'unreachable' },
     undefined,
     undefined,
   ])
