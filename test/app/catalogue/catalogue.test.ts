@@ -75,11 +75,13 @@ test.each(all.map(scenario => [scenario.id, scenario] as const))(
   },
 )
 
-test('every check is used by a scenario, except the one that adds itself when a command cannot fail', () => {
+test('every check is used by a scenario, except those that add themselves', () => {
   expect(
     Object.keys(systems).flatMap(system =>
       checksOf(system).filter(
-        name => !all.some(scenario => scenario.system === system && scenario.promises.includes(name)),
+        name =>
+          name !== 'scenario-steps' &&
+          !all.some(scenario => scenario.system === system && scenario.promises.includes(name)),
       ),
     ),
   ).toEqual(['commands-can-fail'])

@@ -79,7 +79,7 @@ test.each([
 test.each([
   [injecting("{ ...powerOff(primary), kind: 'power-of' }"), 'unknown fault "power-of". Did you mean "power-off"?'],
   ['await t.expectHelthy()', 'its dry run failed: t.expectHelthy is not a function'],
-  [served, 'the scenario injects no fault. Add one with t.cluster.inject().'],
+  [served, "the scenario injects no fault. Add one with t.cluster.inject(), or state disruption: { failure: 'none' }."],
   [
     'await using _ = await t.cluster.inject(powerOff(primary))',
     'the scenario never calls t.expectServed(), so the check primary-takes-over could not pass. Add that call.',
@@ -99,7 +99,11 @@ test.each([
 })
 
 test.each([
-  ['names a check of its own assertions', "checks: ['mine']", "await t.story.expect('x', { check: 'mine' })"],
+  [
+    'names a check of its own assertions',
+    "checks: ['mine']",
+    "await t.story.expect('x', { check: 'mine', expected: 'y', look() {} })",
+  ],
   ['runs commands on a node', '', "await t.cluster.access.root(primary.name).run('true')"],
   ['skips its side effects in a dry run', '', "if (!t.dryRun) throw new Error('side effect')"],
   ['uses the names of earlier releases', '', 'await t.expectStays(await t.holder()); await t.expectWhole()'],
@@ -173,4 +177,13 @@ test('`run --plan` exits 2 for a mistake, and prints no plan', { timeout: 60_000
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   expect([status, stdout]).toEqual([2, ''])
   expect(stderr).toContain('mine.ts: unknown need "powr". Did you mean "power"?')
+})
+
+test.each([
+  ["disruption: { failure: 'none' }", '', 'has no fault and verifies nothing'],
+  ["disruption: { failure: 'none' }", injecting('powerOff(primary)'), 'injects a fault, but'],
+  ["limits: { outgae: '3s' }", '', 'Did you mean "outage"?'],
+  ['limits: { outage: 30 }', '', 'an amount with its unit'],
+])('%s with the body %j is refused', async (options, body, message) => {
+  expect(await refusal(options, body)).toContain(message)
 })

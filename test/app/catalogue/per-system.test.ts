@@ -7,13 +7,14 @@ import { dryRun } from '../../../app/catalogue/dry-run.ts'
 import { twinOf } from '../../../app/targets/twins.ts'
 import { disruptionValues } from '../../../harness/scenario/disruption.ts'
 import { knownNeeds } from '../../../harness/target/needs.ts'
-import type { Scenario } from '../../../harness/scenario/scenario.ts'
+import { limitsFor, type Scenario } from '../../../harness/scenario/scenario.ts'
 import { scenario, type ScenarioOptions } from '../../../harness/api/index.ts'
 import { targetReadings, systems } from '../../../harness/systems/index.ts'
 import { befallings, type AnyCluster, type AnyScenario } from '../../../harness/compat/released-names.ts'
 import { diskIsFull, guardGivesUp } from '../../../harness/systems/ssm/expected-lines.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
 import { releasedChecks } from '../../harness/checks/released-checks.ts'
+import { inapplicableOn, unseenOn } from '../../../app/catalogue/capabilities.ts'
 
 const shippedForAny = (await catalogue()).filter(isForAny)
 const body = async (): Promise<void> => undefined
@@ -72,8 +73,8 @@ test('no disruption goes without the checks for data loss, recovery and proven f
   for (const disruption of all)
     for (const { promises: checks } of perSystem(scenario({ title: 'x', disruption }, body), 'x')) {
       expect(checks).toContainEqual(expect.stringMatching(/^no-acknowledged-\w+-lost$/))
-      expect(checks).toContain('every-fault-proven-and-healed')
-      expect(checks.includes('cluster-converges')).toBe(disruption.failure !== 'overlapping')
+      expect(checks.includes('every-fault-proven-and-healed')).toBe(disruption.failure !== 'none')
+      expect(checks.includes('cluster-converges')).toBe(!['overlapping', 'none'].includes(disruption.failure))
     }
 })
 
@@ -161,4 +162,18 @@ test.each(Object.values(systems))('all that $name offers is a known need', ({ na
       ...readings.map(one => one.name),
     ]),
   )
+})
+
+test("a scenario's limit replaces the target's", () => {
+  const own = onSystem('described', { limits: { outage: '1min' } }) as Scenario
+  expect(limitsFor(own, { ...pair, bounds: { outageMs: 5 } }).bounds.outageMs).toBe(60_000)
+})
+
+test.for([
+  ['cluster-converges', 'none', 'the scenario injects no fault'],
+  ['login-survives', 'node-loss', 'the target file describes no login of a client'],
+] as const)('%s is not applicable, and so not missing', ([check, failure, why]) => {
+  const own = onSystem('described', { disruption: { failure } }) as Scenario
+  expect(inapplicableOn(pair, own)).toContainEqual({ check, why })
+  expect(unseenOn(pair, own).has(check)).toBe(false)
 })

@@ -6,7 +6,7 @@ import type { TargetNode } from '../../../target/target.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { NamedCheck } from './keys.ts'
 import { OnlyTimeouts, picturedNow } from './output.ts'
-import { refersToPrimary, type Place } from './placeholders.ts'
+import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
 import { placeName, placesOf, readEach, type Sources } from './sources.ts'
 import { quoted } from './text.ts'
 import { displayed } from '../../../text/displayed-text.ts'
@@ -23,6 +23,14 @@ export interface Reach {
   impaired: TargetNode[]
 }
 
+/** The nodes are known only when the check is read. */
+const inWords = {
+  HAYWIRE_NODE: '<the node>',
+  HAYWIRE_ADDRESS: "<the node's address>",
+  HAYWIRE_PRIMARY: '<the primary>',
+  HAYWIRE_PRIMARY_ADDRESS: "<the primary's address>",
+}
+
 export function expectationOf({ exitCode, expect, absent, extract, primary }: NamedCheck): string {
   const parts = [
     ...(expect ?? []).map(quoted),
@@ -31,7 +39,9 @@ export function expectationOf({ exitCode, expect, absent, extract, primary }: Na
     ...(extract === undefined ? [] : [`a match for ${extract}`]),
     ...(typeof exitCode === 'number' ? [`exit code ${exitCode}`] : []),
   ]
-  return parts.length > 0 ? listed(parts) : message('reason.no-error', 'success, without an error')
+  return parts.length > 0
+    ? filledIn(listed(parts), { variables: inWords })
+    : message('reason.no-error', 'success, without an error')
 }
 
 /** Undefined if the check refers to the primary, and there is not exactly one. */

@@ -14,14 +14,14 @@ test('matching fields satisfy, and only they are shown', () => {
   expect(shows(page, { active: { node: 'primary-node' }, memory: /GB$/ })).toEqual({
     value: page,
     satisfied: true,
-    observed: 'active.node primary-node, memory 3.20 GB',
+    observed: 'active node: primary-node, memory: 3.20 GB',
   })
 })
 
 test('each difference is shown with the observed value, and nothing else', () => {
   expect(shows(page, { cluster: 'Normal', active: { node: 'primary-node', state: 'Standby' } })).toMatchObject({
     satisfied: false,
-    observed: 'cluster Degraded, active.state Active',
+    observed: 'cluster: Degraded, active state: Active',
   })
 })
 
@@ -43,6 +43,6 @@ test('a field that is expected to be undefined is ignored', () => {
 
 test('any plain value is one line', () => {
   expect(say({ a: { b: '', c: [] }, d: undefined, e: null, f: [1, { g: true }] })).toBe(
-    'a.b (blank), a.c none, d absent, e null, f [1; g true]',
+    'a b: (blank), a c: none, d: absent, e: null, f: [1; g: true]',
   )
 })

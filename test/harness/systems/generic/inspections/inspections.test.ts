@@ -72,12 +72,12 @@ test.each([
 test.each([
   [
     { command: 'echo at $HAYWIRE_PRIMARY', expect: 'at $HAYWIRE_PRIMARY' },
-    'as expected on n1 and n2, while n1 is primary\n| at n1',
+    'n1 and n2 showed "at n1", while n1 is primary\n| at n1',
   ],
-  [{ clientCommand: 'echo $HAYWIRE_NODE', on: 'standbys' }, 'as expected on n2, while n1 is primary\n| n2'],
+  [{ clientCommand: 'echo $HAYWIRE_NODE', on: 'standbys' }, 'n2 succeeded: "n2", while n1 is primary\n| n2'],
   [
     { command: 'echo no quorum >&2; exit 2', exitCode: 2, expect: 'no quorum' },
-    'as expected on n1 and n2\n| no quorum',
+    'n1 and n2 showed "no quorum"\n| no quorum',
   ],
   [
     { command: 'echo at n10', expect: 'at $HAYWIRE_PRIMARY' },
@@ -94,9 +94,12 @@ test.each([
     { command: 'echo not healthy', expect: 'healthy' },
     'FAILS n1 and n2 did not show "healthy", but "not healthy"\n| not healthy',
   ],
-  [{ command: 'printf "waiting\\rready  "', expect: 'ready', absent: 'waiting' }, 'as expected on n1 and n2\n| ready'],
+  [
+    { command: 'printf "waiting\\rready  "', expect: 'ready', absent: 'waiting' },
+    'n1 and n2 showed "ready" and no "waiting"\n| ready',
+  ],
   [{ command: 'echo Error: no socket >&2', absent: 'OFFLINE' }, printedError('checks', 'Error: no socket')],
-  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'as expected on n1 and n2\n| error: 0'],
+  [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE"\n| error: 0'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
   [
     { command: 'true', when: 'no-quorum' },
@@ -154,7 +157,7 @@ test('a URL follows redirects, may name the primary, and needs a good status', a
   await once(server, 'listening')
   const site = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
   expect(await tried('checks', { url: `${site}/$HAYWIRE_PRIMARY`, expect: 'fine' })).toBe(
-    `as expected on ${site}/n1, while n1 is primary\n| fine`,
+    `${site}/n1 showed "fine", while n1 is primary\n| fine`,
   )
   expect(await tried('checks', { url: `${site}/n2`, expect: 'fine' })).toBe(
     `FAILS ${site}/n2 answered 503: "fine"\n| fine`,
@@ -204,7 +207,9 @@ test.each([
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())
   const said = await tried(key, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, ...keys })
-  expect(said).toMatch(isEmpty ? /^FAILS .* has checked nothing.* has a login page that passes too/ : /^as expected/)
+  expect(said).toMatch(
+    isEmpty ? /^FAILS .* has checked nothing.* has a login page that passes too/ : /^http\S+ showed /,
+  )
 })
 
 test.each([

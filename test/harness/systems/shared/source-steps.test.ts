@@ -1,0 +1,165 @@
+// A scenario's own commands, checks and comparisons, on two nodes whose state is a file each.
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { addSourceSteps } from '../../../../app/catalogue/add-source-steps.ts'
+import type { Access } from '../../../../harness/access.ts'
+import { KeptBrowser } from '../../../../harness/access/browser/browser.ts'
+import { Cluster } from '../../../../harness/cluster.ts'
+import { HistoryWriter, readHistory } from '../../../../harness/history/history.ts'
+import { contextOf, type ScenarioContext } from '../../../../harness/scenario/context.ts'
+import { Story } from '../../../../harness/scenario/steps/story.ts'
+import { rehearsedLoad } from '../../../../harness/systems/contract/system.ts'
+import { GenericDriver } from '../../../../harness/systems/generic/expectations.ts'
+import { ItemWatch } from '../../../../harness/systems/generic/inspections/item-watch.ts'
+import { Sources } from '../../../../harness/systems/generic/inspections/sources.ts'
+import { withSources } from '../../../../harness/systems/generic/inspections/with-sources.ts'
+import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
+import { startClock } from '../../../../harness/time/clock.ts'
+import { localShell } from '../../../local-shell.ts'
+import { MemoryCluster } from '../../../memory-cluster.ts'
+import { temporaryFolder } from '../../../reports/literal.ts'
+import { untilEnd } from '../../../until-end.ts'
+import { trioWith } from '../generic/trio.ts'
+
+const noFaults = { inject: () => Promise.reject(new Error('no faults')) }
+
+function lab() {
+  const folder = temporaryFolder()
+  const set = (name: string, text: string): void => writeFileSync(join(folder, name), text)
+  const get = (name: string): string => readFileSync(join(folder, name), 'utf8')
+  for (const [name, text] of Object.entries({ n1: 'seats 50\n', n2: 'seats 50\n', history: '' })) set(name, text)
+  const file = `${folder}/$HAYWIRE_NODE`
+  const target = trioWith(
+    'endpoints: { web: "http://127.0.0.1/" }',
+    'onNodes: { isPrimary: test $HAYWIRE_NODE = n2 }',
+    `checks: { seats: { command: cat ${file}, expect: seats 50, when: step } }`,
+  )
+  const memory = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
+  const access = Object.assign(memory, { readSource: withSources(memory).readSource })
+  const history = new HistoryWriter(join(folder, 'history'), startClock())
+  const story = new Story({
+    scenario: 's',
+    history,
+    evidenceDir: join(folder, 'evidence'),
+    signal: untilEnd(),
+    without: [],
+  })
+  addSourceSteps(story, target, { unique: 'u1' })
+  const t = contextOf(
+    new GenericDriver({ cluster: new Cluster(target, access, noFaults), story, workload: rehearsedLoad }),
+  )
+  const last = () => readHistory(join(folder, 'history')).findLast(event => event.type === 'step')
+  const ended = async (step: Promise<unknown>): Promise<string> => {
+    await Promise.allSettled([step])
+    return `${last()?.outcome}: ${last()?.seenLast ?? last()?.observed?.replace(/ \(after \d+ ms\)$/, '')}`
+  }
+  return { t, access, file, set, get, last, ended }
+}
+
+test('a command runs once on the primary, and its failure fails the numbered step', async () => {
+  const { t, file, get, last } = lab()
+  const options = { expected: 'It works', planStep: { case: '5.10', number: 2 } }
+  await expect(t.step('add', () => t.run(`echo $HAYWIRE_UNIQUE >> ${file}; exit 3`), options)).rejects.toThrow(
+    'n2 exited 3',
+  )
+  expect([get('n1'), get('n2')]).toEqual(['seats 50\n', 'seats 50\nu1\n'])
+  expect(last()).toMatchObject({ ...options, outcome: 'fail' })
+})
+
+test('a named check must hold on each of its nodes', async () => {
+  const { t, set, ended } = lab()
+  set('n1', 'seats 49')
+  expect(await ended(t.check('seats', { on: 'primary' }))).toBe('pass: n2 showed "seats 50"')
+  expect(await ended(t.check('seats', { for: '5s' }))).toBe('fail: n1 did not show "seats 50", but "seats 49"')
+})
+
+test('a timeout is inconclusive, unless another node is wrong', async () => {
+  const { t, ended } = lab()
+  expect(await ended(t.check({ command: 'exit 124' }))).toMatch(/^unknown/)
+  expect(await ended(t.check({ command: 'test $HAYWIRE_NODE = n1 && exit 124' }))).toMatch(/^fail/)
+})
+
+test('the judged line is kept and marked, even from the middle of a long output', async () => {
+  const { t, get, last } = lab()
+  await t.check({ command: 'seq 9000; echo is master; seq 9000', expect: 'master' }, { on: 'n1' })
+  const [{ path, judgedLines = [] }] = last()?.evidence ?? []
+  expect(judgedLines.map(number => get(path).split('\n')[number - 1])).toEqual(['is master'])
+})
+
+test.for([
+  ['seats 50', false, 'pass: n2 showed "seats 50"'],
+  ['seats 50', true, 'fail: n2 still showed "seats 50"'],
+  ['seats 49', false, 'fail: n2 differed from the remembered value: -"seats 50" +"seats 49"'],
+  ['seats 49', true, 'pass: n2 showed "seats 49"'],
+  ['', true, 'fail: n2 gave no line to compare'],
+] as const)('%j compared, with changed: %s', async ([text, changed, result]) => {
+  const { t, file, set, ended } = lab()
+  const value = await t.read(`cat ${file}`)
+  set('n2', text)
+  expect(await ended(t.compare(value, { changed }))).toBe(result)
+})
+
+test.for([
+  ['true', 'unknown'],
+  ['echo Error: no socket', 'unknown'],
+  ['false | wc -l', 'fail'],
+  ['echo $HAYWIRE_NODE', 'fail'],
+])('`%s` gives no value to remember', async ([command, outcome]) => {
+  const { t, ended } = lab()
+  expect(await ended(t.read(command, { on: 'all' }))).toMatch(new RegExp(`^${outcome}`))
+})
+
+test('a later command gets a value as text, and a confidential one stays out of the history', async () => {
+  const { t, file, set, get } = lab()
+  set('n2', "key $(echo hunter2)'")
+  await t.read({ command: `cat ${file}`, extract: 'key (.*)', confidential: true }, { name: 'the-key' })
+  await t.run(`echo "$HAYWIRE_VALUE_THE_KEY" $HAYWIRE_NODE_OLD | tee ${file}`, { on: 'n1', nodes: { old: 'w' } })
+  expect(get('n1')).toBe("$(echo hunter2)' w\n")
+  expect(get('history')).not.toContain('hunter2')
+})
+
+test.for<[string, (t: ScenarioContext) => Promise<unknown>]>([
+  ['has no check "seat", only seats', t => t.check('seat')],
+  ['there is no node "n3"', t => t.run('true', { on: 'n3' })],
+  ['$HAYWIRE_VALUE_X has no value', t => t.run('echo $HAYWIRE_VALUE_X')],
+  ['has no option `during`', t => t.check('seats', { during: '1s' } as never)],
+  ['expects', t => t.check({ command: 'true', expects: 'x' })],
+  ['or an error would pass', t => t.check({ page: '/' })],
+  ['takes a title and an object', t => t.story.expect('x', (async () => true) as never)],
+  ['`look` must return', t => t.story.expect('x', { check: 'c', expected: 'e', look: async () => true as never })],
+])('refused: %s', async ([mistake, call]) => {
+  await expect(call(lab().t)).rejects.toThrow(mistake)
+})
+
+test.for([
+  { what: 'reaches both nodes', before: '50', later: ['51', '51'], holds: true },
+  { what: 'reaches one node', before: '50', later: ['50', '51'], holds: false },
+  { what: 'is lost on both', before: '50', later: ['50', '50'], holds: false },
+  { what: 'follows drift', before: '7', later: ['51', '51'], holds: false },
+])('inSync after a command whose change $what', async ({ before, later, holds }) => {
+  const { access, file, set } = lab()
+  const results: boolean[] = []
+  const watch = new ItemWatch(
+    'seats',
+    { command: `cat ${file}` },
+    {
+      access,
+      sources: new Sources(access, new KeptBrowser()),
+      changes: noFaults,
+      async expect(_title, _source, _places, { look }) {
+        const { satisfied, value } = await look(untilEnd())
+        results.push(satisfied)
+        return value
+      },
+    },
+  )
+  await watch.start('before', untilEnd())
+  set('n2', `seats ${before}`)
+  const afterCommand = await watch.beforeCommand(access.target.nodes, untilEnd())
+  set('n2', 'seats 51')
+  await afterCommand()
+  later.forEach((seats, index) => set(`n${index + 1}`, `seats ${seats}`))
+  await watch.compare('after', access.target.nodes)
+  expect(results).toEqual([true, holds])
+})
