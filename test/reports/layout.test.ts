@@ -67,7 +67,7 @@ describe.skipIf(findBrowser() === undefined)('layout', { timeout: 180_000 }, () 
     await openReport(unpackRecording('data-loss', temporaryFolder()))
     await page.locator('.lines [aria-current]').waitFor()
     await expectReadable('.readout', ['.chart', 'start'])
-    await expectReadable('.readout', ['.legend', 'end'])
+    await expectReadable('.readout', ['.legend', 'center'])
   })
 
   test("a plan's report says on its first screen what was tested", async () => {

@@ -66,7 +66,7 @@ function sql({ node = '', value, error }: SampleEvent): Lane {
 function console({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by console', fallback: true } as const
   if (error !== undefined)
-    return { ...lane, style: 'down', text: message('state.no-console', 'console not reachable'), more: error }
+    return { ...lane, style: 'down', text: message('state.no-console', 'no console'), more: error }
   const { role, peer } = (value as HaStatus).replication ?? {}
   if (role === 'master') return { ...lane, style: 'active', text: 'primary' }
   if (role === 'slave') return { ...lane, style: 'standby', text: 'standby', upstream: peer?.address }
