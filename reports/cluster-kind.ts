@@ -1,6 +1,5 @@
 // Says what was tested: which version, and whether it was simulated, real software in containers, or real machines.
 import type { History, RunEvent } from '../harness/history/history.ts'
-import type { Report } from './model.ts'
 
 export type ClusterKind = 'simulator' | 'twin' | 'containers' | 'real'
 
@@ -27,8 +26,15 @@ const places: Record<ClusterKind, string> = {
   real: 'on a real cluster.',
 }
 
+interface Subject {
+  target: Parameters<typeof clusterKindOf>[0] & { name: string }
+  presentation: { product?: string }
+  productVersions: string[]
+  versions: { build?: string }
+}
+
 /** `pg-lab, version 15.4, build 812, on a real cluster.` */
-export function sayTested({ target, presentation, productVersions, versions: { build } }: Report): string {
+export function sayTested({ target, presentation, productVersions, versions: { build } }: Subject): string {
   return [
     presentation.product ?? target.name,
     `version ${productVersions.join(' and ') || 'not reported'}`,

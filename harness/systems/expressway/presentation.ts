@@ -55,7 +55,8 @@ function console({ node = '', value, error }: SampleEvent): Lane {
 
 function page({ node = '', value, error }: SampleEvent): Lane {
   const lane = { about: 'node', name: node, by: 'by page' } as const
-  if (error !== undefined) return { ...lane, style: 'down', text: message('state.no-page', 'no page'), more: error }
+  if (error !== undefined)
+    return { ...lane, style: 'down', text: message('state.no-page', 'GUI not readable'), more: error }
   const { alarms, peers } = value as PageSample
   return { ...lane, ...said(alarms, peers) }
 }

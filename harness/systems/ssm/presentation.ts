@@ -76,7 +76,8 @@ function console({ node = '', value, error }: SampleEvent): Lane {
 
 function gui({ value, error }: SampleEvent): Lane {
   const lane = { about: 'cluster', name: message('state.page', 'HA status in the GUI'), by: '' } as const
-  if (error !== undefined) return { ...lane, style: 'bad', text: message('state.no-page', 'not readable'), more: error }
+  if (error !== undefined)
+    return { ...lane, style: 'bad', text: message('state.no-page', 'GUI not readable'), more: error }
   const { cluster, heartbeat } = value as { cluster: string; heartbeat?: string }
   return { ...lane, style: cluster === 'Normal' ? 'good' : 'warning', text: cluster, more: heartbeat }
 }

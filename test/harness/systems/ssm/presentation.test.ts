@@ -62,7 +62,7 @@ test('the page, and what is not shown', () => {
   ]).toEqual([
     { ...page, style: 'good', text: 'Normal', more: 'Connected' },
     { ...page, style: 'warning', text: 'Degraded', more: 'Disconnected' },
-    { ...page, style: 'bad', text: 'not readable', more: 'unreachable' },
+    { ...page, style: 'bad', text: 'GUI not readable', more: 'unreachable' },
     undefined,
     undefined,
   ])
