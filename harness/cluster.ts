@@ -57,6 +57,8 @@ export class Cluster<T extends Target = Target> {
   readonly nodes: readonly ClusterNode[]
   /** all nodes except the witnesses */
   readonly dataNodes: readonly ClusterNode[]
+  /** the switches, storage and servers of the target file's `devices`, which are no members of the cluster */
+  readonly devices: readonly ClusterNode[]
   readonly #leases: Pick<Leases, 'inject'>
 
   constructor(target: T, access: Access<T>, leases: Pick<Leases, 'inject'>) {
@@ -64,6 +66,7 @@ export class Cluster<T extends Target = Target> {
     this.access = access
     this.nodes = target.nodes.map(node => new ClusterNode(node))
     this.dataNodes = dataNodesOf(this.nodes)
+    this.devices = (target.devices ?? []).map(device => new ClusterNode(device))
     this.#leases = leases
   }
 
@@ -71,6 +74,14 @@ export class Cluster<T extends Target = Target> {
   node(name: string): ClusterNode {
     const found = this.nodes.find(node => node.name === name)
     if (!found) throw new Error(`unknown node ${name}; the nodes are: ${this.nodes.join(', ')}`)
+    return found
+  }
+
+  /** The node or device with this name. Throws if there is none. */
+  machine(name: string): ClusterNode {
+    const all = [...this.nodes, ...this.devices]
+    const found = all.find(machine => machine.name === name)
+    if (!found) throw new Error(`unknown machine ${name}; the nodes and devices are: ${all.join(', ')}`)
     return found
   }
 

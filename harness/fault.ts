@@ -3,13 +3,13 @@ import type { Access } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
 import type { FaultStep } from './fault-step.ts'
 import type { Need } from './target/needs.ts'
-import type { Target } from './target/target.ts'
+import { deviceOf, type Target } from './target/target.ts'
 
 /** A description of a fault, such as `powerOff(node)`. It does nothing until you pass it to `cluster.inject()`. */
 export interface Fault<P = unknown> {
   /** the id of its fault kind, such as `power-off` */
   kind: string
-  /** the name of the node that it affects */
+  /** the name of the node or device that it affects */
   node: string
   /** what the fault kind needs to inject and heal it; stored as JSON in the journal */
   parameters: P
@@ -33,6 +33,10 @@ export interface FaultContext {
   signal: AbortSignal
   /** set for a heal that may come long after the run has died, as by `haywire heal` */
   mayBeLate?: boolean
+  /** set for the heal of a fault that was never proven. One that was `interrupted` may yet take effect */
+  unproven?: 'failed' | 'interrupted' | undefined
+  /** Call this if `inject` has waited for a person, and has watched the proof meanwhile. */
+  doneByHand?(): void
   /** Call this before injecting, once the node is set up to undo the fault by itself. */
   armed(how: string): void
 }
@@ -60,6 +64,8 @@ export interface FaultKind<P = unknown> {
    * same function share its answer. `prepare` must refuse such a node too, because it may have changed since.
    */
   hazards?(target: Target): WhyNot[]
+  /** What the target lacks for a fault with these parameters. A reason skips the scenarios that have it. */
+  whyImpossible?(parameters: P, node: string, target: Target): string | undefined
   /** Whether a person injects or undoes it. An unattended run skips the scenarios that have such a fault. */
   needsPerson?(parameters: P, node: string, target: Target): boolean
   /** Whether the hazards do not apply to a fault with these parameters. */
@@ -76,6 +82,8 @@ export interface FaultKind<P = unknown> {
   serviceExample?(service: string): FaultExample
   /** extra time allowed for injecting or healing it */
   lastsMs?: number
+  /** How long each of its commands and proofs may take, if the user decides that. */
+  timeoutMs?(parameters: P): number
   /**
    * Inspects the node without changing it, for example to find processes or links. The result replaces the parameters,
    * and is journalled before the fault is injected.
@@ -151,11 +159,28 @@ export function recordedName({ kind, custom }: Fault): string {
   return custom?.name ?? kind
 }
 
-/** The distinct nodes that these faults break. A fault whose effect is `unharmed` breaks none. */
-export function nodesBrokenBy(faults: readonly Fault[], kinds: Readonly<Record<string, FaultKind>>): string[] {
-  return [
-    ...new Set(
-      faults.flatMap(({ kind, node, parameters }) => (kinds[kind]?.effect(parameters) === 'unharmed' ? [] : [node])),
-    ),
-  ]
+type Kinds = Readonly<Record<string, FaultKind>>
+
+/** What a fault does to the cluster. One on a device breaks no member, though some may need that device. */
+export function effectOf({ kind, node, parameters }: Fault, kinds: Kinds, target: Pick<Target, 'devices'>): Effect {
+  return deviceOf(target, node) ? 'unharmed' : (kinds[kind]?.effect(parameters) ?? 'hurt')
+}
+
+/** The distinct nodes that these faults break, directly or through a device. An `unharmed` fault breaks none. */
+export function nodesBrokenBy(faults: readonly Fault[], kinds: Kinds, target: Pick<Target, 'devices'> = {}): string[] {
+  const broken = faults.flatMap(({ kind, node, parameters }) => {
+    if (kinds[kind]?.effect(parameters) === 'unharmed') return []
+    const device = deviceOf(target, node)
+    return device ? (device.neededBy ?? []) : node
+  })
+  return [...new Set(broken)]
+}
+
+export function needsPerson({ kind, node, parameters }: Fault, kinds: Kinds, target: Target): boolean {
+  return kinds[kind]?.needsPerson?.(parameters, node, target) ?? false
+}
+
+/** The extra time for injecting or healing a fault. Each has a look, a command and a proof. */
+export function extraTimeOf({ kind, parameters }: Fault, kinds: Kinds): { lastsMs: number } {
+  return { lastsMs: (kinds[kind]?.lastsMs ?? 0) + 3 * (kinds[kind]?.timeoutMs?.(parameters) ?? 0) }
 }

@@ -4,8 +4,10 @@ import { runHere, sayEnded } from './host/commands.ts'
 import {
   addressOf,
   dataNodesOf,
+  deviceOf,
   hasContainers,
   hasShell,
+  machinesOf,
   type OwnCommand,
   type SecretRef,
   type Target,
@@ -70,7 +72,7 @@ export function userShellOn(access: Access, name: string): Pick<Shell, 'run'> {
     run: async (command, options) =>
       shellOn(access, name).run(`${introduced(nodeOf(target, name))}\n${command}`, {
         ...options,
-        userEnv: nodeEnvOf(target),
+        userEnv: userEnvOn(target, name),
       }),
   }
 }
@@ -86,6 +88,11 @@ export function nodeEnvOf({ onNodes }: Target & { onNodes?: { env?: NodeEnv } })
       typeof value === 'string' ? value : readSecret(value.secret),
     ]),
   )
+}
+
+/** The secrets of `onNodes.env` are not sent to devices. */
+export function userEnvOn(target: Target, name: string): Record<string, string> {
+  return deviceOf(target, name) ? {} : nodeEnvOf(target)
 }
 
 /** A shell line that exports HAYWIRE_NODE and HAYWIRE_ADDRESS for a user's command. */
@@ -105,6 +112,7 @@ export function clientVariables({ nodes }: Pick<Target, 'nodes'>): Record<string
   return hasContainers({ nodes }) ? { HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') } : {}
 }
 
-export function nodeOf({ nodes }: Pick<Target, 'nodes'>, name: string): TargetNode | undefined {
-  return nodes.find(node => node.name === name)
+/** The node or device with this name. */
+export function nodeOf(target: Pick<Target, 'nodes' | 'devices'>, name: string): TargetNode | undefined {
+  return machinesOf(target).find(node => node.name === name)
 }

@@ -16,6 +16,7 @@ const packageOf = {
   tcsh: 'tcsh',
   ipmitool: 'ipmitool',
   ipmi_sim: 'openipmi',
+  fence_dummy: 'fence-agents',
   shellcheck: 'shellcheck',
   busybox: 'busybox',
   openssl: 'openssl',

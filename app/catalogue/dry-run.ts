@@ -52,7 +52,9 @@ export async function refusedBy(target: Target, scenario: Scenario): Promise<str
   return (
     lackingFor(target, scenario) ??
     (target.mayLose === 'one node' ? await tooMuchOf(target, scenario) : undefined) ??
-    (target.hazards?.length ? await hazardIn(target, scenario) : undefined)
+    (target.hazards?.length || target.devices || scenario.needs.includes('target-faults')
+      ? await hazardIn(target, scenario)
+      : undefined)
   )
 }
 

@@ -4,6 +4,7 @@ import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { dryRun } from './dry-run.ts'
+import { needsPerson } from '../../harness/fault.ts'
 
 /** The ids of the scenarios that declare the need, ask something in their dry run, or have a fault done by hand. */
 export async function needingPerson(target: Target, scenarios: Scenario[]): Promise<string[]> {
@@ -19,6 +20,5 @@ export async function needingPerson(target: Target, scenarios: Scenario[]): Prom
 
 function isByPerson(event: DryRunEvent, target: Target): boolean {
   if (event.does !== 'fault') return 'byPerson' in event
-  const { kind, parameters, node } = event.fault
-  return faultKinds[kind]?.needsPerson?.(parameters, node, target) ?? false
+  return needsPerson(event.fault, faultKinds, target)
 }

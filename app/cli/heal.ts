@@ -8,7 +8,7 @@ import { removeAbandonedBrowserFolders } from '../../harness/access/browser/brow
 import { accessTo, faultKinds } from '../../harness/systems/index.ts'
 import { openOwnEngine } from '../../harness/engine/open.ts'
 import { wasKilled } from '../../harness/engine/private.ts'
-import { endOwners, endProcesses, healRun, type HealReport } from '../../harness/leases/heal.ts'
+import { endOwners, endProcesses, healRun, tasksForPerson, type HealReport } from '../../harness/leases/heal.ts'
 import { Journal, noted, openLeases } from '../../harness/leases/journal.ts'
 import { healingLimitMs } from '../../harness/leases/limits.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
@@ -24,6 +24,7 @@ import { readyForHealing } from '../targets/containers/heal-containers.ts'
 import { dropOriginals, healingFilesOf, redactRun } from '../targets/redaction.ts'
 import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { removeAbandoned } from '../targets/abandoned.ts'
+import { extraTimeOf } from '../../harness/fault.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
@@ -99,7 +100,7 @@ export function healsWithinMs(run: RegisteredRun): number {
   const { contextPath, journalPath } = healingFilesOf(run)
   if (!existsSync(contextPath)) return 0
   const { target } = readRunContext(contextPath)
-  const kinds = openLeases(new Journal(journalPath).read()).map(({ fault }) => faultKinds[fault.kind])
+  const kinds = openLeases(new Journal(journalPath).read()).map(({ fault }) => extraTimeOf(fault, faultKinds))
   return healingLimitMs(kinds, target)
 }
 
@@ -113,6 +114,7 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
     )
     return { healed: [], left: [] }
   }
+  for (const task of tasksOf(entry)) say(`${run}: ${task}`)
   if (guardian && isAlive(guardian)) {
     say(`${run}: waiting for its guardian (cleanup process ${guardian.pid}) to finish`)
     // Give the guardian as long as healing may take.
@@ -137,6 +139,14 @@ export async function healOne(entry: RegisteredRun, say: (line: string) => void)
   dropOriginals()
   if (report.left.length === 0 && report.healed.length === 0) say(`${run}: nothing left to heal`)
   return report
+}
+
+function tasksOf(run: RegisteredRun): string[] {
+  const { contextPath, journalPath } = healingFilesOf(run)
+  if (!existsSync(contextPath)) return []
+  const { target } = readRunContext(contextPath)
+  hideSecretsOf(target)
+  return tasksForPerson(new Journal(journalPath), faultKinds, target)
 }
 
 async function healFromFolder({ run, contextPath }: RegisteredRun, say: (line: string) => void): Promise<HealReport> {

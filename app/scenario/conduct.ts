@@ -99,7 +99,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const writer = system.writer?.(target, access)
   const clients = new Clients({ target, access, history, journal, run: context.run }, scenario, writer)
   const leftovers = new Leftovers(target, journal)
-  const losses = new Losses(leases)
+  const losses = new Losses(leases, target)
   const opened = await system.open({
     cluster: new Cluster(target, access, {
       async inject(fault, options) {

@@ -1,8 +1,9 @@
 // Tracks a scenario's faults and the nodes that they take away, so that the cluster can be read before each heal.
 import { isLoss } from '../../harness/checks/analysis/losses.ts'
-import type { Fault } from '../../harness/fault.ts'
+import { effectOf, type Fault } from '../../harness/fault.ts'
 import type { InjectOptions, Lease, Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
+import type { Target } from '../../harness/target/target.ts'
 
 export class Losses {
   /**
@@ -13,21 +14,22 @@ export class Losses {
   /** Likewise, but once for each set of active faults of any kind, after `beforeHeal`. They must not reject. */
   readonly beforeAnyHeal: (() => Promise<void>)[] = []
   readonly #leases: Pick<Leases, 'inject'>
+  readonly #target: Pick<Target, 'devices'>
   readonly #open = new Set<Lease>()
   #observing: Promise<void> | undefined
   #observingAny: Promise<unknown> | undefined
 
-  constructor(leases: Pick<Leases, 'inject'>) {
+  constructor(leases: Pick<Leases, 'inject'>, target: Pick<Target, 'devices'> = {}) {
+    this.#target = target
     this.#leases = leases
   }
 
   /** Returns a lease whose `heal()` first waits for `beforeHeal` and `beforeAnyHeal`. */
   async inject(fault: Fault, options?: InjectOptions): Promise<Lease> {
     const lease = await this.#leases.inject(fault, options)
-    const { kind, parameters } = lease.fault
     let isActive = true
     this.#observingAny = undefined
-    if (isLoss(faultKinds[kind]?.effect(parameters))) {
+    if (isLoss(effectOf(lease.fault, faultKinds, this.#target))) {
       this.#open.add(lease)
       this.#observing = undefined
     }

@@ -1,7 +1,14 @@
 // Decides when the surviving nodes are read during a fault, and what is expected of them.
 import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf, readingsOf } from '../../harness/checks/analysis/evidence.ts'
-import { ended, faultsOf, isUnsettled, named, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
+import {
+  ended,
+  faultsOf,
+  isUnsettled,
+  named,
+  struckAt,
+  type FaultTimeline,
+} from '../../harness/checks/analysis/faults.ts'
 import { isDown, isLoss } from '../../harness/checks/analysis/losses.ts'
 import { phaseAt } from '../../harness/checks/analysis/phases.ts'
 import { limitOf } from '../../harness/checks/analysis/say.ts'
@@ -40,7 +47,7 @@ export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>
   return {
     faulted: [...new Set(faults.map(({ node }) => node))].sort(),
     answersOnly: faults.some(({ effect }) => !isLoss(effect) && effect !== 'stopped'),
-    notice: faults.every(({ began }) => last - began > (notice?.ms ?? 0)) ? notice : undefined,
+    notice: faults.every(fault => last - struckAt(fault) > (notice?.ms ?? 0)) ? notice : undefined,
   }
 }
 

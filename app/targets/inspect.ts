@@ -1,6 +1,6 @@
 // Tests each part of a target without injecting a fault: logins, root, power, web UI, client, commands and health.
 import { textOf } from '../../harness/text/error-text.ts'
-import { AccessError, type Access, type Power } from '../../harness/access.ts'
+import { AccessError, type Access } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { inspectDisks } from '../../harness/faults/disk/data-disks.ts'
 import { hazardsOn } from '../../harness/systems/hazards.ts'
@@ -13,6 +13,7 @@ import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
 import { versionOn } from '../../harness/source.ts'
+import { inspectPower } from '../../harness/faults/node/power-off.ts'
 
 /** The result of testing one thing that the target file configures. */
 export interface TargetFinding {
@@ -86,7 +87,7 @@ export async function inspectTarget(
         ...((root ?? container)
           ? [inspect({ what: 'root', node }, signal => inspectRoot(target, access, node, signal))]
           : []),
-        ...(target.power ? [inspect({ what: 'power', node }, signal => inspectPower(access.power(node), signal))] : []),
+        ...(target.power ? [inspect({ what: 'power', node }, signal => inspectPower(node, access, signal))] : []),
       ]),
       ...(page ? [inspect({ what: 'pages' }, signal => page(target, browser, signal))] : []),
       ...(target.client ? [inspect({ what: 'client' }, signal => inspectClient(access, signal))] : []),
@@ -119,12 +120,6 @@ export async function inspectTarget(
 export function explainError(error: unknown): string {
   if (error instanceof AccessError) return `${error.message}. ${advice[error.kind]}`
   return textOf(error)
-}
-
-async function inspectPower(power: Power, signal: AbortSignal): Promise<string> {
-  const state = await power.status(signal)
-  await power.requireReturn?.(signal)
-  return `is ${state}`
 }
 
 async function inspectRoot(target: Target, access: Access, node: string, signal: AbortSignal): Promise<Seen> {

@@ -3,7 +3,16 @@ import { createSocket } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import { AccessError, type Access, type Peripheral, type NetworkCard, type Power, type Shell } from '../access.ts'
 import { note } from '../scenario/steps/notes.ts'
-import { addressOf, hasConsole, type SshAccess, type SshNode, type Target, type TargetNode } from '../target/target.ts'
+import {
+  addressOf,
+  deviceOf,
+  hasConsole,
+  powerOf,
+  type SshAccess,
+  type SshNode,
+  type Target,
+  type TargetNode,
+} from '../target/target.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './ssh/login-shell.ts'
 import { notedShell } from './noted-shell.ts'
@@ -77,7 +86,7 @@ export function openAccess<T extends Target>(
     for (const [key, kept] of connections) if (key.startsWith(`${name} `)) kept.close()
   }
 
-  return {
+  const access: Access<T> = {
     target,
     console(name) {
       const { ssh, console, unwrapped } = node(name)
@@ -109,10 +118,15 @@ export function openAccess<T extends Target>(
       return shell('root', name, () => rootShell(connection(name, root), root))
     },
     power(name) {
-      const driver = target.power
+      const driver = powerOf(target, name)
       known(name)
       if (!driver) throw new AccessError('missing', `the target ${target.name} has no power driver`)
-      const kept = powers.get(name) ?? hangingUp(openPower(driver, name), () => hangUp(name))
+      const kept =
+        powers.get(name) ??
+        hangingUp(
+          openPower(driver, name, options => access.knock(name, options)),
+          () => hangUp(name),
+        )
       powers.set(name, kept)
       return kept
     },
@@ -143,13 +157,17 @@ export function openAccess<T extends Target>(
     },
     knock(name, { withinMs, signal, address }) {
       if (known(name).ssh) return knockAt(node(name), address, { withinMs, signal })
-      return knockAtPort({ host: address ?? addressOf(known(name)), port: portOnNodes(target) }, { withinMs, signal })
+      return knockAtPort(
+        { host: address ?? addressOf(known(name)), port: deviceOf(target, name) ? 443 : portOnNodes(target) },
+        { withinMs, signal },
+      )
     },
     close() {
       for (const kept of connections.values()) kept.close()
       return Promise.resolve()
     },
   }
+  return access
 }
 
 /**

@@ -5,14 +5,9 @@ import { z } from 'zod'
 import { nameOf, type NodeLike } from '../cluster.ts'
 import { milliseconds, type Duration } from '../time/duration.ts'
 import type { Fault } from '../fault.ts'
-import {
-  customKind,
-  faultEffects,
-  longestTimeoutMs,
-  type CustomFault,
-  type FaultCommands,
-  type FaultEffect,
-} from '../faults/custom.ts'
+import { customKind, faultEffects, type CustomFault, type FaultEffect, type FaultSources } from '../faults/custom.ts'
+import { faultAction, faultProof } from '../faults/custom/keys.ts'
+import type { FaultStep } from '../faults/custom/parameters.ts'
 import { faultKinds } from '../systems/index.ts'
 import { callable, fields, mustBe, newName, placeOf, text, validate } from './definition.ts'
 
@@ -22,20 +17,20 @@ export interface FaultDefinition<Args extends unknown[] = []> {
   name: string
   /** One sentence for the report. */
   description: string
-  /** The four shell commands, or a function that builds them from the arguments that follow the node. */
-  commands: FaultCommands | ((...args: Args) => FaultCommands)
+  /** The four commands or sources, or a function that builds them from the arguments that follow the node. */
+  commands: FaultSources | ((...args: Args) => FaultSources)
   /** One line for the console and the timeline. The default is the name, the arguments and the node. */
   title?: (node: string, ...args: NoInfer<Args>) => string
   /** The default is `degraded`: the node runs and is reachable, but a part of it is broken. */
   effect?: FaultEffect
-  /** How long each command may take, and how long a proof is repeated. The default is 30 s, the maximum 60 s. */
+  /** How long each command may take, and how long a proof is repeated. The default is 30 s, the maximum 3 h. */
   timeout?: Duration
   /** Set this if the cluster may repair the fault. Otherwise a fault that ends early makes the run inconclusive. */
   mayEndByItself?: boolean
 }
 
 /**
- * Defines a fault as four shell commands that run as root on a node. Haywire journals the commands before it runs them,
+ * Defines a fault as four shell commands that run as root on a node, or as other sources. Haywire journals them first,
  * so the fault is undone even if Haywire is killed.
  *
  * @example
@@ -74,7 +69,7 @@ export function defineFault<Args extends unknown[] = []>(
       node,
       title: line,
       parameters: {
-        commands: built,
+        commands: commandsSchema.parse(built),
         effect: faultEffects[effect],
         timeoutMs: milliseconds(timeout),
         mayEndByItself: mayEndByItself ?? false,
@@ -85,10 +80,10 @@ export function defineFault<Args extends unknown[] = []>(
 }
 
 const commandsSchema = fields({
-  inject: text('a shell command that causes the fault'),
-  prove: text('a shell command that exits 0 while the fault is in effect'),
-  undo: text('a shell command that removes the fault'),
-  proveUndone: text('a shell command that exits 0 when the fault is gone'),
+  inject: step(faultAction, 'a shell command that causes the fault'),
+  prove: step(faultProof, 'a shell command that exits 0 while the fault is in effect'),
+  undo: step(faultAction, 'a shell command that removes the fault'),
+  proveUndone: step(faultProof, 'a shell command that exits 0 when the fault is gone'),
 })
 
 const definitionSchema = fields({
@@ -97,14 +92,24 @@ const definitionSchema = fields({
   commands: z.custom(value => value !== undefined, mustBe('four shell commands: inject, prove, undo and proveUndone')),
   title: callable('a function, such as node => `stop nginx on ${node}`').optional(),
   effect: z.enum(Object.keys(faultEffects), mustBe(`one of ${Object.keys(faultEffects).join(', ')}`)).optional(),
-  timeout: z.custom(isTimeout, mustBe("a duration from '1s' to '60s'")).optional(),
+  timeout: z.custom(isTimeout, mustBe("a duration from '1s' to '180min'")).optional(),
   mayEndByItself: z.boolean(mustBe('true or false')).optional(),
 })
+
+/** An object is a source, and anything else must be a shell command. */
+function step(source: z.ZodType<FaultStep>, what: string): z.ZodType<FaultStep> {
+  return z.custom().transform((written, context) => {
+    const isSource = typeof written === 'object' && written !== null && !Array.isArray(written)
+    const { data, error } = (isSource ? source : text(what)).safeParse(written)
+    for (const { path, message } of error?.issues ?? []) context.addIssue({ code: 'custom', path, message })
+    return data ?? z.NEVER
+  })
+}
 
 function isTimeout(value: unknown): boolean {
   try {
     const ms = milliseconds(String(value))
-    return ms >= 1000 && ms <= longestTimeoutMs
+    return ms >= 1000 && ms <= milliseconds('180min')
   } catch {
     return false
   }

@@ -31,7 +31,7 @@ import { upgradeKind } from './node/upgrade.ts'
 
 export { clockJump } from './clock/clock-jump.ts'
 export { clockOffset } from './clock/clock-offset.ts'
-export type { FaultCommands, FaultEffect } from './custom.ts'
+export type { FaultCommands, FaultEffect, FaultSources } from './custom.ts'
 export { damageFile, truncateFile, type DamageOptions } from './disk/damage-file.ts'
 export { diskFull } from './disk/disk-full.ts'
 export { diskLatency } from './disk/disk-latency.ts'

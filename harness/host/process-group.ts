@@ -1,11 +1,11 @@
 // Starts a program in its own process group, so that it can be killed together with its children.
 import { spawn, type ChildProcessByStdio } from 'node:child_process'
 import { readdirSync } from 'node:fs'
-import type { Readable } from 'node:stream'
+import type { Readable, Writable } from 'node:stream'
 import { readIfThere } from './read-file.ts'
 
 export interface ProcessGroup {
-  child: ChildProcessByStdio<null, Readable, Readable>
+  child: ChildProcessByStdio<Writable | null, Readable, Readable>
   /** Kills the entire group. */
   end(): void
 }
@@ -13,14 +13,16 @@ export interface ProcessGroup {
 /** The program has no terminal, so it cannot prompt for a password. */
 export function startGroup(
   [program, ...options]: [string, ...string[]],
-  { env, folder }: { env: NodeJS.ProcessEnv; folder: string | undefined },
+  { env, folder, stdin }: { env: NodeJS.ProcessEnv; folder: string | undefined; stdin?: string | undefined },
 ): ProcessGroup {
   const child = spawn(program, options, {
     detached: true,
-    stdio: ['ignore', 'pipe', 'pipe'],
+    stdio: [stdin === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
     env: { ...process.env, ...env },
     cwd: folder,
-  })
+  }) as ProcessGroup['child']
+  // The program may exit without reading it.
+  child.stdin?.on('error', () => undefined).end(stdin)
   return {
     child,
     end() {

@@ -4,7 +4,7 @@ import { AccessError } from '../access.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { message } from '../message.ts'
 import { actionLimitMs, lacksShell, nodeOf, requireAnswer, shellOn } from '../own-commands.ts'
-import type { Target } from '../target/target.ts'
+import { deviceOf, type Target } from '../target/target.ts'
 import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
@@ -30,6 +30,7 @@ type NodeCommands = Partial<Record<'onNodes' | 'onWitnesses', { afterBoot?: Sour
 
 /** The node's command, if the target has one. */
 export function afterBootOf(target: Target, node: string): SourceLike | undefined {
+  if (deviceOf(target, node)) return undefined
   const { onNodes, onWitnesses } = target as NodeCommands
   return (nodeOf(target, node)?.role === 'witness' ? onWitnesses : onNodes)?.afterBoot
 }

@@ -7,6 +7,7 @@ import { eventually, type PollResult } from '../time/eventually.ts'
 import { noted, openFaults, type Healer, type Journal } from './journal.ts'
 import { bootLimitMs, faultLimitMs, inspectionTimeoutMs, powerEveryMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
+import { powerOf } from '../target/target.ts'
 
 /** A fence action that was still under way may switch a booting node off again, and so may its retry. */
 const mostRepeats = 2
@@ -83,7 +84,7 @@ export async function awaitBoot(node: string, parts: FencedNodes, signal?: Abort
 }
 
 export async function isOff(node: string, access: Access, signal: AbortSignal): Promise<boolean> {
-  if (!access.target.power) return false
+  if (!powerOf(access.target, node)) return false
   const { status, freezer } = access.power(node)
   // A suspended machine keeps its memory, even if its driver reports it as off.
   return (await status(signal)) === 'off' && !(await freezer?.frozen(signal).catch(() => false))

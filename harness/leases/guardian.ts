@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { setTimeout as pause } from 'node:timers/promises'
 import { AfterBoot } from './after-boot.ts'
-import { endOwners, healOpenLeases, healRun, type HealReport, type RunHealing } from './heal.ts'
+import { endOwners, healOpenLeases, healRun, tasksForPerson, type HealReport, type RunHealing } from './heal.ts'
 import { Journal, leftOpen, noted, openLeases, type JournalLease } from './journal.ts'
 import { guardianGraceMs } from './lease.ts'
 import { faultLimitMs, lateFencingMs } from './limits.ts'
@@ -13,6 +13,7 @@ import { startHelper } from '../host/helper-process.ts'
 import { identityOf, isAlive, type ProcessIdentity } from '../host/process-identity.ts'
 import { readRunContext } from '../run-context.ts'
 import { registerRun, unregisterRun, type RegisteredRun } from '../host/run-registry.ts'
+import { extraTimeOf } from '../fault.ts'
 
 /** Node normally starts in 0.25 s, but has taken 30 s with forty processes competing for two CPUs. */
 const readyLimitMs = 60_000
@@ -116,7 +117,9 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
     const size = statSync(journal.path, { throwIfNoEntry: false })?.size ?? 0
     if (size !== seen.size) seen = { size, leases: openLeases(journal.read()) }
     const overdue = seen.leases.filter(
-      lease => !tried.has(lease.id) && isOverdue(lease, faultLimitMs(healing.access.target)),
+      lease =>
+        !tried.has(lease.id) &&
+        isOverdue(lease, faultLimitMs(healing.access.target) + extraTimeOf(lease.fault, healing.kinds).lastsMs),
     )
     if (overdue.length === 0) return
     for (const { id } of overdue) tried.add(id)
@@ -129,6 +132,7 @@ export async function guard({ contextPath, harness, pipe, healing, say }: Guardi
     const left = leftOpen(journal.read())
     if (left.length === 0) say(`${why}; nothing is left to heal`)
     else note(`${why}; left open: ${left.join('; ')}`)
+    for (const task of tasksForPerson(journal, healing.kinds, healing.access.target)) note(task)
     const report = await healRun(healing)
     noteReport(report)
     // The cluster may yet reboot a node for a fault that has just been healed.

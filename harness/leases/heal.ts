@@ -4,7 +4,15 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, quote, type Access } from '../access.ts'
 import { sayMs, type Duration } from '../time/duration.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
-import { recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
+import {
+  extraTimeOf,
+  needsPerson,
+  recordedName,
+  type Fault,
+  type FaultContext,
+  type FaultKind,
+  type Proof,
+} from '../fault.ts'
 import type { FaultPhase, HistoryWriter } from '../history/history.ts'
 import { AfterBoot, afterBootOf, sayAfterBootByHand } from './after-boot.ts'
 import { awaitBoot, fencedNodesOf, powerOn, sayNotBack } from './fenced-nodes.ts'
@@ -14,6 +22,7 @@ import { bootLimitMs, faultLimitMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
+import type { Target } from '../target/target.ts'
 import type { Writer } from '../workload/workload.ts'
 
 /** Give up deleting test data after this many passes in a row that delete nothing. */
@@ -55,15 +64,29 @@ export class NotHealed extends Error {
   override name = 'NotHealed'
 }
 
+/** What a person has to do for the open faults. Say it before healing, which may wait for exactly that. */
+export function tasksForPerson(journal: Journal, kinds: Healing['kinds'], target: Target): string[] {
+  return openLeases(journal.read())
+    .filter(({ fault }) => needsPerson(fault, kinds, target))
+    .map(
+      ({ id, fault: { kind, node, parameters, title } }) =>
+        `to end "${title}": ${kinds[kind]?.undo(parameters, node, id, target)}`,
+    )
+}
+
 /** Heals every open lease that `only` accepts, and continues past errors. */
 export async function healOpenLeases(
   healing: Healing,
   { only = () => true, signal }: { only?: (lease: { id: string; fault: Fault }) => boolean; signal?: AbortSignal } = {},
 ): Promise<HealReport> {
   const report: HealReport = { healed: [], left: [] }
-  for (const { id, fault } of openLeases(healing.journal.read()).filter(only)) {
+  for (const { id, fault, wasProven } of openLeases(healing.journal.read()).filter(only)) {
     try {
-      const { evidence } = await healLease(healing, { id, fault }, signal)
+      const { evidence } = await healLease(
+        healing,
+        { id, fault, unproven: wasProven ? undefined : 'interrupted' },
+        signal,
+      )
       report.healed.push(`${fault.title}: ${evidence}`)
     } catch (error) {
       report.left.push(messageOf(error))
@@ -270,7 +293,7 @@ export async function endProcesses(
 /** Undoes one fault, proves that it is gone, and records each phase. Rejects with `NotHealed`. */
 export async function healLease(
   healing: Healing,
-  { id, fault }: { id: string; fault: Fault },
+  { id, fault, unproven }: { id: string; fault: Fault } & Pick<FaultContext, 'unproven'>,
   signal?: AbortSignal,
 ): Promise<{ said: string; evidence: string }> {
   const { journal, history, kinds, access, by, ownership, revive, afterBoot = new AfterBoot(healing) } = healing
@@ -278,7 +301,7 @@ export async function healLease(
   const effect = kind?.effect(fault.parameters)
   const mayBoot = effect === 'off' || effect === 'restarted' || effect === 'upgraded'
   const needsAfterBoot = mayBoot && afterBootOf(access.target, fault.node) !== undefined
-  const limitMs = faultLimitMs(access.target) + (kind?.lastsMs ?? 0)
+  const limitMs = faultLimitMs(access.target) + extraTimeOf(fault, kinds).lastsMs
   using limit = limited(limitMs, signal)
   const context: FaultContext = {
     access,
@@ -286,6 +309,7 @@ export async function healLease(
     deadlineMs: limitMs,
     signal: limit.signal,
     mayBeLate: by === 'heal',
+    unproven,
     armed: () => undefined,
   }
   const byWhom = by === 'harness' ? '' : `by ${by}: `
@@ -327,19 +351,24 @@ export async function healLease(
         const said = (await kind.heal(fault.parameters, fault.node, context)) ?? ''
         const tookMs = Math.ceil(performance.now() - started)
         note('healed', `after ${sayMs(tookMs)}`, tookMs)
-        // Its proof needs a disk that the cluster software may have to mount.
-        if (effect === 'restarted') await afterBoot.require(fault.node, context.signal)
+        // Its proof needs a disk that the cluster software may have to mount, or that software itself.
+        if (effect === 'restarted' || (effect === 'off' && fault.custom))
+          await afterBoot.require(fault.node, context.signal)
         return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
       },
     )
     if (!proof.proven) throw new Error(`it was undone, but could not be proven gone: ${proof.why}`)
+    if (by === 'guardian' && unproven && needsPerson(fault, kinds, access.target))
+      throw new Error('it is not in effect now, but a person may still be doing it')
     const hasRun = needsAfterBoot && (await afterBoot.require(fault.node, signal))
     const evidence = hasRun ? `${proof.evidence}; \`afterBoot\` exited 0` : proof.evidence
     note('proven-healed', evidence)
     return { said, evidence }
   } catch (cause) {
     const why = limit.expired ? `not within ${sayMs(limitMs)}: ${messageOf(cause)}` : messageOf(cause)
-    const undo = kind?.undo(fault.parameters, fault.node, id) ?? 'use the version of Haywire that injected it'
+    const undo =
+      kind?.undo(fault.parameters, fault.node, id, fault.custom && access.target) ??
+      'use the version of Haywire that injected it'
     const then = needsAfterBoot ? `; ${sayAfterBootByHand(fault.node)}` : ''
     throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}${then}`, { cause })
   }

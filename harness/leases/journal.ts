@@ -80,6 +80,7 @@ export interface JournalLease {
   deadlineNs: bigint
   /** the last healer that started to heal it */
   healer?: Healer
+  wasProven?: true
 }
 
 export interface JournalProcess extends ProcessIdentity {
@@ -255,6 +256,7 @@ export function parseJournal(text: string): JournalState {
     if (!lease) return
     lease.phase = entry.phase
     if (entry.phase === 'injecting') lease.fault = { ...lease.fault, parameters: entry.parameters }
+    if (entry.phase === 'proven') lease.wasProven = true
     if (entry.phase === 'healing') lease.healer = entry.by
   }
 

@@ -4,7 +4,16 @@ import { randomBytes } from 'node:crypto'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access } from '../access.ts'
 import { milliseconds, sayMs, type Duration } from '../time/duration.ts'
-import { nodesBrokenBy, recordedName, type Fault, type FaultContext, type FaultKind, type Proof } from '../fault.ts'
+import {
+  effectOf,
+  extraTimeOf,
+  nodesBrokenBy,
+  recordedName,
+  type Fault,
+  type FaultContext,
+  type FaultKind,
+  type Proof,
+} from '../fault.ts'
 import { healLease, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
 import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.ts'
@@ -15,6 +24,7 @@ import type { PowerWatch, WatchedFault } from './power-watch.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
+import { deviceOf } from '../target/target.ts'
 
 /**
  * If a fault outlasts its deadline, the guardian (the cleanup process) waits this long before it heals the fault. The
@@ -22,6 +32,8 @@ import { identityOf } from '../host/process-identity.ts'
  */
 export const guardianGraceMs = 5000
 const nodeGraceMs = 10_000
+/** How long a machine may still answer after a person has begun to switch it off. */
+const usualProofLagMs = 30_000
 
 /** The fault had no effect or ended too early, so the run is inconclusive. */
 export class NotProven extends Error {
@@ -110,7 +122,7 @@ export class Leases {
   get healingLimitMs(): number {
     const { kinds, access } = this.#options
     return healingLimitMs(
-      Array.from(this.#open, ({ fault }) => kinds[fault.kind]),
+      Array.from(this.#open, ({ fault }) => extraTimeOf(fault, kinds)),
       access.target,
     )
   }
@@ -126,7 +138,11 @@ export class Leases {
     if (this.#closed) throw new Error(`${fault.title}: not injected, because the scenario is over`)
     if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because all faults are being healed`)
     // The dry run checked this too, but the real run may find the roles on other nodes.
-    const broken = nodesBrokenBy([...[...this.#open].map(lease => lease.fault), fault], this.#options.kinds)
+    const broken = nodesBrokenBy(
+      [...[...this.#open].map(lease => lease.fault), fault],
+      this.#options.kinds,
+      this.#options.access.target,
+    )
     if (this.#options.access.target.mayLose === 'one node' && broken.length > 1)
       throw new Error(
         `${fault.title}: not injected, because ${broken.join(' and ')} would be broken at once, ` +
@@ -135,7 +151,9 @@ export class Leases {
     const effect = this.#options.kinds[fault.kind]?.effect(fault.parameters) ?? 'unharmed'
     const { access, pace } = this.#options
     const usual = effect === 'unharmed' || !pace ? usualLength(effect, access.target) : pace.usualLength
-    const lengthMs = length ? milliseconds(length) : deadlineMs(usual, access.target)
+    // The deadline runs from the request, and a user's command and its proof may take minutes.
+    const commandsMs = 2 * (this.#options.kinds[fault.kind]?.timeoutMs?.(fault.parameters) ?? 0)
+    const lengthMs = length ? milliseconds(length) : deadlineMs(usual, access.target) + commandsMs
     const lease = new OpenLease(fault, lengthMs, this.#options, {
       closed: () => this.#open.delete(lease),
       // Heal the fault even if the pause cannot be recorded.
@@ -217,6 +235,7 @@ class OpenLease implements Lease {
   fault: Fault
   said = ''
   saidAtHeal = ''
+  unproven: FaultContext['unproven']
   readonly #lengthMs: number
   readonly #options: LeaseOptions
   readonly #hooks: LeaseHooks
@@ -241,6 +260,7 @@ class OpenLease implements Lease {
       effect: kind?.effect(fault.parameters) ?? 'unharmed',
       requestedAt: this.#now,
       ...(kind?.keepsPower && { keepsPower: true }),
+      ...(fault.custom && { isCustom: true }),
       ...(kind?.inForce && {
         hasEnded: async () => (await (this.#lastProof ?? this.#stillActive()).catch(() => undefined))?.proven === false,
       }),
@@ -267,12 +287,14 @@ class OpenLease implements Lease {
     const { id, fault } = this
     const kind = kinds[fault.kind]
     if (!kind) throw new Error(`unknown fault ${fault.kind}; the faults are: ${Object.keys(kinds).join(', ')}`)
-    using limit = limited(faultLimitMs(access.target) + (kind.lastsMs ?? 0), over)
+    using limit = limited(faultLimitMs(access.target) + extraTimeOf(fault, kinds).lastsMs, over)
+    let waitedForPerson = false
     const context: FaultContext = {
       access,
       lease: id,
       deadlineMs: this.#lengthMs + guardianGraceMs + nodeGraceMs,
       signal: limit.signal,
+      doneByHand: () => (waitedForPerson = true),
       armed: detail => journal.append({ type: 'lease', id, phase: 'armed', by: 'harness', detail }),
     }
     const owner = identityOf(process.pid)
@@ -285,8 +307,10 @@ class OpenLease implements Lease {
       )
       this.#record('requested', fault.title, {
         limitMs: this.#lengthMs,
-        effect: kind.effect(fault.parameters),
-        ...(kind.drops && { drops: kind.drops(fault.parameters) }),
+        effect: effectOf(fault, kinds, access.target),
+        ...(deviceOf(access.target, fault.node)
+          ? { dependents: nodesBrokenBy([fault], kinds, access.target) }
+          : kind.drops && { drops: kind.drops(fault.parameters) }),
         ...(fault.custom && { description: fault.custom.description }),
       })
       await this.#options.power?.afterBoot.begin(context.signal)
@@ -306,14 +330,16 @@ class OpenLease implements Lease {
     }
     try {
       this.said = (await kind.inject(this.fault.parameters, fault.node, context)) ?? ''
+      const notBefore = Math.floor(this.#now - (kind.timeoutMs?.(fault.parameters) ?? usualProofLagMs))
       journal.append({ type: 'lease', id, phase: 'injected', by: 'harness' })
       const proof = await kind.prove(this.fault.parameters, fault.node, context)
       if (!proof.proven) throw new Error(proof.why)
       this.#provenAtMs = performance.now()
       this.#watched.provenAt = this.#now
       journal.append({ type: 'lease', id, phase: 'proven', by: 'harness', detail: proof.evidence })
-      this.#record('proven', proof.evidence)
+      this.#record('proven', proof.evidence, waitedForPerson ? { notBefore } : {})
     } catch (cause) {
+      this.unproven = limit.signal.aborted ? 'interrupted' : 'failed'
       const unproven = new NotProven(`${fault.title}: not proven, so the result is inconclusive: ${messageOf(cause)}`, {
         cause,
       })
@@ -390,7 +416,7 @@ class OpenLease implements Lease {
     const { id, fault } = this
     const kind = kinds[fault.kind]
     if (!kind?.inForce) return undefined
-    const limitMs = inspectionTimeoutMs(access.target)
+    const limitMs = inspectionTimeoutMs(access.target) + (kind.timeoutMs?.(fault.parameters) ?? 0)
     using limit = limited(limitMs, signal)
     return await kind.inForce(fault.parameters, fault.node, {
       access,
@@ -404,7 +430,7 @@ class OpenLease implements Lease {
   #record(
     phase: FaultPhase,
     detail: string,
-    more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description'> = {},
+    more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore'> = {},
   ): void {
     const { node, isChange } = this.fault
     if (isChange) return

@@ -26,6 +26,8 @@ export interface WatchedFault {
   effect: Effect
   /** its node has crashed, so only a new boot shows that the fault has ended */
   keepsPower?: true
+  /** a user's proof tells when its node is back */
+  isCustom?: true
   /** Whether it is known to be over before its heal. Absent for a fault with no lasting state. */
   hasEnded?(): Promise<boolean>
   requestedAt: number
@@ -42,6 +44,8 @@ interface WatchedNode {
   /** when it entered that state */
   since: number
   boot?: string
+  /** when it was last found in a new boot */
+  bootSeenAt: number
   answeredAt: number
   /** when its power driver last reported the power that fits `state` */
   confirmedAt: number
@@ -71,6 +75,7 @@ export class PowerWatch implements Disposable {
       name,
       state: 'up',
       since: -Infinity,
+      bootSeenAt: -Infinity,
       answeredAt: -Infinity,
       confirmedAt: -Infinity,
       downAt: -Infinity,
@@ -88,6 +93,7 @@ export class PowerWatch implements Disposable {
         await this.#sampleBoot(node)
         await this.#lookAtPower(node)
         if (power) this.#journal(node, lastSeen(node) > -Infinity ? 'on' : 'left')
+        void this.#repeat(bootEveryMs, () => this.#lookAtProof(node))
         // A node without a shell has no boot id, and may allow few logins.
         const isBare = lacksShell(this.#parts.access.target, node.name)
         void this.#repeat(bootEveryMs, async () => (!isBare || node.state !== 'up') && this.#lookAtBoot(node))
@@ -127,6 +133,7 @@ export class PowerWatch implements Disposable {
     const node = this.#nodes.find(({ name }) => name === fault.node)
     if (!node) return false
     await Promise.all([this.#lookAtBoot(node), this.#lookAtPower(node)])
+    await this.#lookAtProof(node)
     return fault.cutShortAt !== undefined || node.downAt > fault.requestedAt
   }
 
@@ -201,6 +208,7 @@ export class PowerWatch implements Disposable {
       this.#wentOn(node, { after: Math.min(node.confirmedAt, bootedAt), t: Math.max(node.since, bootedAt) })
     else if (node.state === 'up' && isNew) this.#rebooted(node, bootedAt)
     node.boot = boot?.id ?? node.boot
+    if (isNew) node.bootSeenAt = t
     node.answeredAt = asked
     if (node.state === 'booting' && hasReturned) {
       this.afterBoot.noteBoot(node.name, this.#over.signal)
@@ -241,6 +249,16 @@ export class PowerWatch implements Disposable {
       ...(ended.length > 0 && { endedFaults: ended.map(({ id }) => id) }),
     })
     this.#draw(node, 'rebooted')
+  }
+
+  /** A requested reboot may be over before it is proven, and a node without a shell shows no boots. */
+  async #lookAtProof(node: WatchedNode): Promise<void> {
+    const asked = this.#now
+    const held = this.#holdingOff(node, asked, asked)
+    if (!held?.isCustom || (node.boot !== undefined && node.bootSeenAt < held.requestedAt)) return
+    const hasEnded = node.boot !== undefined || (await held.hasEnded?.())
+    if (!hasEnded || !isActive(held, asked, this.#now)) return
+    this.#wentOn(node, { after: held.provenAt ?? asked, t: asked }, held)
   }
 
   /** A driver that fails says nothing, so the node's silence stays unexplained. */

@@ -2,7 +2,7 @@
 import { AccessError, type Access } from '../access.ts'
 import { messageOf } from '../text/error-text.ts'
 import type { Fault, WhyNot } from '../fault.ts'
-import type { Hazard, Target } from '../target/target.ts'
+import { deviceOf, type Device, type Hazard, type Target } from '../target/target.ts'
 import generalFaults from '../faults/index.ts'
 import { faultKinds, systemOf } from './index.ts'
 
@@ -27,7 +27,21 @@ export async function hazardsOn(node: string, access: Access, signal: AbortSigna
 }
 
 /** Why the fault must not be injected on any node of the target; undefined if it may. */
-export function hazardOf({ kind, parameters }: Fault, { hazards = [] }: Target): string | undefined {
+export function hazardOf({ kind, node, parameters, title }: Fault, target: Target): string | undefined {
+  const { hazards = [] } = target
+  const device = deviceOf(target, node)
+  const impossible = faultKinds[kind]?.whyImpossible?.(parameters, node, target) ?? (device && whyNotOn(device, kind))
+  if (impossible !== undefined) return `${title}: ${impossible}`
   if (faultKinds[kind]?.avoidsHazards?.(parameters)) return undefined
   return hazards.find(({ faults }) => faults.includes(kind))?.why
+}
+
+/** The other faults rely on what the target file says about nodes, such as their networks and disks. */
+const forDevices = ['custom', 'power-off', 'shut-down', 'kill-process', 'pause-process', 'stop-service']
+
+function whyNotOn(device: Device, kind: string): string | undefined {
+  if (!forDevices.includes(kind)) return 'this fault works only on nodes; define your own under `faults`'
+  const needs = faultKinds[kind]?.needs ?? []
+  if (needs.includes('power') && !device.power) return `the device ${device.name} has no \`power\``
+  return needs.includes('root-shell') && !device.root ? `the device ${device.name} has no root shell` : undefined
 }

@@ -109,6 +109,14 @@ export interface NodeConsole {
   errors?: string
 }
 
+/** A machine that can run commands and be faulted, but is no member of the cluster: a switch, storage or a server. */
+export interface Device extends Omit<TargetNode, 'role' | 'site' | 'container'> {
+  /** the target's `power` never switches a device */
+  power?: PowerDriver
+  /** the nodes that cannot work without it */
+  neededBy?: string[]
+}
+
 export type SshNode = TargetNode & { ssh: SshAccess }
 
 /** A driver from `harness/access/power/`, with its settings. */
@@ -157,6 +165,7 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   nodes: TargetNode[]
   /** the product whose twin runs as this generic cluster */
   twinOf?: string
+  devices?: Device[]
   /** the absolute path of the compose file whose services are the nodes */
   compose?: string
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
@@ -185,6 +194,24 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
 /** A node's main address: the one on the public network, or else its first. */
 export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string {
   return addresses.public ?? Object.values(addresses)[0] ?? ''
+}
+
+/** The nodes, and then the devices. */
+export function machinesOf({ nodes, devices = [] }: Pick<Target, 'nodes' | 'devices'>): TargetNode[] {
+  return [...nodes, ...devices]
+}
+
+export function deviceOf({ devices }: Pick<Target, 'devices'>, name: string): Device | undefined {
+  return devices?.find(device => device.name === name)
+}
+
+/** The driver that switches this node or device. */
+export function powerOf(target: Pick<Target, 'power' | 'devices'>, name: string): PowerDriver | undefined {
+  return (deviceOf(target, name) ?? target).power
+}
+
+export function isSwitchedByHand(target: Pick<Target, 'power' | 'devices'>, name: string): boolean {
+  return powerOf(target, name)?.driver === 'manual'
 }
 
 export function hasRootShell({ root, container }: Pick<TargetNode, 'root' | 'container'>): boolean {

@@ -5,7 +5,7 @@ import { switchover } from 'haywire/faults'
 export default scenario(
   {
     title: 'Failover, then failback to the original primary: replication reverses each time',
-    needs: ['power', 'switchover', 'root-shell', 'second-node'],
+    needs: ['power', 'switchover', 'second-node'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     systems: ['generic'],
   },

@@ -5,7 +5,7 @@ import { switchover } from 'haywire/faults'
 export default scenario(
   {
     title: 'Planned switchover and back: no split brain, no data loss',
-    needs: ['switchover', 'root-shell', 'second-node'],
+    needs: ['switchover', 'second-node'],
     disruption: { failure: 'graceful-stop' },
     systems: ['generic'],
   },

@@ -3,11 +3,12 @@ import { z } from 'zod'
 import { powerSchema } from '../../../harness/access/power/index.ts'
 import type { TargetNode } from '../../../harness/target/target.ts'
 import type { Answers } from './answers.ts'
+import { askFenceAgent } from './fence-agent.ts'
 
 type JsonSchema = z.core.JSONSchema.BaseSchema
 
 /** The drivers for real machines. */
-const drivers = ['ipmi', 'redfish', 'libvirt', 'commands']
+const drivers = ['ipmi', 'redfish', 'libvirt', 'fence-agent', 'commands', 'manual']
 
 /** Without prompts, the settings come from --set. */
 export async function askPower(answers: Answers): Promise<void> {
@@ -19,7 +20,8 @@ export async function askPower(answers: Answers): Promise<void> {
   if (!schema || !drivers.includes(driver)) return
   answers.set('power.driver', driver)
   const nodes = (answers.get('nodes') as TargetNode[]).map(({ name }) => name)
-  await askRequired(schema, 'power', nodes, answers)
+  if (driver === 'fence-agent') await askFenceAgent(nodes, answers)
+  else await askRequired(schema, 'power', nodes, answers)
 }
 
 async function askRequired(schema: JsonSchema, at: string, nodes: string[], answers: Answers): Promise<void> {

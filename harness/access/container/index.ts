@@ -1,6 +1,6 @@
 // The `Access` to nodes that are a user's containers: shells in their sidecars, and power control by the engine.
 import { AccessError, type Access, type Container, type Power, type Shell } from '../../access.ts'
-import { attachedContainerOf, type Target } from '../../target/target.ts'
+import { attachedContainerOf, deviceOf, type Target } from '../../target/target.ts'
 import { notedShell } from '../noted-shell.ts'
 import { rootShell } from '../shell.ts'
 import type { Transport } from '../transport.ts'
@@ -23,13 +23,16 @@ export function throughContainers<A extends Access>(access: A): A {
     nodes.set(name, kept)
     return kept
   }
+  const isDevice = (name: string): boolean => deviceOf(access.target, name) !== undefined
   const replaced: Partial<Access> = {
-    console: name => open(name).shell,
-    root: name => open(name).shell,
-    power: name => open(name).power,
-    container: name => open(name).control,
+    console: name => (isDevice(name) ? access.console(name) : open(name).shell),
+    root: name => (isDevice(name) ? access.root(name) : open(name).shell),
+    power: name => (isDevice(name) ? access.power(name) : open(name).power),
+    container: name => (isDevice(name) ? undefined : open(name).control),
     // A container has no port that is always open, so its sidecar answers for it.
-    async knock(name, { signal }) {
+    async knock(name, options) {
+      if (isDevice(name)) return access.knock(name, options)
+      const { signal } = options
       const { power, shell } = open(name)
       if ((await power.status(signal)) === 'off' || (await power.freezer?.frozen(signal))) return 'silent'
       try {

@@ -1,11 +1,14 @@
 // The interface of a power driver. To add one, put its file in this folder and list it in index.ts.
 import type { z } from 'zod'
-import type { Power } from '../../access.ts'
+import type { Knock, Power } from '../../access.ts'
 
 /** What a driver can do besides on and off, named like the capabilities that scenarios need. */
 export type PowerAbility = 'freezer' | 'reinstall'
 
 export type PowerAction = 'off' | 'on' | 'status' | 'freeze' | 'thaw' | 'frozen'
+
+/** Tries a connection to the machine. */
+export type Knocker = (options: { withinMs: number; signal: AbortSignal }) => Promise<Knock>
 
 export interface Driver<Settings extends { driver: string }> {
   /** its settings in a target file */
@@ -15,5 +18,5 @@ export interface Driver<Settings extends { driver: string }> {
   machineOf(settings: Settings, node: string): string | undefined
   /** For `--plan`: where it would run what. */
   plan(settings: Settings, node: string, action: PowerAction): string
-  open(settings: Settings, node: string): Power
+  open(settings: Settings, node: string, knock?: Knocker): Power
 }

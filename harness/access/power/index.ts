@@ -1,16 +1,21 @@
 // Lists the power drivers by their names in a target file.
 import { z } from 'zod'
 import type { Power } from '../../access.ts'
-import type { PowerDriver, Target } from '../../target/target.ts'
+import { powerOf, type PowerDriver, type Target } from '../../target/target.ts'
 import { commands } from './commands.ts'
-import type { Driver, PowerAbility, PowerAction } from './driver.ts'
+import type { Driver, Knocker, PowerAbility, PowerAction } from './driver.ts'
 import { engine } from './engine.ts'
+import { fenceAgent } from './fence-agent.ts'
 import { ipmi } from './ipmi.ts'
 import { libvirt } from './libvirt.ts'
+import { manual } from './manual.ts'
 import { redfish } from './redfish.ts'
 
 /** The cast is safe because each driver's schema has validated its settings. */
-const drivers = { engine, commands, ipmi, redfish, libvirt } as unknown as Record<string, Driver<PowerDriver>>
+const drivers = { engine, commands, ipmi, redfish, libvirt, 'fence-agent': fenceAgent, manual } as unknown as Record<
+  string,
+  Driver<PowerDriver>
+>
 
 export const powerSchema = z.discriminatedUnion('driver', [
   engine.schema,
@@ -18,10 +23,12 @@ export const powerSchema = z.discriminatedUnion('driver', [
   ipmi.schema,
   redfish.schema,
   libvirt.schema,
+  fenceAgent.schema,
+  manual.schema,
 ])
 
-export function openPower(settings: PowerDriver, node: string): Power {
-  const power = driverOf(settings).open(settings, node)
+export function openPower(settings: PowerDriver, node: string, knock?: Knocker): Power {
+  const power = driverOf(settings).open(settings, node, knock)
   const { requireReturn } = power
   if (!requireReturn) return power
   return {
@@ -34,7 +41,8 @@ export function openPower(settings: PowerDriver, node: string): Power {
 }
 
 /** For `--plan`: where the target's driver would run what. */
-export function plannedPower({ power }: Pick<Target, 'power'>, node: string, action: PowerAction): string {
+export function plannedPower(target: Pick<Target, 'power' | 'devices'>, node: string, action: PowerAction): string {
+  const power = powerOf(target, node)
   return power ? driverOf(power).plan(power, node, action) : `the target has no power control for ${node}`
 }
 

@@ -14,21 +14,30 @@ export interface ProgramResult {
   stderr: string
 }
 
-/** `called` names it in errors. Pass secrets in `env`, as every user of this host can read a process's arguments. */
+/** `called` names it in errors. Pass secrets in `env` or `stdin`, as any user can read a process's arguments. */
 export function runProgram(
   command: [string, ...string[]],
   {
     called,
     env,
     cwd,
+    stdin,
+    limitMs = programLimitMs,
     signal,
-  }: { called: string; env: NodeJS.ProcessEnv; cwd?: string | undefined; signal: AbortSignal },
+  }: {
+    called: string
+    env: NodeJS.ProcessEnv
+    cwd?: string | undefined
+    stdin?: string
+    limitMs?: number
+    signal: AbortSignal
+  },
 ): Promise<ProgramResult> {
   signal.throwIfAborted()
   const started = performance.now()
   return new Promise((resolve, reject) => {
-    const { child, end } = startGroup(command, { env, folder: cwd })
-    const limit = limited(programLimitMs, signal)
+    const { child, end } = startGroup(command, { env, folder: cwd, stdin })
+    const limit = limited(limitMs, signal)
     let stdout = ''
     let stderr = ''
     child.stdout.setEncoding('utf8').on('data', (text: string) => {

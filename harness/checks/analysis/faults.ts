@@ -14,7 +14,7 @@ export interface FaultTimeline {
   effect: Effect
   /** which traffic it drops, if it is a network fault */
   drops?: Dropped
-  /** the time of its first event */
+  /** the earliest time at which it can have taken effect: its request, unless it waited for a person */
   began: number
   /** the time of the first event of each phase */
   phases: Partial<Record<FaultPhase, number>>
@@ -22,6 +22,10 @@ export interface FaultTimeline {
   healing?: number
   /** the cluster ended it by rebooting its node or powering it on; `phases.healed` is then the time of that */
   cutShort?: true
+  /** a person injected it */
+  byHand?: true
+  /** Nothing was injected into this node: it needs this device, which has the fault. */
+  through?: string
 }
 
 /** The effects of faults in old histories, which do not record them. The default is `hurt`. */
@@ -37,13 +41,15 @@ export const effectByName = new Map<string, Effect>([
 
 export const faultsOf = memoized((view): FaultTimeline[] => {
   const faults = new Map<string, FaultTimeline>()
-  for (const { id, fault, node, phase, t, effect, drops, detail, tookMs } of evidenceOf(view).faults) {
+  for (const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore } of evidenceOf(view).faults) {
     const story = faults.get(id) ?? { id, fault, node, effect: effectByName.get(fault) ?? 'hurt', began: t, phases: {} }
     if (effect !== undefined && effects.includes(effect)) story.effect = effect
     const dropped = phase === 'requested' ? (drops ?? droppedInOldHistory(fault, detail)) : undefined
     if (dropped) story.drops = dropped
     const healMs = phase === 'healed' ? (tookMs ?? healMsInOldHistory(detail)) : 0
     if (healMs > 0) story.healing ??= t - healMs
+    if (typeof notBefore === 'number' && notBefore < t)
+      Object.assign(story, { began: Math.max(story.began, notBefore), byHand: true })
     story.phases[phase] ??= t
     faults.set(id, story)
   }
@@ -54,8 +60,15 @@ export const faultsOf = memoized((view): FaultTimeline[] => {
       if (on < ended(fault) && !isHeldByPeers(fault, all, on))
         Object.assign(fault, { cutShort: true, phases: { ...fault.phases, healed: on } })
   }
-  return all
+  return all.flatMap(fault => [fault, ...onDependents(view, fault)])
 })
+
+/** A fault on a device degrades each node that needs the device. All other nodes must not notice it. */
+function onDependents(view: ScenarioView, fault: FaultTimeline): FaultTimeline[] {
+  const { dependents } = evidenceOf(view).faults.find(({ id }) => id === fault.id) ?? {}
+  if (!Array.isArray(dependents)) return []
+  return dependents.map(node => ({ ...fault, id: `${fault.id} ${node}`, node, effect: 'hurt', through: fault.node }))
+}
 
 /** A partition outlasts the reboot of its node if each peer drops that node's packets too. */
 function isHeldByPeers({ node, drops }: FaultTimeline, faults: FaultTimeline[], t: number): boolean {
@@ -68,9 +81,14 @@ export function unheard({ effect }: FaultTimeline): boolean {
   return effect === 'cut-off' || effect === 'cut-apart'
 }
 
-export function named({ fault, node }: Pick<FaultTimeline, 'fault' | 'node'>): string {
+export function named({ fault, node, through }: Pick<FaultTimeline, 'fault' | 'node' | 'through'>): string {
   // Ids cannot change, and this one means nothing to a reader. Its node is a peer of the partitioned one.
-  return fault === storedId('fault', 'drop-from-peer') ? 'the partition' : `${fault} on ${node}`
+  return fault === storedId('fault', 'drop-from-peer') ? 'the partition' : `${fault} on ${through ?? node}`
+}
+
+/** The time from which a fault's length is counted. The wait for a person is no part of it. */
+export function struckAt({ byHand, began, phases }: FaultTimeline): number {
+  return (byHand && phases.proven) ?? began
 }
 
 /** When a fault was healed; Infinity if it was not. */

@@ -17,7 +17,9 @@ export const jointFaultsOf = memoized((view): JointFault[] => jointAmong(faultsO
 /** A fault belongs to the one before it if it was requested before that one had been proven, or right after. */
 export function jointAmong(faults: readonly FaultTimeline[]): JointFault[] {
   const groups: [FaultTimeline, ...FaultTimeline[]][] = []
-  for (const fault of faults) {
+  // A node's own timeline has a device's fault only as that of a dependent.
+  const injected = faults.filter(({ through }) => !faults.some(({ node }) => node === through))
+  for (const fault of injected) {
     const last = groups.at(-1)
     if (last?.some(other => fault.began <= Math.min((other.phases.proven ?? other.began) + skewMs, ended(other))))
       last.push(fault)

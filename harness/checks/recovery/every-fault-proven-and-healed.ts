@@ -19,7 +19,7 @@ export const everyFaultProvenAndHealed: Check = {
   bounds: [],
   applies: view => evidenceOf(view).faults.length > 0,
   judge(view) {
-    const faults = faultsOf(view)
+    const faults = faultsOf(view).filter(({ through }) => through === undefined)
     const all = faults.length === 1 ? 'the fault was' : `all ${faults.length} faults were`
     const proofs = faults.map(fault => `${named(fault)} (${said(fault, 'proven')}, ${said(fault, 'proven-healed')})`)
     return conclude({

@@ -2,7 +2,7 @@
 import { unknown, type Check, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
-import { ended, named, type FaultTimeline } from '../analysis/faults.ts'
+import { ended, named, struckAt, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { isDown, lossesOf } from '../analysis/losses.ts'
 import { classify, confirmedBad, runsOf, takenIn, type Sample } from '../analysis/samples.ts'
@@ -110,7 +110,7 @@ function noticedLate({ loss, surface, looks: samples }: Account, limit: AppliedL
     violation(
       `${loss.node} to be shown as lost within ${limit.said} of ${named(loss)}`,
       `${surface} still showed it as working ${atTime(first.t)}, ` +
-        `${sayMs(first.t - loss.began)} after the ` +
+        `${sayMs(first.t - struckAt(loss))} after the ` +
         `fault${more.length > 0 ? `, and in ${more.length} later samples` : ''}`,
       first.t,
     ),
@@ -137,7 +137,7 @@ function shownAgain({ loss, surface, looks: samples }: Account): Finding | undef
 /** A loss that ends before anyone has noticed it, and before anyone had to, proves nothing. */
 function whyTooShort(view: ScenarioView, accounts: Account[], limit: string): string | undefined {
   const samples = accounts.flatMap(({ loss, looks }) =>
-    looks.map(({ t, state }) => ({ afterMs: t - loss.began, state })),
+    looks.map(({ t, state }) => ({ afterMs: t - struckAt(loss), state })),
   )
   if (samples.length === 0) return tooShortToSample(view)
   const dueMs = Math.min(limitOf(view, limit)?.limit ?? 0, isStated(view, limit) ? Infinity : unnoticedMs)
@@ -157,14 +157,14 @@ function tooShortToSample(view: ScenarioView): string | undefined {
 
 function longestLossMs(view: ScenarioView): number {
   const { last } = evidenceOf(view)
-  return Math.max(0, ...lossesOf(view).map(loss => Math.min(ended(loss), last) - loss.began))
+  return Math.max(0, ...lossesOf(view).map(loss => Math.min(ended(loss), last) - struckAt(loss)))
 }
 
 /** A loss that outlasts the limit needs a sample after the limit. Any other loss needs a sample at some time. */
 function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): Finding[] {
   const longestMs = longestLossMs(view)
   const afterMs = longestMs > limit.limit + unaskedMs ? limit.limit : 0
-  const asked = accounts.some(({ loss, looks: samples }) => samples.some(({ t }) => t > loss.began + afterMs))
+  const asked = accounts.some(({ loss, looks: samples }) => samples.some(({ t }) => t > struckAt(loss) + afterMs))
   if (asked) return []
   const when = afterMs > 0 ? `more than ${limit.said} after` : 'after'
   return [finding(`no status was sampled ${when} a node was lost; the longest loss lasted ${sayMs(longestMs)}`)]
@@ -173,10 +173,10 @@ function unasked(view: ScenarioView, accounts: Account[], limit: AppliedLimit): 
 function neverNoticed(loss: FaultTimeline, accounts: Account[], limit: string): Finding[] {
   const samples = accounts.flatMap(account => (account.loss === loss ? account.looks : []))
   const last = Math.max(...samples.map(({ t }) => t))
-  if (last - loss.began <= unnoticedMs || samples.some(({ state }) => state === 'good')) return []
+  if (last - struckAt(loss) <= unnoticedMs || samples.some(({ state }) => state === 'good')) return []
   return [
     finding(
-      `${loss.node} was still shown as working ${sayMs(last - loss.began)} after ${named(loss)}. ` +
+      `${loss.node} was still shown as working ${sayMs(last - struckAt(loss))} after ${named(loss)}. ` +
         `Set \`limits.${limitName(limit)}\` to the time that the cluster may take to notice`,
       last,
     ),

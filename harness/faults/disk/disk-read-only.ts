@@ -16,6 +16,7 @@ import {
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 import { anyLease, rootRuns } from '../planned.ts'
 import { plannedPower } from '../../access/power/index.ts'
+import { isSwitchedByHand } from '../../target/target.ts'
 
 /** The kernel rejects writes as soon as the error is injected. */
 const readOnlyWithin = '5s'
@@ -47,6 +48,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
   effect: () => 'restarted',
   needs: ['root-shell', 'database-disk', 'power'],
   step: { make: node => diskReadOnly(node) },
+  needsPerson: (_parameters, node, target) => isSwitchedByHand(target, node),
 
   async prepare(_parameters, node, context) {
     const { device, ...disk } = await databaseDisk(node, context)

@@ -12,6 +12,7 @@ import { asRoot, proofOf } from '../on-node.ts'
 import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 import { rootRuns } from '../planned.ts'
 import { plannedPower } from '../../access/power/index.ts'
+import { isSwitchedByHand } from '../../target/target.ts'
 
 const crashedWithin = '30s'
 /** A kernel answers a connection attempt by itself, however busy the node is. A lost packet is sent again after 1 s. */
@@ -58,6 +59,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
   keepsPower: true,
   needs: ['root-shell', 'own-kernel'],
   step: { needs: () => ['kernel-consent'], make: node => crashKernel(node) },
+  needsPerson: (_parameters, node, target) => isSwitchedByHand(target, node),
   hazards: kernelHazards(async (node, context) => void (await inspectKdump(node, context))),
   lastsMs: dumpLimitMs,
 

@@ -8,7 +8,7 @@ import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
 import { plannedPower } from '../../access/power/index.ts'
-import type { Target } from '../../target/target.ts'
+import { deviceOf, isSwitchedByHand, type Target } from '../../target/target.ts'
 
 /** A BMC reports "off" some seconds after the command; a container engine does at once. */
 const offWithin = '30s'
@@ -38,6 +38,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
   effect: () => 'off',
   needs: ['power'],
   step: { make: node => powerOff(node) },
+  needsPerson: (_parameters, node, target) => isSwitchedByHand(target, node),
   examples: [
     {
       name: 'power-off',
@@ -77,11 +78,13 @@ export const powerOffKind: FaultKind<PowerOff> = {
   async prepare(parameters, node, { access, signal }) {
     if ((await access.power(node).status(signal)) !== 'on') throw new Error(`${node} is already powered off`)
     await access.power(node).requireReturn?.(signal)
+    await requireProvable(node, access, signal)
     return parameters
   },
 
-  async inject(_parameters, node, { access, signal }) {
+  async inject(_parameters, node, { access, signal, doneByHand }) {
     await access.power(node).off(signal)
+    if (isSwitchedByHand(access.target, node)) doneByHand?.()
   },
 
   async prove(_parameters, node, { access, signal }) {
@@ -89,7 +92,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
       const { power, knock, observed } = await inspect(node, access, { withinMs: silentForMs, signal })
       signal.throwIfAborted()
       // A partitioned node is silent too, so the power driver must confirm that it is off.
-      return { value: power, satisfied: power === 'off' && knock === 'silent', observed }
+      return { value: power, satisfied: power === 'off' && (knock ?? 'silent') === 'silent', observed }
     }
     return proofOf(eventually(`${node} is off and silent`, observe, { within: offWithin, signal }))
   },
@@ -110,7 +113,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
       signal.throwIfAborted()
       // It was still powering off when the command to power on arrived.
       if (power === 'off') await access.power(node).on(signal)
-      return { value: power, satisfied: power === 'on' && knock === 'accepts', observed }
+      return { value: power, satisfied: power === 'on' && (knock ?? 'accepts') === 'accepts', observed }
     }
     return proofOf(
       eventually(`${node} is on, and its ${access.container?.(node) ? 'sidecar' : 'SSH server'} runs`, observe, {
@@ -136,12 +139,29 @@ export function plannedPowerOff(node: string, target: Target): FaultPlan {
   }
 }
 
+/** For `target check`: completes "its power …". Rejects if a power-off could not be proven or undone. */
+export async function inspectPower(node: string, access: Access, signal: AbortSignal): Promise<string> {
+  const state = await access.power(node).status(signal)
+  await access.power(node).requireReturn?.(signal)
+  await requireProvable(node, access, signal)
+  return `is ${state}${isSwitchedByHand(access.target, node) ? ', and a person switches it' : ''}`
+}
+
+/** If a person switches the machine, its silence is the only proof, so it must answer beforehand. */
+async function requireProvable(node: string, access: Access, signal: AbortSignal): Promise<void> {
+  if (isSwitchedByHand(access.target, node) && (await access.knock(node, { withinMs: 5000, signal })) !== 'accepts')
+    throw new Error(`${node} accepts no connections, so its silence could not prove that it was switched off`)
+}
+
 /** A BMC may lose power together with its node. Then only the node's silence can be observed. */
 async function inspect(
   node: string,
   access: Access,
   { withinMs, signal }: { withinMs: number; signal: AbortSignal },
-): Promise<{ power: PowerState | 'unknown'; knock: Knock; observed: string }> {
+): Promise<{ power: PowerState | 'unknown'; knock?: Knock; observed: string }> {
+  const device = deviceOf(access.target, node)
+  // Nothing says which port such a device has, so its power driver is the only proof.
+  const hasNoPort = device && !device.ssh && !isSwitchedByHand(access.target, node)
   const [{ power, why }, knock] = await Promise.all([
     access
       .power(node)
@@ -150,8 +170,9 @@ async function inspect(
         power => ({ power, why: '' }),
         (error: Error) => ({ power: 'unknown' as const, why: ` (${error.message})` }),
       ),
-    access.knock(node, { withinMs, signal }),
+    hasNoPort ? undefined : access.knock(node, { withinMs, signal }),
   ])
+  if (!knock) return { power, observed: `power is ${power}${why}` }
   const asked = access.container?.(node) ? 'its sidecar' : 'the SSH port'
   return { power, knock, observed: `power is ${power}${why}, ${asked} ${says[knock]}` }
 }

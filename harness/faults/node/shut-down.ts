@@ -7,7 +7,7 @@ import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { powerOffKind, plannedPowerOff } from './power-off.ts'
 import { rootRuns } from '../planned.ts'
-import { hasContainers } from '../../target/target.ts'
+import { hasContainers, isSwitchedByHand } from '../../target/target.ts'
 
 const commandLimitMs = 20_000
 const commandNotFound = 127
@@ -61,16 +61,23 @@ export const shutDownKind: FaultKind<ShutDown> = {
     // Other exit codes may come from the shutdown itself, which kills the command.
     if (ended?.code === commandNotFound) throw new Error(`${node} cannot be shut down: ${ended.stderr.trim()}`)
     const power = access.power(node)
+    const isManual = isSwitchedByHand(access.target, node)
     await eventually(
       `${node} has stopped`,
       async () => {
         const knock = await access.knock(node, { withinMs: silentForMs, signal })
         const state = await power.status(signal)
-        return { value: state, satisfied: state === 'off', observed: `power is ${state}, its SSH port ${knock}` }
+        return {
+          value: state,
+          satisfied: isManual ? knock === 'silent' : state === 'off',
+          observed: `power is ${state}, its SSH port ${knock}`,
+        }
       },
       // Allow as long as for a boot: systemd gives each service 90 s to stop.
       { within: `${bootLimitMs(access.target)}ms`, every: '200ms', signal },
     )
+    // Only a person can see that the shutdown has finished.
+    if (isManual) await power.off(signal)
   },
 
   plan: (_parameters, node, target) => ({

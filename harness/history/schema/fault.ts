@@ -29,6 +29,14 @@ export const faultEvent = z
     tookMs: z.number().optional().describe('With healed: how many milliseconds before this event the heal began.'),
     description: z.string().optional().describe('With requested, for a user-defined fault: what it does.'),
     effect: z.enum(effects).optional().describe('With requested: what it does to its node.'),
+    dependents: z
+      .array(z.string())
+      .optional()
+      .describe('With requested, only if `node` is a device: the nodes that cannot work without it.'),
+    notBefore: z
+      .number()
+      .optional()
+      .describe('With proven, for a fault that waited for a person: it cannot have taken effect before this time.'),
     drops: dropped
       .optional()
       .describe('With requested, for a network fault: which traffic it drops. An absent list means all.'),

@@ -87,7 +87,7 @@ export class RehearsedLeases {
     const emit = this.#emit
     const undo = this.#kinds[fault.kind]?.undo(fault.parameters, fault.node, 'LEASE', this.#target) ?? 'unknown fault'
     this.#inForce.add(fault)
-    const broken = nodesBrokenBy([...this.#inForce], this.#kinds)
+    const broken = nodesBrokenBy([...this.#inForce], this.#kinds, this.#target)
     if (broken.length > this.mostAtOnce.length) this.mostAtOnce = broken
     emit({ does: 'fault', fault, by: this.#kinds[fault.kind]?.by?.(fault.parameters, fault.node), undo, atOnce })
     let healed = false

@@ -10,6 +10,7 @@ import { replication } from './replication/index.ts'
 import { topology } from './topology/index.ts'
 import { connections } from './connections/index.ts'
 import { appliances } from './appliances/index.ts'
+import { devices } from './operations/devices.ts'
 
 export const features: Feature[] = [
   appliances,
@@ -21,6 +22,7 @@ export const features: Feature[] = [
   inspections,
   registers,
   operations,
+  devices,
   connections,
 ]
 

@@ -3,6 +3,7 @@ import { addressOf, type TargetNode } from '../../../target/target.ts'
 import { eachNode, namesItsNode } from '../endpoint.ts'
 import { inUrl } from '../probed-endpoints.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
+import { withVariables } from '../../../text/variables.ts'
 
 /** Where and when a source is read. */
 export interface Place {
@@ -24,12 +25,8 @@ export function variablesAt({ node, primary, variables }: Place): Record<string,
 }
 
 /** Replaces `$HAYWIRE_PRIMARY` and the like, as a shell does in a command. */
-export function filledIn(text: string, place: Place, written = (value: string): string => value): string {
-  const variables = variablesAt(place)
-  return text.replaceAll(/\$(?:\{(HAYWIRE_\w+)\}|(HAYWIRE_\w+))/g, (all, braced?: string, bare?: string) => {
-    const value = variables[braced ?? bare ?? '']
-    return value === undefined ? all : written(value)
-  })
+export function filledIn(text: string, place: Place, written?: (value: string) => string): string {
+  return withVariables(text, variablesAt(place), written)
 }
 
 export function urlAt(url: string, place: Place): string {

@@ -2,7 +2,7 @@
 import { dataNodesOf } from '../../../target/target.ts'
 import type { Feature } from '../feature.ts'
 import { switchoverName, targetFaultNames } from './faults.ts'
-import { faultsSchema } from './schema.ts'
+import { faultsSchema, unknownMachinesIn } from './schema.ts'
 import { topics } from './topics.ts'
 import { tryFault } from './trials.ts'
 
@@ -11,6 +11,10 @@ export const operations: Feature = {
     faults: faultsSchema
       .optional()
       .describe('Your own faults, by name. `switchover` moves the primary role to another node.'),
+  },
+  validate(target, wrong) {
+    for (const [name, defined] of Object.entries(target.faults ?? {}))
+      for (const [path, message] of unknownMachinesIn(defined, target)) wrong(['faults', name, ...path], message)
   },
   capabilities: {
     switchover: {

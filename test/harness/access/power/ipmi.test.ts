@@ -10,6 +10,7 @@ import { openPower, powerCan, powerSchema } from '../../../../harness/access/pow
 import { findProgram } from '../../../../harness/host/programs.ts'
 import { eventually } from '../../../../harness/time/eventually.ts'
 import { limitThatPasses, until, untilEnd } from '../../../until-end.ts'
+import { expectPowerContract } from './contract.ts'
 
 function folder(): string {
   const made = mkdtempSync(join(tmpdir(), 'haywire-ipmi-'))
@@ -180,8 +181,11 @@ test('an unanswered command is retried', async () => {
 })
 
 test('a simulated BMC is switched off and on', async ({ skip }) => {
-  const missing = ['ipmi_sim', 'ipmitool'].filter(program => !findProgram(program))
-  skip(missing.length > 0, `${missing.join(' and ')} not installed: Debian's packages are openipmi and ipmitool`)
+  const missing = ['ipmi_sim', 'ipmitool', 'fence_ipmilan'].filter(program => !findProgram(program))
+  skip(
+    missing.length > 0,
+    `${missing.join(' and ')} not installed: Debian's packages are openipmi, ipmitool and fence-agents`,
+  )
   const place = folder()
   const port = await freePort()
   mkdirSync(join(place, 'state'))
@@ -235,11 +239,12 @@ mc_enable 0x20
     },
     { within: '45s', signal: untilEnd() },
   )
-  await power.off(untilEnd())
-  await power.off(untilEnd())
-  expect([await power.status(untilEnd()), readFileSync(join(place, 'power'), 'utf8')]).toEqual(['off', '0\n'])
-  await power.on(untilEnd())
-  expect([await power.status(untilEnd()), readFileSync(join(place, 'power'), 'utf8')]).toEqual(['on', '1\n'])
+  const isOn = (): boolean => readFileSync(join(place, 'power'), 'utf8') === '1\n'
+  await expectPowerContract(power, isOn)
+  const login = { lanplus: '1', cipher: '3', privlvl: 'operator', username: 'admin', password: 'env:BMC_PASSWORD' }
+  const plugs = { 'node-1': { ip: '127.0.0.1', ipport: String(port), power_wait: '0' } }
+  const agent = powerSchema.parse({ driver: 'fence-agent', agent: 'fence_ipmilan', options: login, plugs })
+  await expectPowerContract(openPower(agent, 'node-1'), isOn)
   await expect(openPower(settings(port, 'nobody'), 'node-1').status(untilEnd())).rejects.toThrow('the user nobody')
   vi.stubEnv('BMC_PASSWORD', 'wrong')
   await expect(power.status(untilEnd())).rejects.toThrow('the password of admin is wrong')

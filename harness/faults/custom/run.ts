@@ -1,0 +1,95 @@
+// Runs one part of a user's fault: an action once, or a proof that answers yes, no or nothing.
+import { quote } from '../../access.ts'
+import type { Proof } from '../../fault.ts'
+import { nodeOf, userEnvOn } from '../../own-commands.ts'
+import { goesToShell, readSource, runSource } from '../../source.ts'
+import { withoutSecrets } from '../../text/secrets-in-text.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
+import { proofOf } from '../on-node.ts'
+import { machineFor, type Aimed, type CustomFault, type FaultSource, type Field } from './parameters.ts'
+
+export type ProofField = 'prove' | 'proveUndone'
+
+/** The command in a shell of its own, which stops at the first error. */
+export function inShell(command: string, env: CustomFault['env'] = {}): string {
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quote(value)} `)
+  return `${variables.join('')}sh -ec ${quote(command.trim())}`
+}
+
+/** Rejects unless it succeeds. */
+export async function act(field: 'inject' | 'undo', aimed: Aimed): Promise<void> {
+  const step = aimed.fault.commands[field]
+  if (typeof step === 'string') await succeed(field, inShell(step, aimed.fault.env), aimed)
+  else if (step) await runSource(...asSource(field, step, aimed))
+}
+
+/** Its value is null if the source gave no evidence either way. */
+export async function observe(field: ProofField, aimed: Aimed): Promise<PollResult<boolean | null>> {
+  const step = aimed.fault.commands[field]
+  if (step === undefined) return { value: null, satisfied: false, observed: `it has no \`${field}\`` }
+  if (typeof step === 'string') {
+    const result = await runAsRoot(field, inShell(step, aimed.fault.env), aimed)
+    return { ...result, value: result.satisfied }
+  }
+  const isAbsence = field === 'proveUndone' && step.negated
+  const [source, options] = asSource(isAbsence ? 'prove' : field, step, aimed)
+  const { answer, problem, shown, output } = await readSource(source, options)
+  // A source that fails does not show the fault's text either, but that is no sign that the fault is gone.
+  const isBlind = isAbsence && output.failure !== undefined && (step.expect ?? step.absent ?? output.connection)
+  const value = answer === null || isBlind ? null : answer !== (step.negated ?? false)
+  const said = problem ?? `succeeded${shown.trim() && `: ${shown.trim().slice(-500)}`}`
+  const where = step.command === undefined ? '' : ` on ${options.runsOn}`
+  return { value, satisfied: value === true, observed: `\`${options.called}\`${where} ${said}` }
+}
+
+export function untilItHolds(field: ProofField, aimed: Aimed, withinMs = aimed.fault.timeoutMs): Promise<Proof> {
+  const state = field === 'prove' ? 'the fault is in effect' : 'the fault is gone'
+  const what = typeof aimed.fault.commands[field] === 'string' ? `\`${field}\` exits 0` : state
+  return proofOf(
+    eventually(what, signal => observe(field, until(signal, aimed)), {
+      within: `${withinMs}ms`,
+      every: '250ms',
+      signal: aimed.context.signal,
+    }),
+  )
+}
+
+export function until(signal: AbortSignal, aimed: Aimed): Aimed {
+  return { ...aimed, context: { ...aimed.context, signal } }
+}
+
+export async function succeed(field: string, script: string, on: Aimed): Promise<string> {
+  const { value, satisfied, observed } = await runAsRoot(field, script, on)
+  if (!satisfied) throw new Error(`${observed} (defined in ${on.fault.module})`)
+  return value
+}
+
+export async function runAsRoot(
+  field: string,
+  script: string,
+  { fault, node, context }: Aimed,
+): Promise<PollResult<string>> {
+  const { access, signal } = context
+  const { code, stdout, stderr } = await access
+    .root(node)
+    .run(script, { signal, timeoutMs: fault.timeoutMs, userEnv: userEnvOn(access.target, node) })
+  const printed = withoutSecrets(stderr.trim() || stdout.trim()).slice(-500)
+  const ended = code === null ? 'was killed' : `exited ${code}`
+  return {
+    value: stdout,
+    satisfied: code === 0,
+    observed: `\`${field}\` ${ended} on ${node}${printed && `: ${printed}`}`,
+  }
+}
+
+function asSource(called: Field, step: FaultSource, { fault, node, context }: Aimed): Parameters<typeof readSource> {
+  const { access, signal } = context
+  const { on: _on, negated: _negated, ...source } = step
+  const runsOn = machineFor(step, fault, node)
+  const machine = nodeOf(access.target, runsOn)
+  const isInShell = machine && !source.answers && goesToShell(source, access.target, machine)
+  return [
+    isInShell ? { ...source, command: inShell(source.command ?? '') } : source,
+    { access, signal, called, node, runsOn, variables: fault.env, limitMs: fault.timeoutMs },
+  ]
+}
