@@ -10,16 +10,25 @@ import { projectRoot } from '../project.ts'
 import './import-hook.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 import { idOf, isForAny, perSystem, type Exported } from './per-system.ts'
+import { argumentsFor, testPlanOf, type PlannedCases } from './test-plan/in-run.ts'
 import { displayId, displayIds, storedId } from '../../harness/history/stored-ids.ts'
 
 export interface CatalogueEntry extends Scenario {
   /** relative to the project's root; absolute for a user's scenario */
   file: string
+  /** set if it runs cases of a test plan */
+  testPlan?: PlannedCases
 }
 
 /** The name by which `loadNamed` finds it from any folder. */
 export function loadableName({ id, file }: CatalogueEntry): string {
   return isAbsolute(file) ? file : id
+}
+
+/** The arguments of `haywire run` that choose these scenarios, from any folder. */
+export function argumentsOf(scenarios: CatalogueEntry[]): string[] {
+  const planned = testPlanOf(scenarios)
+  return planned ? argumentsFor(planned) : scenarios.map(loadableName)
 }
 
 /** Loads only these scenarios, in this order. Loading all of them would take a quarter of a second. */

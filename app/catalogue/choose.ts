@@ -15,6 +15,8 @@ export interface ScenarioSelection {
   soak?: number
   /** the run is queued for a fleet, whose other jobs need the cluster */
   queued?: boolean
+  /** the cases of the test plan that is named, in its order */
+  planned?: CatalogueEntry[] | undefined
 }
 
 /**
@@ -32,6 +34,7 @@ export async function chooseFor(
     repeat = 1,
     soak,
     queued = false,
+    planned,
   }: ScenarioSelection,
 ): Promise<CatalogueEntry[]> {
   if (handBack && destroy)
@@ -39,7 +42,7 @@ export async function chooseFor(
       exitCodes.usage,
       '--destroy cannot be combined with --hand-back: no cluster may be left to hand back',
     )
-  const all = (await chooseScenarios(names, system)).filter(({ smoke }) => smoke || !short || names.length > 0)
+  const all = planned ?? (await chooseScenarios(names, system)).filter(({ smoke }) => smoke || !short || names.length > 0)
   if (all.length === 0)
     throw new ExitError(
       exitCodes.usage,
@@ -54,7 +57,7 @@ export async function chooseFor(
   // Like an empty list, `any` means whatever can run.
   const named = names.filter(name => name !== 'any')
   const destroying =
-    named.length > 0 ? (await chooseScenarios(named, system)).findLast(({ destroys }) => destroys) : undefined
+    named.length > 0 ? (planned ?? (await chooseScenarios(named, system))).findLast(({ destroys }) => destroys) : undefined
   const destroyer = displayId('scenario', destroying?.id ?? '')
   if (destroying?.destroys === 'for good' && handBack)
     throw new ExitError(exitCodes.usage, `${destroyer} leaves no cluster to hand back: run it without --hand-back`)

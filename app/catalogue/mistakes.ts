@@ -23,7 +23,7 @@ import { statedLimit } from '../../harness/scenario/stated-limits.ts'
 import { limitNames } from '../../harness/target/limit-names.ts'
 
 /** Includes the needs that keys of a target file declare. */
-const allNeeds = [
+export const allNeeds = [
   ...new Set([...knownNeeds, ...Object.values(systems).flatMap(({ capabilities }) => Object.keys(capabilities))]),
 ]
 

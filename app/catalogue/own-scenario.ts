@@ -11,6 +11,7 @@ import './import-hook.ts'
 import { mistakesInOptions, mistakesOn, unknownAmong } from './mistakes.ts'
 import { idOf, isDefinition, isForProduct, isPlainForAny, perSystem, type Exported } from './per-system.ts'
 import { mistakesForProduct, optionsNeedingSystem } from './product-mistakes.ts'
+import { isPlanFile } from './test-plan/in-run.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
 
 /** Undefined if there is no such file. Throws ExitError 2 if the file has no valid scenario. */
@@ -30,7 +31,7 @@ export async function ownScenario(path: string): Promise<(Scenario & { file: str
 
 /** Throws ExitError 2 if a user's scenario among these has a mistake that shows on this target. */
 export async function requireSound(target: Target, scenarios: (Scenario & { file: string })[]): Promise<void> {
-  for (const scenario of scenarios.filter(({ file }) => isAbsolute(file))) {
+  for (const scenario of scenarios.filter(({ file }) => isAbsolute(file) && !isPlanFile(file))) {
     const mistakes = await mistakesOn(target, scenario)
     if (mistakes.length > 0) throw refusal(scenario.file, mistakes)
   }

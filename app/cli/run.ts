@@ -9,6 +9,7 @@ import { byConsent } from '../catalogue/consent.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
 import { requireSound } from '../catalogue/own-scenario.ts'
 import { printPlan } from '../catalogue/plan.ts'
+import { testPlanOf } from '../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { holdLab } from '../run/hold-lab.ts'
 import { listenForInterrupts } from '../run/interrupts.ts'
@@ -23,6 +24,7 @@ import { buildName, collect, minutes, resolveChecks, positiveInteger, nonNegativ
 import { isAttended } from './run/attendance.ts'
 import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
+import { casesAskedFor, type PlanArguments } from './run/test-plan.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 import { displayId, storedId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
@@ -35,7 +37,7 @@ export function runCommand(): Command {
     )
     .argument(
       '[scenario...]',
-      'scenario id (SYSTEM/NAME, see `haywire list`) or file; SYSTEM runs all scenarios of that system (default)',
+      'scenario id (SYSTEM/NAME, see `haywire list`) or file, or a test plan (.yaml); ' + 'SYSTEM runs all scenarios of that system (default)',
     )
     .option(
       '--target <target>',
@@ -46,6 +48,7 @@ export function runCommand(): Command {
       '--variant <name>',
       'variant of the twin: addresses, version, number of nodes (default: the first that suits the scenarios)',
     )
+    .option('--case <id...>', 'run only these cases of the test plan')
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
     .option('--without <check>', 'disable this check (repeatable)', collect, [])
     .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-<name>)')
@@ -157,7 +160,7 @@ function printWarnings({ described: target }: OpenTarget, scenarios: CatalogueEn
   for (const warning of systemOf(target).warnings?.(target, needs) ?? []) process.stderr.write(`warning: ${warning}\n`)
 }
 
-export type Choosing = Pick<Options, 'target' | 'variant' | 'defect' | 'without'> & ScenarioSelection
+export type Choosing = Pick<Options, 'defect' | 'without'> & PlanArguments & ScenarioSelection
 
 /** Resolves the arguments to a cluster and scenarios. Throws ExitError 2 if they are invalid. */
 export async function resolveArguments<T extends Choosing>(
@@ -176,8 +179,9 @@ export async function resolveArguments<T extends Choosing>(
   without: string[]
 }> {
   const defects = asked.defect.map(readDefect)
+  const cases = await casesAskedFor(typed, asked)
   const options = { ...asked, target: asked.target ?? (await ownTwin(typed, defects)) }
-  const usual = openTarget(options.target, options.variant)
+  const usual = cases?.usual ?? openTarget(options.target, options.variant)
   if (defects.length > 0 && usual.real)
     throw new ExitError(
       exitCodes.usage,
@@ -187,8 +191,8 @@ export async function resolveArguments<T extends Choosing>(
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && storedId('system', typed[0] ?? '') === usual.system ? [] : typed
   await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
-  const chosen = await chooseFor(names, { system: usual.system, real: usual.real?.name }, options)
-  const { allowed: all, withheld } = await byConsent(chosen, names, usual.real)
+  const chosen = await chooseFor(names, { system: usual.system, real: usual.real?.name }, { ...options, planned: cases?.scenarios })
+  const { allowed: all, withheld } = await byConsent(chosen, cases ? [] : names, usual.real)
   const without = resolveChecks(
     options.without,
     usual.system,
@@ -253,7 +257,7 @@ function partsOf(
   askedByName: boolean,
 ): [Part, ...Part[]] {
   const twin = findTwin(target)
-  if (!twin || variant !== undefined) return [partOn(usual, scenarios)]
+  if (!twin || variant !== undefined || testPlanOf(scenarios)) return [partOn(usual, scenarios)]
   if (keep || handBack || soak)
     return [partOn(askedByName ? openTarget(target, variantFor(twin, scenarios)) : usual, scenarios)]
   const [first, ...others] = partsFor(twin, scenarios).map(part =>

@@ -23,6 +23,7 @@ import type { Defect } from '../catalogue/defect.ts'
 import { needingPerson } from '../catalogue/needs-person.ts'
 import type { FromPresenter } from '../scenario/pauses.ts'
 import { expectedTimes } from '../catalogue/schedule.ts'
+import { testPlanOf, withTestPlan } from '../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { versions } from '../project.ts'
 import { endRun } from './end.ts'
@@ -90,7 +91,6 @@ export async function runOnce(options: RunOptions): Promise<{
   allure: Promise<string[]>
 }> {
   const {
-    target,
     scenarios,
     leftOut = [],
     defects,
@@ -105,6 +105,7 @@ export async function runOnce(options: RunOptions): Promise<{
     interrupted,
     abandoned,
   } = options
+  const target = withTestPlan(options.target, scenarios)
   // The body of a scenario that another runner conducts may be a test, which has no dry run.
   const expectedMs = options.runner ? [] : await expectedTimes(target, scenarios, options)
   const needPerson = options.runner ? [] : await needingPerson(target, scenarios)
@@ -122,7 +123,7 @@ export async function runOnce(options: RunOptions): Promise<{
         runDir,
         target,
         seed,
-        scenarios: scenarios.map(loadableName),
+        scenarios: scenarios.filter(({ testPlan }) => !testPlan).map(loadableName),
         without,
         until,
         ...(presenter && { attended: true, paced: options.paced }),
@@ -133,6 +134,8 @@ export async function runOnce(options: RunOptions): Promise<{
       plan,
     ),
   )
+  const planned = testPlanOf(scenarios)
+  if (planned) history.append(planned.event)
 
   const access = accessTo(target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }

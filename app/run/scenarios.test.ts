@@ -3,13 +3,14 @@ import { messageOf } from '../../harness/text/error-text.ts'
 import { afterAll, inject, test } from 'vitest'
 import { beginChannel, readRunContext } from '../../harness/run-context.ts'
 import { loadNamed } from '../catalogue/catalogue.ts'
+import { plannedScenarios } from '../catalogue/test-plan/in-run.ts'
 import { conduct } from '../scenario/conduct.ts'
 import { unfinished } from '../scenario/result.ts'
 import { openSession } from '../scenario/session.ts'
 import { told } from './thread.ts'
 
 const context = readRunContext(inject('contextPath'))
-const scenarios = await loadNamed(context.scenarios, context.target.system)
+const scenarios = [...(await plannedScenarios(context.target)), ...(await loadNamed(context.scenarios, context.target.system))]
 await told(beginChannel)
 const session = await openSession(context)
 afterAll(() => session.close())

@@ -69,6 +69,8 @@ function sentencesOf(event: NewEvent): (string | undefined)[] {
       return [event.why, event.short, ...(event.details ?? []), event.told]
     case 'pause':
       return [event.title, ...(event.promised ?? [])]
+    case 'test-plan':
+      return event.cases.flatMap(({ steps }) => steps.map(({ title }) => title))
     case 'end':
       return event.scenarios.flatMap(({ why, spoiled }) => [why, spoiled])
     default:

@@ -173,6 +173,8 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   power?: PowerDriver
   /** the nodes that the file's `power` does not cover; if there are any, `power` is dropped */
   unswitched?: string[]
+  /** during a run, its test plan. It is kept here so that its secrets are redacted wherever those of the target are */
+  testPlan?: object
   /** partitions the network from outside, if the nodes' own firewalls cannot */
   network?: NetworkDriver
   upgrade?: OwnUpgrade | SoftwarePackage

@@ -2,8 +2,9 @@
 import { randomInt } from 'node:crypto'
 import { Command, type Option } from 'commander'
 import { count } from '../../../reports/say.ts'
-import { loadableName } from '../../catalogue/catalogue.ts'
+import { argumentsOf } from '../../catalogue/catalogue.ts'
 import { checkDefects, checkNames } from '../../catalogue/defect.ts'
+import { testPlanOf } from '../../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { longestSeconds, type Job } from '../../fleet/jobs.ts'
 import type { OpenTarget } from '../../targets/open-target.ts'
@@ -32,6 +33,7 @@ function addRuns(): Command {
   const { command, told } = forQueue(runCommand(), [
     'target',
     'variant',
+    'case',
     'defect',
     'without',
     'rerun',
@@ -50,10 +52,11 @@ function addRuns(): Command {
       await checkNames(defects, ids)
       printLeftOut(withheld)
       requireYes(usual, options)
-      const jobs = all.flatMap(scenario =>
+      // A test plan is one job, because its order matters.
+      const jobs = (testPlanOf(all) ? all.slice(0, 1) : all).flatMap(scenario =>
         seedsOf(options).map(seed => ({
           name: [scenario.id.replace('/', '-'), ...(options.seeds > 1 ? [seed] : [])].join('-'),
-          words: ['run', loadableName(scenario), ...told, '--seed', String(seed)],
+          words: ['run', ...argumentsOf(scenario.testPlan ? all : [scenario]), ...told, '--seed', String(seed)],
         })),
       )
       await addAll(usual, jobs, ['--target', usual.name])
@@ -89,7 +92,7 @@ function forQueue(command: Command, kept: string[]): { command: Command; told: s
   const options = command.options as Option[]
   options.splice(0, options.length, ...options.filter(option => kept.includes(option.name())))
   const told: string[] = []
-  for (const option of options.filter(option => !['target', 'yes', 'seed'].includes(option.name())))
+  for (const option of options.filter(option => !['target', 'yes', 'seed', 'case'].includes(option.name())))
     command.on(`option:${option.name()}`, (value?: string) => {
       // Workers that run an older release know only the old flag names.
       told.push(oldFlagName(`--${option.name()}`), ...(value === undefined ? [] : [value]))

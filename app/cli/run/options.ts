@@ -6,6 +6,8 @@ import type { DashboardFlags } from '../dashboard-server.ts'
 export interface Options extends DashboardFlags {
   target?: string
   variant?: string
+  /** the ids of a test plan's cases */
+  case?: string[]
   defect: string[]
   without: string[]
   out?: string

@@ -9,7 +9,7 @@ import { labelled, openScreen, type Screen } from '../../../reports/terminal/scr
 import { repeatSummary } from '../../../reports/trends/summary.ts'
 import { whileWaiting } from '../../../reports/terminal/waiting.ts'
 import { upgradesForGood } from '../../catalogue/capabilities.ts'
-import { loadableName, type CatalogueEntry } from '../../catalogue/catalogue.ts'
+import { argumentsOf, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { exitCodes, gravest, type ExitCode } from '../../exit.ts'
 import { announced } from '../../run/announcement.ts'
@@ -92,7 +92,7 @@ export async function runRepeatedly(
   const [only, ...more] = scenarios
   const byName = asked.askedByName || options.shard !== undefined
   const rerunCommandOf = (those: CatalogueEntry[], named: boolean): string =>
-    rerunCommand(named ? those.filter(({ onlyWith }) => !onlyWith).map(loadableName) : [], options)
+    rerunCommand(named ? argumentsOf(those.filter(({ onlyWith }) => !onlyWith)) : [], options)
   const several = asked.workers > 1
   const workerOn = (screen: Screen): Worker => ({
     cluster: new WorkerCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),

@@ -1,6 +1,6 @@
 // The event that holds a user's test plan, so that reports can follow it without the plan's file.
 import { z } from 'zod'
-import { t, type ObjectOf } from './fields.ts'
+import { messages, t, type ObjectOf } from './fields.ts'
 
 const plannedStep = z.strictObject({
   number: z.number().describe('Its place in the case, from 1.'),
@@ -29,6 +29,7 @@ export const testPlanEvent = z
   .strictObject({
     t,
     type: z.literal('test-plan'),
+    messages,
     title: z.string(),
     requirements: z.record(z.string(), z.string()).optional().describe('The text of each requirement, by its id.'),
     cases: z.array(plannedCase).describe('All cases of the file in its order, including those that are not run.'),

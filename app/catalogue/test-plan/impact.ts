@@ -1,0 +1,124 @@
+// Derives from the faults of a step what the cluster must do meanwhile, and which standard checks apply.
+import type { Cluster, ClusterNode } from '../../../harness/cluster.ts'
+import { effectOf, type Fault } from '../../../harness/fault.ts'
+import { diskFullKind } from '../../../harness/faults/disk/disk-full.ts'
+import type { Effect } from '../../../harness/history/history.ts'
+import type { ScenarioContext } from '../../../harness/scenario/context.ts'
+import { failureOf, type Disruption, type DisruptionFacts } from '../../../harness/scenario/disruption.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
+import { faultKinds } from '../../../harness/systems/index.ts'
+import { milliseconds } from '../../../harness/time/duration.ts'
+import { lackingFor } from '../capabilities.ts'
+import type { Moment } from './nodes.ts'
+import type { Step } from './schema.ts'
+
+type Service = NonNullable<Step['service']>
+
+export interface Impact {
+  /** the members of the cluster that are hit */
+  victims: ClusterNode[]
+  hitsPrimary: boolean
+  /** nothing on a node is broken */
+  isHarmless: boolean
+  /** the victims do not serve until the heal */
+  takesAway: boolean
+  /** it may be over before the cluster notices it */
+  isBrief: boolean
+  service: Service
+  failure: DisruptionFacts['failure']
+}
+
+interface Hit {
+  victims: ClusterNode[]
+  effect: Effect
+  /** a network fault that leaves other networks or peers reachable */
+  isPartial: boolean
+}
+
+type Circumstances = Moment & { t: ScenarioContext; handsOver: boolean }
+
+export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impact {
+  const { t, primary, handsOver } = now
+  const hit = hitBy(faults, t.cluster)
+  const { victims, effect } = hit
+  const isBrief = step.for !== undefined && milliseconds(step.for) < milliseconds(t.detectionTime)
+  const usual = usualService(hit, now)
+  const mayReturnFirst = (isBrief || step.selfHealing) && usual === 'moves' && !handsOver
+  const service = step.service ?? (mayReturnFirst ? 'recovers' : usual)
+  // Where the role is unknown or shared, any node counts as a primary.
+  const hitsPrimary = primary && hasOnePrimary(t) ? victims.includes(primary) : victims.length > 0
+  const staysOnVictim = service === 'stays' && hitsPrimary
+  const failure = (): Impact['failure'] => {
+    if (handsOver) return 'graceful-stop'
+    if (faults.some(({ kind }) => kind === diskFullKind.name)) return 'disk-full'
+    if (failureOf[effect] === 'partition' && (staysOnVictim || (hit.isPartial && service !== 'moves'))) return 'degraded'
+    // As with overlapping faults, a takeover may or may not happen.
+    return mayReturnFirst && isBrief && service !== 'stays' ? 'overlapping' : failureOf[effect]
+  }
+  const isOutvoted = effect === 'cut-apart' && !hit.isPartial && (service === 'moves' || service === 'stays')
+  const takesAway = !staysOnVictim && !handsOver && (isLost(hit) || isOutvoted)
+  const isHarmless = effect === 'unharmed' && !handsOver
+  return { victims, hitsPrimary, isHarmless, takesAway, isBrief, service, failure: failure() }
+}
+
+/** A round lasts from a fault until all faults are healed. */
+export function disruptionOf(round: readonly Impact[], { nodes }: Pick<Cluster['target'], 'nodes'>): Disruption {
+  const decisive = round.every(({ isHarmless }) => isHarmless) ? round : round.filter(({ isHarmless }) => !isHarmless)
+  const [failure, ...others] = new Set(decisive.map(impact => impact.failure))
+  const { size } = new Set(decisive.flatMap(({ victims }) => victims))
+  const one = decisive.some(({ hitsPrimary }) => hitsPrimary) ? 'primary' : 'standby'
+  return {
+    failure: others.length > 0 ? 'overlapping' : failure,
+    affects: size === nodes.length ? 'all' : size > 1 ? 'several' : one,
+    primary: round.every(({ service }) => service === 'stays') ? 'stays' : 'may-move',
+    checkSurvivors: size === 1 && decisive.every(({ service, isBrief }) => service !== 'may-stop' && !isBrief),
+  }
+}
+
+function hitBy(faults: Fault[], { nodes, target }: Cluster): Hit {
+  const harming = faults.filter(fault => effectOf(fault, faultKinds, target) !== 'unharmed')
+  const victims = nodes.filter(({ name }) => (harming.length > 0 ? harming : faults).some(({ node }) => node === name))
+  const [first] = harming
+  const { networks, peers } = (first && faultKinds[first.kind]?.drops?.(first.parameters)) ?? {}
+  const spares = (cut: string[] | undefined, all: string[]): boolean => all.some(name => cut?.includes(name) === false)
+  const otherNames = nodes.filter(node => !victims.includes(node)).map(({ name }) => name)
+  return {
+    victims,
+    effect: first ? effectOf(first, faultKinds, target) : 'unharmed',
+    isPartial: spares(networks, Object.keys(victims[0]?.addresses ?? {})) || spares(peers, otherNames),
+  }
+}
+
+function usualService(hit: Hit, { t, primary, away, handsOver }: Circumstances): Service {
+  const { victims, effect } = hit
+  const { nodes, target } = t.cluster
+  const present = nodes.filter(node => !away.includes(node))
+  const spared = present.filter(node => !victims.includes(node))
+  if (!haveToServe(present, t)) return 'may-stop'
+  if (effect === 'blips' || effect === 'redundancy-lost') return primary ? 'stays' : 'recovers'
+  if (effect === 'unharmed' && !handsOver) return 'recovers'
+  if (!haveToServe(spared, t)) return 'may-stop'
+  const isSplit = failureOf[effect] === 'partition' && !isLost(hit)
+  // Either half may win.
+  if (isSplit && 2 * spared.length <= nodes.length) return 'recovers'
+  if (primary && hasOnePrimary(t) && !victims.includes(primary)) return 'stays'
+  const mustStepDown = isSplit && !hit.isPartial && lackingFor(target, { needs: ['majority'] }) === undefined
+  return isLost(hit) || handsOver || mustStepDown ? 'moves' : 'recovers'
+}
+
+function isLost({ effect, isPartial }: Hit): boolean {
+  return ['off', 'frozen', 'stopped'].includes(effect) || (effect === 'cut-off' && !isPartial)
+}
+
+/** Every cluster has to survive the loss of one node. */
+function haveToServe(nodes: readonly ClusterNode[], t: ScenarioContext): boolean {
+  const { length } = t.cluster.nodes
+  if (nodes.every(({ role }) => role === 'witness')) return false
+  if (nodes.length >= length - 1) return true
+  return t.cluster.target.system === 'described' ? t.mustServe(nodes) : 2 * nodes.length > length
+}
+
+function hasOnePrimary({ cluster }: ScenarioContext): boolean {
+  const { activeActive, services = {} } = cluster.target as GenericTarget
+  return !activeActive && Object.keys(services).length < 2
+}

@@ -1,0 +1,191 @@
+// Injects and heals the faults of a test case, with the waits for service that the standard checks need.
+import type { ClusterNode } from '../../../harness/cluster.ts'
+import type { Fault } from '../../../harness/fault.ts'
+import type { Lease } from '../../../harness/leases/lease.ts'
+import type { ScenarioContext } from '../../../harness/scenario/context.ts'
+import { faultKinds } from '../../../harness/systems/index.ts'
+import type { Need } from '../../../harness/target/needs.ts'
+import { lackingFor } from '../capabilities.ts'
+import { faultNamed, readParameters } from './faults.ts'
+import { impactOf, type Impact } from './impact.ts'
+import { atKey, PlanMistake, spelt, unknownName } from './mistake.ts'
+import { NodeNames, type Moment } from './nodes.ts'
+import type { Step, TestPlan } from './schema.ts'
+
+/** What the steps have shown about their scenario. */
+export interface Findings {
+  rounds: Impact[][]
+  needs: Set<Need>
+  destroys: boolean
+}
+
+export interface Setting {
+  faults: TestPlan['faults']
+  /** in a dry run, the node that is the primary whenever it can be; by default, the first one until it fails */
+  preferred?: string | undefined
+}
+
+interface OpenFault {
+  step: Step
+  impact: Impact
+  nodes: ClusterNode[]
+  lease: Pick<Lease, 'hold' | 'heal'>
+}
+
+/** The runner heals whatever is still open when a step fails. */
+export class Injections {
+  readonly findings: Findings = { rounds: [], needs: new Set(), destroys: false }
+  readonly names: NodeNames
+  readonly #t: ScenarioContext
+  readonly #setting: Setting
+  /** in the order of injection */
+  #open: OpenFault[] = []
+  #assumedPrimary: ClusterNode | undefined
+
+  constructor(t: ScenarioContext, setting: Setting) {
+    this.#t = t
+    this.#setting = setting
+    this.names = new NodeNames(t.cluster)
+  }
+
+  get areOpen(): boolean {
+    return this.#open.length > 0
+  }
+
+  /** The nodes that no fault has taken out of service. */
+  get present(): ClusterNode[] {
+    return this.#t.cluster.nodes.filter(node => !this.#away.includes(node))
+  }
+
+  /** The nodes that an `on` means now. `as` names them for later steps. */
+  async nodesOf(on: string[], as: string | undefined): Promise<ClusterNode[]> {
+    return this.#named(on, as, await this.#now(on, { wantsPrimary: false }))
+  }
+
+  async inject(step: Step, name: string): Promise<void> {
+    const t = this.#t
+    const kind = atKey('fault', () => faultNamed(name, t.cluster.target, this.#setting.faults))
+    const victim = kind.hits === 'nothing' ? 'role all' : kind.victim
+    const on = step.on ?? (victim === undefined ? [] : [victim])
+    if (on.length === 0) throw new PlanMistake(['on'], 'is missing; name a node, or a role such as primary')
+    const hasService = this.#open.every(({ impact }) => impact.service !== 'may-stop')
+    const now = await this.#now(on, { wantsPrimary: hasService })
+    const group = this.#named(on, step.as, now)
+    const scope = { cluster: t.cluster, nodes: (typed: string[]) => this.names.resolve(typed, now) }
+    const given = atKey('with', () => readParameters(kind, step.with, scope))
+    const parts = (kind.hits ? group.slice(0, 1) : group).map(node => ({
+      nodes: kind.hits ? group : [node],
+      made: kind.make(node, given, { t, group, isStandby: now.primary !== undefined && now.primary !== node }),
+    }))
+    const faults = parts.flatMap(({ made }) => made)
+    const impact = impactOf(step, faults, { ...now, t, handsOver: kind.handsOver === true })
+    if (impact.service === 'moves' && this.#others(impact).every(({ role }) => role === 'witness'))
+      throw new PlanMistake(['service'], 'no node is left to which the service could move')
+    this.#note(impact, faults, kind.needs?.(given))
+    this.findings.destroys ||= kind.destroys === true
+
+    const injected = await Promise.all(
+      parts.map(async ({ nodes, made }) => {
+        const lease = await (Array.isArray(made) ? t.cluster.injectAll(made) : t.cluster.inject(made))
+        return { step, impact, nodes, lease }
+      }),
+    )
+    this.#open.push(...injected)
+    if (impact.service === 'moves') this.#assumePrimary(this.#others(impact))
+    const { for: length, selfHealing } = step
+    if (!impact.isBrief) await this.#expectService(injected, impact, now.primary)
+    if (length) await Promise.all(injected.map(({ lease }) => lease.hold(length, t.signal)))
+    if (selfHealing) await t.expectHealthy()
+    if (length || selfHealing) await this.#heal(injected)
+    if (impact.isBrief) await this.#expectService([], impact, now.primary)
+  }
+
+  /** Each word is a name from `as`, the `fault` or `on` of a step, a node, or `all`. */
+  async heal(words: string[]): Promise<void> {
+    const chosen = words.flatMap(word => atKey('heal', () => this.#openAs(word)))
+    const last = this.#open.at(-1)
+    // A fault must last until the cluster has reacted in full, or a late split brain would go unseen.
+    if (last && ['moves', 'may-stop'].includes(last.impact.service)) await this.#untilNoticed([last])
+    const latestFirst = this.#open.filter(open => chosen.includes(open)).toReversed()
+    for (const together of Map.groupBy(latestFirst, ({ step }) => step).values()) await this.#heal(together)
+  }
+
+  get #away(): ClusterNode[] {
+    return this.#open.flatMap(({ impact: { takesAway, victims }, nodes }) =>
+      takesAway ? (nodes.length > 1 ? victims : nodes) : [],
+    )
+  }
+
+  async #now(on: string[], { wantsPrimary }: { wantsPrimary: boolean }): Promise<Moment> {
+    const t = this.#t
+    const away = this.#away
+    if (atKey('on', () => this.names.needPrimary(on))) this.findings.needs.add('holder')
+    else if (!wantsPrimary || !tellsPrimary(t)) return { away, primary: undefined }
+    return { away, primary: t.dryRun ? this.#assumePrimary(this.present) : await t.primary(this.present) }
+  }
+
+  #assumePrimary(among: ClusterNode[]): ClusterNode | undefined {
+    const candidates = among.filter(({ role }) => role !== 'witness')
+    const likely = this.#setting.preferred ?? this.#assumedPrimary?.name
+    return (this.#assumedPrimary = candidates.find(({ name }) => name === likely) ?? candidates[0])
+  }
+
+  #named(on: string[], as: string | undefined, now: Moment): ClusterNode[] {
+    const nodes = atKey('on', () => this.names.resolve(on, now))
+    if (as !== undefined) atKey('as', () => this.names.give(as, nodes))
+    return nodes
+  }
+
+  #others({ victims }: Impact): ClusterNode[] {
+    return this.present.filter(node => !victims.includes(node))
+  }
+
+  #note(impact: Impact, faults: Fault[], further: Need[] = []): void {
+    const { rounds, needs } = this.findings
+    if (!this.areOpen) rounds.push([])
+    rounds.at(-1)?.push(impact)
+    // Needs describe the members. What a device lacks shows in the dry run.
+    const ofMembers = faults.filter(({ node }) => !this.#t.cluster.devices.some(({ name }) => name === node))
+    for (const need of [...ofMembers.flatMap(({ kind }) => faultKinds[kind]?.needs ?? []), ...further])
+      if (need !== 'console') needs.add(need)
+    if (impact.service === 'stays') needs.add('holder')
+  }
+
+  async #expectService(injected: OpenFault[], impact: Impact, primary: ClusterNode | undefined): Promise<void> {
+    const t = this.#t
+    if (impact.service === 'moves') await t.expectServed(this.#others(impact))
+    else if (impact.service === 'stays' && primary) {
+      await t.expectPrimaryStays(primary)
+      await t.expectServed([primary])
+    } else if (impact.service !== 'may-stop') {
+      // Right after the injection, the cluster would only seem to have coped.
+      await this.#untilNoticed(injected)
+      await t.expectServed(injected[0]?.step.selfHealing ? [...this.#others(impact), ...impact.victims] : this.present)
+    }
+  }
+
+  async #untilNoticed([first]: OpenFault[]): Promise<void> {
+    await first?.lease.hold(this.#t.detectionTime, this.#t.signal, { until: 'failover' })
+  }
+
+  #openAs(word: string): OpenFault[] {
+    if (!this.areOpen) throw new Error('no fault is in effect here; to heal that of the last case, add `continues: true`')
+    const wordsOf = ({ step }: OpenFault): string[] =>
+      ['all', step.as, step.fault, step.on?.length === 1 ? step.on[0] : undefined].flatMap(name => name ?? [])
+    const byStep = this.#open.filter(open => spelt(word, wordsOf(open)) !== undefined)
+    const nodes = this.names.find(word) ?? []
+    const found = byStep.length > 0 ? byStep : this.#open.filter(open => open.nodes.some(node => nodes.includes(node)))
+    if (found.length > 0) return found
+    if (nodes.length > 0) throw new Error(`no fault is in effect on ${word} here`)
+    throw new Error(unknownName('fault in effect', word, this.#open.flatMap(wordsOf)))
+  }
+
+  async #heal(faults: OpenFault[]): Promise<void> {
+    await Promise.all(faults.map(({ lease }) => lease.heal()))
+    this.#open = this.#open.filter(open => !faults.includes(open))
+  }
+}
+
+function tellsPrimary({ cluster: { target } }: ScenarioContext): boolean {
+  return target.system !== 'described' || lackingFor(target, { needs: ['holder'] }) === undefined
+}

@@ -1,0 +1,81 @@
+// Turns a plan file into the scenarios of a run, or refuses it with the line of each mistake.
+import { resolve } from 'node:path'
+import type { PlannedCase } from '../../../harness/history/history.ts'
+import { limitName } from '../../../harness/target/limit-names.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import type { Mistake } from '../../input/content.ts'
+import { knownLimits, type CatalogueEntry } from '../catalogue.ts'
+import { chainsOf, digestOf } from './chains.ts'
+import { compile } from './compile.ts'
+import type { PlannedCases } from './in-run.ts'
+import { PlanMistake, spelt, unknownName } from './mistake.ts'
+import { readTestPlan } from './read.ts'
+import type { Case, TestPlan } from './schema.ts'
+import { titleOf } from './titles.ts'
+
+/** The scenarios of the cases `asked`, or else of all. The whole file must be valid. Throws ExitError 2. */
+export async function loadTestPlan(path: string, target: Target, asked: string[] = []): Promise<CatalogueEntry[]> {
+  const { plan, refusal } = readTestPlan(path)
+  const planFile = { file: resolve(path), plan }
+  const mistakes = await unusedLimits(plan, target)
+  const compiled = new Map<Case, CatalogueEntry>()
+  for (const chain of chainsOf(plan)) {
+    try {
+      const scenario = await compile(planFile, chain, target)
+      for (const testCase of chain) compiled.set(testCase, scenario)
+    } catch (error) {
+      if (!(error instanceof PlanMistake)) throw error
+      mistakes.push({ path: error.path, what: error.message })
+    }
+  }
+  if (mistakes.length > 0) throw refusal(mistakes)
+  const event: PlannedCases['event'] = {
+    type: 'test-plan',
+    title: plan.plan,
+    ...(plan.requirements && { requirements: plan.requirements }),
+    cases: plan.cases.map(testCase => listed(testCase, plan, compiled.get(testCase))),
+  }
+  const chosen = asked.length > 0 ? asked.flatMap(typed => casesCalled(typed, plan)) : undefined
+  return Promise.all(
+    chainsOf(plan, chosen).map(async chain => ({
+      ...((!chosen && compiled.get(chain[0])) || (await compile(planFile, chain, target))),
+      testPlan: { ...planFile, event, cases: chain.map(({ id }) => id) },
+    })),
+  )
+}
+
+async function unusedLimits(plan: TestPlan, { system }: Target): Promise<Mistake[]> {
+  const stated = [plan, ...plan.cases].flatMap(({ limits = {} }, index) =>
+    Object.keys(limits).map(id => ({ id, path: [...(index > 0 ? ['cases', `${index - 1}`] : []), 'limits', id] })),
+  )
+  const known = stated.length > 0 ? await knownLimits(system) : []
+  const what = `no check of this system applies that limit; use one of: ${known.map(limitName).toSorted().join(', ')}`
+  return stated.filter(({ id }) => !known.includes(id)).map(({ path }) => ({ path, what }))
+}
+
+function listed(testCase: Case, { limits, faults }: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
+  const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
+  return {
+    id,
+    title,
+    expected,
+    covers,
+    scenario: scenario?.id,
+    digest: digestOf([testCase, limits, steps.map(({ fault = '' }) => faults?.[fault.toLowerCase()])]),
+    chosen: false,
+    notApplicable,
+    steps: steps.map((step, index) => ({ number: index + 1, title: titleOf(step), expected: step.expected })),
+  }
+}
+
+/** Commas separate several ids, unless they are part of one. */
+function casesCalled(typed: string, { cases }: TestPlan): string[] {
+  const ids = cases.map(({ id }) => id)
+  return (spelt(typed, ids) === undefined ? typed.split(',') : [typed]).map(part => {
+    const found = cases.find(({ id }) => id === spelt(part.trim(), ids))
+    if (!found) throw new ExitError(exitCodes.usage, `--case: ${unknownName('case', part, ids)}`)
+    if (found.notApplicable === undefined) return found.id
+    throw new ExitError(exitCodes.usage, `--case: the plan says that ${found.id} is not applicable`)
+  })
+}

@@ -1,0 +1,109 @@
+// The body of a compiled test case: it performs the numbered steps with `t`, and waits for health after each heal.
+import type { ScenarioContext } from '../../../harness/scenario/context.ts'
+import type { Remembered, SourceOptions } from '../../../harness/scenario/source-steps.ts'
+import { longForm } from '../../../harness/source.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
+import { Injections, type Findings, type Setting } from './injections.ts'
+import { atKey, oneOf, PlanMistake, spelt, unknownName } from './mistake.ts'
+import type { Case, Step, TestPlan } from './schema.ts'
+import { titleOf } from './titles.ts'
+
+/** In a dry run, it rejects with a `PlanMistake`. */
+export async function perform(
+  t: ScenarioContext,
+  plan: TestPlan,
+  chain: readonly Case[],
+  preferred?: Setting['preferred'],
+): Promise<Findings> {
+  const injections = new Injections(t, { faults: plan.faults, preferred })
+  const steps = new Steps(t, injections)
+  // Clients must be connected before the first fault.
+  await t.expectServed(t.cluster.nodes)
+  for (const testCase of chain) {
+    const { id, steps: all = [] } = testCase
+    for (const [index, step] of all.entries()) {
+      const options = { expected: step.expected, planStep: { case: id, number: index + 1 } }
+      try {
+        await t.step(titleOf(step), () => steps.take(step, all.slice(index + 1)), options)
+      } catch (cause) {
+        throw t.dryRun ? new PlanMistake(['cases', plan.cases.indexOf(testCase), 'steps', index], cause) : cause
+      }
+    }
+  }
+  if (injections.areOpen) await steps.take({ heal: ['all'] }, [])
+  return injections.findings
+}
+
+class Steps {
+  readonly #t: ScenarioContext
+  readonly #injections: Injections
+  readonly #values = new Map<string, Remembered>()
+  /** false from a fault until the cluster is seen to have recovered */
+  #isSettled = true
+
+  constructor(t: ScenarioContext, injections: Injections) {
+    this.#t = t
+    this.#injections = injections
+  }
+
+  /** `following` are the later steps of its case. */
+  async take(step: Step, following: Step[]): Promise<void> {
+    if (step.fault !== undefined) this.#isSettled = false
+    await this.#act(step)
+    if (!this.#isSettled && !this.#injections.areOpen && !recoversLater(following)) await this.#expectHealthy()
+  }
+
+  async #act(step: Step): Promise<unknown> {
+    const t = this.#t
+    const { fault, heal, wait, check, remember, compare, from, within, changed, expected } = step
+    const question = step.manual ?? step.task
+    if (fault !== undefined) return this.#injections.inject(step, fault)
+    if (heal) return this.#injections.heal(heal)
+    if (wait) return this.#wait(wait, step)
+    if (question !== undefined) return t.ask(question, { expected, task: step.task !== undefined })
+    const where = await this.#where(step)
+    if (step.do) return t.run(step.do, where)
+    if (check)
+      return t.check(typeof check === 'string' ? this.#checkNamed(check) : check, { ...where, within, for: step.for })
+    if (remember !== undefined && from)
+      return this.#values.set(remember, await t.read(from, { ...where, name: remember, within }))
+    const name = atKey('compare', () => oneOf('remembered value', compare ?? '', [...this.#values.keys()]))
+    return t.compare(this.#values.get(name) as Remembered, { ...where, from, within, changed })
+  }
+
+  async #wait(wait: NonNullable<Step['wait']>, { on, as }: Step): Promise<void> {
+    if (wait === 'healthy') return this.#expectHealthy()
+    if (wait !== 'served') return this.#t.story.pause(titleOf({ wait }), wait)
+    return this.#t.expectServed(on ? await this.#injections.nodesOf(on, as) : this.#injections.present)
+  }
+
+  async #expectHealthy(): Promise<void> {
+    await this.#t.expectHealthy()
+    await this.#t.expectServed(this.#t.cluster.nodes)
+    this.#isSettled = !this.#injections.areOpen
+  }
+
+  async #where({ on, as }: Step): Promise<SourceOptions> {
+    const { names, findings } = this.#injections
+    const role = on?.length === 1 && as === undefined ? atKey('on', () => names.roleOf(on[0] ?? '')) : undefined
+    // `t` resolves these roles at each poll, so a check follows a failover that is under way.
+    const isFollowed = role === 'primary' || role === 'standbys' || role === 'all'
+    if (isFollowed && role !== 'all') findings.needs.add('holder')
+    return { on: isFollowed ? role : on && (await this.#injections.nodesOf(on, as)), nodes: names.single }
+  }
+
+  #checkNamed(typed: string): string {
+    const known = Object.keys((this.#t.cluster.target as GenericTarget).checks ?? {})
+    const name = spelt(typed, known)
+    if (name !== undefined) return name
+    const advice = `${unknownName('check of the target', typed, known)} (for a command, write { command: … })`
+    throw new PlanMistake(['check'], advice)
+  }
+}
+
+/** Whether the plan has more to do before the cluster can be healthy, or waits for that itself. */
+function recoversLater(following: Step[]): boolean {
+  const [next] = following
+  if (next?.task !== undefined || (next?.do && longForm(next.do).page === undefined)) return true
+  return following.find(({ fault, wait }) => fault !== undefined || wait === 'healthy')?.wait === 'healthy'
+}

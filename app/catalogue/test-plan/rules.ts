@@ -1,0 +1,79 @@
+// The rules of a test plan that its schema cannot express.
+import { longForm } from '../../../harness/source.ts'
+import type { Mistake } from '../../input/content.ts'
+import { allNeeds } from '../mistakes.ts'
+import { unknownName } from './mistake.ts'
+import { keysByAction, type Case, type Step, type TestPlan } from './schema.ts'
+
+export function mistakesIn(plan: TestPlan): Mistake[] {
+  const isEmpty = plan.cases.every(({ notApplicable }) => notApplicable !== undefined)
+  return [
+    ...mistakeIf(isEmpty, 'cases', 'no case is applicable, so there is nothing to run'),
+    ...plan.cases.flatMap((testCase, index) =>
+      below(['cases', String(index)], caseMistakes(testCase, plan.cases.slice(0, index), plan)),
+    ),
+  ]
+}
+
+function caseMistakes(testCase: Case, earlier: Case[], plan: TestPlan): Mistake[] {
+  const { id, title, scenario, steps, notApplicable, covers = [], needs = [] } = testCase
+  const isRepeated = earlier.some(other => other.id.toLowerCase() === id.toLowerCase())
+  const ofSteps = (steps ?? []).flatMap((step, index) => below(['steps', String(index)], stepMistakes(step)))
+  const unknown = (key: string, what: string, typed: string[], known: string[]): Mistake[] =>
+    typed.flatMap(name => (known.includes(name) ? [] : { path: [key], what: unknownName(what, name, known) }))
+  return [
+    ...mistakeIf(isRepeated, 'id', `an earlier case has the id ${id} too`),
+    ...mistakeIf(!(title ?? scenario), 'title', 'is missing; say what the case shows'),
+    ...mistakeIf(!(steps ?? scenario ?? notApplicable), 'steps', 'is missing; list steps, or name a `scenario`'),
+    ...mistakeIf(steps && scenario, 'scenario', 'a case has either `steps` or a `scenario`'),
+    ...(plan.requirements ? unknown('covers', 'requirement', covers, Object.keys(plan.requirements)) : []),
+    ...unknown('needs', 'need', needs, allNeeds),
+    ...ofSteps,
+    ...mistakeIf(
+      steps && ofSteps.length === 0 && !notApplicable && !steps.some(verifies),
+      'steps',
+      'the case verifies nothing, so it could not fail; add a `check`, a `compare`, a `manual` step or a `fault`',
+    ),
+    ...(testCase.continues && !notApplicable ? chainMistakes(testCase, earlier, plan) : []),
+  ]
+}
+
+function chainMistakes({ scenario, limits = {} }: Case, earlier: Case[], plan: TestPlan): Mistake[] {
+  const first = earlier.findLast(({ continues }) => !continues)
+  if (!first?.steps || first.notApplicable || scenario)
+    return [{ path: ['continues'], what: 'needs `steps` in this case and in an applicable case before it' }]
+  const shared = { ...plan.limits, ...first.limits }
+  return mistakeIf(
+    Object.entries(limits).some(([id, limit]) => shared[id] !== limit),
+    'limits',
+    `cases that continue each other share their limits; state them in ${first.id}`,
+  )
+}
+
+function stepMistakes(step: Step): Mistake[] {
+  const [first, second] = Object.entries(keysByAction).filter(([action]) => action in step)
+  if (!first) return [{ path: [], what: `needs one of: ${Object.keys(keysByAction).join(', ')}` }]
+  const [action, own] = first
+  if (second) return [{ path: [], what: `has both \`${action}\` and \`${second[0]}\`; start each step with a dash` }]
+  const allowed = [...(step.wait && step.wait !== 'served' ? [] : own), 'title', 'expected']
+  const foreign = `does not apply to this \`${action}\`, which takes: ${allowed.join(', ')}`
+  return [
+    ...Object.keys(step).flatMap(key => mistakeIf(key !== action && !allowed.includes(key), key, foreign)),
+    ...mistakeIf(step.remember && !step.from, 'from', 'is missing; say where to read the value'),
+    ...mistakeIf(step.as && !step.on && !step.fault, 'as', 'names the nodes of `on`, which is missing'),
+    ...mistakeIf(step.selfHealing && step.for, 'for', 'a `selfHealing` fault lasts until the cluster has repaired it'),
+  ]
+}
+
+function verifies({ do: action, wait, remember, task }: Step): boolean {
+  if (action) return (longForm(action).expect ?? longForm(action).absent) !== undefined
+  return wait ? wait === 'healthy' || wait === 'served' : (remember ?? task) === undefined
+}
+
+function below(path: string[], mistakes: Mistake[]): Mistake[] {
+  return mistakes.map(mistake => ({ ...mistake, path: [...path, ...mistake.path] }))
+}
+
+function mistakeIf(isWrong: unknown, key: string, what: string): Mistake[] {
+  return isWrong ? [{ path: [key], what }] : []
+}
