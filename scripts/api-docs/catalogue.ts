@@ -1,5 +1,6 @@
 // Tabulates the faults, checks and tolerances of all systems, by their plain ids.
 import { checkTitle } from '../../harness/check.ts'
+import type { FaultStep } from '../../harness/fault-step.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { tolerancesOf } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
@@ -15,12 +16,13 @@ export function faultTables(): string {
   const general = Object.values(faultKinds).filter(kind => !bySystem.some(({ faults }) => faults.includes(kind)))
   return [{ name: 'all', faults: general }, ...bySystem]
     .map(({ name: system, faults }) => {
-      const rows = faults.map(({ name, what, details, needs }) => [
+      const rows = faults.map(({ name, what, details, needs, step }) => [
         code(displayId('fault', name)),
         details ? `${what} ${details}` : what,
         code(...needs),
+        step ? inPlans(step) : 'Not available',
       ])
-      return `### Faults for ${system} clusters\n\n${table(['Id', 'What it does', 'Needs'], sorted(rows))}`
+      return `### Faults for ${system} clusters\n\n${table(['Id', 'What it does', 'Needs', 'In a test plan'], sorted(rows))}`
     })
     .join('\n\n')
 }
@@ -47,6 +49,14 @@ export function toleranceTable(): string {
     code(...checks.map(check => displayId('check', check))) || 'Any with a time limit',
   ])
   return table(['Id', 'Allows', 'Why', 'Checks'], sorted(rows))
+}
+
+function inPlans({ alias, parameters = {} }: FaultStep): string {
+  const keys = Object.entries(parameters).map(
+    ([name, { shown, isOptional }]) => `${code(name)} (${shown}${isOptional ? '; optional' : ''})`,
+  )
+  const takes = keys.length > 0 ? `With ${keys.join(', ')}` : 'No parameters'
+  return alias === undefined ? takes : `As ${code(alias)}. ${takes}`
 }
 
 function sorted(rows: string[][]): string[][] {

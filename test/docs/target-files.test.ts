@@ -1,4 +1,4 @@
-// Every target file in the manual, and every part of one, is accepted by the real parser and can be planned.
+// Every test plan, target file and part of one in the manual is accepted by the real parser and can be planned.
 import { afterEach, expect, test, vi } from 'vitest'
 import { parse } from 'yaml'
 import { blocksOf, parsePage, writtenPages } from './pages.ts'
@@ -10,7 +10,9 @@ const blocks = writtenPages.flatMap(page => blocksOf(page, languages))
 afterEach(() => vi.unstubAllEnvs())
 
 test.for(blocks)('$place is valid', async block => {
-  if (block.marks.other === undefined) expect(await planOf(block)).toContainEqual(expect.stringMatching(/^any\//))
+  if (block.marks.target !== undefined)
+    expect(await planOf(block)).not.toContainEqual(expect.stringMatching(/^skipped/))
+  else if (block.marks.other === undefined) expect(await planOf(block)).toContainEqual(expect.stringMatching(/^any\//))
   else expect(parse(block.text)).toBeTypeOf('object')
 })
 

@@ -22,14 +22,15 @@ export function targetFileOf({ text, marks: { system = 'generic', under } }: Blo
   return stringify(merged(base, part))
 }
 
-/** What `haywire run SCENARIOS --target FILE --plan` prints. */
+/** What `haywire run SCENARIOS --target FILE --plan` prints. A block with the mark `target` is a test plan. */
 export async function planOf(block: Block, scenarios = 'any'): Promise<string[]> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-test-'))
-  const target = join(folder.path, 'target.yaml')
-  const text = targetFileOf(block)
-  writeFileSync(target, text)
+  const file = join(folder.path, 'block.yaml')
+  const { target = file } = block.marks
+  const text = target === file ? targetFileOf(block) : block.text
+  writeFileSync(file, text)
   for (const [, name = ''] of text.matchAll(/\benv:(\w+)/g)) vi.stubEnv(name, 'example')
-  const { usual, all } = await resolveArguments([scenarios], { target, defect: [], without: [] })
+  const { usual, all } = await resolveArguments([target === file ? scenarios : file], { target, defect: [], without: [] })
   const lines: string[] = []
   await printPlan(usual.described, all, line => lines.push(line.trim()))
   return lines
