@@ -10,7 +10,7 @@ import { dryRun } from '../dry-run.ts'
 import { ownScenario } from '../own-scenario.ts'
 import { isForAny, perSystem } from '../per-system.ts'
 import { scenarioIdOf, type Chain } from './chains.ts'
-import { disruptionOf } from './impact.ts'
+import { disruptionsIn } from './impact.ts'
 import type { Findings } from './injections.ts'
 import { PlanMistake, unknownName } from './mistake.ts'
 import { perform } from './perform.ts'
@@ -63,7 +63,7 @@ async function named(typed: string, planFile: string, { system }: Target): Promi
 
 async function ofSteps(plan: TestPlan, chain: Chain, target: Target): Promise<Scenario> {
   const found = await rehearsals(plan, chain, target)
-  const rounds = found.flatMap(({ rounds }) => rounds.map(round => disruptionOf(round, target)))
+  const rounds = disruptionsIn(found.flatMap(({ rounds }) => rounds), target)
   const needs = [
     ...new Set([...found.flatMap(({ needs }) => [...needs]), ...chain.flatMap(({ needs = [] }) => needs as Need[])]),
   ]

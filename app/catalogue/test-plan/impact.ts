@@ -62,11 +62,22 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
 }
 
 /** A round lasts from a fault until all faults are healed. */
-export function disruptionOf(round: readonly Impact[], { nodes }: Pick<Cluster['target'], 'nodes'>): Disruption {
+export function disruptionsIn(rounds: readonly Impact[][], target: Cluster['target']): Disruption[] {
+  const all = rounds.map(round => disruptionOf(round, target))
+  // The checks tell rounds apart by their nodes and effects. If those are alike, only the steps assert `stays`.
+  const mayMove = ({ affects, failure }: Disruption): boolean =>
+    all.some(
+      other =>
+        other.primary === 'may-move' && other.affects === affects && (other.failure === failure || failure === 'degraded'),
+    )
+  return all.map(one => (mayMove(one) ? { ...one, primary: 'may-move' } : one))
+}
+
+function disruptionOf(round: readonly Impact[], { nodes }: Cluster['target']): Disruption {
   const decisive = round.every(({ isHarmless }) => isHarmless) ? round : round.filter(({ isHarmless }) => !isHarmless)
   const [failure, ...others] = new Set(decisive.map(impact => impact.failure))
   const { size } = new Set(decisive.flatMap(({ victims }) => victims))
-  const one = decisive.some(({ hitsPrimary }) => hitsPrimary) ? 'primary' : 'standby'
+  const one = size === 0 || decisive.some(({ hitsPrimary }) => hitsPrimary) ? 'primary' : 'standby'
   return {
     failure: others.length > 0 ? 'overlapping' : failure,
     affects: size === nodes.length ? 'all' : size > 1 ? 'several' : one,

@@ -18,7 +18,7 @@ export async function perform(
   const injections = new Injections(t, { faults: plan.faults, preferred })
   const steps = new Steps(t, injections)
   // Clients must be connected before the first fault.
-  await t.expectServed(t.cluster.nodes)
+  if (chain.some(({ steps: all }) => all?.some(({ fault }) => fault))) await t.expectServed(t.cluster.nodes)
   for (const testCase of chain) {
     const { id, steps: all = [] } = testCase
     for (const [index, step] of all.entries()) {

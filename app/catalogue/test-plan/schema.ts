@@ -1,9 +1,9 @@
 // The schema of a plan file. `npm run schemas` writes harness/test-plan.schema.json from it.
 import { z } from 'zod'
-import { namedCheck, syncedItem } from '../../../harness/systems/generic/inspections/keys.ts'
 import { faultsSchema } from '../../../harness/systems/generic/operations/schema.ts'
+import { schemas } from '../../../harness/systems/shared/source-steps/step-source.ts'
 import { command, oneOrMore } from '../../../harness/target/keys/fields.ts'
-import { sourceFields, sourceMistakes, type Source } from '../../../harness/target/keys/source.ts'
+import { sourceMistakes, type Source } from '../../../harness/target/keys/source.ts'
 import { limitKeys } from '../../../harness/target/limit-names.ts'
 import { longestMs, tooLong, type Duration } from '../../../harness/time/duration.ts'
 import { readAmount } from '../../input/amounts.ts'
@@ -38,8 +38,6 @@ const limits = z.strictObject(
   ),
 ) as z.ZodType<Record<string, number>>
 
-const { only, ignore, confidential } = syncedItem.shape
-
 const step = z
   .strictObject({
     title: prose.describe('What reports call the step.'),
@@ -47,8 +45,8 @@ const step = z
     fault: word.describe('Injects this fault: a built-in one, or one of `faults` in the plan or the target.'),
     heal: words.describe('Heals a fault, given by its `as`, its node or its name. `all` heals every fault.'),
     wait: timeOr('served', 'healthy').describe('Waits for a time, or until the cluster is `served` or `healthy`.'),
-    do: sourceWith({}).describe('Runs a command, sends a request or acts on a page, once.'),
-    check: sourceWith({ primary: namedCheck.shape.primary }).describe(
+    do: textOr(schemas.run).describe('Runs a command, sends a request or acts on a page, once.'),
+    check: textOr(schemas.check).describe(
       "Checks a command, URL or page, or one of the target's `checks` by its name.",
     ),
     remember: ownName.describe('Reads a value `from` a source, and keeps it under this name.'),
@@ -64,7 +62,7 @@ const step = z
       .enum(['moves', 'stays', 'recovers', 'may-stop'])
       .describe('What the service must do during the fault. The default depends on the fault and on the role.'),
     selfHealing: z.boolean().describe('`true` if the cluster must become healthy again without a heal.'),
-    from: sourceWith({ only, ignore, confidential }).describe('The command, URL or page that shows the value.'),
+    from: textOr(schemas.read).describe('The command, URL or page that shows the value.'),
     changed: z.boolean().describe('`true` if the value must differ from the remembered one.'),
   })
   .partial()
@@ -117,8 +115,8 @@ function timeOr<const Word extends string = never>(...keywords: Word[]): z.ZodTy
   return checked.meta({ textKind: 'name' }) as z.ZodType as z.ZodType<Duration | Word>
 }
 
-function sourceWith(further: z.core.$ZodShape): z.ZodType<string | Source> {
-  const keys = z.strictObject({ ...sourceFields, ...further }).superRefine((written, context) => {
+function textOr(source: z.ZodType<Source>): z.ZodType<string | Source> {
+  const keys = source.superRefine((written, context) => {
     // Placeholders depend on earlier steps, so the dry run checks them.
     for (const [path, message] of sourceMistakes(written, () => true)) context.addIssue({ code: 'custom', path, message })
   })

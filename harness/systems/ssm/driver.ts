@@ -11,7 +11,7 @@ export function driverOf(ssm: Ssm): ClusterDriver {
     cluster,
     story,
     detectionTime: timeouts.alone,
-    primary: () => ssm.active(),
+    primary: which => ssm.active(typeof which === 'string' ? undefined : which),
     async expectServed(by) {
       await ssm.expectVipServedByOneOf([...by], { within: timeouts.takeover })
       await ssm.expectAcknowledged(message('step.accounts-acknowledged', 'accounts are acknowledged'), {

@@ -18,7 +18,7 @@ import { checkMistakes } from '../../generic/inspections/schema.ts'
 export type ParsedSource = NamedCheck & Pick<SyncedItem, 'only' | 'ignore' | 'confidential'>
 
 const { only, ignore, confidential } = syncedItem.shape
-const schemas = {
+export const schemas = {
   run: z.strictObject(sourceFields),
   check: namedCheck.omit({ when: true }),
   read: z.strictObject({ ...sourceFields, only, ignore, confidential }),

@@ -79,8 +79,8 @@ export class Ssm {
   }
 
   /** The active server according to the consoles. Rejects unless exactly one reports that it is master. */
-  active(): Promise<ClusterNode> {
-    return activeServer(this.#parts)
+  active(among?: readonly ClusterNode[]): Promise<ClusterNode> {
+    return activeServer(this.#parts, among)
   }
 
   /** Whether the cluster has a `failure-timeout`; by default Pacemaker keeps failures. Rejects if the query fails. */

@@ -9,9 +9,9 @@ import type { SsmParts } from './parts.ts'
 import { markJudged } from '../../../scenario/steps/notes.ts'
 import { linesAbout, roleLine, sayStatus } from './status-words.ts'
 
-export async function activeServer(ssm: SsmParts): Promise<ClusterNode> {
+export async function activeServer(ssm: SsmParts, among = ssm.cluster.nodes): Promise<ClusterNode> {
   const roles = await Promise.all(
-    ssm.cluster.nodes.map(async node => ({
+    among.map(async node => ({
       node,
       role: (await ssm.console.haStatus(node, ssm.story.signal)).status.replication?.role,
     })),

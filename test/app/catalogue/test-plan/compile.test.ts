@@ -33,7 +33,7 @@ function outline(events: DryRunEvent[]): string {
     }
     return words[displayId('check', event.check)] ?? []
   })
-  return parts.slice(1).join(', ').replaceAll('healthy, served abc', 'healthy')
+  return parts.join(', ').replace(/^served abc, /, '').replaceAll('healthy, served abc', 'healthy')
 }
 
 const failover = 'fault a, served bc, react, heal a'
