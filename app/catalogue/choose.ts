@@ -42,7 +42,8 @@ export async function chooseFor(
       exitCodes.usage,
       '--destroy cannot be combined with --hand-back: no cluster may be left to hand back',
     )
-  const all = planned ?? (await chooseScenarios(names, system)).filter(({ smoke }) => smoke || !short || names.length > 0)
+  const all =
+    planned ?? (await chooseScenarios(names, system)).filter(({ smoke }) => smoke || !short || names.length > 0)
   if (all.length === 0)
     throw new ExitError(
       exitCodes.usage,
@@ -57,7 +58,9 @@ export async function chooseFor(
   // Like an empty list, `any` means whatever can run.
   const named = names.filter(name => name !== 'any')
   const destroying =
-    named.length > 0 ? (planned ?? (await chooseScenarios(named, system))).findLast(({ destroys }) => destroys) : undefined
+    named.length > 0
+      ? (planned ?? (await chooseScenarios(named, system))).findLast(({ destroys }) => destroys)
+      : undefined
   const destroyer = displayId('scenario', destroying?.id ?? '')
   if (destroying?.destroys === 'for good' && handBack)
     throw new ExitError(exitCodes.usage, `${destroyer} leaves no cluster to hand back: run it without --hand-back`)

@@ -37,7 +37,8 @@ export function runCommand(): Command {
     )
     .argument(
       '[scenario...]',
-      'scenario id (SYSTEM/NAME, see `haywire list`) or file, or a test plan (.yaml); ' + 'SYSTEM runs all scenarios of that system (default)',
+      'scenario id (SYSTEM/NAME, see `haywire list`) or file, or a test plan (.yaml); ' +
+        'SYSTEM runs all scenarios of that system (default)',
     )
     .option(
       '--target <target>',
@@ -191,7 +192,11 @@ export async function resolveArguments<T extends Choosing>(
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && storedId('system', typed[0] ?? '') === usual.system ? [] : typed
   await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
-  const chosen = await chooseFor(names, { system: usual.system, real: usual.real?.name }, { ...options, planned: cases?.scenarios })
+  const chosen = await chooseFor(
+    names,
+    { system: usual.system, real: usual.real?.name },
+    { ...options, planned: cases?.scenarios },
+  )
   const { allowed: all, withheld } = await byConsent(chosen, cases ? [] : names, usual.real)
   const without = resolveChecks(
     options.without,

@@ -10,7 +10,10 @@ import { openSession } from '../scenario/session.ts'
 import { told } from './thread.ts'
 
 const context = readRunContext(inject('contextPath'))
-const scenarios = [...(await plannedScenarios(context.target)), ...(await loadNamed(context.scenarios, context.target.system))]
+const scenarios = [
+  ...(await plannedScenarios(context.target)),
+  ...(await loadNamed(context.scenarios, context.target.system)),
+]
 await told(beginChannel)
 const session = await openSession(context)
 afterAll(() => session.close())

@@ -30,7 +30,11 @@ export async function planOf(block: Block, scenarios = 'any'): Promise<string[]>
   const text = target === file ? targetFileOf(block) : block.text
   writeFileSync(file, text)
   for (const [, name = ''] of text.matchAll(/\benv:(\w+)/g)) vi.stubEnv(name, 'example')
-  const { usual, all } = await resolveArguments([target === file ? scenarios : file], { target, defect: [], without: [] })
+  const { usual, all } = await resolveArguments([target === file ? scenarios : file], {
+    target,
+    defect: [],
+    without: [],
+  })
   const lines: string[] = []
   await printPlan(usual.described, all, line => lines.push(line.trim()))
   return lines

@@ -26,9 +26,8 @@ export interface PlanFile {
 export async function compile({ file, plan }: PlanFile, chain: Chain, target: Target): Promise<CatalogueEntry> {
   const [first] = chain
   const path = ['cases', plan.cases.indexOf(first)]
-  const scenario = await (first.scenario === undefined
-    ? ofSteps(plan, chain, target)
-    : named(first.scenario, file, target)
+  const scenario = await (
+    first.scenario === undefined ? ofSteps(plan, chain, target) : named(first.scenario, file, target)
   ).catch((cause: unknown) => {
     throw cause instanceof PlanMistake ? cause : new PlanMistake([...path, first.steps ? 'steps' : 'scenario'], cause)
   })
@@ -63,7 +62,10 @@ async function named(typed: string, planFile: string, { system }: Target): Promi
 
 async function ofSteps(plan: TestPlan, chain: Chain, target: Target): Promise<Scenario> {
   const found = await rehearsals(plan, chain, target)
-  const rounds = disruptionsIn(found.flatMap(({ rounds }) => rounds), target)
+  const rounds = disruptionsIn(
+    found.flatMap(({ rounds }) => rounds),
+    target,
+  )
   const needs = [
     ...new Set([...found.flatMap(({ needs }) => [...needs]), ...chain.flatMap(({ needs = [] }) => needs as Need[])]),
   ]

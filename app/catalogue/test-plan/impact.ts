@@ -51,7 +51,8 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
   const failure = (): Impact['failure'] => {
     if (handsOver) return 'graceful-stop'
     if (faults.some(({ kind }) => kind === diskFullKind.name)) return 'disk-full'
-    if (failureOf[effect] === 'partition' && (staysOnVictim || (hit.isPartial && service !== 'moves'))) return 'degraded'
+    if (failureOf[effect] === 'partition' && (staysOnVictim || (hit.isPartial && service !== 'moves')))
+      return 'degraded'
     // As with overlapping faults, a takeover may or may not happen.
     return mayReturnFirst && isBrief && service !== 'stays' ? 'overlapping' : failureOf[effect]
   }
@@ -68,7 +69,9 @@ export function disruptionsIn(rounds: readonly Impact[][], target: Cluster['targ
   const mayMove = ({ affects, failure }: Disruption): boolean =>
     all.some(
       other =>
-        other.primary === 'may-move' && other.affects === affects && (other.failure === failure || failure === 'degraded'),
+        other.primary === 'may-move' &&
+        other.affects === affects &&
+        (other.failure === failure || failure === 'degraded'),
     )
   return all.map(one => (mayMove(one) ? { ...one, primary: 'may-move' } : one))
 }

@@ -169,7 +169,8 @@ export class Injections {
   }
 
   #openAs(word: string): OpenFault[] {
-    if (!this.areOpen) throw new Error('no fault is in effect here; to heal that of the last case, add `continues: true`')
+    if (!this.areOpen)
+      throw new Error('no fault is in effect here; to heal that of the last case, add `continues: true`')
     const wordsOf = ({ step }: OpenFault): string[] =>
       ['all', step.as, step.fault, step.on?.length === 1 ? step.on[0] : undefined].flatMap(name => name ?? [])
     const byStep = this.#open.filter(open => spelt(word, wordsOf(open)) !== undefined)

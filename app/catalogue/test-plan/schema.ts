@@ -34,7 +34,14 @@ const duration = timeOr()
 
 const limits = z.strictObject(
   Object.fromEntries(
-    Object.entries(limitKeys).map(([id, facts]) => [id, z.number().max(longestMs, tooLong).optional().meta({ ...facts })]),
+    Object.entries(limitKeys).map(([id, facts]) => [
+      id,
+      z
+        .number()
+        .max(longestMs, tooLong)
+        .optional()
+        .meta({ ...facts }),
+    ]),
   ),
 ) as z.ZodType<Record<string, number>>
 
@@ -118,7 +125,8 @@ function timeOr<const Word extends string = never>(...keywords: Word[]): z.ZodTy
 function textOr(source: z.ZodType<Source>): z.ZodType<string | Source> {
   const keys = source.superRefine((written, context) => {
     // Placeholders depend on earlier steps, so the dry run checks them.
-    for (const [path, message] of sourceMistakes(written, () => true)) context.addIssue({ code: 'custom', path, message })
+    for (const [path, message] of sourceMistakes(written, () => true))
+      context.addIssue({ code: 'custom', path, message })
   })
   return z.union([command, keys], { error: 'must be a text, or have `command`, `clientCommand`, `url` or `page`' })
 }

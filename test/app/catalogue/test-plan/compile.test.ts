@@ -33,7 +33,10 @@ function outline(events: DryRunEvent[]): string {
     }
     return words[displayId('check', event.check)] ?? []
   })
-  return parts.join(', ').replace(/^served abc, /, '').replaceAll('healthy, served abc', 'healthy')
+  return parts
+    .join(', ')
+    .replace(/^served abc, /, '')
+    .replaceAll('healthy, served abc', 'healthy')
 }
 
 const failover = 'fault a, served bc, react, heal a'
@@ -50,8 +53,14 @@ test.for([
   ['fault: isolate, on: primary, for: 2s', 'fault a, hold 2s, heal a, served abc, healthy'],
   ['fault: isolate, on: a, with: { networks: sync }', 'fault a, react, served abc, heal a, healthy'],
   ['fault: power-off, on: switch', 'fault switch, react, served abc, heal switch, healthy'],
-  ['fault: kill-process, on: a, with: { process: db }, selfHealing: true', 'fault a, react, served bca, healthy, heal a, healthy'],
-  ['fault: power-off, on: standby-site; heal: c; wait: served', 'fault b, fault c, react, heal c, served ac, react, heal b, healthy'],
+  [
+    'fault: kill-process, on: a, with: { process: db }, selfHealing: true',
+    'fault a, react, served bca, healthy, heal a, healthy',
+  ],
+  [
+    'fault: power-off, on: standby-site; heal: c; wait: served',
+    'fault b, fault c, react, heal c, served ac, react, heal b, healthy',
+  ],
   ['fault: stop, on: primary; fault: stop, on: primary', 'fault a, served bc, fault b, react, heal b, heal a, healthy'],
 ] as const)('the waits of %s', async ([steps, expected]) => {
   expect(outline((await compiled(steps)).events)).toBe(expected)
@@ -65,7 +74,10 @@ test.for([
   ['fault: partition, on: primary', ['partition primary may-move']],
   ['fault: isolate, on: primary, with: { networks: sync }, service: stays', ['degraded primary stays']],
   ['fault: stop, on: standby; fault: isolate, on: primary', ['overlapping several may-move']],
-  ['fault: stop, on: primary; heal: all; fault: isolate, on: standby', ['graceful-stop primary may-move', 'partition standby stays']],
+  [
+    'fault: stop, on: primary; heal: all; fault: isolate, on: standby',
+    ['graceful-stop primary may-move', 'partition standby stays'],
+  ],
 ] as const)('the disruptions of %s', async ([steps, expected]) => {
   const { variants, disruption } = await compiled(steps)
   const all = variants?.map(({ facts }) => facts) ?? [disruption as DisruptionFacts]
@@ -88,12 +100,19 @@ test.for([
 ] as const)('on %s, %s is %s', async ([twin, fault, kind]) => {
   const target = openTarget(twin, undefined).described
   const scenario = await compiled(`fault: ${fault}, on: primary; heal: all; fault: power-off, on: standby`, target)
-  expect(scenario.events.flatMap(event => (event.does === 'fault' ? event.fault.kind : []))).toEqual([kind, 'power-off'])
+  expect(scenario.events.flatMap(event => (event.does === 'fault' ? event.fault.kind : []))).toEqual([
+    kind,
+    'power-off',
+  ])
   expect(await refusedBy(target, scenario)).toBeUndefined()
 })
 
 test.for([
-  ['impair-links', 'delay: 0.2s, Loss: 5%, peers: standbys', { impairment: { delayMs: 200, lossPercent: 5 }, peers: ['b', 'c'] }],
+  [
+    'impair-links',
+    'delay: 0.2s, Loss: 5%, peers: standbys',
+    { impairment: { delayMs: 200, lossPercent: 5 }, peers: ['b', 'c'] },
+  ],
   ['close-ports', 'ports: [TCP 5432, udp/53]', { ports: ['tcp 5432', 'udp 53'] }],
   ['isolate', 'networks: Sync, direction: in', { from: ['sync'], direction: 'in', manner: 'drop' }],
 ] as const)('the parameters of %s', async ([fault, written, parameters]) => {
@@ -103,8 +122,17 @@ test.for([
 
 test('plans have every fault, except the parts of longer procedures', () => {
   const offered = Object.keys(systems).flatMap(system => [...builtInFaults({ system }).keys()])
-  const others = Object.keys(faultKinds).map(name => displayId('fault', name)).filter(name => !offered.includes(name))
-  expect(others.toSorted()).toEqual(['custom', 'in-sync-change', 'new-software', 'restore-version', 'save-platform-state', 'upgrade'])
+  const others = Object.keys(faultKinds)
+    .map(name => displayId('fault', name))
+    .filter(name => !offered.includes(name))
+  expect(others.toSorted()).toEqual([
+    'custom',
+    'in-sync-change',
+    'new-software',
+    'restore-version',
+    'save-platform-state',
+    'upgrade',
+  ])
   // A kind that is copied from another must not inject that one.
   const steps = Object.values(faultKinds).flatMap(({ step }) => step ?? [])
   expect(new Set(steps).size).toBe(steps.length)

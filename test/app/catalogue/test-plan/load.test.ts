@@ -79,7 +79,10 @@ test.for([
   ['fault: stop, on: a, within: 5s', 'within: does not apply to this `fault`'],
   ['fault: stop, on: all, service: moves', 'service: no node is left to which the service could move'],
   ['fault: kill-process, on: a', 'with.process: is missing'],
-  ['fault: isolate, on: a, with: { network: sync }', 'with.network: unknown parameter "network"; did you mean networks?'],
+  [
+    'fault: isolate, on: a, with: { network: sync }',
+    'with.network: unknown parameter "network"; did you mean networks?',
+  ],
   ['fault: isolate, on: a, with: { networks: snyc }', 'with.networks: unknown network "snyc"; did you mean sync?'],
   ['heal: a', 'heal: no fault is in effect here'],
   ['fault: stop, on: a; heal: b', 'heal: no fault is in effect on b here'],
@@ -90,7 +93,9 @@ test.for([
   ['remember: users, from: who; compare: user', 'compare: unknown remembered value "user"; did you mean users?'],
 ] as const)('the step %s is refused', async ([steps, mistake]) => {
   const index = steps.split('; ').length - 1
-  await expect(loadTestPlan(caseWith(steps), lab)).rejects.toThrow(`line ${6 + index}: cases.0.steps.${index}.${mistake}`)
+  await expect(loadTestPlan(caseWith(steps), lab)).rejects.toThrow(
+    `line ${6 + index}: cases.0.steps.${index}.${mistake}`,
+  )
 })
 
 test.for([

@@ -13,7 +13,7 @@ nodes:
   - { name: c, site: west, addresses: { public: 192.0.2.3, sync: 198.51.100.3 }, ssh: root@192.0.2.3 }
 devices: [{ name: switch, ssh: root@192.0.2.9 }]
 endpoints: { web: 'http://192.0.2.10/' }
-onNodes: { isPrimary: ./primary, healthCheck: ./healthy, stop: ./stop, start: ./start, wipe: ./wipe }
+onNodes: { isPrimary: ./primary, healthCheck: ./healthy, stop: ./stop, start: ./start, wipe: ./wipe, isEmpty: ./empty }
 checks: { status: { command: ./status } }
 faults: { switchover: ./switch }
 capabilities: { nft: true }
