@@ -51,6 +51,8 @@ export interface FaultKind<P = unknown> {
   what: string
   /** for the report: how it is injected and healed, and what it cannot test */
   details?: string
+  /** It is a planned operation, so the acceptance report does not present its outage as that of a failure. */
+  graceful?: true
   /** What it does to its node. */
   effect(parameters: P): Effect
   /** set if its effect is `off`, but the node's power driver still reports it as on */

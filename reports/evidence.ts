@@ -91,6 +91,21 @@ export class Exhibits {
   }
 }
 
+/** Only the judged lines, each after its number. */
+export function judgedLinesOf(exhibit: Exhibit): string[] {
+  const lines = exhibit.kind === 'text' ? (exhibit.judged ?? []) : []
+  return lines.filter(({ judged }) => judged).map(sayLine)
+}
+
+export function sayLine({ number, text }: NumberedLine): string {
+  return `${String(number).padStart(3)}  ${text}`
+}
+
+/** For outputs without pictures: the path of each file, followed by its judged lines. */
+export function quotedEvidence(evidence: Evidence[], folder: string): string[] {
+  return evidence.flatMap(one => [one.path, ...(one.judgedLines ? judgedLinesOf(new Exhibits(folder).read(one)) : [])])
+}
+
 const contextLines = 2
 const mostJudgedLines = 40
 const longestLine = 2000

@@ -10,8 +10,10 @@ export type GlossaryCheck = Pick<
 export interface Glossary {
   /** by fault kind: what the fault does, and what it cannot show */
   faults: Record<string, string>
+  /** the kinds of fault that are planned operations, although their effect does not say so */
+  gracefulFaults?: string[]
   /** by requirement id */
-  rows: Record<string, { statement: string; source: string; system?: string }>
+  rows: Record<string, { statement: string; source: string; system?: string; optional?: boolean }>
   /** by the system's name */
   systems: Record<string, Presentation & { checks: readonly GlossaryCheck[] }>
   /** the figures that the checks measure in a scenario */

@@ -4,6 +4,7 @@ import { framesOf, isIn, viewOf, type ScenarioFrame } from '../harness/history/f
 import type {
   LimitValues,
   Evidence,
+  FaultEvent,
   FaultPhase,
   History,
   Outcome,
@@ -84,6 +85,8 @@ export interface ScenarioReport {
   id: string
   system: string
   title: string
+  /** the expected result, in its author's words */
+  expected?: string
   ending: Ending
   /** the full text, as in run.json */
   why: string
@@ -173,6 +176,8 @@ export interface FaultReport {
   title: string
   /** the description of this kind of fault, including what it cannot show */
   what: string
+  /** it is a graceful stop or a switchover, not a failure */
+  graceful?: true
   phases: Partial<Record<FaultPhase, { t: number; detail: string }>>
 }
 
@@ -305,6 +310,7 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
     id,
     system: systemOf(id),
     title: inRun.title,
+    expected: view.begin?.expected,
     ending: inRun.verdict,
     why: inRun.why,
     reasons: reasonsOf(inRun).map(reason => readable(reason, checks, limits)),
@@ -420,6 +426,7 @@ function rowsProven(ids: string[], steps: StepReport[], glossary: Glossary): Row
       id,
       statement: glossary.rows[id]?.statement ?? '',
       source: glossary.rows[id]?.source ?? '',
+      optional: glossary.rows[id]?.optional,
       outcome: proofs.length > 0 ? worst(proofs.map(step => step.outcome ?? 'unknown')) : undefined,
       provenBy: proofs.map(step => step.step),
     }
@@ -467,12 +474,13 @@ function faultsOf(events: History, glossary: Glossary): FaultReport[] {
   const faults = new Map<string, FaultReport>()
   for (const event of events) {
     if (event.type !== 'fault') continue
-    const fault = faults.get(event.id) ?? {
+    const fault: FaultReport = faults.get(event.id) ?? {
       id: event.id,
       fault: event.fault,
       node: event.node,
       title: `${displayId('fault', event.fault)} ${event.node}`,
       what: event.description ?? glossary.faults[event.fault] ?? '',
+      ...(isGraceful(event, glossary) && { graceful: true }),
       phases: {},
     }
     fault.phases[event.phase] ??= { t: event.t, detail: event.detail ?? '' }
@@ -480,6 +488,11 @@ function faultsOf(events: History, glossary: Glossary): FaultReport[] {
     faults.set(event.id, fault)
   }
   return [...faults.values()]
+}
+
+/** A user's own fault, which has a description, may stop a node in any way. */
+function isGraceful({ fault, effect, description }: FaultEvent, { gracefulFaults = [] }: Glossary): boolean {
+  return gracefulFaults.includes(fault) || (description === undefined && (effect === 'stopped' || effect === 'upgraded'))
 }
 
 function outagesOf(run: JudgedRun, faults: FaultReport[], rows: Row[]): OutageReport[] {

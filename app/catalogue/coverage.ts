@@ -17,6 +17,8 @@ interface AcceptanceRow {
   onlyOn?: string
   /** why no scenario covers it */
   notProvable?: string
+  /** the document says that it may happen, so it is verified only in a run in which it does */
+  optional?: true
 }
 
 export interface CoverageRow extends AcceptanceRow {

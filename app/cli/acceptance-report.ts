@@ -12,7 +12,7 @@ import { acceptedSystems, requirementsOf } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { haywireVersion } from '../project.ts'
 import { glossary } from '../run/glossary.ts'
-import { readDetails, readLogo } from './acceptance-report/details-file.ts'
+import { readDetails, readLogo, unknownNodes } from './acceptance-report/details-file.ts'
 import { Printer } from './acceptance-report/print.ts'
 import { runsAt } from './acceptance-report/runs-at.ts'
 import { writeReportFiles } from './acceptance-report/write.ts'
@@ -54,7 +54,7 @@ export function acceptanceReportCommand(): Command {
 
 async function writeAcceptanceReport(asked: string[], options: Options): Promise<void> {
   const details = options.details === undefined ? {} : readDetails(options.details)
-  const logo = options.details && details.logo ? await readLogo(options.details, details.logo) : undefined
+  const logo = options.details && details.logo ? readLogo(options.details, details.logo) : undefined
   const key = options.key === undefined ? undefined : privateKey(options.key)
   const folders = byPath(asked.flatMap(runsAt))
   const out = newFolder(options.out ?? unused(`${[...folders.values()][0]}-book`), [...folders.values()])
@@ -70,7 +70,7 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
   const report = await readable(() => acceptanceReportOf(folders, about, glossary()))
   await using printer = new Printer()
   const { decision, reasons, seal, files } = await writeReportFiles(out, report, about, printer)
-  for (const warning of printer.warnings) process.stderr.write(`haywire: ${warning}\n`)
+  for (const warning of [...unknownNodes(report), ...printer.warnings]) process.stderr.write(`haywire: ${warning}\n`)
   const summary = {
     verdict: report.verdict.decision,
     twin: report.verdict.twin,
@@ -84,9 +84,10 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
       ? `${JSON.stringify({ ...summary, ...files }, null, 2)}\n`
       : [
           [decision, ...reasons].join('\n  '),
-          `report  ${files.pdf ?? files.html}`,
+          `to sign ${files.pdf ?? files.html}`,
           `html    ${files.html}`,
           `word    ${files.docx}`,
+          `excel   ${files.xlsx}`,
           ...files.annex.map(({ html, pdf }) => `annex   ${pdf ?? html}`),
           `digest  ${grouped(seal)}`,
           `check   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,

@@ -4,6 +4,7 @@ import { nodesOf } from '../../harness/checks/analysis/evidence.ts'
 import { timelineOf } from '../../harness/checks/analysis/phases.ts'
 import { neverPrimary } from '../../harness/systems/across-scenarios.ts'
 import { convergences, made, scenarioOutages, scenarioOutagesByObserver } from '../../harness/systems/checks.ts'
+import { switchoverName } from '../../harness/systems/generic/operations/faults.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import { acceptanceRows, acceptedSystems } from '../catalogue/coverage.ts'
 import { caveatsOf } from './caveats.ts'
@@ -13,9 +14,10 @@ export function glossary(): Glossary {
     faults: Object.fromEntries(
       Object.values(faultKinds).map(({ name, what, details }) => [name, details ? `${what} ${details}` : what]),
     ),
+    gracefulFaults: [switchoverName, ...Object.values(faultKinds).flatMap(({ name, graceful }) => (graceful ? name : []))],
     rows: Object.fromEntries(
       acceptedSystems().flatMap(system =>
-        acceptanceRows(system).map(({ id, statement, source }) => [id, { statement, source, system }]),
+        acceptanceRows(system).map(({ id, statement, source, optional, notProvable }) => [id, { statement, source, system, optional: optional ?? notProvable !== undefined }]),
       ),
     ),
     systems,

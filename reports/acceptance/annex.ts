@@ -1,6 +1,7 @@
 // The annex: every attempt, and each scenario's steps with their evidence. It is made in volumes, one at a time, so
 // that memory and printing time do not grow faster than the number of scenarios.
 import { html, type Markup } from '../html/markup.ts'
+import type { ScenarioAttempt } from '../verdict/replaced.ts'
 import { blockHtml } from './blocks-html.ts'
 import { entryCriteria, leakedStateSection, runTable } from './cluster.ts'
 import { notice } from './cover.ts'
@@ -47,7 +48,7 @@ const overview: [
 ]
 
 export function* annexVolumes(report: AcceptanceReport): Generator<AnnexVolume> {
-  const { tested, words } = report
+  const { words } = report
   let sections = overview.map(([id, phrase, body], index): Section => {
     const [number, title] = [String(index + 1), words.t(phrase)]
     const content = html`<section id="${id}"><h2><span class="number">${number}</span> ${title}</h2>
@@ -55,14 +56,9 @@ ${body(report, words)}</section>`
     return { id, number, title, content }
   })
   let [volumes, scenarios] = [0, 0]
-  for (const [index, one] of tested.entries()) {
-    const content = scenarioRecord(one, index, words)
-    sections.push({
-      id: `scenario-${index + 1}`,
-      number: scenarioLabel(index),
-      title: words.translate(one.title),
-      content,
-    })
+  for (const [index, { attempt, ...name }] of recordsIn(report).entries()) {
+    const head = { id: `scenario-${index + 1}`, ...name }
+    sections.push({ ...head, content: scenarioRecord(attempt, head, words) })
     scenarios += 1
     if (
       scenarios < mostScenarios &&
@@ -75,6 +71,24 @@ ${body(report, words)}</section>`
     scenarios = 0
   }
   if (sections.length > 0) yield volumeOf(report, volumes + 1, sections)
+}
+
+/** Every attempt at a case, with one record for a chain of cases; of other scenarios, the attempt that counts. */
+function recordsIn({ plan, tested, runs, words: { translate } }: AcceptanceReport): { number: string; title: string; attempt: ScenarioAttempt }[] {
+  const atCases = (plan?.cases ?? []).flatMap(({ attempts }) => attempts)
+  return [
+    ...atCases
+      .filter(({ planned, chain, scenario }) => chain[0] === planned.id && scenario.stages.length > 0)
+      .map(attempt => {
+        const { chain, planned, run } = attempt
+        const number = chain.length > 1 ? `${chain[0]} – ${chain.at(-1)}` : planned.id
+        const title = `${translate(planned.title)}${chain.length > 1 ? ', …' : ''}`
+        return { number, title: runs.length > 1 ? `${title} (${run.label})` : title, attempt }
+      }),
+    ...tested
+      .filter(({ isCase }) => !isCase)
+      .map(({ title, decisive }, index) => ({ number: scenarioLabel(index), title: translate(title), attempt: decisive })),
+  ]
 }
 
 function volumeOf(report: AcceptanceReport, volume: number, sections: Section[]): AnnexVolume {
@@ -97,7 +111,7 @@ ${sections.map(({ content }) => content)}`
   }
 }
 
-function howToRead({ tested }: AcceptanceReport, { t, translate }: ReportWording): Markup {
+function howToRead({ tested, plan }: AcceptanceReport, { t, translate }: ReportWording): Markup {
   const kinds = new Map(
     tested
       .flatMap(({ decisive }) => decisive.scenario.faults)
@@ -109,6 +123,7 @@ ${fact(t('held-broken-not-known'), t('check-judged-by-all'))}
 ${fact(t('fault'), t('it-counts-only-once-something-independent'))}
 ${fact(t('time-without-service'), t('from-first-attempt-of-client'))}
 ${fact(t('several-attempts'), t('worst-counts-unless-later-one'))}
+${plan && fact(t('case'), t('case-explained'))}
 ${[...kinds].map(([kind, what]) => fact(displayId('fault', kind), translate(what)))}
 </dl>`
 }

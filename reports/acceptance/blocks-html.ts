@@ -36,9 +36,11 @@ ${source && html`<img alt="" src="${source}">`}</header>`
     case 'list':
       return html`<ul class="findings">${block.items.map(item => html`<li>${cell(item)}</li>`)}</ul>`
     case 'table': {
-      const rows = block.rows.map(row => html`<tr>${row.map(one => html`<td>${cell(one)}</td>`)}</tr>`)
+      const rows = block.rows.map(row => tableRow(row, block.columns.length))
       return paperTable(block.look ?? 'prose', block.columns, rows)
     }
+    case 'chart':
+      return block.markup
     case 'choices':
       return html`<p class="boxes">${block.choices.map(choice => html`<span><i class="box"></i>${choice}</span>`)}</p>`
     case 'digest':
@@ -46,10 +48,20 @@ ${source && html`<img alt="" src="${source}">`}</header>`
   }
 }
 
+function tableRow(row: Cell[], columns: number): Markup {
+  const cells = row.map(one => html`<td>${cell(one)}</td>`)
+  if (row.length === columns) return html`<tr>${cells}</tr>`
+  const last = html`<td colspan="${columns - row.length + 1}">${cell(row.at(-1) ?? [])}</td>`
+  return html`<tr class="continued">${cells.slice(0, -1)}${last}</tr>`
+}
+
 function cell(lines: Cell): Markup {
   return html`${linesIn(lines).map(line)}`
 }
 
-function line({ label, text, style, tone }: Line): Markup {
+function line({ label, text, style, tone, picture }: Line): Markup {
+  if (style === 'output') return html`<pre class="output">${text}</pre>`
+  if (picture)
+    return html`<figure class="shot"><small>${text}</small><img alt="${text}" src="${new Markup(picture)}"></figure>`
   return html`<p class="line ${style}">${label && html`<b>${label}</b> `}${tone ? sign(tone, text) : text}</p>`
 }

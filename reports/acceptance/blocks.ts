@@ -1,20 +1,31 @@
 // The pages to sign as plain data, so that the HTML, the PDF and the Word file have the same content.
+import type { Markup } from '../html/markup.ts'
 import type { Tone } from '../html/words.ts'
-import type { Logo } from './logo.ts'
+import type { Picture } from './picture.ts'
 
 export type Block =
-  | { kind: 'title'; above: string; title: string; logo: Logo | undefined }
+  | { kind: 'title'; above: string; title: string; logo: Picture | undefined }
   | { kind: 'heading'; text: string; level: 2 | 3; startsPage?: true }
   | { kind: 'text'; lines: Cell; framed?: true }
   | { kind: 'verdict'; tone: Tone; decision: string; lead: string }
   | { kind: 'facts'; columns: 1 | 2; facts: [name: string, value: Cell][] }
   | { kind: 'figures'; figures: { name: string; value: string; more?: string }[] }
   | { kind: 'list'; items: Cell[] }
-  /** `width` is in percent. A table whose heads are all empty has no head row. */
-  | { kind: 'table'; columns: [head: string, width: number][]; rows: Cell[][]; look?: 'signing' }
+  | Table
+  /** a drawing, which the Word file leaves out */
+  | { kind: 'chart'; markup: Markup }
   /** boxes to tick by hand */
   | { kind: 'choices'; choices: string[] }
   | { kind: 'digest' }
+
+export interface Table {
+  kind: 'table'
+  /** `width` is in percent. A table whose heads are all empty has no head row. */
+  columns: [head: string, width: number][]
+  /** A row with fewer cells belongs to the row above, and its last cell takes the remaining width. */
+  rows: Cell[][]
+  look?: 'signing'
+}
 
 /** Lines below each other. `undefined`, `false` and `''` are left out. */
 export type Cell = (Line | string | undefined | false)[]
@@ -23,8 +34,10 @@ export interface Line {
   /** in bold, before the text */
   label?: string
   text: string
-  /** `blank` is a line to fill in by hand */
-  style?: 'strong' | 'small' | 'mono' | 'blank'
+  /** `blank` is a line to fill in by hand, `box` a box to tick, and `output` what a node printed */
+  style?: 'strong' | 'small' | 'mono' | 'blank' | 'box' | 'output'
+  /** a data URI; the text is its caption */
+  picture?: string
   /** adds the sign of a result */
   tone?: Tone
 }

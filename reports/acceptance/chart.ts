@@ -3,7 +3,7 @@ import { html, Markup } from '../html/markup.ts'
 import type { Row, Stretch } from '../lanes.ts'
 import type { ScenarioReport } from '../model.ts'
 import type { ReportWording } from './report.ts'
-import type { AcceptanceRun } from './runs.ts'
+import type { ReportedRun } from '../verdict/replaced.ts'
 
 const width = 720
 const left = 130
@@ -15,7 +15,7 @@ type Bar = Pick<Stretch, 'from' | 'to' | 'style'>
 
 export function timeline(
   { from, to, faults, outages }: ScenarioReport,
-  run: AcceptanceRun,
+  run: ReportedRun,
   { t, translate }: ReportWording,
 ): Markup | false {
   const rows = onePerThing(run.report.read({ from, to }).rows)

@@ -4,17 +4,17 @@ import { stableTarget } from '../ci/stable-names.ts'
 import { clusterKindOf, type ClusterKind } from '../cluster-kind.ts'
 import { sayDate, type Tone } from '../html/words.ts'
 import { precise } from '../say.ts'
+import type { PlanResults } from '../test-plan/results.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import type { Decision } from './decision.ts'
 import { findingList } from './findings.ts'
-import { rowsIn } from './matrix.ts'
-import { lostDataIn, recoveryTimesIn } from './objectives.ts'
+import { isOnlyGraceful, lostDataIn } from './objectives.ts'
 import type { AcceptancePhrase } from './phrases.ts'
-import { cut, type AcceptanceReport } from './report.ts'
+import { cut, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
 
 export function cover(report: AcceptanceReport): Block[] {
-  const { details, runs, documents, logo, words } = report
+  const { details, runs, documents, logo, plan, words } = report
   const { t } = words
   const days = [...new Set(runs.map(({ report }) => report.startedAt.slice(0, 10)))]
   const targets = [...new Set(runs.map(({ report }) => stableTarget(report.target)))]
@@ -22,7 +22,7 @@ export function cover(report: AcceptanceReport): Block[] {
     {
       kind: 'title',
       above: details.title ?? t('acceptance-test-of-high-availability-cluster'),
-      title: details.project ?? t('acceptance-report'),
+      title: details.project ?? plan?.title ?? t('acceptance-report'),
       logo,
     },
     {
@@ -40,6 +40,7 @@ export function cover(report: AcceptanceReport): Block[] {
         [t('cluster-tested'), [targets.join(', ')]],
         [t('tested'), [days.length > 2 ? `${days[0]} – ${days.at(-1)}` : days.join(', ')]],
         [t('classification'), orBlank(details.classification)],
+        ...(plan ? [[t('test-plan'), [plan.title]] satisfies [string, Cell]] : []),
       ],
     },
     { kind: 'verdict', tone: decisionTone(report), decision: decisionWords(report), lead: leadOf(report) },
@@ -47,6 +48,7 @@ export function cover(report: AcceptanceReport): Block[] {
     ...findingList(report),
     ...figures(report),
     paragraph(
+      isOnlyGraceful(countingIn(report.tested)) && { label: t('no-failure-tested'), text: t('only-graceful') },
       documents.length > 0 &&
         small(t('requirements-those', { documents: documents.map(({ title }) => title).join('; ') })),
     ),
@@ -70,8 +72,7 @@ export function cover(report: AcceptanceReport): Block[] {
 /** A version from details.yaml never hides the one that the cluster itself reported. */
 function versionOf({ details, runs, words: { t } }: AcceptanceReport): Cell {
   const joined = (versions: string[]): string => cut([...new Set(versions)].join(', '))
-  const events = runs.flatMap(({ history }) => history.outline).filter(event => event.type === 'scenario')
-  const reported = joined(events.flatMap(({ productVersions = [] }) => productVersions))
+  const reported = joined(runs.flatMap(({ report }) => report.productVersions))
   const builds = joined(runs.flatMap(({ report }) => report.versions.build ?? []))
   const version = details.version ?? (reported || builds)
   return [
@@ -153,12 +154,24 @@ export function notice(report: AcceptanceReport): Block[] {
   return [{ kind: 'text', lines: [line], framed: true }]
 }
 
-function leadOf({ tested, verdict, words: { t } }: AcceptanceReport): string {
+function sayCases({ cases }: PlanResults, { t }: ReportWording): string {
+  const applicable = cases.filter(({ result }) => result !== 'not applicable')
+  const passed = cases.filter(({ result }) => result === 'pass')
+  const [attested, others] = [passed.filter(one => one.attested).length, cases.length - applicable.length]
+  return [
+    t('cases-passed', { passed: passed.length, all: cases.length }),
+    ...(attested > 0 ? [t('cases-attested', { number: attested })] : []),
+    ...(others > 0 ? [t('cases-not-applicable', { number: others })] : []),
+  ].join(' ')
+}
+
+function leadOf({ tested, plan, verdict, words }: AcceptanceReport): string {
+  const { t } = words
   const passed = tested.filter(({ decisive }) => decisive.scenario.ending === 'pass').length
   const kinds = new Set(verdict.findings.map(({ kind }) => kind))
   const { passed: checks, failed, undecided, notChecked } = verdict.scope
   const counted = [
-    t('scenarios-passed', { passed, all: tested.length }),
+    plan ? sayCases(plan, words) : t('scenarios-passed', { passed, all: tested.length }),
     t('checks-passed-failed-undecided-not-checked', {
       checks,
       failed,
@@ -168,7 +181,7 @@ function leadOf({ tested, verdict, words: { t } }: AcceptanceReport): string {
   ].join(' ')
   if (verdict.decision !== 'refused') return counted
   if (kinds.has('not healed')) return `${t('not-everything-that-was-done')} ${counted}`
-  if (kinds.has('broken')) return `${t('cluster-broke-check')} ${counted}`
+  if (kinds.has('broken') || kinds.has('failed case')) return `${t('cluster-broke-check')} ${counted}`
   if (kinds.has('incomplete')) return `${t('record-of-run-incomplete')} ${counted}`
   if (kinds.has('planted') || kinds.has('taken out')) return `${t('tests-were-changed-on-purpose')} ${counted}`
   if (kinds.has('not proven') || passed === 0) return `${t('nothing-was-seen-to-break-but')} ${counted}`
@@ -178,10 +191,10 @@ function leadOf({ tested, verdict, words: { t } }: AcceptanceReport): string {
 function figures(report: AcceptanceReport): Block[] {
   const { t } = report.words
   const counting = countingIn(report.tested).map(({ scenario }) => scenario)
-  const { outage } = recoveryTimesIn(counting)[0] ?? {}
+  const [outage] = counting.flatMap(({ outages }) => outages).toSorted((a, b) => b.ms - a.ms)
   const data = lostDataIn(counting)
   const faults = counting.flatMap(({ faults }) => faults)
-  const rows = rowsIn(report)
+  const rows = report.verdict.requirements
   const share = <T>(all: T[], counts: (one: T) => unknown): string =>
     t('number-of-all', { number: all.filter(counts).length, all: all.length })
   const limit = (ms: number | undefined): string =>

@@ -3,7 +3,11 @@ import { severities, type Severity } from '../../harness/history/history.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { oneLine } from '../redact.ts'
 import type { CheckReport, ScenarioReport } from '../model.ts'
-import { inShort } from '../say.ts'
+import { inShort, sayFirst } from '../say.ts'
+import { planIn } from '../test-plan/attempts.ts'
+import { planResultsOf, type PlanResults } from '../test-plan/results.ts'
+import { isIn, type ReportedRun, type ScenarioAttempt } from '../verdict/replaced.ts'
+import { requirementResults, type RequirementResult } from '../verdict/requirements.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import {
   combinedScope,
@@ -15,6 +19,7 @@ import {
   type Scope,
 } from '../verdict/scope.ts'
 import { byImportance } from '../verdict/topics.ts'
+import { caseFindings } from './case-findings.ts'
 import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
@@ -28,6 +33,8 @@ export interface AcceptanceDecision {
   findings: DecisionReason[]
   /** of the attempts that count */
   scope: Scope
+  /** those of the test plan, or else of the product's documents */
+  requirements: RequirementResult[]
 }
 
 /** One reason why the cluster is not accepted outright. */
@@ -68,6 +75,7 @@ export interface OpenIssue {
 
 const refusing = new Set<DecisionReason['kind']>([
   'broken',
+  'failed case',
   'not healed',
   'incomplete',
   'not proven',
@@ -79,16 +87,21 @@ export function acceptanceDecisionOf(
   tested: Tested[],
   runs: AcceptanceRun[],
   openIssues: OpenIssue[],
+  plan: PlanResults | undefined = planResultsOf(runs),
 ): AcceptanceDecision {
   const scope = scopeOf(tested, runs)
+  const requirements = plan?.requirements ?? documentedRequirements(tested, runs)
+  const cases = plan?.cases ?? []
   const findings = [
-    ...tested.flatMap(({ title, decisive: { scenario } }): DecisionReason[] =>
+    ...caseFindings(cases),
+    ...notVerified(requirements),
+    ...tested.filter(({ isCase }) => !isCase).flatMap(({ title, decisive: { scenario } }): DecisionReason[] =>
       scenario.ending === 'pass'
         ? []
         : [{ kind: kindOf[scenario.ending], about: title, why: '', shortfall: shortfallOf(scenario) }],
     ),
     ...tested.flatMap(testedAgain),
-    ...runs.flatMap(run => (isRetested(run, tested) ? [] : incomplete(run))),
+    ...runs.flatMap(run => (isRetested(run, tested, runs) ? [] : incomplete(run))),
     ...runs.flatMap(endedOtherwise),
     ...leftOut(scope, runs),
     ...unique(runs.flatMap(({ report }) => report.planted)).map(({ name, what }): DecisionReason => ({
@@ -107,26 +120,41 @@ export function acceptanceDecisionOf(
   ]
   const passed = tested.some(({ decisive }) => decisive.scenario.ending === 'pass')
   const refused = !passed || findings.some(({ kind, severity }) => refusing.has(kind) || severity === 'blocking')
-  const counting = tested.map(({ decisive }) => clusterKindOf(decisive.run.report.target) !== 'real')
+  const deciding = [...tested, ...cases].flatMap(({ decisive }) => decisive?.run ?? [])
+  const counting = deciding.map(({ report }) => clusterKindOf(report.target) !== 'real')
   return {
     decision: refused
       ? 'refused'
-      : findings.some(({ kind }) => kind !== 'tested again') || tested.some(mayHaveFailed)
+      : findings.some(({ kind }) => kind !== 'tested again') || [...tested, ...cases].some(one => mayHaveFailed(one, runs))
         ? 'accepted with reservations'
         : 'accepted',
     twin: counting.length > 0 && counting.every(Boolean) ? 'all' : counting.some(Boolean) ? 'some' : 'none',
     findings: findings.toSorted((a, b) => gravity(a) - gravity(b)),
     scope,
+    requirements,
   }
+}
+
+function documentedRequirements(tested: Tested[], runs: AcceptanceRun[]): RequirementResult[] {
+  return requirementResults([
+    ...countingIn(tested).flatMap(({ scenario }) => scenario.rows),
+    ...runs.flatMap(({ report }) => report.requirements).map(one => ({ ...one, outcome: undefined })),
+  ])
+}
+
+function notVerified(requirements: RequirementResult[]): DecisionReason[] {
+  const ids = requirements.filter(({ outcome, optional }) => outcome === undefined && !optional).map(({ id }) => id)
+  return ids.length > 0 ? [{ kind: 'requirements not run', about: sayFirst(ids, 8), why: '' }] : []
 }
 
 /**
  * A later pass does not cancel a failed check, even if the signatories agree to count the later run. An incomplete
  * run may have lost a failure.
  */
-function mayHaveFailed({ attempts }: Tested): boolean {
+function mayHaveFailed({ attempts }: { attempts: ScenarioAttempt[] }, runs: AcceptanceRun[]): boolean {
+  const damaged = new Set<ReportedRun>(runs.filter(run => incomplete(run).length > 0))
   return attempts.some(
-    ({ run, scenario }) => incomplete(run).length > 0 || scenario.checks.some(({ verdict }) => verdict === 'fail'),
+    ({ run, scenario }) => damaged.has(run) || scenario.checks.some(({ verdict }) => verdict === 'fail'),
   )
 }
 
@@ -169,7 +197,7 @@ export function countingChecks(
 }
 
 function runChecksIn(tested: Tested[], runs: AcceptanceRun[]): JudgedRun['runChecks'] {
-  return runs.flatMap(run => (isRetested(run, tested) ? [] : (run.concluded?.runChecks ?? [])))
+  return runs.flatMap(run => (isRetested(run, tested, runs) ? [] : (run.concluded?.runChecks ?? [])))
 }
 
 /** Every attempt that counts contributes, so a run with a limit does not hide one without. */
@@ -197,8 +225,11 @@ function incomplete({ label, path, concluded }: AcceptanceRun): DecisionReason[]
   return damage.length > 0 ? [{ kind: 'incomplete', about: `${label} (${path})`, why: damage.join('; ') }] : []
 }
 
-/** Whether the signatories have agreed that later runs replace every scenario of this one. */
-function isRetested({ concluded, path }: AcceptanceRun, tested: Tested[]): boolean {
+/** Whether later runs replace every scenario of this one: as agreed retests, or by repeating its cases. */
+function isRetested(run: AcceptanceRun, tested: Tested[], runs: AcceptanceRun[]): boolean {
+  const { concluded, path } = run
+  const isFollowed = runs.slice(runs.indexOf(run) + 1).some(later => !later.retake && planIn(later))
+  if (planIn(run)) return isFollowed && !countingIn(tested).some(one => isIn(path, one.run))
   const attempts = tested.flatMap(({ attempts }) => attempts.filter(({ run }) => run.path === path))
   return (
     attempts.length > 0 &&
@@ -209,13 +240,16 @@ function isRetested({ concluded, path }: AcceptanceRun, tested: Tested[]): boole
 
 const fromGravest = [
   'not healed',
+  'failed case',
   'broken',
   'incomplete',
   'planted',
   'taken out',
   'not proven',
   'reservation',
+  'cases not run',
   'not tested',
+  'requirements not run',
   'not checked',
   'no limit',
   'tested again',
@@ -235,15 +269,17 @@ function testedAgain({ title, attempts }: Tested): DecisionReason[] {
 }
 
 /** A run may have ended worse than each of its scenarios: it was not healed, or a check of the whole run failed. */
-function endedOtherwise({ concluded, label }: AcceptanceRun): DecisionReason[] {
+function endedOtherwise({ concluded, label, history }: AcceptanceRun): DecisionReason[] {
   if (!concluded) return []
   const { verdict, scenarios, reasons, damage, runChecks } = concluded
   const failed = runChecks.filter(check => check.verdict === 'fail')
+  // A skipped case has a reason of its own, unless a later run has made up for it.
+  const onlySkipped = planIn({ history }) !== undefined && concluded.scope.skipped.length > 0 && concluded.scope.undecided === 0
   const isExplained =
     verdict === 'pass' ||
     scenarios.some(scenario => scenario.verdict === verdict) ||
     (verdict === 'fail' && failed.length > 0) ||
-    (verdict === 'inconclusive' && damage.length > 0)
+    (verdict === 'inconclusive' && (damage.length > 0 || onlySkipped))
   return [
     ...failed.map((check): DecisionReason => ({
       kind: 'broken',

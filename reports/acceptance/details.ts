@@ -50,74 +50,75 @@ export const detailsSchema = z.strictObject({
 
 export type Details = z.infer<typeof detailsSchema>
 
-export const exampleDetails = `# Details that Haywire cannot know. Use with: haywire acceptance-report RUN --details details.yaml
-# Every key is optional. For a missing key, the report has a blank line to fill in by hand.
+export const exampleDetails = `## What Haywire cannot know. Use with: haywire acceptance-report RUN --details details.yaml
+## The values are only examples: remove the "# " before each key that you need, and enter your own.
+## Every key is optional. For a missing key, the report has a blank line to fill in by hand.
 
-document: ACC-2026-014            # printed on every page
-title: Site acceptance test       # or factory acceptance test, integration test
-revision: "1"
-status: for signature             # draft, for signature, final
-classification: confidential
+# document: ACC-2026-014            # printed on every page
+# title: Site acceptance test       # or factory acceptance test, integration test
+# revision: "1"
+# status: for signature             # draft, for signature, final
+# classification: confidential
 
-project: Renewal of the licence servers
-customer: Example Bank, Lugano
-supplier: Example Systems
-contract: PO 4500012345, annex C
-site: Data centre north, room 2
-product: Example Cluster
-version: "8.2"                    # default: what the cluster reported in the runs
+# project: Renewal of the licence servers
+# customer: Example Bank, Lugano
+# supplier: Example Systems
+# contract: PO 4500012345, annex C
+# site: Data centre north, room 2
+# product: Example Cluster
+# version: "8.2"                    # default: what the cluster reported in the runs
 # logo: logo.png                  # PNG or JPEG, relative to this file
 
-purpose: Shows that the cluster stays available when one of its parts fails.
-scope: Loss of power, of networks and of services, one at a time.
-outOfScope: Performance, backups, and the customer's own applications.
-references:
-  - Contract, annex C, chapter 4
-  - Test plan TP-7, revision 2
+# purpose: Shows that the cluster stays available when one of its parts fails.
+# scope: Loss of power, of networks and of services, one at a time.
+# outOfScope: Performance, backups, and the customer's own applications.
+# references:
+#   - Contract, annex C, chapter 4
+#   - Test plan TP-7, revision 2
 
-# Use the node names from the runs.
-nodes:
-  node-1: { serial: CZ1234567, location: rack 4 }
+## Use the node names from the runs.
+# nodes:
+#   node-1: { serial: CZ1234567, location: rack 4 }
 
-# Agreed before the first test.
-backup: Full backup of 18 December, restored once on a spare machine
-window: 21 December, 20:00 to 23:00
-rollback: Restore the backup; the old cluster stays ready until January
+## Agreed before the first test.
+# backup: Full backup of 18 December, restored once on a spare machine
+# window: 21 December, 20:00 to 23:00
+# rollback: Restore the backup; the old cluster stays ready until January
 
-deviations:
-  - text: The second data centre was not tested
-    reason: Its link is ordered for February
-    agreedBy: A. Rossi
+# deviations:
+#   - text: The second data centre was not tested
+#     reason: Its link is ordered for February
+#     agreedBy: A. Rossi
 
-# Severity: blocking (fix before acceptance), before go-live, or minor. Issues raised during a run are included
-# automatically; repeat the exact text here to add an owner and a due date. "closed" gives the date of the fix.
-openIssues:
-  - text: The alarm is not yet forwarded to the operations centre
-    severity: before go-live
-    raisedBy: A. Rossi
-    owner: Example Systems
-    due: 15 January 2027
-    # closed: 12 January 2027, seen by A. Rossi
+## Severity: blocking (fix before acceptance), before go-live, or minor. Issues raised during a run are included
+## automatically; repeat the exact text here to add an owner and a due date. "closed" gives the date of the fix.
+# openIssues:
+#   - text: The alarm is not yet forwarded to the operations centre
+#     severity: before go-live
+#     raisedBy: A. Rossi
+#     owner: Example Systems
+#     due: 15 January 2027
+#     # closed: 12 January 2027, seen by A. Rossi
 
-# A later run that counts in place of an earlier one. Use the names of their folders. The report lists both.
+## A later run that counts in place of an earlier one. Use the names of their folders. The report lists both.
 # retests:
 #   - run: 20261222T090000Z-cluster
 #     replaces: 20261221T200000Z-cluster
 #     reason: The power supply was replaced
 
-conditions:
-  - Both power supplies of a server stay connected to different circuits
-deliverables:
-  - This report and the folders of its runs, on a USB stick; kept for ten years
+# conditions:
+#   - Both power supplies of a server stay connected to different circuits
+# deliverables:
+#   - This report and the folders of its runs, on a USB stick; kept for ten years
 
-# Who signs, in this order.
-people:
-  - { role: Customer, name: A. Rossi, company: Example Bank }
-  - { role: Supplier, name: B. Chen, company: Example Systems }
-  - { role: Witness }
-distribution:
-  - A. Rossi
-  - B. Chen
-changes:
-  - { revision: "1", date: 21 December 2026, description: First edition, by: B. Chen }
+## Who signs, in this order.
+# people:
+#   - { role: Customer, name: A. Rossi, company: Example Bank }
+#   - { role: Supplier, name: B. Chen, company: Example Systems }
+#   - { role: Witness }
+# distribution:
+#   - A. Rossi
+#   - B. Chen
+# changes:
+#   - { revision: "1", date: 21 December 2026, description: First edition, by: B. Chen }
 `

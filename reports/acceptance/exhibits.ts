@@ -1,5 +1,5 @@
 // Shows console output and screenshots side by side, shortened for print. Each caption names the full file.
-import type { Exhibit } from '../evidence.ts'
+import { sayLine, type Exhibit, type NumberedLine } from '../evidence.ts'
 import { html, Markup } from '../html/markup.ts'
 import { plain } from '../redact.ts'
 import type { ReportWording } from './report.ts'
@@ -23,13 +23,21 @@ function exhibit(one: Shown, { t }: Pick<ReportWording, 't'>): Markup {
   return html`<figure class="${one.kind}"><figcaption>${one.title} <span class="mono">${one.path}</span></figcaption>${
     one.kind === 'picture'
       ? html`<img alt="${t('screenshot', { title: one.title })}" src="${new Markup(one.dataUri)}">`
-      : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
+      : one.judged ? markedLines(one.judged) : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
   }</figure>`
 }
 
-/** Few enough rows to leave room for the next step on the same page. */
-const headRows = 20
-const tailRows = 8
+/** The judged lines stand out from those around them. */
+function markedLines(lines: NumberedLine[]): Markup[] {
+  return lines.map((line, index) => {
+    const gap = line.number > (lines[index - 1]?.number ?? 0) + 1 && html`<pre class="line">  …</pre>`
+    return html`${gap}<pre class="line ${line.judged && 'judged'}">${sayLine(line)}</pre>`
+  })
+}
+
+/** If it is not known which lines were judged, any may be the one, so the output of a status command stays whole. */
+const headRows = 55
+const tailRows = 15
 /** The characters in a full-width row. */
 const rowWidth = 150
 

@@ -6,6 +6,9 @@ import type { DecisionReason } from './decision.ts'
 
 const kinds: Record<DecisionReason['kind'], AcceptancePhrase> = {
   broken: 'broken-check',
+  'failed case': 'failed-case',
+  'cases not run': 'cases-not-run',
+  'requirements not run': 'requirements-not-run',
   'not healed': 'not-healed',
   incomplete: 'incomplete-run',
   'not proven': 'not-proven',
@@ -45,5 +48,5 @@ function partsOf(
   if (checks) return { label, text: sayChecks(checks, words) }
   const open = shortfall && sayShortfall(shortfall, words)
   if (open) return { label, text: open, scenario: translate(about) }
-  return { label, text: [cut(translate(about)), cut(why, 400)].filter(Boolean).join(' – ') }
+  return { label, text: [cut(translate(about)), cut(translate(why), 400)].filter(Boolean).join(' – ') }
 }

@@ -4,28 +4,31 @@ import { html } from '../html/markup.ts'
 import type { Glossary } from '../model.ts'
 import type { Language } from '../language/language.ts'
 import { Translator } from '../language/translator.ts'
+import { oneLine } from '../redact.ts'
+import { planIn } from '../test-plan/attempts.ts'
+import { planResultsOf } from '../test-plan/results.ts'
 import { wordsOf, type AcceptanceReport, type Paper, type SourceDocument } from './report.ts'
 import type { Details } from './details.ts'
 import { filesIn, listedFile, sha256, type Listed } from './evidence-list.ts'
 import { findingLine } from './findings.ts'
 import { blockHtml } from './blocks-html.ts'
 import { decisionWords } from './cover.ts'
-import type { Logo } from './logo.ts'
+import type { Picture } from './picture.ts'
 import { htmlPage } from './page.ts'
 import { signedPages } from './signed-pages.ts'
-import { readRuns, testedIn } from './runs.ts'
+import { readRuns, testedIn, type AcceptanceRun } from './runs.ts'
 import { fingerprint, digestOfRecord, signedBy, withDigest, type Record, type Sealed } from './digest.ts'
 import { openIssuesIn, acceptanceDecisionOf } from './decision.ts'
 import { withPlainIds } from '../plain-ids.ts'
 
 export interface AcceptanceOptions {
   details: Details
-  logo?: Logo
+  logo?: Picture
   language: Language
   paper: Paper
   haywire: string
   key: KeyObject | undefined
-  /** of every system; the requirements are counted against those of the tested systems */
+  /** of every system; those of the tested systems are named as the source of the requirements */
   documents?: SourceDocument[]
 }
 
@@ -40,6 +43,8 @@ export async function acceptanceReportOf(
     details,
     runs.map(({ path }) => path),
   )
+  requireOnePlan(runs)
+  const plan = planResultsOf(runs, details.retests)
   const tested = testedIn(runs, details.retests)
   const reservations = openIssuesIn(runs, details)
   const translator = new Translator(language, glossary)
@@ -67,9 +72,10 @@ export async function acceptanceReportOf(
     logo,
     runs,
     tested,
-    documents: documents.filter(({ system }) => runs.some(({ report }) => report.target.system === system)),
+    plan,
+    documents: plan ? [] : documents.filter(({ system }) => runs.some(({ report }) => report.target.system === system)),
     reservations,
-    verdict: acceptanceDecisionOf(tested, runs, reservations),
+    verdict: acceptanceDecisionOf(tested, runs, reservations, plan),
     evidence,
     fingerprint: key && fingerprint(key),
   }
@@ -79,6 +85,15 @@ function requireRuns({ retests = [] }: Details, paths: string[]): void {
   const strange = retests.flatMap(({ run, replaces }) => [run, replaces]).find(name => !paths.includes(name))
   if (strange !== undefined)
     throw new RangeError(`retests: this report has no run ${strange}; its runs are: ${paths.join(', ')}`)
+}
+
+/** Cases are matched by their ids, which two plans may share. An edited plan keeps its title or one of its cases. */
+function requireOnePlan(runs: AcceptanceRun[]): void {
+  const [last, ...earlier] = runs.flatMap(run => planIn(run) ?? []).toReversed()
+  const digests = new Set(last?.cases.map(({ digest }) => digest))
+  const other = earlier.find(({ title, cases }) => title !== last?.title && !cases.some(one => digests.has(one.digest)))
+  if (other)
+    throw new RangeError(oneLine(`these runs follow two test plans, "${other.title}" and "${last?.title}". Write a report for each`))
 }
 
 /** The pages to sign. `annex`: the files of the annex, which the digest covers. */

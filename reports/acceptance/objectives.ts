@@ -13,6 +13,10 @@ export type Result = Outcome | 'none'
 export interface RecoveryTime {
   outage: OutageReport
   result: Result
+  /** it followed a graceful stop or a switchover, not a failure */
+  graceful: boolean
+  /** where its limit comes from, as the history records it */
+  limitSource: string | undefined
 }
 
 export interface LostData {
@@ -28,16 +32,19 @@ export interface LostData {
 
 const fromWorst: Result[] = ['fail', 'unknown', 'none', 'pass']
 
-/** The longest outage of reads and of writes for each limit, longest first. Each has the worst result of its kind. */
+/**
+ * The longest outage of reads and of writes for each limit, longest first, with planned switchovers apart from
+ * failures. Each has the worst result of its kind.
+ */
 export function recoveryTimesIn(scenarios: ScenarioReport[]): RecoveryTime[] {
   const all = scenarios.flatMap(scenario =>
     scenario.outages
       .flatMap(outage => withOtherKind(outage, scenario))
-      .map(outage => ({ outage, result: resultOf(outage, scenario) })),
+      .map(outage => ({ outage, result: resultOf(outage, scenario), graceful: isGraceful(outage, scenario), limitSource: limitFor(outage, scenario)?.source })),
   )
-  return [...Map.groupBy(all, ({ outage }) => `${isOfWrites(outage)} ${outage.boundMs}`).values()]
+  return [...Map.groupBy(all, ({ outage, graceful }) => `${isOfWrites(outage)} ${outage.boundMs} ${graceful}`).values()]
     .map(group => ({
-      outage: group.reduce((a, b) => (b.outage.ms > a.outage.ms ? b : a)).outage,
+      ...group.reduce((a, b) => (b.outage.ms > a.outage.ms ? b : a)),
       result: fromWorst.find(result => group.some(one => one.result === result)) ?? 'none',
     }))
     .toSorted((a, b) => b.outage.ms - a.outage.ms)
@@ -46,7 +53,22 @@ export function recoveryTimesIn(scenarios: ScenarioReport[]): RecoveryTime[] {
 /** The one to show if there is room for only one: an outage over its limit, or else the longest. */
 export function leadingRecoveryTime(scenarios: ScenarioReport[]): RecoveryTime | undefined {
   const times = recoveryTimesIn(scenarios)
-  return times.find(({ result }) => result === 'fail') ?? times[0]
+  const reported = scenarios.flatMap(({ outages }) => outages)
+  return times.find(({ result }) => result === 'fail') ?? times.find(({ outage }) => reported.includes(outage)) ?? times[0]
+}
+
+/** Whether there were faults, but none of them was a failure. */
+export function isOnlyGraceful(attempts: { scenario: ScenarioReport }[]): boolean {
+  const faults = attempts.flatMap(({ scenario }) => scenario.faults)
+  return faults.length > 0 && faults.every(({ graceful }) => graceful)
+}
+
+function isGraceful({ id, alsoFaults = [] }: OutageReport, { faults }: ScenarioReport): boolean {
+  return [id, ...alsoFaults].every(one => faults.find(fault => fault.id === one)?.graceful)
+}
+
+function limitFor({ limitName = 'outageMs' }: Pick<OutageReport, 'limitName'>, { limits }: ScenarioReport): ScenarioReport['limits'][number] | undefined {
+  return limits.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
 }
 
 export function isOfWrites({ affects }: Pick<OutageReport, 'affects'>): boolean {
@@ -59,15 +81,14 @@ export function checkOf(outage: OutageReport): string {
 }
 
 /** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */
-function withOtherKind(outage: OutageReport, { limits }: ScenarioReport): OutageReport[] {
+function withOtherKind(outage: OutageReport, scenario: ScenarioReport): OutageReport[] {
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
   const [other] = outage.sightings
-    .filter(({ affects, ms }) => affects === kind && ms <= outage.ms)
+    .filter(({ affects }) => affects === kind)
     .toSorted((a, b) => b.ms - a.ms)
   if (!other) return [outage]
-  const { ms, errorMs, affects, countedFrom, limitName = 'outageMs' } = other
-  const limit = limits.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
-  return [outage, { ...outage, ms, errorMs, affects, countedFrom, boundMs: limit?.limit }]
+  const { ms, errorMs, affects, countedFrom, limitName } = other
+  return [outage, { ...outage, ms, errorMs, affects, countedFrom, limitName, boundMs: limitFor(other, scenario)?.limit }]
 }
 
 function resultOf(outage: OutageReport, { checks }: ScenarioReport): Result {

@@ -1,13 +1,16 @@
 // What the signatories must know besides the results: deviations from a complete test, and open issues.
 import { severities } from '../../harness/history/history.ts'
 import { stableTarget } from '../ci/stable-names.ts'
-import { sayNoLimit } from '../verdict/scope.ts'
+import { resultWords, type PlanResult } from '../test-plan/words.ts'
+import { notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
+import { isOnlyGraceful } from './objectives.ts'
 import { severityPhrase } from './phrases.ts'
 import { momentIn, type AcceptanceReport } from './report.ts'
-import { countingIn } from './runs.ts'
+import { countingIn, type Attempt } from './runs.ts'
 
-export function deviations({ details, tested, runs, verdict: { scope }, words }: AcceptanceReport): Block[] {
+export function deviations({ details, tested, plan, runs, verdict, words }: AcceptanceReport): Block[] {
+  const { scope, requirements } = verdict
   const { t, translate, translateReason } = words
   const plainReason = (why: string): string =>
     runs.reduce(
@@ -30,7 +33,17 @@ export function deviations({ details, tested, runs, verdict: { scope }, words }:
     )
   const quoted = (title: string): string => t('quoted', { text: translate(title) })
   const skipped = tested.filter(({ decisive }) => decisive.scenario.ending === 'skipped')
-  const unseen = countingIn(tested).flatMap(({ scenario }) => scenario.unseen)
+  // On a generic cluster the reason is a key that the target file lacks, which means nothing to those who sign.
+  const inBrief = (why: string, { run }: Attempt): string => (run.report.target.system === 'described' ? t('not-in-test-setup') : why)
+  const notChecked = (isRuledOut: boolean): { name: string; why: string }[] =>
+    countingIn(tested).flatMap(attempt =>
+      attempt.scenario.scope.notChecked
+        .filter(({ notApplicable = false }) => notApplicable === isRuledOut)
+        .map(item => ({ name: quoted(notCheckedTitle(item)), why: isRuledOut ? item.why : inBrief(item.why, attempt) })),
+    )
+  const casesThatAre = (result: PlanResult): { name: string; why: string }[] =>
+    (plan?.cases ?? []).filter(one => one.result === result).map(({ id, reasons: [why = ''] }) => ({ name: id, why }))
+  const untested = requirements.filter(({ outcome }) => outcome === undefined).map(({ id, optional }) => ({ name: id, why: t(optional ? 'cannot-be-provoked' : 'not-fully-tested') }))
   const leftOut = runs.flatMap(({ report }) => report.leftOut).filter(({ id }) => !tested.some(one => one.id === id))
   const rows = [
     ...(details.deviations ?? []).map(({ text, reason, agreedBy }) => [[text], orBlank(reason), orBlank(agreedBy)]),
@@ -38,13 +51,17 @@ export function deviations({ details, tested, runs, verdict: { scope }, words }:
       ...planted.map(({ name, what }) => row(t('defect-planted-on-purpose'), [`${name} (${label})`], what)),
       ...without.map(check => row(t('check-taken-out-on-purpose'), [`${check} (${label})`], '')),
     ]),
+    ...byReason(t('cases-not-run'), casesThatAre('not run')),
+    ...byReason(translate(resultWords['not applicable']), [...casesThatAre('not applicable'), ...notChecked(true)]),
+    ...byReason(t('requirements-not-run'), untested),
+    ...(isOnlyGraceful(countingIn(tested)) ? [row(t('no-failure-tested'), [], t('only-graceful'))] : []),
     ...byReason(
       t('not-tested'),
-      skipped.map(({ title, decisive }) => ({ name: quoted(title), why: decisive.scenario.why })),
+      skipped.map(({ title, decisive }) => ({ name: quoted(title), why: inBrief(decisive.scenario.why, decisive) })),
     ),
     ...byReason(
       t('not-checked'),
-      unseen.map(({ title, why }) => ({ name: quoted(title), why })),
+      notChecked(false),
     ),
     ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(caveat =>
       row(t('weaker-evidence'), [], caveat),

@@ -3,14 +3,16 @@ import type { DataLoss } from '../../harness/presentation.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import type { Translate, Translator } from '../language/translator.ts'
 import { html, type Markup } from '../html/markup.ts'
-import { icon, type Tone } from '../html/words.ts'
+import { icon, sayDate, type Tone } from '../html/words.ts'
 import { oneLine } from '../redact.ts'
 import type { CheckReport } from '../model.ts'
 import { precise } from '../say.ts'
+import type { PlanResults } from '../test-plan/results.ts'
+import type { Replaced, ReportedRun } from '../verdict/replaced.ts'
 import type { Details } from './details.ts'
 import { withoutPatterns } from './pattern-words.ts'
 import type { Listed } from './evidence-list.ts'
-import type { Logo } from './logo.ts'
+import type { Picture } from './picture.ts'
 import { phrases, type AcceptancePhrase } from './phrases.ts'
 import type { AcceptanceRun, Tested } from './runs.ts'
 import type { OpenIssue, Shortfall, AcceptanceDecision } from './decision.ts'
@@ -26,9 +28,11 @@ export interface AcceptanceReport {
   madeAt: string
   haywire: string
   details: Details
-  logo: Logo | undefined
+  logo: Picture | undefined
   runs: AcceptanceRun[]
   tested: Tested[]
+  /** the test plan that the runs followed, if any */
+  plan: PlanResults | undefined
   /** the vendors' documents for the systems that were tested */
   documents: SourceDocument[]
   reservations: OpenIssue[]
@@ -134,9 +138,23 @@ export function scenarioLabel(index: number): string {
   return `S${index + 1}`
 }
 
+/** A step's number in its scenario, from its id. */
+export function stepNumber(step: string): string {
+  return step.slice(step.lastIndexOf('#') + 1)
+}
+
+/** The date and time of a moment in a run. */
+export function startOf({ report }: ReportedRun, t: number): string {
+  return sayDate(new Date(Date.parse(report.startedAt) + t).toISOString())
+}
+
 /** The UTC time of day of a moment in a run: `14:25:08`. */
-export function momentIn(run: AcceptanceRun, t: number): string {
-  return new Date(Date.parse(run.report.startedAt) + t).toISOString().slice(11, 19)
+export function momentIn(run: ReportedRun, t: number): string {
+  return startOf(run, t).slice(11, 19)
+}
+
+export function sayReplaced({ by, reason }: Replaced, { t, translate }: ReportWording): string {
+  return `${t('counts-in-its-place', { run: by })} ${reason === undefined ? t('only-host-had-spoiled') : translate(reason)}`
 }
 
 export function bytes(number: number): string {

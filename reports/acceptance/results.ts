@@ -1,71 +1,25 @@
-// The results on the pages to sign: the recovery objectives, a row for each test in plain sentences, and the checks.
+// The results on the pages to sign: a row for each test in plain sentences, and the checks.
 import { worst } from '../../harness/check.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { checkWords, endingWords } from '../html/words.ts'
-import type { ScenarioReport } from '../model.ts'
+import { primariesIn } from '../lanes.ts'
+import type { Report, ScenarioReport } from '../model.ts'
 import { precise } from '../say.ts'
 import { byImportance } from '../verdict/topics.ts'
-import { paragraph, small, type Block, type Cell } from './blocks.ts'
+import { paragraph, small, type Block, type Cell, type Table } from './blocks.ts'
 import { countingChecks, shortfallOf } from './decision.ts'
 import {
   checkOf,
-  isOfWrites,
   leadingRecoveryTime,
   lostDataIn,
   recoveryTimesIn,
   type LostData,
-  type Result,
 } from './objectives.ts'
 import { cut, sayChecks, sayShortfall, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
 
-export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
-  const { t, translate } = words
-  const scenarios = countingIn(tested).map(({ scenario }) => scenario)
-  const resultCell = (result: Result, otherwise: string): Cell => [
-    { tone: result, text: result === 'none' ? otherwise : translate(checkWords[result]) },
-  ]
-  const rto: Cell = [{ text: t('rto'), style: 'strong' }]
-  const rpo: Cell = [{ text: t('rpo'), style: 'strong' }]
-  const notMeasured = [['–'], [t('not-measured')], resultCell('none', t('not-checked'))]
-  const times = recoveryTimesIn(scenarios).map(({ outage, result }): Cell[] => [
-    [...rto, small(t(isOfWrites(outage) ? 'for-writes' : 'for-reads'))],
-    [outage.boundMs === undefined ? t('no-limit-stated') : sayMs(outage.boundMs)],
-    outage.ms === 0
-      ? [{ text: t('none-seen'), style: 'strong' }]
-      : [
-          { label: precise(outage.ms), text: `± ${precise(outage.errorMs)}` },
-          small(t('after-fault', { fault: cut(translate(outage.title), 120) })),
-          outage.countedFrom !== undefined && small(t('counted-from-when', { what: translate(outage.countedFrom) })),
-        ],
-    resultCell(result, t('not-checked')),
-  ])
-  const data = lostDataIn(scenarios)
-  const loss: Cell[] | undefined = data && [
-    [data.limitMs === 0 ? t('no-loss') : sayMs(data.limitMs)],
-    [
-      data.ms !== undefined && { text: data.lost === 0 ? t('no-loss') : precise(data.ms), style: 'strong' },
-      sayLoss(data, words),
-    ],
-    resultCell(data.result, t('not-checked')),
-  ]
-  return [
-    {
-      kind: 'table',
-      columns: [
-        [t('objective'), 24],
-        [t('limit'), 15],
-        [t('measured'), 43],
-        [t('result'), 18],
-      ],
-      rows: [...(times.length > 0 ? times : [[rto, ...notMeasured]]), [rpo, ...(loss ?? notMeasured)]],
-    },
-    paragraph(small(t('rto-explained')), small(t('rpo-explained'))),
-  ]
-}
-
 /** Each row shows the attempt that counts. The annex has the others. */
-export function testTable({ tested, words }: AcceptanceReport): Block {
+export function testTable({ tested, words }: AcceptanceReport): Table {
   const { t, translate } = words
   return {
     kind: 'table',
@@ -76,15 +30,16 @@ export function testTable({ tested, words }: AcceptanceReport): Block {
       [t('seen'), 29],
       [t('result'), 15],
     ],
-    rows: tested.map(({ title, attempts, decisive: { scenario } }, index): Cell[] => {
-      const sentences = sentencesOf(scenario, words)
+    rows: tested.filter(({ isCase }) => !isCase).map(({ title, attempts, decisive: { run, scenario } }, index): Cell[] => {
+      const sentences = [...sentencesOf(scenario, words), ...shortfallSentences(scenario, words)]
       return [
         [scenarioLabel(index)],
         [translate(title)],
-        [sentences.flatMap(({ expected }) => expected ?? []).join(' ')],
-        [sentences.flatMap(({ observed }) => observed ?? []).join(' ')],
+        [scenario.expected, sentences.flatMap(({ expected }) => expected ?? []).join(' ')],
+        [...sayPrimaries(run.report, scenario, words), sentences.flatMap(({ observed }) => observed ?? []).join(' ')],
         [
           { tone: scenario.ending, text: translate(endingWords[scenario.ending]) },
+          scenario.stages.some(({ steps }) => steps.some(step => step.attested)) && small(t('with-attested-steps')),
           attempts.length > 1 && small(t('number-of-attempts', { number: attempts.length })),
         ],
       ]
@@ -92,23 +47,30 @@ export function testTable({ tested, words }: AcceptanceReport): Block {
   }
 }
 
+/** Which node took over in that period. Empty if no primary was seen. */
+export function sayPrimaries(report: Report, { from, to }: { from: number; to: number }, { t }: ReportWording): string[] {
+  const rows = to > from ? report.read({ from, to }).rows : []
+  const inPeriod = rows.map(row => ({ ...row, stretches: row.stretches.filter(one => one.to > from && one.from < to) }))
+  const nodes = primariesIn(inPeriod)?.nodes
+  return nodes ? [t('saw-primaries', { nodes: cut(nodes.join(' → ')) })] : []
+}
+
+/** The outage, the data loss and the number of passed checks. */
+export function observationsOf(scenario: ScenarioReport, words: ReportWording): string[] {
+  return sentencesOf(scenario, words).flatMap(({ observed }) => observed ?? [])
+}
+
 interface Sentences {
   expected?: string
   observed?: string
 }
 
-/** So many failed checks are spelled out under “Expected”. The annex has what each of them observed. */
-const mostFailures = 3
-
 function sentencesOf(scenario: ScenarioReport, words: ReportWording): Sentences[] {
-  const { t, translate } = words
-  const { checks, ending } = scenario
+  const { t } = words
+  const { checks } = scenario
   const { outage } = leadingRecoveryTime([scenario]) ?? {}
   const data = lostDataIn([scenario])
   const passed = checks.filter(({ verdict }) => verdict === 'pass').length
-  const failed = checks.filter(({ verdict }) => verdict === 'fail').toSorted(byImportance)
-  const { checks: titles, ...besides } = ending === 'pass' ? { checks: [] } : shortfallOf(scenario)
-  const otherwise = sayShortfall({ ...besides, checks: [] }, words)
   return [
     outage && {
       expected:
@@ -125,13 +87,25 @@ function sentencesOf(scenario: ScenarioReport, words: ReportWording): Sentences[
       observed: sayLoss(data, words),
     },
     checks.length > 0 && { expected: t('expect-checks'), observed: t('saw-checks', { passed, all: checks.length }) },
-    ...failed.slice(0, mostFailures).map(({ statement }) => ({ expected: translate(statement) })),
-    titles.length > 0 && { observed: t('not-passed', { checks: sayChecks(titles, words) }) },
-    otherwise !== '' && { observed: otherwise },
   ].filter(one => one !== undefined && one !== false)
 }
 
-function sayLoss({ acknowledged: all, lost }: LostData, { t }: ReportWording): string {
+/** So many failed checks are spelled out under “Expected”. The annex has what each of them observed. */
+const mostFailures = 3
+
+function shortfallSentences(scenario: ScenarioReport, words: ReportWording): Sentences[] {
+  if (scenario.ending === 'pass') return []
+  const failed = scenario.checks.filter(({ verdict }) => verdict === 'fail').toSorted(byImportance)
+  const { checks: titles, ...besides } = shortfallOf(scenario)
+  const otherwise = sayShortfall({ ...besides, checks: [] }, words)
+  return [
+    ...failed.slice(0, mostFailures).map(({ statement }) => ({ expected: words.translate(statement) })),
+    titles.length > 0 && { observed: words.t('not-passed', { checks: sayChecks(titles, words) }) },
+    otherwise !== '' && { observed: otherwise },
+  ].filter(one => one !== false)
+}
+
+export function sayLoss({ acknowledged: all, lost }: LostData, { t }: ReportWording): string {
   if (lost === null) return t('saw-not-read-back')
   return lost === 0 ? t('saw-no-loss', { all }) : t('saw-loss', { lost, all })
 }

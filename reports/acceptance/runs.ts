@@ -3,6 +3,8 @@ import { join } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
 import { reportOf, type Glossary } from '../model.ts'
 import type { Ending } from '../run-file.ts'
+import { planIn } from '../test-plan/attempts.ts'
+import { counts, hasRun, planResultsOf } from '../test-plan/results.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { openConcluded, type Opening } from '../verdict/open-run.ts'
 import { replacementOf, type ReportedRun, type Retest, type ScenarioAttempt } from '../verdict/replaced.ts'
@@ -29,6 +31,8 @@ export interface Tested {
   attempts: Attempt[]
   /** the worst attempt that counts; of equal ones, the last */
   decisive: Attempt
+  /** it runs cases of a test plan, which are shown in its place; it then lists only the attempts that count */
+  isCase: boolean
 }
 
 /** `folders`: the runs' folders, by their names in the report. */
@@ -70,17 +74,22 @@ function takesIn(path: string, folder: string, glossary: Glossary, opening: Open
 
 const fromWorst: Ending[] = ['unhealed', 'fail', 'interrupted', 'inconclusive', 'unfit', 'skipped', 'pass']
 
+/** The scenarios of a test plan come last. */
 export function testedIn(runs: AcceptanceRun[], retests: Retest[] = []): Tested[] {
   const attempts = runs.flatMap(run => run.report.scenarios.map(scenario => ({ run, scenario })))
-  return [...Map.groupBy(attempts, ({ scenario }) => scenario.id)].flatMap(([id, those]) => {
-    const all = those.map((attempt): Attempt => ({ ...attempt, replaced: replacementOf(attempt, those, retests) }))
+  const atCases = planResultsOf(runs, retests)?.cases.flatMap(one => one.attempts) ?? []
+  const counted = new Set(atCases.filter(one => counts(one) && hasRun(one)).map(({ scenario }) => scenario))
+  const isCase = ({ run, scenario }: Attempt): boolean => planIn(run)?.cases.some(one => one.scenario === scenario.id) ?? false
+  const listed = [...attempts.filter(one => !isCase(one)), ...attempts.filter(({ scenario }) => counted.has(scenario))]
+  return [...Map.groupBy(listed, ({ scenario }) => scenario.id)].flatMap(([id, those]) => {
+    const all = those.map((one): Attempt => (isCase(one) ? one : { ...one, replaced: replacementOf(one, those, retests) }))
     const counting = all.filter(({ replaced }) => replaced === undefined)
     const gravity = ({ scenario }: Attempt): number => fromWorst.indexOf(scenario.ending)
     const decisive = counting.reduce<Attempt | undefined>(
       (worst, one) => (worst === undefined || gravity(one) <= gravity(worst) ? one : worst),
       undefined,
     )
-    return decisive ? [{ id, title: decisive.scenario.title, attempts: all, decisive }] : []
+    return decisive ? [{ id, title: decisive.scenario.title, attempts: all, decisive, isCase: isCase(decisive) }] : []
   })
 }
 

@@ -2,7 +2,7 @@
 import { sayMs } from '../../harness/time/duration.ts'
 import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import { html, type Markup } from '../html/markup.ts'
-import { checkWords, endingWords, sayDate, sayLength, sayMoment } from '../html/words.ts'
+import { checkWords, endingWords, sayLength, sayMoment } from '../html/words.ts'
 import type { FaultReport, ScenarioReport } from '../model.ts'
 import { precise, sayLimit, triedIn } from '../say.ts'
 import {
@@ -10,7 +10,7 @@ import {
   cut,
   momentIn,
   whyNotPassed,
-  scenarioLabel,
+  startOf,
   sign,
   paperTable,
   sayDataLoss,
@@ -20,18 +20,17 @@ import { severityPhrase } from './phrases.ts'
 import { timeline } from './chart.ts'
 import { withoutPatterns } from './pattern-words.ts'
 import { stepTable } from './steps.ts'
-import type { Tested } from './runs.ts'
+import type { ScenarioAttempt } from '../verdict/replaced.ts'
 
-export function scenarioRecord(one: Tested, index: number, words: ReportWording): Markup {
+export function scenarioRecord({ run, scenario }: ScenarioAttempt, { id, number, title }: { id: string; number: string; title: string }, words: ReportWording): Markup {
   const { t, translate, translateReason } = words
-  const { run, scenario } = one.decisive
   const { ending, from, to, faults, checks, stages, made, endedEarly, scope } = scenario
   // The reasons of checks are shown in the table of checks.
   const otherReasons = scenario.reasons.filter(({ check }) => check === undefined)
-  const remarks = run.remarks.filter(remark => remark.t >= from && remark.t <= to)
-  return html`<section class="scenario" id="scenario-${index + 1}">
-<h3><span class="number">${scenarioLabel(index)}</span> ${translate(one.title)}</h3>
-<p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${one.id}</span> · ${run.label} · ${sayDate(new Date(Date.parse(run.report.startedAt) + from).toISOString())}${to > from && ` · ${sayLength(to - from)}`}</p>
+  const remarks = run.history.outline.filter(event => event.type === 'remark').filter(remark => remark.t >= from && remark.t <= to)
+  return html`<section class="scenario" id="${id}">
+<h3><span class="number">${number}</span> ${title}</h3>
+<p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${scenario.id}</span> · ${run.label} · ${startOf(run, from)}${to > from && ` · ${sayLength(to - from)}`}</p>
 ${otherReasons.length > 0 && html`<ul class="findings">${otherReasons.map(({ why }) => html`<li>${cut(translateReason(withoutPatterns(why)), 900)}</li>`)}</ul>`}
 ${endedEarly !== undefined && html`<p>${t('scenario-ended-early-what-held-until')}</p>`}
 ${faults.length > 0 && html`<h4>${t('what-was-done-and-how-long')}</h4>${faultTable(scenario, words)}`}

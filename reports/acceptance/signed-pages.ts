@@ -1,15 +1,17 @@
-// The four pages to sign: the decision, the system with its objectives, the tests, and the signatures.
+// The pages to sign: the decision, the system with its objectives, the tests, and the signatures.
 import { stableTarget } from '../ci/stable-names.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { heading, orBlank, pageHeading, paragraph, small, subheading, type Block, type Cell } from './blocks.ts'
+import { caseRecord, caseTable } from './cases.ts'
 import { cover, decisionTone, decisionWords } from './cover.ts'
+import { matrixTable } from './matrix.ts'
+import { longestOutageChart, objectiveTable } from './objective-table.ts'
 import { deviations, openIssues } from './open-points.ts'
 import type { AcceptanceReport } from './report.ts'
-import { checkList, objectiveTable, testTable } from './results.ts'
+import { checkList, testTable } from './results.ts'
 
-/** Many tests or open issues take more pages. */
 export function signedPages(report: AcceptanceReport): Block[] {
-  const { details, words } = report
+  const { details, plan, words } = report
   const { t } = words
   return [
     ...cover(report),
@@ -27,11 +29,11 @@ export function signedPages(report: AcceptanceReport): Block[] {
     ...clusters(report),
     heading(t('recovery-objectives')),
     ...objectiveTable(report),
-    // A longer table starts on the second page, where there is room.
-    (report.tested.length > 3 ? heading : pageHeading)(t('test-results')),
-    testTable(report),
+    ...longestOutageChart(report),
+    ...results(report),
     subheading(t('what-had-to-hold')),
     ...checkList(report),
+    ...(plan ? [heading(t('cases-and-steps')), ...plan.cases.flatMap(one => caseRecord(one, words))] : []),
     heading(t('deviations')),
     ...deviations(report),
     pageHeading(t('reservations')),
@@ -45,6 +47,18 @@ export function signedPages(report: AcceptanceReport): Block[] {
     ...signatures(report),
     subheading(t('what-signed')),
     ...digest(report),
+  ]
+}
+
+function results(report: AcceptanceReport): Block[] {
+  const { plan, tested, words } = report
+  const { t } = words
+  if (!plan) return [heading(t('test-results')), testTable(report)]
+  return [
+    heading(t('test-results')),
+    caseTable(plan, words),
+    ...(tested.some(({ isCase }) => !isCase) ? [subheading(t('tests-outside-plan')), testTable(report)] : []),
+    ...(plan.requirements.length > 0 ? [subheading(t('matrix-of-documents-statements')), matrixTable(report)] : []),
   ]
 }
 

@@ -1,12 +1,18 @@
 // The annex's tables of attempts and evidence.
 import { sayMs } from '../../harness/time/duration.ts'
 import { html, type Markup } from '../html/markup.ts'
-import { endingWords, sayDate } from '../html/words.ts'
+import { endingWords } from '../html/words.ts'
 import { precise } from '../say.ts'
 import { spreadsOf } from '../trends/spread.ts'
+import type { PlanResults } from '../test-plan/results.ts'
+import { resultWords } from '../test-plan/words.ts'
+import { blockHtml } from './blocks-html.ts'
+import { sayAttempts } from './cases.ts'
 import {
   bytes,
+  sayReplaced,
   sayShortfall,
+  startOf,
   scenarioLabel,
   sign,
   paperTable,
@@ -18,7 +24,7 @@ import { shortfallOf } from './decision.ts'
 
 /** Every attempt, including replaced ones, and the statistics of outages that were measured in several runs. */
 export function results(report: AcceptanceReport, words: ReportWording): Markup {
-  return html`${attempts(report, words)}${spread(report, words)}`
+  return html`${report.plan && caseAttempts(report.plan, words)}${attempts(report, words)}${spread(report, words)}`
 }
 
 function spread({ runs }: AcceptanceReport, { t, translate }: ReportWording): Markup | false {
@@ -42,13 +48,24 @@ function spread({ runs }: AcceptanceReport, { t, translate }: ReportWording): Ma
   )
 }
 
-function attempts({ tested }: AcceptanceReport, words: ReportWording): Markup {
+function caseAttempts({ cases }: PlanResults, words: ReportWording): Markup {
+  const { t, translate } = words
+  return blockHtml({
+    kind: 'table',
+    columns: [[t('case'), 12], [t('test'), 30], [t('attempts'), 58]],
+    rows: cases.map(one => [[one.id], [translate(one.title)], one.attempts.length > 0 ? sayAttempts(one, words) : [translate(resultWords[one.result])]]),
+  })
+}
+
+function attempts(report: AcceptanceReport, words: ReportWording): Markup | false {
+  const tested = report.tested.filter(({ isCase }) => !isCase)
+  if (tested.length === 0) return false
   const { t, translate } = words
   const line = ({ run, scenario, replaced }: Attempt): Markup => {
     const longest = scenario.outages.toSorted((a, b) => b.ms - a.ms)[0]
     const shortfall = scenario.ending === 'pass' ? '' : sayShortfall(shortfallOf(scenario), words)
-    return html`<td>${run.label}<small>${sayDate(new Date(Date.parse(run.report.startedAt) + scenario.from).toISOString())}</small></td>
-<td>${sign(scenario.ending, translate(endingWords[scenario.ending]))}${replaced && html`<small>${t('counts-in-its-place', { run: replaced.by })} ${replaced.reason ?? t('only-host-had-spoiled')}</small>`}${shortfall && html`<small>${shortfall}</small>`}</td>
+    return html`<td>${run.label}<small>${startOf(run, scenario.from)}</small></td>
+<td>${sign(scenario.ending, translate(endingWords[scenario.ending]))}${replaced && html`<small>${sayReplaced(replaced, words)}</small>`}${shortfall && html`<small>${shortfall}</small>`}</td>
 <td>${longest ? html`${longest.ms === 0 ? t('none-seen') : precise(longest.ms)} ± ${precise(longest.errorMs)}${longest.boundMs !== undefined && html`<small>${t('limit-allowed', { limit: sayMs(longest.boundMs) })}</small>`}` : '–'}</td>`
   }
   return paperTable(

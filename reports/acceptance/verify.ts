@@ -142,11 +142,13 @@ function reportProblems(folder: string, sealed: Sealed, file: string | undefined
   return problems.filter(({ path, what }) => path !== copyOf || what !== 'is missing')
 }
 
+const editableCopies = ['book.docx', 'results.xlsx']
+
 function notCovered(folder: string, sealed: Sealed, { key, seal, file }: Expected): string[] {
   const { pdf, record } = sealed
   const covered = [
     ...reportFiles(sealed),
-    'book.docx',
+    ...editableCopies,
     basename(file ?? ''),
     ...record.runs.map(({ path }) => path.split('/')[0]),
   ]
@@ -158,7 +160,7 @@ function notCovered(folder: string, sealed: Sealed, { key, seal, file }: Expecte
           'the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key',
         ]
       : []),
-    ...(existsSync(join(folder, 'book.docx')) ? ['book.docx is a copy for editing, and was not checked'] : []),
+    ...editableCopies.filter(name => existsSync(join(folder, name))).map(name => `${name} is a copy for editing, and was not checked`),
     ...(others.length > 0 ? [`other files in the folder are not part of the report: ${sayFirst(others)}`] : []),
   ]
 }

@@ -22,10 +22,10 @@ import {
   type ITableBordersOptions,
 } from 'docx'
 import { shapes } from '../html/words.ts'
-import { oneLine } from '../redact.ts'
+import { oneLine, plain } from '../redact.ts'
 import { linesIn, type Block, type Cell, type Line } from './blocks.ts'
 import { grouped } from './digest.ts'
-import type { Logo } from './logo.ts'
+import { pictureIn, type Picture } from './picture.ts'
 import type { AcceptanceReport, Paper } from './report.ts'
 import { signedPages } from './signed-pages.ts'
 import { withPlainIds } from '../plain-ids.ts'
@@ -158,6 +158,8 @@ function partsOf(block: Block, width: number, digest: string): Part[] {
         ...(look === 'signing' && { rowHeight: 850 }),
       })
     }
+    case 'chart':
+      return []
     case 'choices': {
       const text = block.choices.map(choice => `☐ ${choice}`).join('\u2003\u2003')
       return [new Paragraph({ children: [new TextRun({ text, bold: true })], spacing: { before: 80, after: 160 } })]
@@ -180,13 +182,14 @@ interface Grid {
 function grid({ width, widths, head, rows, border, rowHeight }: Grid): Table {
   const columnWidths = widths.map(percent => Math.round((percent * width) / 100))
   const cellsOf = (row: Paragraph[][]): TableCell[] =>
-    columnWidths.map(
-      (size, index) =>
-        new TableCell({
-          width: { size, type: WidthType.DXA },
-          children: row[index]?.length ? row[index] : [new Paragraph({})],
-        }),
-    )
+    row.map((content, index) => {
+      const spanned = columnWidths.slice(index, index === row.length - 1 ? undefined : index + 1)
+      return new TableCell({
+        width: { size: spanned.reduce((sum, size) => sum + size, 0), type: WidthType.DXA },
+        columnSpan: spanned.length,
+        children: content.length > 0 ? content : [new Paragraph({})],
+      })
+    })
   const height = rowHeight === undefined ? undefined : { value: rowHeight, rule: HeightRule.ATLEAST }
   return new Table({
     layout: TableLayoutType.FIXED,
@@ -209,7 +212,22 @@ function grid({ width, widths, head, rows, border, rowHeight }: Grid): Table {
 }
 
 function paragraphs(cell: Cell): Paragraph[] {
-  return linesIn(cell).map(line => paragraphOf(line))
+  return linesIn(cell).flatMap(line => {
+    const { text, style, picture } = line
+    if (picture) return [paragraphOf({ text, style: 'small' }), ...pictureOf(picture)]
+    if (style === 'output') return plain(text).split('\n').map(outputLine)
+    return paragraphOf(style === 'box' ? { text: '☐' } : line)
+  })
+}
+
+function outputLine(text: string): Paragraph {
+  return new Paragraph({ style: 'Small', children: [new TextRun({ text: forXml(text), font: 'Courier New' })] })
+}
+
+/** It fits into 110 × 70 mm, as on the PDF. */
+function pictureOf(dataUri: string): Paragraph[] {
+  const picture = pictureIn(Buffer.from(dataUri.slice(dataUri.indexOf(',') + 1), 'base64'))
+  return picture ? [new Paragraph({ children: [fitted(picture, { width: 416, height: 265 })] })] : []
 }
 
 function paragraphOf({ label, text, style, tone }: Line, options: IParagraphOptions = {}): Paragraph {
@@ -234,15 +252,20 @@ function large(text: string, points: number): Paragraph {
 }
 
 /** It fits into 55 × 18 mm, as on the PDF. */
-function logoOf({ type, data, width, height }: Logo): Paragraph {
-  const scale = Math.min(208 / width, 68 / height)
-  return new Paragraph({
-    alignment: AlignmentType.RIGHT,
-    children: [new ImageRun({ type, data, transformation: { width: width * scale, height: height * scale } })],
-  })
+function logoOf(logo: Picture): Paragraph {
+  return new Paragraph({ alignment: AlignmentType.RIGHT, children: [fitted(logo, { width: 208, height: 68 })] })
+}
+
+function fitted({ type, data, width, height }: Picture, room: { width: number; height: number }): ImageRun {
+  const scale = Math.min(room.width / width, room.height / height)
+  return new ImageRun({ type, data, transformation: { width: width * scale, height: height * scale } })
+}
+
+function clean(text: string): string {
+  return forXml(withPlainIds(oneLine(text)))
 }
 
 /** Word refuses a file with a character that XML forbids. */
-function clean(text: string): string {
-  return withPlainIds(oneLine(text)).replaceAll(/[\uFFFE\uFFFF]/g, '')
+function forXml(text: string): string {
+  return text.replaceAll(/[\uFFFE\uFFFF]/g, '')
 }

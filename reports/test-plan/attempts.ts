@@ -79,13 +79,14 @@ function judged({ planned, steps }: Link, context: Context): Pick<CaseAttempt, '
   if (broken.length > 0 || steps.some(({ result }) => result === 'fail'))
     return { result: 'fail', reasons: [...own, ...unhealed] }
   const ofScenario = scenario.reasons.slice(0, 1).map(reason => labelled(reason.title, inShort(reason)))
+  if ((began || isFirst) && unhealed.length > 0) return { result: 'inconclusive', reasons: [...own, ...unhealed] }
   if (!began || scenario.ending === 'skipped' || scenario.ending === 'unfit')
     return { result: 'not run', reasons: stopper === undefined ? ofScenario : [sayNotReached(stopper)] }
   const open = steps.find(({ result }) => result !== 'pass')
   if (scenario.ending === 'pass')
     return open ? { result: 'inconclusive', reasons: [sayStep(open)] } : { result: 'pass', reasons: [] }
   const reasons = own.length > 0 ? own : stopper === undefined ? ofScenario : [sayJudgedWith(stopper)]
-  return { result: 'inconclusive', reasons: unhealed.length > 0 ? [...own, ...unhealed] : reasons }
+  return { result: 'inconclusive', reasons }
 }
 
 function hasGoneWrong({ result }: StepResults): boolean {

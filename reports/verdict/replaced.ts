@@ -45,13 +45,16 @@ export function replacementOf(
   const take = run.takes[scenario.id]
   const counts = all.find(other => other.run.path === take)
   if (counts && counts.run !== run) return { by: counts.run.label }
-  const inFolder = (name: string, { path }: ReportedRun): boolean =>
-    path === name || path.startsWith(`${name}/retakes/`)
   for (const { run: later, replaces, reason } of retests) {
-    const better = all.findLast(other => inFolder(later, other.run) && canReplace(other, run))
-    if (better && inFolder(replaces, run)) return { by: better.run.label, reason }
+    const better = all.findLast(other => isIn(later, other.run) && canReplace(other, run))
+    if (better && isIn(replaces, run)) return { by: better.run.label, reason }
   }
   return undefined
+}
+
+/** Whether it is the run of that name, or one of its further parts. */
+export function isIn(name: string, { path }: ReportedRun): boolean {
+  return path === name || path.startsWith(`${name}/retakes/`)
 }
 
 const realism = { simulator: 0, twin: 1, containers: 1, real: 2 }

@@ -6,6 +6,8 @@ export interface RequirementResult {
   id: string
   statement: string
   source: string
+  /** no run can be made to show it, so an acceptance does not depend on it */
+  optional?: boolean
   /** `undefined`: no assertion for it ran */
   outcome: Outcome | undefined
 }
@@ -15,8 +17,8 @@ export function requirementResults(all: RequirementResult[]): RequirementResult[
   return [...Map.groupBy(all, ({ id }) => id)]
     .map(([id, same]) => {
       const outcomes = same.flatMap(({ outcome }) => outcome ?? [])
-      const { statement = '', source = '' } = same.find(one => one.statement !== '') ?? {}
-      return { id, statement, source, outcome: outcomes.length > 0 ? worst(outcomes) : undefined }
+      const { statement = '', source = '', optional } = same.find(one => one.statement !== '') ?? {}
+      return { id, statement, source, optional, outcome: outcomes.length > 0 ? worst(outcomes) : undefined }
     })
     .toSorted((a, b) => a.id.localeCompare(b.id, 'en', { numeric: true }))
 }

@@ -1,7 +1,9 @@
 // Reads details.yaml in any encoding, and reports mistakes with their line numbers.
 import { dirname, resolve } from 'node:path'
-import { logoIn, type Logo } from '../../../reports/acceptance/logo.ts'
+import { pictureIn, type Picture } from '../../../reports/acceptance/picture.ts'
 import { detailsSchema, type Details } from '../../../reports/acceptance/details.ts'
+import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
+import { oneLine } from '../../../reports/redact.ts'
 import { detailsAliases } from '../../aliases.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import type { Format } from '../../input/content.ts'
@@ -27,11 +29,19 @@ export function readDetails(path: string): Details {
 }
 
 /** `logo` is relative to the details file. Throws ExitError 2. */
-export async function readLogo(detailsPath: string, logo: string): Promise<Logo> {
+export function readLogo(detailsPath: string, logo: string): Picture {
   const path = resolve(dirname(detailsPath), logo.replaceAll('\\', '/'))
-  const found = await logoIn(Buffer.from(readLimited(path)))
+  const found = pictureIn(Buffer.from(readLimited(path)))
   if (!found) throw new ExitError(exitCodes.usage, `the logo ${path} is not a PNG or JPEG picture. Save it as a PNG.`)
   return found
+}
+
+/** One line for each entry of `nodes` that names no node of the runs, and so is not in the report. */
+export function unknownNodes({ details, runs }: AcceptanceReport): string[] {
+  const names = [...new Set(runs.flatMap(({ report }) => report.target.nodes.map(({ name }) => name)))]
+  return Object.keys(details.nodes ?? {})
+    .filter(name => !names.includes(name))
+    .map(name => oneLine(`--details: nodes.${name} is not in the report, because the nodes are: ${names.join(', ')}`))
 }
 
 function detailsIn(source: YamlSource): ParseResult<Details> {

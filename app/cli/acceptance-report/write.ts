@@ -5,6 +5,7 @@ import { annexVolumes } from '../../../reports/acceptance/annex.ts'
 import { sha256, type Listed } from '../../../reports/acceptance/evidence-list.ts'
 import { renderAcceptanceReport, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
 import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
+import { sheetsOf } from '../../../reports/acceptance/sheets.ts'
 import type { Printer } from './print.ts'
 
 export interface WrittenReport {
@@ -16,6 +17,7 @@ export interface WrittenReport {
     html: string
     pdf: string | null
     docx: string
+    xlsx: string
     annex: { html: string; pdf: string | null }[]
     record: string
   }
@@ -44,12 +46,14 @@ export async function writeReportFiles(
   const { html, sealed, decision, reasons } = renderAcceptanceReport(report, options, listed)
   const pdf = await printer.print(() => html)
   const { seal, content } = sealed(pdf)
-  // The library is large, and no other command needs it.
+  // The libraries are large, and no other command needs them.
   const { wordFile } = await import('../../../reports/acceptance/word.ts')
+  const { spreadsheet } = await import('../../../reports/acceptance/spreadsheet.ts')
   const files = {
     html: write('book.html', html),
     pdf: pdf ? write('book.pdf', pdf) : null,
     docx: write('book.docx', await wordFile(report, seal)),
+    xlsx: write('results.xlsx', await spreadsheet(sheetsOf(report, seal))),
     annex,
     record: write('book.json', content),
   }

@@ -31,6 +31,7 @@ export function shutDown(node: NodeLike): Fault<ShutDown> {
 export const shutDownKind: FaultKind<ShutDown> = {
   ...powerOffKind,
   name: 'shut-down',
+  graceful: true,
   what: 'Shuts a node down gracefully (systemctl poweroff, or docker stop).',
   details: 'The node stays off until healing powers it on.',
   needs: ['power', 'root-shell'],

@@ -58,6 +58,11 @@ export async function expectMasterDespite(
   survivor: ClusterNode,
   early: HaStatus | undefined,
 ): Promise<void> {
+  // The document says that these may happen, so each is verified only if it did.
+  const happened = {
+    'SSM-16': early && early.failedActions.length > 0,
+    'SSM-17': early && early.replication?.role !== 'master',
+  }
   await ssm.story.expect(
     message('step.master-despite', '{node} is master, despite failed actions or an outdated role line', {
       node: survivor,
@@ -65,7 +70,7 @@ export async function expectMasterDespite(
     {
       check: 'console-as-documented',
       expected: 'replication master',
-      rows: ['SSM-16', ...(early || ssm.story.dryRun ? ['SSM-17'] : [])],
+      rows: Object.entries(happened).flatMap(([id, did]) => (did || ssm.story.dryRun ? id : [])),
       look: async signal => {
         const { replication, failedActions } = (await ssm.console.haStatus(survivor, signal)).status
         markJudged([roleLine])

@@ -26,6 +26,7 @@ export function maintenance(node: NodeLike): Fault<Maintenance> {
 
 export const maintenanceKind: FaultKind<Maintenance> = {
   name: 'maintenance',
+  graceful: true,
   what: "Puts a host into maintenance mode through the platform's API.",
   details:
     'Healing enables the host and starts any VMs that maintenance mode stopped. The node itself and the management VM are not affected.',

@@ -41,6 +41,7 @@ export function migrate(
 
 export const migrateKind: FaultKind<Migrate> = {
   name: 'migrate',
+  graceful: true,
   what: 'Live-migrates the management VM to another node (zsha migrate).',
   details: 'The scenario checks whether the VM moved and what clients saw. Healing does not move it back.',
   effect: () => 'unharmed',

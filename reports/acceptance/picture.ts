@@ -1,6 +1,7 @@
-// The supplier's logo on the first page. Its type is read from its content, whatever the file is called.
+// A logo, screenshot or photo. Its type is read from its content, whatever the file is called.
+import { imageMeta } from 'image-meta'
 
-export interface Logo {
+export interface Picture {
   type: 'png' | 'jpg'
   data: Buffer
   /** in pixels */
@@ -9,8 +10,7 @@ export interface Logo {
 }
 
 /** Undefined unless it is a PNG or a JPEG, which every browser and every version of Word can show. */
-export async function logoIn(data: Buffer): Promise<Logo | undefined> {
-  const { imageMeta } = await import('image-meta')
+export function pictureIn(data: Buffer): Picture | undefined {
   try {
     const { type, width, height } = imageMeta(data)
     return (type === 'png' || type === 'jpg') && width && height ? { type, data, width, height } : undefined

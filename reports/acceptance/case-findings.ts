@@ -1,0 +1,32 @@
+// What the cases of a test plan contribute to the acceptance decision.
+import type { CaseResults } from '../test-plan/results.ts'
+import { caseName } from '../test-plan/words.ts'
+import type { DecisionReason } from './decision.ts'
+
+/** Cases that did not run share one reason, so that a long plan does not fill the first page. */
+export function caseFindings(cases: CaseResults[]): DecisionReason[] {
+  const notRun = cases.filter(({ result }) => result === 'not run').map(({ id }) => id)
+  return [
+    ...cases.flatMap(one => {
+      const kind = kindOf(one)
+      return kind ? { kind, about: caseName(one), why: one.reasons[0] ?? '' } : []
+    }),
+    ...(notRun.length > 0 ? [{ kind: 'cases not run' as const, about: notRun.join(', '), why: '' }] : []),
+    ...cases.flatMap(repeated),
+  ]
+}
+
+function kindOf({ result, decisive }: CaseResults): DecisionReason['kind'] | undefined {
+  const ending = decisive?.scenario.ending
+  // A case that could not start has found an unhealthy cluster.
+  if (result === 'not run') return ending === 'unfit' ? 'not proven' : undefined
+  if (ending === 'unhealed') return 'not healed'
+  return result === 'fail' ? 'failed case' : result === 'inconclusive' ? 'not proven' : undefined
+}
+
+function repeated(one: CaseResults): DecisionReason[] {
+  const reasons = one.attempts
+    .filter(({ result, run }) => result === 'fail' || result === 'inconclusive' || run.report.damage.length > 0)
+    .flatMap(({ replaced }) => replaced?.reason ?? [])
+  return [...new Set(reasons)].map(why => ({ kind: 'tested again', about: caseName(one), why }))
+}

@@ -1,0 +1,119 @@
+// The results as the tables of a spreadsheet: the verdict, each case or scenario, its steps, and the requirements.
+import { sayTested } from '../cluster-kind.ts'
+import { checkWords } from '../html/words.ts'
+import type { PlanResults } from '../test-plan/results.ts'
+import { quotedEvidence } from '../evidence.ts'
+import { resultWords } from '../test-plan/words.ts'
+import { linesIn, type Cell, type Table } from './blocks.ts'
+import { observedIn, remarkOn, sayAttempts } from './cases.ts'
+import { decisionWords } from './cover.ts'
+import { findingLine } from './findings.ts'
+import { matrixTable } from './matrix.ts'
+import { scenarioLabel, startOf, stepNumber, type AcceptanceReport, type ReportWording } from './report.ts'
+import { testTable } from './results.ts'
+import type { Sheet } from './spreadsheet.ts'
+
+export function sheetsOf(report: AcceptanceReport, digest: string): Sheet[] {
+  const { plan, words } = report
+  const { t } = words
+  const hasScenarios = !plan || report.tested.some(({ isCase }) => !isCase)
+  return [
+    summary(report, digest),
+    ...(plan ? [cases(plan, words), caseSteps(plan, words)] : []),
+    ...(hasScenarios ? [fromTable(t('test-results'), testTable(report)), scenarioSteps(report)] : []),
+    fromTable(t('requirements'), matrixTable(report)),
+  ]
+}
+
+function summary(report: AcceptanceReport, digest: string): Sheet {
+  const { document, plan, runs, verdict, words } = report
+  const { t } = words
+  return {
+    name: t('result'),
+    columns: [[t('document'), 20], [`${document} · ${t('editable-copy')}`, 110]],
+    rows: [
+      ...(plan ? [[t('test-plan'), plan.title]] : []),
+      [t('result'), decisionWords(report)],
+      ...verdict.findings.map(finding => [t('reason'), findingLine(finding, words)]),
+      ...runs.map(run => [`${t('run')} ${run.label}`, `${run.path}: ${sayTested(run.report)}`]),
+      [t('what-signed'), digest],
+    ],
+  }
+}
+
+function cases(plan: PlanResults, words: ReportWording): Sheet {
+  const { t, translate } = words
+  return {
+    name: t('cases'),
+    columns: [[t('case'), 10], [t('test'), 36], [t('result'), 15], [t('expected'), 40], [t('seen'), 50], [t('reason'), 40], [t('attested-by'), 16], [t('requirements'), 16], [t('attempts'), 50]],
+    rows: plan.cases.map(one => [
+      one.id,
+      translate(one.title),
+      translate(resultWords[one.result]),
+      one.expected,
+      observedIn(one, words),
+      one.reasons.map(translate),
+      [...new Set(one.steps.flatMap(({ attested }) => attested?.by ?? []))],
+      one.covers,
+      sayAttempts(one, words),
+    ]),
+  }
+}
+
+function stepColumns({ t }: ReportWording): Sheet['columns'] {
+  return [[t('step'), 7], [t('test'), 36], [t('result'), 15], [t('expected'), 40], [t('seen'), 50], [t('evidence'), 70]]
+}
+
+/** The steps of every attempt. A case without an attempt lists them as planned. */
+function caseSteps(plan: PlanResults, words: ReportWording): Sheet {
+  const { t, translate, translateReason } = words
+  return {
+    name: t('steps'),
+    columns: [[t('case'), 10], [t('run'), 7], ...stepColumns(words), [t('attested-by'), 16], [t('note'), 30], [t('time'), 24]],
+    rows: plan.cases.flatMap(one =>
+      [...one.attempts, ...(one.decisive ? [] : [undefined])].flatMap(attempt =>
+        (attempt ?? one).steps.map(({ number, title, result, expected, observed, evidence, attested, from }) => [
+          one.id,
+          attempt?.run.label,
+          number,
+          translate(title),
+          translate(resultWords[result]),
+          expected.map(translateReason),
+          observed.map(translateReason),
+          attempt && quotedEvidence(evidence, attempt.run.folder),
+          attested?.by,
+          [attested?.note, attempt && remarkOn(attempt, words)].flatMap(text => text || []),
+          attempt && from !== undefined ? startOf(attempt.run, from) : undefined,
+        ]),
+      ),
+    ),
+  }
+}
+
+function scenarioSteps({ tested, words }: AcceptanceReport): Sheet {
+  const { t, translate, translateReason } = words
+  return {
+    name: t('procedure'),
+    columns: [[t('scenario'), 10], ...stepColumns(words), [t('attested-by'), 16], [t('requirements'), 16]],
+    rows: tested.filter(({ isCase }) => !isCase).flatMap(({ decisive: { run, scenario } }, index) =>
+      scenario.stages
+        .flatMap(({ steps }) => steps)
+        .map(({ step, title, outcome, expected = '', observed = '', evidence, attested, rows }) => [
+          scenarioLabel(index),
+          stepNumber(step),
+          translate(title),
+          outcome && translate(checkWords[outcome]),
+          translateReason(expected),
+          translateReason(observed),
+          quotedEvidence(evidence, run.folder),
+          attested?.by,
+          rows,
+        ]),
+    ),
+  }
+}
+
+function fromTable(name: string, { columns, rows }: Table): Sheet {
+  const textsOf = (cell: Cell): string[] => linesIn(cell).map(({ text }) => text)
+  return { name, columns: columns.map(([head, percent]) => [head, percent * 1.5]), rows: rows.map(row => row.map(textsOf)) }
+}
