@@ -62,7 +62,7 @@ export async function writeReports(
   writeFileSync(html, page({ nights: earlier.length > 0 ? [...earlier, run] : [], baselines, known }))
   writeFileSync(junit, junitXml(report, counting))
   const target = stableTarget(report.target)
-  writeFileSync(join(runDir, 'summary.md'), markdownSummary(run, target))
+  writeFileSync(join(runDir, 'summary.md'), markdownSummary(run, report))
   writeFileSync(join(runDir, 'metrics.prom'), prometheusText(run, target))
   return { run, html, junit, allureResults: join(runDir, 'allure-results'), allure }
 }
@@ -108,7 +108,7 @@ function read(
   const shown = { ...own, plan, ending, exitCode, reasons, scope, damage, runChecks, made, requirements }
   return {
     run,
-    report,
+    report: { ...report, requirements },
     counting,
     page: options => htmlReport(shown, new Exhibits(runDir), { ...options, concluded: run }),
   }

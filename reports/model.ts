@@ -23,10 +23,10 @@ import type { PlanResults } from './test-plan/results.ts'
 import { titleIn } from './verdict/check-titles.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { sayBreakdown } from './verdict/figures.ts'
-import { reasonsOf, type Reason } from './verdict/reasons.ts'
+import { reasonsOf, sayReasons, type Reason } from './verdict/reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './verdict/recorded.ts'
 import { requirementResults, type RequirementResult } from './verdict/requirements.ts'
-import { checkedIn, notCheckedTitle, type RunScope, type Scope } from './verdict/scope.ts'
+import { checkedIn, combinedScope, notCheckedTitle, type RunScope, type Scope } from './verdict/scope.ts'
 import type { JudgedScenario } from './verdict/verdict.ts'
 import { topicIn } from './verdict/topics.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
@@ -259,26 +259,17 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
 function neverBegun(run: JudgedRun, begun: ScenarioReport[], glossary: Glossary): ScenarioReport[] {
   return run.scenarios
     .filter(({ id }) => !begun.some(scenario => scenario.id === id))
-    .map(scenario => ({
-      id: scenario.id,
-      system: systemOf(scenario.id),
-      title: scenario.title,
-      ending: scenario.verdict,
-      why: scenario.why,
-      reasons: reasonsOf(scenario),
-      endedEarly: undefined,
-      from: 0,
-      to: 0,
-      rows: rowsProven(scenario.covers, [], glossary),
-      stages: [],
-      checks: [],
-      scope: scenario.scope,
-      unseen: [],
-      faults: [],
-      outages: [],
-      made: [],
-      limits: [],
-    }))
+    .map(scenario => {
+      const { id, title, verdict: ending, why, covers, scope } = scenario
+      const blank = blankScenario({ id, system: systemOf(id), title, ending, reasons: reasonsOf(scenario) })
+      return { ...blank, why, rows: rowsProven(covers, [], glossary), scope }
+    })
+}
+
+/** A scenario of which nothing was recorded. */
+export function blankScenario(head: Pick<ScenarioReport, 'id' | 'system' | 'title' | 'ending' | 'reasons'>): ScenarioReport {
+  const lists = { rows: [], stages: [], checks: [], unseen: [], faults: [], outages: [], made: [], limits: [] }
+  return { ...head, ...lists, why: sayReasons(head.reasons), endedEarly: undefined, from: 0, to: 0, scope: combinedScope([]) }
 }
 
 interface Known {

@@ -8,6 +8,7 @@ import { acceptanceReportOf, type AcceptanceOptions } from '../../reports/accept
 import { exampleDetails } from '../../reports/acceptance/details.ts'
 import { grouped } from '../../reports/acceptance/digest.ts'
 import { languages, type Language } from '../../reports/language/language.ts'
+import { earlierRuns } from '../../reports/test-plan/earlier-runs.ts'
 import { acceptedSystems, requirementsOf } from '../catalogue/coverage.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { haywireVersion } from '../project.ts'
@@ -56,7 +57,8 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
   const details = options.details === undefined ? {} : readDetails(options.details)
   const logo = options.details && details.logo ? readLogo(options.details, details.logo) : undefined
   const key = options.key === undefined ? undefined : privateKey(options.key)
-  const folders = byPath(asked.flatMap(runsAt))
+  const named = asked.flatMap(runsAt)
+  const folders = byPath([...named, ...(await readable(async () => named.flatMap(earlierRuns)))])
   const out = newFolder(options.out ?? unused(`${[...folders.values()][0]}-book`), [...folders.values()])
   const about: AcceptanceOptions = {
     details,

@@ -16,6 +16,10 @@ export function caseFindings(cases: CaseResults[]): DecisionReason[] {
   ]
 }
 
+export function hasEverFailed({ attempts }: CaseResults): boolean {
+  return attempts.some(({ result }) => result === 'fail')
+}
+
 function kindOf({ result, decisive }: CaseResults): DecisionReason['kind'] | undefined {
   const ending = decisive?.scenario.ending
   // A case that could not start has found an unhealthy cluster.
@@ -26,7 +30,7 @@ function kindOf({ result, decisive }: CaseResults): DecisionReason['kind'] | und
 
 function repeated(one: CaseResults): DecisionReason[] {
   const reasons = one.attempts
-    .filter(({ result, run }) => result === 'fail' || result === 'inconclusive' || run.report.damage.length > 0)
+    .filter(({ result }) => result === 'fail' || result === 'inconclusive')
     .flatMap(({ replaced }) => replaced?.reason ?? [])
   return [...new Set(reasons)].map(why => ({ kind: 'tested again', about: caseName(one), why }))
 }

@@ -50,8 +50,7 @@ export function caseRecord(one: CaseResults, words: ReportWording): Block[] {
 /** The outages are the case's own, but writes and checks are counted for its whole chain. */
 export function observedIn({ decisive }: CaseResults, words: ReportWording): string {
   if (!decisive || decisive.result === 'not run') return ''
-  const { run, scenario, steps, chain } = decisive
-  const outages = steps.length > 0 ? steps.flatMap(step => step.outages) : scenario.outages
+  const { run, scenario, outages, chain } = decisive
   return [
     ...sayPrimaries(run.report, decisive, words),
     ...observationsOf({ ...scenario, outages }, words),

@@ -6,7 +6,7 @@ import type { CheckReport, ScenarioReport } from '../model.ts'
 import { inShort, sayFirst } from '../say.ts'
 import { planIn } from '../test-plan/attempts.ts'
 import { planResultsOf, type PlanResults } from '../test-plan/results.ts'
-import { isIn, type ReportedRun, type ScenarioAttempt } from '../verdict/replaced.ts'
+import { isIn } from '../verdict/replaced.ts'
 import { requirementResults, type RequirementResult } from '../verdict/requirements.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import {
@@ -19,7 +19,7 @@ import {
   type Scope,
 } from '../verdict/scope.ts'
 import { byImportance } from '../verdict/topics.ts'
-import { caseFindings } from './case-findings.ts'
+import { caseFindings, hasEverFailed } from './case-findings.ts'
 import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
@@ -101,7 +101,7 @@ export function acceptanceDecisionOf(
         : [{ kind: kindOf[scenario.ending], about: title, why: '', shortfall: shortfallOf(scenario) }],
     ),
     ...tested.flatMap(testedAgain),
-    ...runs.flatMap(run => (isRetested(run, tested, runs) ? [] : incomplete(run))),
+    ...runs.flatMap(run => damageOf(run, isRetested(run, tested, runs))),
     ...runs.flatMap(endedOtherwise),
     ...leftOut(scope, runs),
     ...unique(runs.flatMap(({ report }) => report.planted)).map(({ name, what }): DecisionReason => ({
@@ -125,7 +125,7 @@ export function acceptanceDecisionOf(
   return {
     decision: refused
       ? 'refused'
-      : findings.some(({ kind }) => kind !== 'tested again') || [...tested, ...cases].some(one => mayHaveFailed(one, runs))
+      : findings.some(({ kind }) => kind !== 'tested again') || tested.some(mayHaveFailed) || cases.some(hasEverFailed)
         ? 'accepted with reservations'
         : 'accepted',
     twin: counting.length > 0 && counting.every(Boolean) ? 'all' : counting.some(Boolean) ? 'some' : 'none',
@@ -151,10 +151,9 @@ function notVerified(requirements: RequirementResult[]): DecisionReason[] {
  * A later pass does not cancel a failed check, even if the signatories agree to count the later run. An incomplete
  * run may have lost a failure.
  */
-function mayHaveFailed({ attempts }: { attempts: ScenarioAttempt[] }, runs: AcceptanceRun[]): boolean {
-  const damaged = new Set<ReportedRun>(runs.filter(run => incomplete(run).length > 0))
+function mayHaveFailed({ attempts }: Tested): boolean {
   return attempts.some(
-    ({ run, scenario }) => damaged.has(run) || scenario.checks.some(({ verdict }) => verdict === 'fail'),
+    ({ run, scenario }) => incomplete(run).length > 0 || scenario.checks.some(({ verdict }) => verdict === 'fail'),
   )
 }
 
@@ -225,6 +224,12 @@ function incomplete({ label, path, concluded }: AcceptanceRun): DecisionReason[]
   return damage.length > 0 ? [{ kind: 'incomplete', about: `${label} (${path})`, why: damage.join('; ') }] : []
 }
 
+/** An incomplete run of a test plan is only a reservation if it was merely killed, or its cases were run again. */
+function damageOf(run: AcceptanceRun, isReplaced: boolean): DecisionReason[] {
+  if (!isReplaced && !run.concluded?.killed) return incomplete(run)
+  return planIn(run) ? incomplete(run).map(reason => ({ ...reason, kind: 'cut short' })) : []
+}
+
 /** Whether later runs replace every scenario of this one: as agreed retests, or by repeating its cases. */
 function isRetested(run: AcceptanceRun, tested: Tested[], runs: AcceptanceRun[]): boolean {
   const { concluded, path } = run
@@ -248,6 +253,7 @@ const fromGravest = [
   'not proven',
   'reservation',
   'cases not run',
+  'cut short',
   'not tested',
   'requirements not run',
   'not checked',

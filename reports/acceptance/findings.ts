@@ -11,6 +11,7 @@ const kinds: Record<DecisionReason['kind'], AcceptancePhrase> = {
   'requirements not run': 'requirements-not-run',
   'not healed': 'not-healed',
   incomplete: 'incomplete-run',
+  'cut short': 'incomplete-run',
   'not proven': 'not-proven',
   planted: 'defect-planted-on-purpose',
   'taken out': 'check-taken-out-on-purpose',
@@ -29,7 +30,7 @@ export function findingLine(finding: DecisionReason, words: ReportWording): stri
 
 /** No later section lists incomplete runs, so none of them is left off. */
 export function findingList({ verdict: { findings }, words }: AcceptanceReport): Block[] {
-  const shown = findings.filter(({ kind }, index) => index < shownFindings || kind === 'incomplete')
+  const shown = findings.filter(({ kind }, index) => index < shownFindings || kinds[kind] === 'incomplete-run')
   const more = findings.length - shown.length
   const items = shown.map((finding): Cell => {
     const { label, text, scenario } = partsOf(finding, words)

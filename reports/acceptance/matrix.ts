@@ -26,10 +26,10 @@ export function matrixTable(report: AcceptanceReport): Table {
       [t('state'), 16],
       [t(report.plan ? 'cases' : 'steps'), 22],
     ],
-    rows: report.verdict.requirements.map(({ id, statement, source, outcome = 'none' }) => [
+    rows: report.verdict.requirements.map(({ id, statement, source, outcome }) => [
       [id],
       [translate(statement), small(source)],
-      [{ tone: outcome, text: translate(rowWords[outcome]) }],
+      [{ tone: outcome ?? 'none', text: translate(rowWords[outcome ?? 'none']) }],
       placesOf(id, report),
     ]),
   }

@@ -16,7 +16,7 @@ export function spreadsheet(sheets: Sheet[]): Promise<Buffer> {
   return writeExcelFile(
     sheets.map(({ name, columns, rows }) => ({
       sheet: name,
-      orientation: 'landscape',
+      orientation: 'landscape' as const,
       stickyRowsCount: 1,
       columns: columns.map(([, width]) => ({ width })),
       data: [columns.map(([head]): CellObject => ({ ...cellOf(head), fontWeight: 'bold' })), ...rows.map(row => row.map(cellOf))],
@@ -31,10 +31,12 @@ function cellOf(value: Value = ''): CellObject {
   if (typeof value === 'number') return { type: Number, value, align: 'left', alignVertical: 'top' }
   const text = plain([value].flat().join('\n'))
   const fitting = text.length > longestCell ? `${text.slice(0, longestCell - 1).toWellFormed()}…` : text
+  // Excel reads _x0041_ as “A” unless the underscore is escaped.
+  const escaped = fitting.replaceAll(/_(?=x[\da-f]{4}_)/gi, '_x005F_')
   return {
     type: String,
-    // Excel reads _x0041_ as “A” unless the underscore is escaped.
-    value: fitting.replaceAll(/_(?=x[\da-f]{4}_)/gi, '_x005F_'),
+    // The library indexes texts in a plain object, so that “constructor” would damage the file.
+    value: escaped in Object.prototype ? `${escaped} ` : escaped,
     // With the format Text, “=1+1” and “5.10” also survive an edit of the cell.
     format: '@',
     wrap: true,

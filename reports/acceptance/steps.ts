@@ -6,7 +6,7 @@ import type { ScenarioReport, StepReport } from '../model.ts'
 import { cut, fact, momentIn, sign, stepNumber, paperTable, type ReportWording } from './report.ts'
 import { exhibits } from './exhibits.ts'
 import { expectedWords, withoutPatterns } from './pattern-words.ts'
-import { sayAttested } from '../test-plan/words.ts'
+import { sayAttestation } from '../test-plan/words.ts'
 import type { ReportedRun } from '../verdict/replaced.ts'
 
 const shownCharacters = 500
@@ -43,7 +43,7 @@ function stepRows(step: StepReport & { number: string }, run: ReportedRun, files
   const facts = [
     expected !== '' && fact(t('expected'), cut(translateReason(expected), shownCharacters)),
     observed !== '' && fact(t('seen'), cut(translateReason(observed), shownCharacters)),
-    attested && fact(t('note'), [translate(sayAttested(attested)), attested.note].filter(Boolean).join(': ')),
+    attested && fact(t('note'), sayAttestation(attested, translate)),
   ]
   return html`<tr class="step ${evidence.length > 0 && 'shown'} ${planStep && 'numbered'}">
 <td>${momentIn(run, from)}</td>

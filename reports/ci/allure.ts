@@ -3,38 +3,28 @@ import { execFile } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, mkdirSync, rmSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, extname, join } from 'node:path'
+import { dirname, extname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
-import { Stage, Status, type Attachment, type StepResult, type TestResult } from 'allure-js-commons'
+import { Stage, Status, type Attachment, type TestResult } from 'allure-js-commons'
 import { FileSystemWriter } from 'allure-js-commons/sdk/reporter'
-import { worst } from '../../harness/check.ts'
 import { sayMs } from '../../harness/time/duration.ts'
-import type { Evidence, Outcome } from '../../harness/history/history.ts'
-import { Exhibits } from '../evidence.ts'
+import type { Evidence } from '../../harness/history/history.ts'
+import { sayTested } from '../cluster-kind.ts'
+import { Exhibits, judgedLinesOf } from '../evidence.ts'
 import { sayDataLoss } from '../html/words.ts'
-import type { Report, ScenarioReport, StepReport } from '../model.ts'
+import type { Report, ScenarioReport } from '../model.ts'
 import { oneLine, plain } from '../redact.ts'
-import type { Ending } from '../run-file.ts'
 import { sayCounted, sayOutage, triedIn } from '../say.ts'
-import { sayCheck } from '../verdict/check-titles.ts'
+import type { CaseResults, PlanResults } from '../test-plan/results.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
+import { allureSteps, statusOf, type RunAccess } from './allure-steps.ts'
+import { attemptLines } from './case-entries.ts'
 import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
 import { stableTarget } from './stable-names.ts'
 import { unpackAllureHistory } from './allure-history.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { withPlainIds } from '../plain-ids.ts'
-
-const statusOf: Record<Ending, Status> = {
-  pass: Status.PASSED,
-  fail: Status.FAILED,
-  inconclusive: Status.BROKEN,
-  unfit: Status.BROKEN,
-  unhealed: Status.BROKEN,
-  interrupted: Status.BROKEN,
-  skipped: Status.SKIPPED,
-}
-const statusOfOutcome: Record<Outcome, Status> = { pass: Status.PASSED, fail: Status.FAILED, unknown: Status.BROKEN }
 
 const categories = [
   { name: 'A check failed', matchedStatuses: [Status.FAILED] },
@@ -45,7 +35,7 @@ const categories = [
     matchedStatuses: [Status.BROKEN],
   },
   { name: 'Inconclusive: not enough evidence', matchedStatuses: [Status.BROKEN] },
-  { name: 'Skipped: not supported by the target', matchedStatuses: [Status.SKIPPED] },
+  { name: 'Skipped: not run, or not supported by the target', matchedStatuses: [Status.SKIPPED] },
 ]
 
 /** Replaces `allure-results/`. */
@@ -54,16 +44,22 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
   rmSync(resultsDir, { recursive: true, force: true })
   mkdirSync(resultsDir, { recursive: true })
   const writer = new FileSystemWriter({ resultsDir })
-  for (const { scenario, report: own, path } of entriesOf(report, counting)) {
-    const folder = join(runDir, path)
+  for (const entry of entriesOf(report, counting)) {
+    const { scenario, report: own, path } = entry
+    const folder = resolve(runDir, path)
     const exhibits = new Exhibits(folder)
-    const result = resultOf(scenario, own, evidence => attachment(evidence, folder, exhibits, writer))
+    const result = resultOf(entry, report.plan, {
+      at: t => Math.round(Date.parse(own.startedAt) + t),
+      attach: evidence => attachment(evidence, folder, exhibits, writer),
+      judgedLines: evidence => judgedLinesOf(exhibits.read(evidence)),
+    })
     for (const one of [result, ...skippedResults(scenario, own, result)]) writer.writeResult(one)
   }
   writer.writeEnvironmentInfo({
     verdict: report.ending,
     scope: oneLine(sayScope(report.scope)),
     target: report.target.name,
+    tested: oneLine(sayTested(report)),
     system: displayId('system', report.target.system),
     ...Object.fromEntries(report.target.endpoints.map(({ name, address }) => [name, address])),
     seed: String(report.seed),
@@ -74,8 +70,9 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
   writer.writeCategoriesDefinitions(categories)
 }
 
-function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: Evidence) => Attachment[]): TestResult {
-  const at = (t: number): number => Math.round(Date.parse(report.startedAt) + t)
+function resultOf(entry: Counting, plan: Report['plan'], run: RunAccess): TestResult {
+  const { scenario, report, planCase } = entry
+  const group = plan?.title ?? displayId('system', scenario.system)
   const label = (name: string, value: string): { name: string; value: string } => ({ name, value: oneLine(value) })
   const target = stableTarget(report.target)
   return {
@@ -84,19 +81,20 @@ function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: E
     testCaseId: idOf(scenario.id),
     fullName: scenario.id,
     name: oneLine(scenario.title),
-    description: withPlainIds(descriptionOf(scenario)),
+    description: withPlainIds(descriptionOf(entry)),
     status: statusOf[scenario.ending],
     statusDetails: scenario.reasons.length === 0 ? {} : { message: withPlainIds(plain(sayReasons(scenario.reasons))) },
     stage: Stage.FINISHED,
-    start: at(scenario.from),
-    stop: at(scenario.to),
+    start: run.at(scenario.from),
+    stop: run.at(scenario.to),
     labels: [
-      label('epic', displayId('system', scenario.system)),
+      label('epic', group),
       label('feature', scenario.title),
       ...scenario.rows.map(({ id }) => label('story', id)),
       ...scenario.rows.map(({ id }) => label('tag', id)),
-      label('parentSuite', displayId('system', scenario.system)),
-      label('suite', displayId('scenario', scenario.id)),
+      label('parentSuite', group),
+      label('suite', plan && planCase ? suiteOf(planCase, plan) : displayId('scenario', scenario.id)),
+      ...(planCase?.attested ? [label('tag', 'attested')] : []),
       label('host', target),
       label('framework', 'haywire'),
       label('severity', 'critical'),
@@ -107,15 +105,15 @@ function resultOf(scenario: ScenarioReport, report: Report, attach: (evidence: E
       { name: 'seed', value: String(report.seed), excluded: true },
       ...scenario.limits.map(({ name, limit }) => ({ name, value: String(limit), excluded: true })),
     ],
-    steps: [
-      ...scenario.stages.map(stage => ({
-        ...step(stage.stage, stage.outcome, at(stage.from), at(stage.to)),
-        steps: stage.steps.map(one => stepOf(one, at, attach)),
-      })),
-      ...judgement(scenario, at),
-    ],
+    steps: allureSteps(entry, run),
     attachments: [],
   }
+}
+
+/** Allure sorts suites by name, which would put 5.10 before 5.9, so the name starts with the case's place. */
+function suiteOf(planCase: CaseResults, { cases }: PlanResults): string {
+  const place = String(cases.indexOf(planCase) + 1).padStart(String(cases.length).length, '0')
+  return `${place} of ${cases.length}: ${planCase.id}`
 }
 
 /** What was not checked is a skipped test of its own, so that Allure's overview counts it. */
@@ -137,8 +135,11 @@ function skippedResults(scenario: ScenarioReport, report: Report, result: TestRe
 }
 
 /** Allure renders the description as Markdown, which may contain HTML, so both are escaped. */
-function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): string {
+function descriptionOf({ scenario, planCase }: Counting): string {
+  const { expected, outages, made, rows, scope, stages } = scenario
   const lines = [
+    ...(expected === undefined ? [] : [`Expected: ${expected}`]),
+    ...(planCase ? attemptLines(planCase) : []),
     ...(stages.length > 0 ? [sayScope(scope)] : []),
     ...scope.caveats,
     ...outages.map(
@@ -166,58 +167,6 @@ function descriptionOf({ outages, made, rows, scope, stages }: ScenarioReport): 
   return lines
     .map(line => `- ${oneLine(line).replaceAll(/[&<>[\]`*_]/g, character => `&#${character.charCodeAt(0)};`)}`)
     .join('\n')
-}
-
-function step(name: string, outcome: Outcome | undefined, start: number, stop: number): StepResult {
-  return {
-    name: oneLine(name),
-    status: outcome === undefined ? Status.PASSED : statusOfOutcome[outcome],
-    statusDetails: {},
-    stage: Stage.FINISHED,
-    steps: [],
-    attachments: [],
-    parameters: [],
-    start,
-    stop,
-  }
-}
-
-function stepOf(one: StepReport, at: (t: number) => number, attach: (evidence: Evidence) => Attachment[]): StepResult {
-  const outcome = one.outcome ?? (one.to === undefined ? 'unknown' : undefined)
-  const observed = plain(one.observed ?? (one.to === undefined ? 'never ended' : ''))
-  return {
-    ...step(one.title, outcome, at(one.from), at(one.to ?? one.from)),
-    ...(outcome === undefined || outcome === 'pass' ? {} : { statusDetails: { message: observed } }),
-    parameters: [
-      ...(one.expected === undefined ? [] : [{ name: 'expected', value: oneLine(one.expected) }]),
-      ...(observed === '' ? [] : [{ name: 'observed', value: oneLine(observed).slice(0, 1000) }]),
-      ...(one.check === undefined ? [] : [{ name: 'check', value: displayId('check', one.check) }]),
-      ...(one.rows.length === 0 ? [] : [{ name: 'requirements', value: one.rows.join(' ') }]),
-    ],
-    attachments: one.evidence.flatMap(attach),
-  }
-}
-
-function judgement(scenario: ScenarioReport, at: (t: number) => number): StepResult[] {
-  if (scenario.checks.length === 0) return []
-  return [
-    {
-      ...step('judge', worst(scenario.checks.map(({ verdict }) => verdict)), at(scenario.to), at(scenario.to)),
-      steps: scenario.checks.map(check => ({
-        ...step(
-          sayCheck({ check: displayId('check', check.name), title: check.title }),
-          check.verdict,
-          at(scenario.to),
-          at(scenario.to),
-        ),
-        statusDetails: { message: plain(withPlainIds(check.why)) },
-        parameters: [
-          ...(check.statement ? [{ name: 'statement', value: check.statement }] : []),
-          { name: 'why', value: oneLine(withPlainIds(check.why)).slice(0, 1000) },
-        ],
-      })),
-    },
-  ]
 }
 
 /** Allure renders HTML and SVG attachments, so all other types are attached as plain text. */

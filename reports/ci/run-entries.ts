@@ -1,17 +1,20 @@
 // A run as JUnit and Allure list it: each scenario from the part that counts, and one entry for the run as a whole.
 import { worst } from '../../harness/check.ts'
-import type { Report, ScenarioReport } from '../model.ts'
+import { blankScenario, type Report, type ScenarioReport } from '../model.ts'
+import { runsCases, type CaseResults } from '../test-plan/results.ts'
 import { gravestEnding } from '../verdict/overall.ts'
-import { sayReasons } from '../verdict/reasons.ts'
-import { combinedScope, sayNoLimit } from '../verdict/scope.ts'
+import { sayNoLimit } from '../verdict/scope.ts'
+import { caseEntry } from './case-entries.ts'
 import { stepNamer } from './stable-names.ts'
 
 /** A scenario in the part of the run that counts for it. */
 export interface Counting {
   report: Report
   scenario: ScenarioReport
-  /** that part's folder, relative to the run's */
+  /** that part's folder, absolute or relative to the run's */
   path: string
+  /** set if the entry stands for a case of a test plan */
+  planCase?: CaseResults
 }
 
 /**
@@ -20,9 +23,15 @@ export interface Counting {
  */
 export function entriesOf(
   report: Report,
-  counting: Counting[] = report.scenarios.map(scenario => ({ report, scenario, path: '.' })),
+  scenarios: Counting[] = report.scenarios.map(scenario => ({ report, scenario, path: '.' })),
 ): Counting[] {
-  const explained = gravestEnding(['pass', ...counting.map(({ scenario }) => scenario.ending)]) === report.ending
+  const counting = [
+    ...(report.plan?.cases ?? []).map(one => caseEntry(one, report)),
+    ...scenarios.filter(({ scenario }) => !runsCases(scenario.id, report.plan)),
+  ]
+  const gravest = gravestEnding(['pass', ...counting.map(({ scenario }) => scenario.ending)])
+  // A case of an earlier run may be worse than this run.
+  const explained = gravestEnding([gravest, report.ending]) === gravest
   if (explained && report.runChecks.length === 0) return counting
   const outcome = worst(['pass', ...report.runChecks.map(({ verdict }) => verdict)])
   const ending = explained ? (outcome === 'unknown' ? 'inconclusive' : outcome) : report.ending
@@ -31,26 +40,9 @@ export function entriesOf(
         .filter(({ verdict }) => verdict !== 'pass')
         .map(({ name, title, why }) => ({ check: name, title, why }))
     : report.reasons
-  const scenario: ScenarioReport = {
-    id: `${report.target.system}/whole-run`,
-    system: report.target.system,
-    title: 'the run as a whole',
-    ending,
-    why: sayReasons(reasons),
-    reasons,
-    endedEarly: undefined,
-    from: report.lengthMs,
-    to: report.lengthMs,
-    rows: [],
-    stages: [],
-    checks: report.runChecks,
-    scope: combinedScope([]),
-    unseen: [],
-    faults: [],
-    outages: [],
-    made: [],
-    limits: [],
-  }
+  const { target: { system }, lengthMs, runChecks } = report
+  const whole = blankScenario({ id: `${system}/whole-run`, system, title: 'the run as a whole', ending, reasons })
+  const scenario = { ...whole, from: lengthMs, to: lengthMs, checks: runChecks }
   return [...counting, { report, scenario, path: '.' }]
 }
 

@@ -1,14 +1,22 @@
 // Writes summary.md, a run's result in GitHub-flavoured Markdown for the page of a CI job.
+import type { Tally } from '../../harness/presentation.ts'
 import { sayMs } from '../../harness/time/duration.ts'
+import { sayTested } from '../cluster-kind.ts'
+import type { Report } from '../model.ts'
 import { oneLine } from '../redact.ts'
-import type { Ending } from '../run-file.ts'
+import type { Ending, RecordedOutage } from '../run-file.ts'
 import { count, inShort, precise, sayCounted } from '../say.ts'
 import { headline, words } from '../terminal/end-text.ts'
 import { scopeLines } from '../terminal/scope-lines.ts'
+import { runsCases, type CaseResults } from '../test-plan/results.ts'
+import { caseName, resultWords, sayCases } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
+import { gravestEnding } from '../verdict/overall.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
 import type { JudgedScenario } from '../verdict/verdict.ts'
 import { withPlainIds } from '../plain-ids.ts'
+import { attemptLines, endingOf } from './case-entries.ts'
+import { stableTarget } from './stable-names.ts'
 
 /** GitHub drops a summary of more than 1 MiB, so long lists and long lines are cut. */
 const mostLines = 200
@@ -24,27 +32,37 @@ const signs: Record<Ending, string> = {
   skipped: '➖',
 }
 
-/** Scenarios that did not pass come first. */
-export function markdownSummary(run: JudgedRun, target: string): string {
+/** The cases of a test plan keep their order. Of other scenarios, those that did not pass come first. */
+export function markdownSummary(run: JudgedRun, report: Report): string {
+  const { plan, requirements } = report
+  const cases = plan?.cases ?? []
   const order = Object.keys(signs)
-  const scenarios = run.scenarios.toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))
-  const build = run.versions.build === undefined ? '' : `, build ${run.versions.build}`
+  const scenarios = run.scenarios.filter(({ id }) => !runsCases(id, plan)).toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))
   const reasons = [
     ...run.reasons.filter(({ scenario }) => scenario === undefined),
-    ...(scenarios.length === 1
+    ...(run.scenarios.length === 1
       ? []
       : scenarios.flatMap(one => reasonsOf(one).map(reason => ({ ...reason, scenario: one.id })))),
   ]
   const planted = (run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`)
+  const verified = requirements.filter(({ outcome }) => outcome === 'pass').length
+  const why = [
+    ...cases.flatMap(({ id, reasons }) => reasons.map(reason => `${id}: ${reason}`)),
+    ...(run.verdict === 'pass' ? [] : reasons.map(sayReason)),
+  ]
   const blocks = [
-    `## ${signs[run.verdict]} ${text(`Haywire on ${target}${build}`)}`,
-    text(headline(run)),
+    `## ${signs[endingOfAll(run, cases)]} ${text(`${plan?.title ?? 'Haywire'} on ${stableTarget(report.target)}`)}`,
+    text(`Tested: ${sayTested(report)}`),
+    ...(plan ? [`**${sayCases(plan)}**`, text(`This run: ${headline(run)}`)] : [text(headline(run))]),
+    ...(requirements.length > 0 ? [`Requirements verified: ${verified} of ${requirements.length}`] : []),
     [
-      '| Result | Scenario | Longest outage | Acknowledged writes lost |',
+      `| Result | ${plan ? 'Case' : 'Scenario'} | Longest outage | Acknowledged writes lost |`,
       '| --- | --- | --- | --- |',
-      ...scenarios.map(scenario => rowOf(scenario, run)),
+      ...cases.map(caseRow),
+      ...scenarios.map(scenario => scenarioRow(scenario, run)),
     ].join('\n'),
-    ...section('Why it did not pass', run.verdict === 'pass' ? [] : reasons.map(sayReason)),
+    ...section(plan ? 'What did not pass' : 'Why it did not pass', why),
+    ...section('Repeated cases', cases.flatMap(one => attemptLines(one).map(line => `${one.id}: ${line}`))),
     ...section('Scope', [...planted, ...scopeLines(run.scope)]),
     // An indented block has no fence that its content could close.
     ...(run.verdict === 'pass' || run.again === undefined
@@ -54,8 +72,25 @@ export function markdownSummary(run: JudgedRun, target: string): string {
   return `${blocks.join('\n\n')}\n`
 }
 
-function rowOf({ id, title, verdict, made = [] }: JudgedScenario, { outages }: JudgedRun): string {
-  const [longest] = outages.filter(({ scenario }) => scenario === id).toSorted((a, b) => b.ms - a.ms)
+/** A plan is not shown as passed while one of its cases is open, even if this run passed. */
+function endingOfAll({ verdict }: JudgedRun, cases: CaseResults[]): Ending {
+  return gravestEnding([verdict, ...cases.map(({ result }) => (result === 'not run' ? 'inconclusive' : endingOf[result]))])
+}
+
+function caseRow(one: CaseResults): string {
+  const { result, attested, decisive } = one
+  const said = `${signs[endingOf[result]]} ${resultWords[result].toUpperCase()}${attested ? ', with attested steps' : ''}`
+  const ran = result === 'not run' ? undefined : decisive
+  return rowOf([said, caseName(one)], ran?.outages ?? [], ran?.scenario.made)
+}
+
+function scenarioRow({ id, title, verdict, made }: JudgedScenario, { outages }: JudgedRun): string {
+  const own = outages.filter(({ scenario }) => scenario === id)
+  return rowOf([`${signs[verdict]} ${words[verdict]}`, `${title} (${id})`], own, made)
+}
+
+function rowOf(firstCells: string[], outages: RecordedOutage[], made: Tally[] = []): string {
+  const [longest] = outages.toSorted((a, b) => b.ms - a.ms)
   const limit = longest?.boundMs === undefined ? 'no limit' : `limit ${sayMs(longest.boundMs)}`
   const lost = made
     .filter(({ acknowledged }) => acknowledged > 0)
@@ -63,8 +98,7 @@ function rowOf({ id, title, verdict, made = [] }: JudgedScenario, { outages }: J
       lost === null ? `${thing}s not read back` : `${lost.length} of ${count(acknowledged, thing)}`,
     )
   const cells = [
-    `${signs[verdict]} ${words[verdict]}`,
-    `${title} (${id})`,
+    ...firstCells,
     longest ? `${longest.ms === 0 ? 'none' : precise(longest.ms)} (${limit})${sayCounted(longest)}` : 'not measured',
     lost.join(', ') || 'not measured',
   ]

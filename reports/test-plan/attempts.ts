@@ -2,7 +2,7 @@
 import type { PlannedCase, TestPlanEvent } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
 import { endingWords } from '../html/words.ts'
-import type { CheckReport, ScenarioReport } from '../model.ts'
+import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
 import { inShort } from '../say.ts'
 import type { ReportedRun, ScenarioAttempt } from '../verdict/replaced.ts'
 import { byCause } from '../verdict/topics.ts'
@@ -20,6 +20,8 @@ export interface CaseAttempt extends ScenarioAttempt {
   steps: StepResults[]
   /** the ids of all cases that its scenario ran, which the standard checks judge together */
   chain: string[]
+  /** after its own faults */
+  outages: OutageReport[]
   from: number
   to: number
 }
@@ -46,6 +48,7 @@ export function attemptsIn(run: ReportedRun, current: TestPlanEvent): CaseAttemp
         ...judged({ planned, steps }, { scenario, chain, until: next ?? Infinity }),
         steps,
         chain: chain.map(link => link.planned.id),
+        outages: chain.length > 1 ? steps.flatMap(({ outages }) => outages) : scenario.outages,
         from,
         to: next ?? scenario.to,
       }

@@ -49,6 +49,11 @@ export function counts(attempt: CaseAttempt): boolean {
   return attempt.replaced === undefined && (!attempt.outdated || wentWrong(attempt))
 }
 
+/** Whether outputs show cases of the plan in place of that scenario. */
+export function runsCases(scenario: string, plan: PlanResults | undefined): boolean {
+  return plan?.cases.some(({ attempts }) => attempts.some(one => one.scenario.id === scenario)) ?? false
+}
+
 export function hasRun({ result }: CaseAttempt): boolean {
   return result !== 'not run'
 }

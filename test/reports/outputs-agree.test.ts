@@ -19,7 +19,8 @@ import { asReleased, dataLoss, evidencePath, recordRun, rewrite, splitBrain, wit
 /** What each output shows for an ending. `judge` knows only passed, failed and neither. */
 function expected(ending: Ending, exitCode: number): Awaited<ReturnType<typeof outputsOf>> {
   const kind = ending === 'pass' || ending === 'fail' ? ending : 'other'
-  const decision = ending === 'pass' ? 'accepted' : 'refused'
+  // One scenario leaves most of the product's requirements untested.
+  const decision = ending === 'pass' ? 'accepted with reservations' : 'refused'
   return {
     console: words[ending],
     html: endingWords[ending],

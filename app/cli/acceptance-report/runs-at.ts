@@ -2,6 +2,7 @@
 import { existsSync, readdirSync, realpathSync } from 'node:fs'
 import { join } from 'node:path'
 import { hasResult, isRunFolder } from '../../../reports/run-file.ts'
+import { planRunAt } from '../../../reports/test-plan/earlier-runs.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { findRun } from '../../run/folder.ts'
 
@@ -16,7 +17,7 @@ export function runsAt(asked: string): string[] {
         : `run ${asked} not found, here or under runs/`,
     )
   const folder = realpathSync(found)
-  if (isRunFolder(folder)) return [folder]
+  if (isRunFolder(folder) || planRunAt(folder)) return [folder]
   const inside = readdirSync(folder, { withFileTypes: true })
     .filter(entry => entry.isDirectory())
     .map(({ name }) => join(folder, name))

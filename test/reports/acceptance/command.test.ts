@@ -23,10 +23,15 @@ const message = (content: string): string => {
   }
 }
 
+test('the unedited example states nothing', () => {
+  expect(readDetails(saved(exampleDetails))).toEqual({})
+})
+
 test('the example, also as Windows saves it', () => {
-  const details = readDetails(saved(exampleDetails))
+  const filledIn = exampleDetails.replaceAll(/^# /gm, '')
+  const details = readDetails(saved(filledIn))
   expect(details.people).toHaveLength(3)
-  expect(readDetails(saved(Buffer.from(`\ufeff${exampleDetails.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(
+  expect(readDetails(saved(Buffer.from(`\ufeff${filledIn.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(
     details,
   )
 })
@@ -44,13 +49,13 @@ test('a text keeps its own marks; what only YAML needs may be typed in other way
   expect(readDetails(saved('# nothing yet\n'))).toEqual({})
 })
 
-test('a logo is found beside the details, and is a picture whatever it is called', async () => {
+test('a logo is found beside the details, and is a picture whatever it is called', () => {
   const details = saved('')
   writeFileSync(join(dirname(details), 'logo.JPG'), onePixel)
   writeFileSync(join(dirname(details), 'logo.png'), '<svg width="1" height="1"><script/></svg>')
-  expect(await readLogo(details, '.\\logo.JPG')).toEqual({ type: 'png', data: onePixel, width: 1, height: 1 })
-  await expect(readLogo(details, 'logo.png')).rejects.toThrow('is not a PNG or JPEG picture. Save it as a PNG.')
-  await expect(readLogo(details, 'gone.png')).rejects.toThrow('gone.png cannot be read')
+  expect(readLogo(details, '.\\logo.JPG')).toEqual({ type: 'png', data: onePixel, width: 1, height: 1 })
+  expect(() => readLogo(details, 'logo.png')).toThrow('is not a PNG or JPEG picture. Save it as a PNG.')
+  expect(() => readLogo(details, 'gone.png')).toThrow('gone.png cannot be read')
 })
 
 test('mistakes', () => {

@@ -53,10 +53,10 @@ function made(
 ): string {
   const startedAt = `2026-11-${day}T14:25:08.000Z`
   const outcome = outcomes[ending] ?? 'unknown'
-  const [first, scenario] = begin as [HistoryEvent & { type: 'run' }, HistoryEvent]
+  const [first, scenario] = begin as [HistoryEvent & { type: 'run' }, HistoryEvent & { type: 'scenario' }]
   const history: HistoryEvent[] = [
     { ...first, clock: { ...first.clock, utc: startedAt }, target: { ...first.target, twin, simulator, system } },
-    { ...scenario, ...planned },
+    { ...scenario, covers: ['SSM-55'], ...planned },
     ...steps(outcome),
     fault(2, 'requested', 'power off a'),
     fault(3, 'proven'),
@@ -362,7 +362,7 @@ test('what nodes and people write stays text, also in the rule for every page', 
 })
 
 test('the example has every key, and is valid', () => {
-  const all = exampleDetails.replace(/^# (logo:|retests:|  - run|    (?:replaces|reason))/gm, '$1')
+  const all = exampleDetails.replaceAll(/^# /gm, '')
   const path = join(temporaryFolder(), 'details.yaml')
   writeFileSync(path, all)
   expect(Object.keys(readDetails(path)).toSorted()).toEqual(Object.keys(detailsSchema.shape).toSorted())

@@ -3,18 +3,20 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
+import { unknownNodes } from '../../../app/cli/acceptance-report/details-file.ts'
 import { writeReportFiles } from '../../../app/cli/acceptance-report/write.ts'
 import { glossary } from '../../../app/run/glossary.ts'
 import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
 import { linesIn, type Block } from '../../../reports/acceptance/blocks.ts'
-import { acceptanceReportOf, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
+import { acceptanceReportOf, renderAcceptanceReport, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
+import { objectiveTable } from '../../../reports/acceptance/objective-table.ts'
 import { recoveryTimesIn } from '../../../reports/acceptance/objectives.ts'
 import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
-import { checkList, objectiveTable, testTable } from '../../../reports/acceptance/results.ts'
+import { checkList, testTable } from '../../../reports/acceptance/results.ts'
 import { verifyAcceptanceReport } from '../../../reports/acceptance/verify.ts'
 import type { ScenarioReport } from '../../../reports/model.ts'
 import { temporaryFolder } from '../literal.ts'
-import { recordRun, splitBrain, type Happened } from '../verdict/runs.ts'
+import { recordRun, rewrite, splitBrain, type Happened } from '../verdict/runs.ts'
 import { onePixel } from './picture.ts'
 
 const options: AcceptanceOptions = {
@@ -47,8 +49,8 @@ test('a test that lost a write, in plain sentences', async () => {
       'a partition loses nothing',
       'An outage lasts at most 30 s. No acknowledged write is lost. Every check passes. At the end, every ' +
         'acknowledged account exists exactly once, through the VIP and on every server. No refused account exists.',
-      'The longest outage lasted 4.00 s. Of 2 acknowledged writes, 1 was lost. 1 of 2 checks passed. ' +
-        'Not passed: “No data loss”.',
+      'Primary: primary-node. The longest outage lasted 4.00 s. Of 2 acknowledged writes, 1 was lost. ' +
+        '1 of 2 checks passed. Not passed: “No data loss”.',
       'Failed',
     ],
   ])
@@ -88,7 +90,7 @@ test.each<[number, number | undefined, Outcome | undefined, string]>([
 ])('an outage of %i ms with the limit %s, whose check is %s, has the RTO result %s', (ms, boundMs, verdict, result) => {
   const checks = verdict ? [{ name: 'outage-shorter-than-bound', verdict }] : []
   expect(
-    recoveryTimesIn([{ outages: [{ ms, boundMs, sightings: [] }], checks } as never as ScenarioReport]),
+    recoveryTimesIn([{ outages: [{ ms, boundMs, sightings: [] }], checks, faults: [], limits: [] } as never as ScenarioReport]),
   ).toMatchObject([{ result }])
 })
 
@@ -103,15 +105,39 @@ test('an outage over its limit is not hidden by a longer write stall that is wit
   const reads = { ms: 17_000, affects: 'reads' }
   const scenario = {
     outages: [{ ms: 18_000, boundMs: 20_000, affects: 'writes', sightings: [reads] }],
+    faults: [],
     limits: [{ name: 'outageMs', limit: 15_000, source: 'the target file' }],
     checks: [
       { name: 'outage-shorter-than-bound', verdict: 'fail' },
       { name: 'writes-stall-shorter-than-bound', verdict: 'pass' },
     ],
   }
-  expect(recoveryTimesIn([scenario as ScenarioReport])).toMatchObject([
+  expect(recoveryTimesIn([scenario as never as ScenarioReport])).toMatchObject([
     { outage: { ms: 18_000, boundMs: 20_000 }, result: 'pass' },
     { outage: { ms: 17_000, boundMs: 15_000 }, result: 'fail' },
+  ])
+})
+
+test('writes have their RTO even if the outage of reads, which is shorter but more exact, is the one reported', () => {
+  const outages = [{ ms: 1470, affects: 'reads', sightings: [{ ms: 1500, affects: 'writes' }] }]
+  const times = recoveryTimesIn([{ outages, checks: [], faults: [], limits: [] } as never as ScenarioReport])
+  expect(times.map(({ outage }) => outage.affects)).toEqual(['writes', 'reads'])
+})
+
+test('a graceful stop is not presented as a failure, nor a built-in limit as an agreed one', async () => {
+  const textOf = async (folder: string): Promise<string> => renderAcceptanceReport(await reportOn(folder), options).html
+  const graceful = rewrite(recordRun(), text =>
+    text.replaceAll('"fault":"cut"', '"fault":"switchover"').replace('the target file', 'two timers'),
+  )
+  const phrases = /No failure was tested|not a failure|set for this cluster|set by Haywire|30 s: two timers/g
+  expect((await textOf(recordRun())).match(phrases)).toEqual(['set for this cluster'])
+  expect((await textOf(graceful)).match(phrases)).toEqual(['No failure was tested', 'not a failure', 'set by Haywire', 'not a failure', '30 s: two timers', 'No failure was tested'])
+})
+
+test('a serial number of an unknown node gives a warning', async () => {
+  const details = { nodes: { 'node-1': { serial: 'X' }, 'primary-node': { serial: 'Y' } } }
+  expect(unknownNodes({ ...(await reportOn(recordRun())), details })).toEqual([
+    '--details: nodes.node-1 is not in the report, because the nodes are: primary-node, secondary-node',
   ])
 })
 
@@ -124,7 +150,7 @@ describe('the files', () => {
 
   test('the Word file has the logo and the text of the pages, also without a browser', async () => {
     const { out } = await written(undefined)
-    expect(readdirSync(out).toSorted()).toEqual(['annex.html', 'book.docx', 'book.html', 'book.json'])
+    expect(readdirSync(out).toSorted()).toEqual(['annex.html', 'book.docx', 'book.html', 'book.json', 'results.xlsx'])
     const parts = unzipSync(readFileSync(join(out, 'book.docx')))
     const document = strFromU8(parts['word/document.xml'] ?? new Uint8Array())
     for (const text of ['>R&amp;D &lt;w:p&gt;<', 'The longest outage lasted 4.00 s.', 'Recovery time (RTO)'])

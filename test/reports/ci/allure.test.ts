@@ -130,7 +130,7 @@ test('a result', () => {
         },
         {
           "attachments": [],
-          "name": "observe",
+          "name": "during",
           "parameters": [],
           "stage": "finished",
           "start": 1795184708004,
@@ -172,7 +172,7 @@ test('a result', () => {
         },
         {
           "attachments": [],
-          "name": "judge",
+          "name": "verdict",
           "parameters": [],
           "stage": "finished",
           "start": 1795184717000,

@@ -4,8 +4,10 @@ import { describe, expect, test } from 'vitest'
 import { glossary } from '../../../app/run/glossary.ts'
 import { prometheusText } from '../../../reports/ci/metrics.ts'
 import { markdownSummary } from '../../../reports/ci/summary.ts'
+import { reportOf } from '../../../reports/model.ts'
 import { concluded, type JudgedRun } from '../../../reports/verdict/conclusion.ts'
 import { openRun } from '../../../reports/verdict/open-run.ts'
+import { begin } from '../literal.ts'
 import { recordRun, type Happened } from '../verdict/runs.ts'
 
 const runOf = (happened: Happened): JudgedRun => openRun(recordRun(happened), glossary()).run
@@ -19,11 +21,17 @@ const passedAndFailed = (): JudgedRun =>
   )
 
 describe('the summary', () => {
+  const summaryOf = (run: JudgedRun): string => markdownSummary(run, reportOf(begin, run, glossary()))
+
   test('lists failures first, with their reasons', () => {
-    expect(markdownSummary(passedAndFailed(), 'literal')).toMatchInlineSnapshot(`
+    expect(summaryOf(passedAndFailed())).toMatchInlineSnapshot(`
       "## ❌ Haywire on literal
 
+      Tested: SSM On-Prem, version not reported, on a twin, simulated in containers. The real product was not tested.
+
       FAILED: 1 check failed, 3 passed
+
+      Requirements verified: 0 of 56
 
       | Result | Scenario | Longest outage | Acknowledged writes lost |
       | --- | --- | --- | --- |
@@ -43,7 +51,7 @@ describe('the summary', () => {
 
   test('shows text from nodes as text', () => {
     const why = '# <img src=x> | **b** [a](b) `c` \u001B[31m&amp;'
-    const html = marked.parse(markdownSummary({ ...runOf({ found: [17] }), reasons: [{ why }] }, 'literal'), {
+    const html = marked.parse(summaryOf({ ...runOf({ found: [17] }), reasons: [{ why }] }), {
       async: false,
     })
     expect(html).toContain('<li># &lt;img src=x&gt; | **b** [a](b) `c` &amp;amp;</li>')

@@ -1,0 +1,79 @@
+// The acceptance report of a test plan: its decision, its pages and its spreadsheet.
+import { readFileSync, rmSync } from 'node:fs'
+import { basename, join } from 'node:path'
+import { XMLParser } from 'fast-xml-parser'
+import { strFromU8, unzipSync } from 'fflate'
+import { expect, test } from 'vitest'
+import { writeReportFiles } from '../../../app/cli/acceptance-report/write.ts'
+import { acceptanceReportOf, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
+import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
+import { spreadsheet } from '../../../reports/acceptance/spreadsheet.ts'
+import { glossary, temporaryFolder } from '../literal.ts'
+import { judgedLine, recordPlanRun, type LiteralCase } from '../test-plan/literal.ts'
+import { withoutLines } from '../verdict/runs.ts'
+
+const options: AcceptanceOptions = { details: {}, language: 'en', paper: 'a4', haywire: '0.1.0', key: undefined }
+
+function reportOn(folders: string[]): Promise<AcceptanceReport> {
+  return acceptanceReportOf(new Map(folders.map(folder => [basename(folder), folder])), options, glossary)
+}
+
+async function decided(folders: string[]): Promise<string[]> {
+  const { decision, findings } = (await reportOn(folders)).verdict
+  return [decision, ...findings.map(({ kind }) => kind)]
+}
+
+function partOf(file: Buffer, name: string): string {
+  return strFromU8(unzipSync(file)[name] ?? new Uint8Array())
+}
+
+const [a, b] = [{ id: 'a' }, { id: 'b' }]
+const resumed = [{ ...a, chosen: false }, b]
+const reserved = 'accepted with reservations'
+
+test.for<[string, LiteralCase[][], string[]]>([
+  ['passed or not applicable', [[a, { ...b, notApplicable: 'No SAN' }]], ['accepted']],
+  ['not selected', [resumed], [reserved, 'cases not run', 'requirements not run']],
+  ['skipped', [[a, { ...b, covers: [], ending: 'skipped' }]], [reserved, 'cases not run']],
+  ['skipped, then run', [[a, { ...b, ending: 'skipped' }], resumed], ['accepted']],
+  ['unable to start', [[a, { ...b, covers: [], ending: 'unfit' }]], ['refused', 'not proven', 'cases not run']],
+  ['interrupted', [[a, { ...b, ending: 'interrupted' }]], ['refused', 'not proven']],
+  ['interrupted, then resumed', [[a, { ...b, ending: 'interrupted' }], resumed], ['accepted', 'tested again']],
+  ['unhealed, then resumed', [[a, { ...b, ending: 'unhealed' }], resumed], ['refused', 'not healed']],
+  ['failed, then passed', [[a, { ...b, splitBrain: true }], resumed], ['refused', 'failed case']],
+  ['failed, then removed', [[a, { ...b, steps: ['fail'] }], [a]], ['refused', 'failed case']],
+  ['failed, then edited', [[a, { ...b, steps: ['fail'], digest: 'old' }], resumed], [reserved, 'tested again']],
+])('the decision if a case is %s', async ([, runs, expected]) => {
+  expect(await decided(runs.map((cases, index) => recordPlanRun(cases, { day: index + 1 })))).toEqual(expected)
+})
+
+test('a killed run that was resumed is a reservation', async () => {
+  const killed = withoutLines(recordPlanRun([a, b]), /"type":"end"|"case\/b","(?:phase":"end|check)/)
+  rmSync(join(killed, 'run.json'))
+  expect(await decided([killed])).toEqual(['refused', 'not proven', 'cut short'])
+  expect(await decided([killed, recordPlanRun(resumed, { day: 2 })])).toEqual([reserved, 'cut short', 'tested again'])
+})
+
+test('two plans are not mixed, although their ids are the same', async () => {
+  const folders = [recordPlanRun([a]), recordPlanRun([{ ...a, digest: 'other' }], { day: 2, title: 'Storage' })]
+  await expect(reportOn(folders)).rejects.toThrow('these runs follow two test plans, "HA acceptance" and "Storage"')
+})
+
+test("every file has the plan's ids and order, the judged line and the attestation", async () => {
+  const out = temporaryFolder()
+  const cases: LiteralCase[] = [{ id: '5.10', title: '<b>', steps: ['pass', 'attested'] }, { id: '5.9', chosen: false }]
+  await writeReportFiles(out, await reportOn([recordPlanRun(cases)]), options, { print: async () => undefined })
+  const read = (name: string): Buffer => readFileSync(join(out, name))
+  for (const text of [String(read('book.html')), String(read('annex.html')), partOf(read('book.docx'), 'word/document.xml'), partOf(read('results.xlsx'), 'xl/sharedStrings.xml')]) {
+    expect(text).toMatch(/>5\.10<.*>&lt;b&gt;<.*>5\.9<.*Not run/s)
+    for (const part of [`40  ${judgedLine}`, 'Attested by', 'Both green', 'The standby takes over']) expect(text).toContain(part)
+  }
+})
+
+test('text stays text in the spreadsheet', async () => {
+  const texts = ["=cmd|' /C calc'!A0", '5.10', '+1', '1-2', 'constructor', '__proto__', '_x0041_', 'a\0\u001B[31m\uFFFFb', '😀'.repeat(20_000)]
+  const file = await spreadsheet([{ name: 'Cases', columns: [['Case', 10]], rows: texts.map(text => [text]) }])
+  const { sst } = new XMLParser({ parseTagValue: false }).parse(partOf(file, 'xl/sharedStrings.xml')) as { sst: { si: { t: string }[] } }
+  const cells = [...partOf(file, 'xl/worksheets/sheet1.xml').matchAll(/ t="s"><v>(\d+)</g)]
+  expect(cells.map(([, index]) => sst.si[Number(index)]?.t)).toEqual(['Case', ...texts.slice(0, 6), '_x005F_x0041_', 'ab', `${'😀'.repeat(16_383)}…`])
+})
