@@ -267,9 +267,19 @@ function neverBegun(run: JudgedRun, begun: ScenarioReport[], glossary: Glossary)
 }
 
 /** A scenario of which nothing was recorded. */
-export function blankScenario(head: Pick<ScenarioReport, 'id' | 'system' | 'title' | 'ending' | 'reasons'>): ScenarioReport {
+export function blankScenario(
+  head: Pick<ScenarioReport, 'id' | 'system' | 'title' | 'ending' | 'reasons'>,
+): ScenarioReport {
   const lists = { rows: [], stages: [], checks: [], unseen: [], faults: [], outages: [], made: [], limits: [] }
-  return { ...head, ...lists, why: sayReasons(head.reasons), endedEarly: undefined, from: 0, to: 0, scope: combinedScope([]) }
+  return {
+    ...head,
+    ...lists,
+    why: sayReasons(head.reasons),
+    endedEarly: undefined,
+    from: 0,
+    to: 0,
+    scope: combinedScope([]),
+  }
 }
 
 interface Known {
@@ -483,7 +493,9 @@ function faultsOf(events: History, glossary: Glossary): FaultReport[] {
 
 /** A user's own fault, which has a description, may stop a node in any way. */
 function isGraceful({ fault, effect, description }: FaultEvent, { gracefulFaults = [] }: Glossary): boolean {
-  return gracefulFaults.includes(fault) || (description === undefined && (effect === 'stopped' || effect === 'upgraded'))
+  return (
+    gracefulFaults.includes(fault) || (description === undefined && (effect === 'stopped' || effect === 'upgraded'))
+  )
 }
 
 function outagesOf(run: JudgedRun, faults: FaultReport[], rows: Row[]): OutageReport[] {

@@ -14,10 +14,16 @@ export function glossary(): Glossary {
     faults: Object.fromEntries(
       Object.values(faultKinds).map(({ name, what, details }) => [name, details ? `${what} ${details}` : what]),
     ),
-    gracefulFaults: [switchoverName, ...Object.values(faultKinds).flatMap(({ name, graceful }) => (graceful ? name : []))],
+    gracefulFaults: [
+      switchoverName,
+      ...Object.values(faultKinds).flatMap(({ name, graceful }) => (graceful ? name : [])),
+    ],
     rows: Object.fromEntries(
       acceptedSystems().flatMap(system =>
-        acceptanceRows(system).map(({ id, statement, source, optional, notProvable }) => [id, { statement, source, system, optional: optional ?? notProvable !== undefined }]),
+        acceptanceRows(system).map(({ id, statement, source, optional, notProvable }) => [
+          id,
+          { statement, source, system, optional: optional ?? notProvable !== undefined },
+        ]),
       ),
     ),
     systems,

@@ -74,7 +74,12 @@ ${body(report, words)}</section>`
 }
 
 /** Every attempt at a case, with one record for a chain of cases; of other scenarios, the attempt that counts. */
-function recordsIn({ plan, tested, runs, words: { translate } }: AcceptanceReport): { number: string; title: string; attempt: ScenarioAttempt }[] {
+function recordsIn({
+  plan,
+  tested,
+  runs,
+  words: { translate },
+}: AcceptanceReport): { number: string; title: string; attempt: ScenarioAttempt }[] {
   const atCases = (plan?.cases ?? []).flatMap(({ attempts }) => attempts)
   return [
     ...atCases
@@ -87,7 +92,11 @@ function recordsIn({ plan, tested, runs, words: { translate } }: AcceptanceRepor
       }),
     ...tested
       .filter(({ isCase }) => !isCase)
-      .map(({ title, decisive }, index) => ({ number: scenarioLabel(index), title: translate(title), attempt: decisive })),
+      .map(({ title, decisive }, index) => ({
+        number: scenarioLabel(index),
+        title: translate(title),
+        attempt: decisive,
+      })),
   ]
 }
 

@@ -6,8 +6,9 @@ import type { StepResults } from '../test-plan/steps.ts'
 import { caseName, resultTones, resultWords, sayAttested, type PlanResult } from '../test-plan/words.ts'
 import { linesIn, small, subheading, type Block, type Cell, type Line } from './blocks.ts'
 import { judgedEvidence } from './judged-evidence.ts'
+import { sayPrimaries } from './primaries.ts'
 import { cut, momentIn, sayReplaced, startOf, type ReportWording } from './report.ts'
-import { observationsOf, sayPrimaries } from './results.ts'
+import { observationsOf } from './results.ts'
 
 const box: Cell = [{ text: '', style: 'box' }]
 
@@ -15,7 +16,13 @@ export function caseTable({ cases }: PlanResults, words: ReportWording): Block {
   const { t, translate } = words
   return {
     kind: 'table',
-    columns: [[t('case'), 12], [t('test'), 34], [t('expected'), 32], [t('result'), 18], ['', 4]],
+    columns: [
+      [t('case'), 12],
+      [t('test'), 34],
+      [t('expected'), 32],
+      [t('result'), 18],
+      ['', 4],
+    ],
     rows: cases.map(one => [
       [{ text: one.id, style: 'strong' }],
       [translate(one.title), small(reasonsOf(one, words)[0])],
@@ -52,7 +59,7 @@ export function observedIn({ decisive }: CaseResults, words: ReportWording): str
   if (!decisive || decisive.result === 'not run') return ''
   const { run, scenario, outages, chain } = decisive
   return [
-    ...sayPrimaries(run.report, decisive, words),
+    ...sayPrimaries(run, decisive, words),
     ...observationsOf({ ...scenario, outages }, words),
     ...(chain.length > 1 ? [words.t('judged-together', { cases: chain.join(', ') })] : []),
   ].join(' ')
@@ -65,12 +72,16 @@ export function remarkOn({ replaced, outdated }: CaseAttempt, words: ReportWordi
 
 /** One line for each attempt. The reasons of the one that counts are the case's own. */
 export function sayAttempts({ attempts, decisive }: CaseResults, words: ReportWording): string[] {
-  return attempts.map(attempt => [
-    `${attempt.run.label}, ${startOf(attempt.run, attempt.from)}`,
-    words.translate(resultWords[attempt.result]),
-    attempt !== decisive && reasonsOf(attempt, words)[0],
-    remarkOn(attempt, words),
-  ].filter(Boolean).join(' · '))
+  return attempts.map(attempt =>
+    [
+      `${attempt.run.label}, ${startOf(attempt.run, attempt.from)}`,
+      words.translate(resultWords[attempt.result]),
+      attempt !== decisive && reasonsOf(attempt, words)[0],
+      remarkOn(attempt, words),
+    ]
+      .filter(Boolean)
+      .join(' · '),
+  )
 }
 
 const mostReasons = 4
@@ -91,7 +102,14 @@ function stepTable({ steps, decisive }: CaseResults, words: ReportWording): Bloc
   const { t } = words
   return {
     kind: 'table',
-    columns: [['', 4], [t('step'), 22], [t('expected'), 25], [t('seen'), 30], [t('result'), 15], ['', 4]],
+    columns: [
+      ['', 4],
+      [t('step'), 22],
+      [t('expected'), 25],
+      [t('seen'), 30],
+      [t('result'), 15],
+      ['', 4],
+    ],
     rows: steps.flatMap(step => stepRows(step, decisive, words)),
   }
 }

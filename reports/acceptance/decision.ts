@@ -95,11 +95,13 @@ export function acceptanceDecisionOf(
   const findings = [
     ...caseFindings(cases),
     ...notVerified(requirements),
-    ...tested.filter(({ isCase }) => !isCase).flatMap(({ title, decisive: { scenario } }): DecisionReason[] =>
-      scenario.ending === 'pass'
-        ? []
-        : [{ kind: kindOf[scenario.ending], about: title, why: '', shortfall: shortfallOf(scenario) }],
-    ),
+    ...tested
+      .filter(({ isCase }) => !isCase)
+      .flatMap(({ title, decisive: { scenario } }): DecisionReason[] =>
+        scenario.ending === 'pass'
+          ? []
+          : [{ kind: kindOf[scenario.ending], about: title, why: '', shortfall: shortfallOf(scenario) }],
+      ),
     ...tested.flatMap(testedAgain),
     ...runs.flatMap(run => damageOf(run, isRetested(run, tested, runs))),
     ...runs.flatMap(endedOtherwise),
@@ -280,7 +282,8 @@ function endedOtherwise({ concluded, label, history }: AcceptanceRun): DecisionR
   const { verdict, scenarios, reasons, damage, runChecks } = concluded
   const failed = runChecks.filter(check => check.verdict === 'fail')
   // A skipped case has a reason of its own, unless a later run has made up for it.
-  const onlySkipped = planIn({ history }) !== undefined && concluded.scope.skipped.length > 0 && concluded.scope.undecided === 0
+  const onlySkipped =
+    planIn({ history }) !== undefined && concluded.scope.skipped.length > 0 && concluded.scope.undecided === 0
   const isExplained =
     verdict === 'pass' ||
     scenarios.some(scenario => scenario.verdict === verdict) ||

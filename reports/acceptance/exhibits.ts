@@ -23,7 +23,9 @@ function exhibit(one: Shown, { t }: Pick<ReportWording, 't'>): Markup {
   return html`<figure class="${one.kind}"><figcaption>${one.title} <span class="mono">${one.path}</span></figcaption>${
     one.kind === 'picture'
       ? html`<img alt="${t('screenshot', { title: one.title })}" src="${new Markup(one.dataUri)}">`
-      : one.judged ? markedLines(one.judged) : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
+      : one.judged
+        ? markedLines(one.judged)
+        : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`
   }</figure>`
 }
 

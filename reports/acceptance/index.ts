@@ -93,7 +93,9 @@ function requireOnePlan(runs: AcceptanceRun[]): void {
   const digests = new Set(last?.cases.map(({ digest }) => digest))
   const other = earlier.find(({ title, cases }) => title !== last?.title && !cases.some(one => digests.has(one.digest)))
   if (other)
-    throw new RangeError(oneLine(`these runs follow two test plans, "${other.title}" and "${last?.title}". Write a report for each`))
+    throw new RangeError(
+      oneLine(`these runs follow two test plans, "${other.title}" and "${last?.title}". Write a report for each`),
+    )
 }
 
 /** The pages to sign. `annex`: the files of the annex, which the digest covers. */

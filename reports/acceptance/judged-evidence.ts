@@ -16,6 +16,10 @@ export function judgedEvidence(evidence: Evidence[], files: Exhibits, { t, trans
     const lines = judgedLinesOf(exhibit).slice(0, mostLines)
     const more = (one.judgedLines?.length ?? 0) - lines.length
     if (lines.length === 0) return []
-    return [small(title), { text: lines.join('\n'), style: 'output' }, more > 0 && small(t('and-more', { number: more }))]
+    return [
+      small(title),
+      { text: lines.join('\n'), style: 'output' },
+      more > 0 && small(t('and-more', { number: more })),
+    ]
   })
 }

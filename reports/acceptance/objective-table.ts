@@ -13,7 +13,10 @@ import { sayLoss } from './results.ts'
 import { countingIn, type Attempt } from './runs.ts'
 
 /** Every other limit is built into Haywire. */
-const limitSources = new Map<string, AcceptancePhrase>([[setByTarget, 'limit-of-target'], [setByScenario, 'limit-of-case']])
+const limitSources = new Map<string, AcceptancePhrase>([
+  [setByTarget, 'limit-of-target'],
+  [setByScenario, 'limit-of-case'],
+])
 
 export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
   const { t, translate } = words
@@ -27,7 +30,10 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
   const measured = recoveryTimesIn(scenarios)
   const times = measured.map(({ outage, result, graceful, limitSource }): Cell[] => [
     [...rto, small(t(isOfWrites(outage) ? 'for-writes' : 'for-reads')), graceful && small(t('planned-not-failure'))],
-    [outage.boundMs === undefined ? t('no-limit-stated') : sayMs(outage.boundMs), limitSource && small(t(limitSources.get(limitSource) ?? 'limit-of-haywire'))],
+    [
+      outage.boundMs === undefined ? t('no-limit-stated') : sayMs(outage.boundMs),
+      limitSource && small(t(limitSources.get(limitSource) ?? 'limit-of-haywire')),
+    ],
     outage.ms === 0
       ? [{ text: t('none-seen'), style: 'strong' }]
       : [
@@ -63,7 +69,9 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
 
 function builtInLimits(times: RecoveryTime[], { t }: ReportWording): string[] {
   const lines = times.flatMap(({ outage: { boundMs }, limitSource: source }) =>
-    boundMs !== undefined && source && !limitSources.has(source) ? t('limit-basis', { limit: sayMs(boundMs), source }) : [],
+    boundMs !== undefined && source && !limitSources.has(source)
+      ? t('limit-basis', { limit: sayMs(boundMs), source })
+      : [],
   )
   return [...new Set(lines)]
 }
@@ -78,4 +86,3 @@ export function longestOutageChart({ tested, words }: AcceptanceReport): Block[]
   const markup = html`<h3>${words.t('timeline-of-longest')}</h3>${chart}<small>${cut(faults.join('; '), 600)}</small>`
   return [{ kind: 'chart', markup }]
 }
-

@@ -40,7 +40,12 @@ export function recoveryTimesIn(scenarios: ScenarioReport[]): RecoveryTime[] {
   const all = scenarios.flatMap(scenario =>
     scenario.outages
       .flatMap(outage => withOtherKind(outage, scenario))
-      .map(outage => ({ outage, result: resultOf(outage, scenario), graceful: isGraceful(outage, scenario), limitSource: limitFor(outage, scenario)?.source })),
+      .map(outage => ({
+        outage,
+        result: resultOf(outage, scenario),
+        graceful: isGraceful(outage, scenario),
+        limitSource: limitFor(outage, scenario)?.source,
+      })),
   )
   return [...Map.groupBy(all, ({ outage, graceful }) => `${isOfWrites(outage)} ${outage.boundMs} ${graceful}`).values()]
     .map(group => ({
@@ -54,7 +59,9 @@ export function recoveryTimesIn(scenarios: ScenarioReport[]): RecoveryTime[] {
 export function leadingRecoveryTime(scenarios: ScenarioReport[]): RecoveryTime | undefined {
   const times = recoveryTimesIn(scenarios)
   const reported = scenarios.flatMap(({ outages }) => outages)
-  return times.find(({ result }) => result === 'fail') ?? times.find(({ outage }) => reported.includes(outage)) ?? times[0]
+  return (
+    times.find(({ result }) => result === 'fail') ?? times.find(({ outage }) => reported.includes(outage)) ?? times[0]
+  )
 }
 
 /** Whether there were faults, but none of them was a failure. */
@@ -67,7 +74,10 @@ function isGraceful({ id, alsoFaults = [] }: OutageReport, { faults }: ScenarioR
   return [id, ...alsoFaults].every(one => faults.find(fault => fault.id === one)?.graceful)
 }
 
-function limitFor({ limitName = 'outageMs' }: Pick<OutageReport, 'limitName'>, { limits }: ScenarioReport): ScenarioReport['limits'][number] | undefined {
+function limitFor(
+  { limitName = 'outageMs' }: Pick<OutageReport, 'limitName'>,
+  { limits }: ScenarioReport,
+): ScenarioReport['limits'][number] | undefined {
   return limits.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
 }
 
@@ -83,12 +93,13 @@ export function checkOf(outage: OutageReport): string {
 /** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */
 function withOtherKind(outage: OutageReport, scenario: ScenarioReport): OutageReport[] {
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
-  const [other] = outage.sightings
-    .filter(({ affects }) => affects === kind)
-    .toSorted((a, b) => b.ms - a.ms)
+  const [other] = outage.sightings.filter(({ affects }) => affects === kind).toSorted((a, b) => b.ms - a.ms)
   if (!other) return [outage]
   const { ms, errorMs, affects, countedFrom, limitName } = other
-  return [outage, { ...outage, ms, errorMs, affects, countedFrom, limitName, boundMs: limitFor(other, scenario)?.limit }]
+  return [
+    outage,
+    { ...outage, ms, errorMs, affects, countedFrom, limitName, boundMs: limitFor(other, scenario)?.limit },
+  ]
 }
 
 function resultOf(outage: OutageReport, { checks }: ScenarioReport): Result {

@@ -34,16 +34,22 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
   const quoted = (title: string): string => t('quoted', { text: translate(title) })
   const skipped = tested.filter(({ decisive }) => decisive.scenario.ending === 'skipped')
   // On a generic cluster the reason is a key that the target file lacks, which means nothing to those who sign.
-  const inBrief = (why: string, { run }: Attempt): string => (run.report.target.system === 'described' ? t('not-in-test-setup') : why)
+  const inBrief = (why: string, { run }: Attempt): string =>
+    run.report.target.system === 'described' ? t('not-in-test-setup') : why
   const notChecked = (isRuledOut: boolean): { name: string; why: string }[] =>
     countingIn(tested).flatMap(attempt =>
       attempt.scenario.scope.notChecked
         .filter(({ notApplicable = false }) => notApplicable === isRuledOut)
-        .map(item => ({ name: quoted(notCheckedTitle(item)), why: isRuledOut ? item.why : inBrief(item.why, attempt) })),
+        .map(item => ({
+          name: quoted(notCheckedTitle(item)),
+          why: isRuledOut ? item.why : inBrief(item.why, attempt),
+        })),
     )
   const casesThatAre = (result: PlanResult): { name: string; why: string }[] =>
     (plan?.cases ?? []).filter(one => one.result === result).map(({ id, reasons: [why = ''] }) => ({ name: id, why }))
-  const untested = requirements.filter(({ outcome }) => outcome === undefined).map(({ id, optional }) => ({ name: id, why: t(optional ? 'cannot-be-provoked' : 'not-fully-tested') }))
+  const untested = requirements
+    .filter(({ outcome }) => outcome === undefined)
+    .map(({ id, optional }) => ({ name: id, why: t(optional ? 'cannot-be-provoked' : 'not-fully-tested') }))
   const leftOut = runs.flatMap(({ report }) => report.leftOut).filter(({ id }) => !tested.some(one => one.id === id))
   const rows = [
     ...(details.deviations ?? []).map(({ text, reason, agreedBy }) => [[text], orBlank(reason), orBlank(agreedBy)]),
@@ -59,10 +65,7 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
       t('not-tested'),
       skipped.map(({ title, decisive }) => ({ name: quoted(title), why: inBrief(decisive.scenario.why, decisive) })),
     ),
-    ...byReason(
-      t('not-checked'),
-      notChecked(false),
-    ),
+    ...byReason(t('not-checked'), notChecked(false)),
     ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(caveat =>
       row(t('weaker-evidence'), [], caveat),
     ),

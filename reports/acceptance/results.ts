@@ -2,20 +2,14 @@
 import { worst } from '../../harness/check.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { checkWords, endingWords } from '../html/words.ts'
-import { primariesIn } from '../lanes.ts'
-import type { Report, ScenarioReport } from '../model.ts'
+import type { ScenarioReport } from '../model.ts'
 import { precise } from '../say.ts'
 import { byImportance } from '../verdict/topics.ts'
 import { paragraph, small, type Block, type Cell, type Table } from './blocks.ts'
 import { countingChecks, shortfallOf } from './decision.ts'
-import {
-  checkOf,
-  leadingRecoveryTime,
-  lostDataIn,
-  recoveryTimesIn,
-  type LostData,
-} from './objectives.ts'
-import { cut, sayChecks, sayShortfall, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
+import { checkOf, leadingRecoveryTime, lostDataIn, recoveryTimesIn, type LostData } from './objectives.ts'
+import { sayPrimaries } from './primaries.ts'
+import { sayChecks, sayShortfall, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
 
 /** Each row shows the attempt that counts. The annex has the others. */
@@ -30,29 +24,23 @@ export function testTable({ tested, words }: AcceptanceReport): Table {
       [t('seen'), 29],
       [t('result'), 15],
     ],
-    rows: tested.filter(({ isCase }) => !isCase).map(({ title, attempts, decisive: { run, scenario } }, index): Cell[] => {
-      const sentences = [...sentencesOf(scenario, words), ...shortfallSentences(scenario, words)]
-      return [
-        [scenarioLabel(index)],
-        [translate(title)],
-        [scenario.expected, sentences.flatMap(({ expected }) => expected ?? []).join(' ')],
-        [...sayPrimaries(run.report, scenario, words), sentences.flatMap(({ observed }) => observed ?? []).join(' ')],
-        [
-          { tone: scenario.ending, text: translate(endingWords[scenario.ending]) },
-          scenario.stages.some(({ steps }) => steps.some(step => step.attested)) && small(t('with-attested-steps')),
-          attempts.length > 1 && small(t('number-of-attempts', { number: attempts.length })),
-        ],
-      ]
-    }),
+    rows: tested
+      .filter(({ isCase }) => !isCase)
+      .map(({ title, attempts, decisive: { run, scenario } }, index): Cell[] => {
+        const sentences = [...sentencesOf(scenario, words), ...shortfallSentences(scenario, words)]
+        return [
+          [scenarioLabel(index)],
+          [translate(title)],
+          [scenario.expected, sentences.flatMap(({ expected }) => expected ?? []).join(' ')],
+          [...sayPrimaries(run, scenario, words), sentences.flatMap(({ observed }) => observed ?? []).join(' ')],
+          [
+            { tone: scenario.ending, text: translate(endingWords[scenario.ending]) },
+            scenario.stages.some(({ steps }) => steps.some(step => step.attested)) && small(t('with-attested-steps')),
+            attempts.length > 1 && small(t('number-of-attempts', { number: attempts.length })),
+          ],
+        ]
+      }),
   }
-}
-
-/** Which node took over in that period. Empty if no primary was seen. */
-export function sayPrimaries(report: Report, { from, to }: { from: number; to: number }, { t }: ReportWording): string[] {
-  const rows = to > from ? report.read({ from, to }).rows : []
-  const inPeriod = rows.map(row => ({ ...row, stretches: row.stretches.filter(one => one.to > from && one.from < to) }))
-  const nodes = primariesIn(inPeriod)?.nodes
-  return nodes ? [t('saw-primaries', { nodes: cut(nodes.join(' → ')) })] : []
 }
 
 /** The outage, the data loss and the number of passed checks. */

@@ -79,10 +79,13 @@ export function testedIn(runs: AcceptanceRun[], retests: Retest[] = []): Tested[
   const attempts = runs.flatMap(run => run.report.scenarios.map(scenario => ({ run, scenario })))
   const atCases = planResultsOf(runs, retests)?.cases.flatMap(one => one.attempts) ?? []
   const counted = new Set(atCases.filter(one => counts(one) && hasRun(one)).map(({ scenario }) => scenario))
-  const isCase = ({ run, scenario }: Attempt): boolean => planIn(run)?.cases.some(one => one.scenario === scenario.id) ?? false
+  const isCase = ({ run, scenario }: Attempt): boolean =>
+    planIn(run)?.cases.some(one => one.scenario === scenario.id) ?? false
   const listed = [...attempts.filter(one => !isCase(one)), ...attempts.filter(({ scenario }) => counted.has(scenario))]
   return [...Map.groupBy(listed, ({ scenario }) => scenario.id)].flatMap(([id, those]) => {
-    const all = those.map((one): Attempt => (isCase(one) ? one : { ...one, replaced: replacementOf(one, those, retests) }))
+    const all = those.map((one): Attempt =>
+      isCase(one) ? one : { ...one, replaced: replacementOf(one, those, retests) },
+    )
     const counting = all.filter(({ replaced }) => replaced === undefined)
     const gravity = ({ scenario }: Attempt): number => fromWorst.indexOf(scenario.ending)
     const decisive = counting.reduce<Attempt | undefined>(

@@ -22,12 +22,18 @@ import { withoutPatterns } from './pattern-words.ts'
 import { stepTable } from './steps.ts'
 import type { ScenarioAttempt } from '../verdict/replaced.ts'
 
-export function scenarioRecord({ run, scenario }: ScenarioAttempt, { id, number, title }: { id: string; number: string; title: string }, words: ReportWording): Markup {
+export function scenarioRecord(
+  { run, scenario }: ScenarioAttempt,
+  { id, number, title }: { id: string; number: string; title: string },
+  words: ReportWording,
+): Markup {
   const { t, translate, translateReason } = words
   const { ending, from, to, faults, checks, stages, made, endedEarly, scope } = scenario
   // The reasons of checks are shown in the table of checks.
   const otherReasons = scenario.reasons.filter(({ check }) => check === undefined)
-  const remarks = run.history.outline.filter(event => event.type === 'remark').filter(remark => remark.t >= from && remark.t <= to)
+  const remarks = run.history.outline
+    .filter(event => event.type === 'remark')
+    .filter(remark => remark.t >= from && remark.t <= to)
   return html`<section class="scenario" id="${id}">
 <h3><span class="number">${number}</span> ${title}</h3>
 <p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${scenario.id}</span> · ${run.label} · ${startOf(run, from)}${to > from && ` · ${sayLength(to - from)}`}</p>

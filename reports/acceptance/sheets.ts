@@ -30,7 +30,10 @@ function summary(report: AcceptanceReport, digest: string): Sheet {
   const { t } = words
   return {
     name: t('result'),
-    columns: [[t('document'), 20], [`${document} · ${t('editable-copy')}`, 110]],
+    columns: [
+      [t('document'), 20],
+      [`${document} · ${t('editable-copy')}`, 110],
+    ],
     rows: [
       ...(plan ? [[t('test-plan'), plan.title]] : []),
       [t('result'), decisionWords(report)],
@@ -45,7 +48,17 @@ function cases(plan: PlanResults, words: ReportWording): Sheet {
   const { t, translate } = words
   return {
     name: t('cases'),
-    columns: [[t('case'), 10], [t('test'), 36], [t('result'), 15], [t('expected'), 40], [t('seen'), 50], [t('reason'), 40], [t('attested-by'), 16], [t('requirements'), 16], [t('attempts'), 50]],
+    columns: [
+      [t('case'), 10],
+      [t('test'), 36],
+      [t('result'), 15],
+      [t('expected'), 40],
+      [t('seen'), 50],
+      [t('reason'), 40],
+      [t('attested-by'), 16],
+      [t('requirements'), 16],
+      [t('attempts'), 50],
+    ],
     rows: plan.cases.map(one => [
       one.id,
       translate(one.title),
@@ -61,7 +74,14 @@ function cases(plan: PlanResults, words: ReportWording): Sheet {
 }
 
 function stepColumns({ t }: ReportWording): Sheet['columns'] {
-  return [[t('step'), 7], [t('test'), 36], [t('result'), 15], [t('expected'), 40], [t('seen'), 50], [t('evidence'), 70]]
+  return [
+    [t('step'), 7],
+    [t('test'), 36],
+    [t('result'), 15],
+    [t('expected'), 40],
+    [t('seen'), 50],
+    [t('evidence'), 70],
+  ]
 }
 
 /** The steps of every attempt. A case without an attempt lists them as planned. */
@@ -69,7 +89,14 @@ function caseSteps(plan: PlanResults, words: ReportWording): Sheet {
   const { t, translate, translateReason } = words
   return {
     name: t('steps'),
-    columns: [[t('case'), 10], [t('run'), 7], ...stepColumns(words), [t('attested-by'), 16], [t('note'), 30], [t('time'), 24]],
+    columns: [
+      [t('case'), 10],
+      [t('run'), 7],
+      ...stepColumns(words),
+      [t('attested-by'), 16],
+      [t('note'), 30],
+      [t('time'), 24],
+    ],
     rows: plan.cases.flatMap(one =>
       [...one.attempts, ...(one.decisive ? [] : [undefined])].flatMap(attempt =>
         (attempt ?? one).steps.map(({ number, title, result, expected, observed, evidence, attested, from }) => [
@@ -95,25 +122,31 @@ function scenarioSteps({ tested, words }: AcceptanceReport): Sheet {
   return {
     name: t('procedure'),
     columns: [[t('scenario'), 10], ...stepColumns(words), [t('attested-by'), 16], [t('requirements'), 16]],
-    rows: tested.filter(({ isCase }) => !isCase).flatMap(({ decisive: { run, scenario } }, index) =>
-      scenario.stages
-        .flatMap(({ steps }) => steps)
-        .map(({ step, title, outcome, expected = '', observed = '', evidence, attested, rows }) => [
-          scenarioLabel(index),
-          stepNumber(step),
-          translate(title),
-          outcome && translate(checkWords[outcome]),
-          translateReason(expected),
-          translateReason(observed),
-          quotedEvidence(evidence, run.folder),
-          attested?.by,
-          rows,
-        ]),
-    ),
+    rows: tested
+      .filter(({ isCase }) => !isCase)
+      .flatMap(({ decisive: { run, scenario } }, index) =>
+        scenario.stages
+          .flatMap(({ steps }) => steps)
+          .map(({ step, title, outcome, expected = '', observed = '', evidence, attested, rows }) => [
+            scenarioLabel(index),
+            stepNumber(step),
+            translate(title),
+            outcome && translate(checkWords[outcome]),
+            translateReason(expected),
+            translateReason(observed),
+            quotedEvidence(evidence, run.folder),
+            attested?.by,
+            rows,
+          ]),
+      ),
   }
 }
 
 function fromTable(name: string, { columns, rows }: Table): Sheet {
   const textsOf = (cell: Cell): string[] => linesIn(cell).map(({ text }) => text)
-  return { name, columns: columns.map(([head, percent]) => [head, percent * 1.5]), rows: rows.map(row => row.map(textsOf)) }
+  return {
+    name,
+    columns: columns.map(([head, percent]) => [head, percent * 1.5]),
+    rows: rows.map(row => row.map(textsOf)),
+  }
 }

@@ -19,7 +19,10 @@ export function spreadsheet(sheets: Sheet[]): Promise<Buffer> {
       orientation: 'landscape' as const,
       stickyRowsCount: 1,
       columns: columns.map(([, width]) => ({ width })),
-      data: [columns.map(([head]): CellObject => ({ ...cellOf(head), fontWeight: 'bold' })), ...rows.map(row => row.map(cellOf))],
+      data: [
+        columns.map(([head]): CellObject => ({ ...cellOf(head), fontWeight: 'bold' })),
+        ...rows.map(row => row.map(cellOf)),
+      ],
     })),
   ).toBuffer()
 }

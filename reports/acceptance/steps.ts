@@ -31,7 +31,12 @@ export function stepTable({ stages }: ScenarioReport, run: ReportedRun, words: R
   )
 }
 
-function stepRows(step: StepReport & { number: string }, run: ReportedRun, files: Exhibits, words: ReportWording): Markup {
+function stepRows(
+  step: StepReport & { number: string },
+  run: ReportedRun,
+  files: Exhibits,
+  words: ReportWording,
+): Markup {
   const { t, translate, translateReason } = words
   const { title, stage, from, to, outcome, evidence, number, planStep, attested, rows } = step
   // The assertions below a numbered step have its results.

@@ -52,8 +52,16 @@ function caseAttempts({ cases }: PlanResults, words: ReportWording): Markup {
   const { t, translate } = words
   return blockHtml({
     kind: 'table',
-    columns: [[t('case'), 12], [t('test'), 30], [t('attempts'), 58]],
-    rows: cases.map(one => [[one.id], [translate(one.title)], one.attempts.length > 0 ? sayAttempts(one, words) : [translate(resultWords[one.result])]]),
+    columns: [
+      [t('case'), 12],
+      [t('test'), 30],
+      [t('attempts'), 58],
+    ],
+    rows: cases.map(one => [
+      [one.id],
+      [translate(one.title)],
+      one.attempts.length > 0 ? sayAttempts(one, words) : [translate(resultWords[one.result])],
+    ]),
   })
 }
 

@@ -160,7 +160,9 @@ function notCovered(folder: string, sealed: Sealed, { key, seal, file }: Expecte
           'the digest does not cover the PDF, which was only compared with book.json. Read book.html, or pass --public-key',
         ]
       : []),
-    ...editableCopies.filter(name => existsSync(join(folder, name))).map(name => `${name} is a copy for editing, and was not checked`),
+    ...editableCopies
+      .filter(name => existsSync(join(folder, name)))
+      .map(name => `${name} is a copy for editing, and was not checked`),
     ...(others.length > 0 ? [`other files in the folder are not part of the report: ${sayFirst(others)}`] : []),
   ]
 }

@@ -106,4 +106,3 @@ function judgement(scenario: ScenarioReport, at: (t: number) => number): StepRes
     },
   ]
 }
-

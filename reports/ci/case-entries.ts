@@ -32,7 +32,11 @@ export function caseEntry(planCase: CaseResults, report: Report): Counting {
 export function attemptLines({ attempts, decisive }: CaseResults): string[] {
   if (attempts.every(attempt => attempt === decisive)) return []
   return attempts.map((attempt, index) => {
-    const { run, result, reasons: [reason] } = attempt
+    const {
+      run,
+      result,
+      reasons: [reason],
+    } = attempt
     const which = `Attempt ${index + 1} (${run.report.run}${attempt === decisive ? ', counts' : ''})`
     return [which, resultWords[result], reason].filter(Boolean).join(': ')
   })

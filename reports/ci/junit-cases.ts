@@ -40,7 +40,9 @@ export function casesOf({ scenario, report, planCase, path }: Counting): Case[] 
     message: firstLine(why),
     text: why,
   }))
-  const cases = planCase?.steps.length ? [...numberedSteps(planCase, path, classname), ...checks, ...skipped] : [...checks, ...skipped, ...assertions(scenario, report, classname)]
+  const cases = planCase?.steps.length
+    ? [...numberedSteps(planCase, path, classname), ...checks, ...skipped]
+    : [...checks, ...skipped, ...assertions(scenario, report, classname)]
   const outcome = outcomes[scenario.ending] ?? 'unknown'
   if (!planCase && cases.some(one => one.outcome === outcome)) return cases
   // A plan's case always has a test of its own, and a scenario if no check or step reflects its result.
@@ -98,4 +100,3 @@ const outcomes: Partial<Record<ScenarioReport['ending'], Case['outcome']>> = {
 function firstLine(text: string): string {
   return plain(text).split('\n')[0]?.slice(0, 300) ?? ''
 }
-

@@ -58,7 +58,8 @@ const elements = { fail: ['failure', 'broken'], unknown: ['error', 'inconclusive
 
 function testcase({ name, classname, seconds: length, outcome, message, text, keepsText }: Case): string {
   const open = `    <testcase name="${attribute(name)}" classname="${attribute(classname)}" time="${length.toFixed(3)}"`
-  if (outcome === 'pass' && keepsText) return `${open}>\n      <system-out>${content(text)}</system-out>\n    </testcase>\n`
+  if (outcome === 'pass' && keepsText)
+    return `${open}>\n      <system-out>${content(text)}</system-out>\n    </testcase>\n`
   if (outcome === 'pass') return `${open}/>\n`
   if (outcome === 'skipped') return `${open}>\n      <skipped message="${attribute(message)}"/>\n    </testcase>\n`
   const [element, type] = elements[outcome]

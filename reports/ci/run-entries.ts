@@ -40,7 +40,11 @@ export function entriesOf(
         .filter(({ verdict }) => verdict !== 'pass')
         .map(({ name, title, why }) => ({ check: name, title, why }))
     : report.reasons
-  const { target: { system }, lengthMs, runChecks } = report
+  const {
+    target: { system },
+    lengthMs,
+    runChecks,
+  } = report
   const whole = blankScenario({ id: `${system}/whole-run`, system, title: 'the run as a whole', ending, reasons })
   const scenario = { ...whole, from: lengthMs, to: lengthMs, checks: runChecks }
   return [...counting, { report, scenario, path: '.' }]

@@ -37,7 +37,9 @@ export function markdownSummary(run: JudgedRun, report: Report): string {
   const { plan, requirements } = report
   const cases = plan?.cases ?? []
   const order = Object.keys(signs)
-  const scenarios = run.scenarios.filter(({ id }) => !runsCases(id, plan)).toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))
+  const scenarios = run.scenarios
+    .filter(({ id }) => !runsCases(id, plan))
+    .toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))
   const reasons = [
     ...run.reasons.filter(({ scenario }) => scenario === undefined),
     ...(run.scenarios.length === 1
@@ -62,7 +64,10 @@ export function markdownSummary(run: JudgedRun, report: Report): string {
       ...scenarios.map(scenario => scenarioRow(scenario, run)),
     ].join('\n'),
     ...section(plan ? 'What did not pass' : 'Why it did not pass', why),
-    ...section('Repeated cases', cases.flatMap(one => attemptLines(one).map(line => `${one.id}: ${line}`))),
+    ...section(
+      'Repeated cases',
+      cases.flatMap(one => attemptLines(one).map(line => `${one.id}: ${line}`)),
+    ),
     ...section('Scope', [...planted, ...scopeLines(run.scope)]),
     // An indented block has no fence that its content could close.
     ...(run.verdict === 'pass' || run.again === undefined
@@ -74,7 +79,10 @@ export function markdownSummary(run: JudgedRun, report: Report): string {
 
 /** A plan is not shown as passed while one of its cases is open, even if this run passed. */
 function endingOfAll({ verdict }: JudgedRun, cases: CaseResults[]): Ending {
-  return gravestEnding([verdict, ...cases.map(({ result }) => (result === 'not run' ? 'inconclusive' : endingOf[result]))])
+  return gravestEnding([
+    verdict,
+    ...cases.map(({ result }) => (result === 'not run' ? 'inconclusive' : endingOf[result])),
+  ])
 }
 
 function caseRow(one: CaseResults): string {

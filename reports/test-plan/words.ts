@@ -41,6 +41,9 @@ export function sayAttested({ by }: { by: string }): string {
 }
 
 /** With the person's note, on one line. */
-export function sayAttestation(attested: { by: string; note?: string }, translate = (text: string): string => text): string {
+export function sayAttestation(
+  attested: { by: string; note?: string },
+  translate = (text: string): string => text,
+): string {
   return [translate(sayAttested(attested)), attested.note].filter(Boolean).join(': ')
 }

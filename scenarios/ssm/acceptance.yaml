@@ -77,7 +77,11 @@ rows:
       source: 'A, Fallback 2',
     }
   SSM-16:
-    { statement: 'The surviving server may list a failed monitor action for the database', source: 'A, Failover 2', optional: true }
+    {
+      statement: 'The surviving server may list a failed monitor action for the database',
+      source: 'A, Failover 2',
+      optional: true,
+    }
   SSM-17:
     {
       statement: 'Around the switchover the role line of the surviving server may be out of date',

@@ -176,7 +176,11 @@ describe('a pass that leaves something out', () => {
     expect(await acceptanceReportIn(folder)).toContain('Checks: 1 passed, 0 failed, 0 inconclusive, 1 not checked.')
     expect((await dashboardOf(folder)).end).toMatchObject({
       checks: { passed: 1, notChecked: 1 },
-      reasons: ['Not checked: “No data loss”.', 'Measured without a limit: no limit set for the 4 s outage'],
+      reasons: [
+        expect.stringMatching(/^Requirements not run: SSM-01, /),
+        'Not checked: “No data loss”.',
+        'Measured without a limit: no limit set for the 4 s outage',
+      ],
     })
     const skipped = [dataLoss, 'outage limit']
     const cases = [...read(folder, 'junit.xml').matchAll(/<testcase name="([^"]+)".*\n *<skipped/g)]

@@ -31,9 +31,7 @@ test('the example, also as Windows saves it', () => {
   const filledIn = exampleDetails.replaceAll(/^# /gm, '')
   const details = readDetails(saved(filledIn))
   expect(details.people).toHaveLength(3)
-  expect(readDetails(saved(Buffer.from(`\ufeff${filledIn.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(
-    details,
-  )
+  expect(readDetails(saved(Buffer.from(`\ufeff${filledIn.replaceAll('\n', '\r\n')}`, 'utf16le')))).toEqual(details)
 })
 
 test('a text keeps its own marks; what only YAML needs may be typed in other ways', () => {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { acceptanceRows, acceptedSystems, requirementsOf } from '../../../app/catalogue/coverage.ts'
 import { readDetails } from '../../../app/cli/acceptance-report/details-file.ts'
+import { glossary as realGlossary } from '../../../app/run/glossary.ts'
 import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
 import type { Style } from '../../../harness/presentation.ts'
 import { nobodyStates } from '../../../harness/scenario/scenario.ts'
@@ -66,9 +67,10 @@ function made(
     ended,
     verdict('one-active-at-a-time', outcome, 'as seen'),
   ]
+  const scenarios = run(ending).scenarios.map(one => ({ ...one, covers: [] }))
   mkdirSync(folder, { recursive: true })
   writeFileSync(join(folder, 'history.jsonl'), history.map(event => `${JSON.stringify(event)}\n`).join(''))
-  writeFileSync(join(folder, 'run.json'), JSON.stringify(run(ending, { startedAt, ...more })))
+  writeFileSync(join(folder, 'run.json'), JSON.stringify(run(ending, { startedAt, scenarios, ...more })))
   return folder
 }
 
@@ -232,10 +234,19 @@ test.each([
 
 test('requirements are counted against all of the document, which is named', async () => {
   const about = { ...asked(), documents: acceptedSystems().map(requirementsOf) }
-  const report = await acceptanceReportOf(new Map([['a', made(join(temporaryFolder(), 'a'), 'pass')]]), about, glossary)
+  const report = await acceptanceReportOf(
+    new Map([['a', made(join(temporaryFolder(), 'a'), 'pass')]]),
+    about,
+    realGlossary(),
+  )
   const all = acceptanceRows('ssm').length
   const { html } = renderAcceptanceReport(report, about)
-  expect(html).toContain(`<dd>1 of ${all}<small>${all - 1} not tested</small>`)
+  expect(html).toContain(`<dd>1 of ${all}<small>${all - 1} not run</small>`)
+  expect(report.verdict).toMatchObject({
+    decision: 'accepted with reservations',
+    findings: [{ kind: 'requirements not run' }],
+  })
+  expect(html).toMatch(/Requirements not run: [^<]*SSM-16, SSM-17[^<]*(?:<[^>]*>)+No test can bring them about/)
   expect(html).toContain(
     'The requirements come from: Cisco, “SSM On-Prem 8.x High Availability Cluster” (article 217212).',
   )

@@ -8,7 +8,11 @@ import { writeReportFiles } from '../../../app/cli/acceptance-report/write.ts'
 import { glossary } from '../../../app/run/glossary.ts'
 import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
 import { linesIn, type Block } from '../../../reports/acceptance/blocks.ts'
-import { acceptanceReportOf, renderAcceptanceReport, type AcceptanceOptions } from '../../../reports/acceptance/index.ts'
+import {
+  acceptanceReportOf,
+  renderAcceptanceReport,
+  type AcceptanceOptions,
+} from '../../../reports/acceptance/index.ts'
 import { objectiveTable } from '../../../reports/acceptance/objective-table.ts'
 import { recoveryTimesIn } from '../../../reports/acceptance/objectives.ts'
 import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
@@ -90,7 +94,9 @@ test.each<[number, number | undefined, Outcome | undefined, string]>([
 ])('an outage of %i ms with the limit %s, whose check is %s, has the RTO result %s', (ms, boundMs, verdict, result) => {
   const checks = verdict ? [{ name: 'outage-shorter-than-bound', verdict }] : []
   expect(
-    recoveryTimesIn([{ outages: [{ ms, boundMs, sightings: [] }], checks, faults: [], limits: [] } as never as ScenarioReport]),
+    recoveryTimesIn([
+      { outages: [{ ms, boundMs, sightings: [] }], checks, faults: [], limits: [] } as never as ScenarioReport,
+    ]),
   ).toMatchObject([{ result }])
 })
 
@@ -131,7 +137,14 @@ test('a graceful stop is not presented as a failure, nor a built-in limit as an 
   )
   const phrases = /No failure was tested|not a failure|set for this cluster|set by Haywire|30 s: two timers/g
   expect((await textOf(recordRun())).match(phrases)).toEqual(['set for this cluster'])
-  expect((await textOf(graceful)).match(phrases)).toEqual(['No failure was tested', 'not a failure', 'set by Haywire', 'not a failure', '30 s: two timers', 'No failure was tested'])
+  expect((await textOf(graceful)).match(phrases)).toEqual([
+    'No failure was tested',
+    'not a failure',
+    'set by Haywire',
+    'not a failure',
+    '30 s: two timers',
+    'No failure was tested',
+  ])
 })
 
 test('a serial number of an unknown node gives a warning', async () => {

@@ -61,19 +61,46 @@ test('two plans are not mixed, although their ids are the same', async () => {
 
 test("every file has the plan's ids and order, the judged line and the attestation", async () => {
   const out = temporaryFolder()
-  const cases: LiteralCase[] = [{ id: '5.10', title: '<b>', steps: ['pass', 'attested'] }, { id: '5.9', chosen: false }]
+  const cases: LiteralCase[] = [
+    { id: '5.10', title: '<b>', steps: ['pass', 'attested'] },
+    { id: '5.9', chosen: false },
+  ]
   await writeReportFiles(out, await reportOn([recordPlanRun(cases)]), options, { print: async () => undefined })
   const read = (name: string): Buffer => readFileSync(join(out, name))
-  for (const text of [String(read('book.html')), String(read('annex.html')), partOf(read('book.docx'), 'word/document.xml'), partOf(read('results.xlsx'), 'xl/sharedStrings.xml')]) {
+  for (const text of [
+    String(read('book.html')),
+    String(read('annex.html')),
+    partOf(read('book.docx'), 'word/document.xml'),
+    partOf(read('results.xlsx'), 'xl/sharedStrings.xml'),
+  ]) {
     expect(text).toMatch(/>5\.10<.*>&lt;b&gt;<.*>5\.9<.*Not run/s)
-    for (const part of [`40  ${judgedLine}`, 'Attested by', 'Both green', 'The standby takes over']) expect(text).toContain(part)
+    for (const part of [`40  ${judgedLine}`, 'Attested by', 'Both green', 'The standby takes over'])
+      expect(text).toContain(part)
   }
 })
 
 test('text stays text in the spreadsheet', async () => {
-  const texts = ["=cmd|' /C calc'!A0", '5.10', '+1', '1-2', 'constructor', '__proto__', '_x0041_', 'a\0\u001B[31m\uFFFFb', '😀'.repeat(20_000)]
+  const texts = [
+    "=cmd|' /C calc'!A0",
+    '5.10',
+    '+1',
+    '1-2',
+    'constructor',
+    '__proto__',
+    '_x0041_',
+    'a\0\u001B[31m\uFFFFb',
+    '😀'.repeat(20_000),
+  ]
   const file = await spreadsheet([{ name: 'Cases', columns: [['Case', 10]], rows: texts.map(text => [text]) }])
-  const { sst } = new XMLParser({ parseTagValue: false }).parse(partOf(file, 'xl/sharedStrings.xml')) as { sst: { si: { t: string }[] } }
+  const { sst } = new XMLParser({ parseTagValue: false }).parse(partOf(file, 'xl/sharedStrings.xml')) as {
+    sst: { si: { t: string }[] }
+  }
   const cells = [...partOf(file, 'xl/worksheets/sheet1.xml').matchAll(/ t="s"><v>(\d+)</g)]
-  expect(cells.map(([, index]) => sst.si[Number(index)]?.t)).toEqual(['Case', ...texts.slice(0, 6), '_x005F_x0041_', 'ab', `${'😀'.repeat(16_383)}…`])
+  expect(cells.map(([, index]) => sst.si[Number(index)]?.t)).toEqual([
+    'Case',
+    ...texts.slice(0, 6),
+    '_x005F_x0041_',
+    'ab',
+    `${'😀'.repeat(16_383)}…`,
+  ])
 })

@@ -39,7 +39,10 @@ test('JUnit', async () => {
 test('Allure', async () => {
   const results = (await written('allure-results/*-result.json')).map(text => JSON.parse(text) as TestResult)
   const lines = results.map(({ labels, status, steps }) =>
-    [`${labels.find(({ name }) => name === 'suite')?.value} ${status}`, ...steps.map(step => `${step.name} ${step.status}`)].join('; '),
+    [
+      `${labels.find(({ name }) => name === 'suite')?.value} ${status}`,
+      ...steps.map(step => `${step.name} ${step.status}`),
+    ].join('; '),
   )
   expect(lines.toSorted()).toMatchInlineSnapshot(`
     [

@@ -24,7 +24,9 @@ function recorded(
 ): string {
   const folder = temporaryFolder()
   const events = [
-    ...begin.map(event => (event.type === 'run' ? { ...event, target: { ...event.target, twin, system } } : event)),
+    ...begin.map(event =>
+      event.type === 'run' ? { ...event, target: { ...event.target, twin, system } } : { ...event, covers: [] },
+    ),
     ended,
     verdict('one-active-at-a-time', ending === 'pass' || ending === 'fail' ? ending : 'unknown', 'as seen'),
   ]
