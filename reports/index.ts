@@ -10,11 +10,12 @@ import { junitXml } from './ci/junit.ts'
 import { prometheusText } from './ci/metrics.ts'
 import { stableTarget } from './ci/stable-names.ts'
 import { markdownSummary } from './ci/summary.ts'
-import { reportOf, type Glossary, type Report } from './model.ts'
+import { reportOf, type Glossary } from './model.ts'
 import type { Counting } from './ci/run-entries.ts'
 import type { RunFile } from './run-file.ts'
 import { planIn } from './test-plan/attempts.ts'
 import { openPlan } from './test-plan/open-plan.ts'
+import type { RunReport } from './test-plan/results.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { openConcluded, type Opening } from './verdict/open-run.ts'
 import { requirementResults } from './verdict/requirements.ts'
@@ -81,7 +82,7 @@ function read(
   runDir: string,
   glossary: Glossary,
   opening: Opening,
-): { run: JudgedRun; report: Report; counting: Counting[]; page(options: PageOptions): string } {
+): { run: JudgedRun; report: RunReport; counting: Counting[]; page(options: PageOptions): string } {
   const { parts, run } = openConcluded(runDir, glossary, opening)
   const [{ history, run: first }, ...others] = parts
   const own = reportOf(history, first, glossary)

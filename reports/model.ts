@@ -19,7 +19,6 @@ import { productVersionsIn } from './cluster-kind.ts'
 import type { Glossary, GlossaryCheck, PhaseLine } from './glossary.ts'
 import type { Ending, RecordedOutage } from './run-file.ts'
 import { inShort } from './say.ts'
-import type { PlanResults } from './test-plan/results.ts'
 import { titleIn } from './verdict/check-titles.ts'
 import type { JudgedRun } from './verdict/conclusion.ts'
 import { sayBreakdown } from './verdict/figures.ts'
@@ -65,8 +64,6 @@ export interface Report {
   planted: { name: string; what: string }[]
   without: string[]
   leftOut: { id: string; why: string }[]
-  /** the results of its test plan, if it followed one; only set on the report of a whole run */
-  plan?: PlanResults
   scenarios: ScenarioReport[]
   /** all that the product's documents state or a scenario covers, tested or not */
   requirements: RequirementResult[]

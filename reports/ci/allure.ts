@@ -12,10 +12,10 @@ import type { Evidence } from '../../harness/history/history.ts'
 import { sayTested } from '../cluster-kind.ts'
 import { Exhibits, judgedLinesOf } from '../evidence.ts'
 import { sayDataLoss } from '../html/words.ts'
-import type { Report, ScenarioReport } from '../model.ts'
+import type { ScenarioReport } from '../model.ts'
 import { oneLine, plain } from '../redact.ts'
 import { sayCounted, sayOutage, triedIn } from '../say.ts'
-import type { CaseResults, PlanResults } from '../test-plan/results.ts'
+import type { CaseResults, PlanResults, RunReport } from '../test-plan/results.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { allureSteps, statusOf, type RunAccess } from './allure-steps.ts'
@@ -39,7 +39,7 @@ const categories = [
 ]
 
 /** Replaces `allure-results/`. */
-export function writeAllureResults(report: Report, runDir: string, counting?: Counting[]): void {
+export function writeAllureResults(report: RunReport, runDir: string, counting?: Counting[]): void {
   const resultsDir = join(runDir, 'allure-results')
   rmSync(resultsDir, { recursive: true, force: true })
   mkdirSync(resultsDir, { recursive: true })
@@ -70,7 +70,7 @@ export function writeAllureResults(report: Report, runDir: string, counting?: Co
   writer.writeCategoriesDefinitions(categories)
 }
 
-function resultOf(entry: Counting, plan: Report['plan'], run: RunAccess): TestResult {
+function resultOf(entry: Counting, plan: RunReport['plan'], run: RunAccess): TestResult {
   const { scenario, report, planCase } = entry
   const group = plan?.title ?? displayId('system', scenario.system)
   const label = (name: string, value: string): { name: string; value: string } => ({ name, value: oneLine(value) })
@@ -117,7 +117,7 @@ function suiteOf(planCase: CaseResults, { cases }: PlanResults): string {
 }
 
 /** What was not checked is a skipped test of its own, so that Allure's overview counts it. */
-function skippedResults(scenario: ScenarioReport, report: Report, result: TestResult): TestResult[] {
+function skippedResults(scenario: ScenarioReport, report: RunReport, result: TestResult): TestResult[] {
   return skippedIn(scenario, report).map(({ name, why }, index) => ({
     ...result,
     uuid: idOf(`${result.uuid} ${index}`),

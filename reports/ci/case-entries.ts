@@ -1,7 +1,7 @@
 // The cases of a test plan as JUnit and Allure list them: one entry for each, also if it did not run.
-import { blankScenario, type Report, type ScenarioReport } from '../model.ts'
+import { blankScenario, type ScenarioReport } from '../model.ts'
 import type { Ending } from '../run-file.ts'
-import type { CaseResults } from '../test-plan/results.ts'
+import type { CaseResults, RunReport } from '../test-plan/results.ts'
 import { caseName, resultWords, type PlanResult } from '../test-plan/words.ts'
 import type { Counting } from './run-entries.ts'
 
@@ -13,7 +13,7 @@ export const endingOf = {
   'not applicable': 'skipped',
 } as const satisfies Record<PlanResult, Ending>
 
-export function caseEntry(planCase: CaseResults, report: Report): Counting {
+export function caseEntry(planCase: CaseResults, report: RunReport): Counting {
   const { id, expected, result, decisive } = planCase
   const ending = endingOf[result]
   const reasons = planCase.reasons.map(why => ({ why: ending === 'skipped' ? `${resultWords[result]}: ${why}` : why }))

@@ -1,6 +1,6 @@
 // Writes junit.xml: a suite for each scenario, or for each case of a test plan. Inconclusive is an error.
-import type { Report } from '../model.ts'
 import { plain } from '../redact.ts'
+import type { RunReport } from '../test-plan/results.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { attemptLines } from './case-entries.ts'
 import { casesOf, type Case } from './junit-cases.ts'
@@ -8,7 +8,7 @@ import { entriesOf, type Counting } from './run-entries.ts'
 import { stableTarget } from './stable-names.ts'
 
 /** Valid against the schema of Jenkins' xUnit plugin (junit-10.xsd). */
-export function junitXml(report: Report, counting?: Counting[]): string {
+export function junitXml(report: RunReport, counting?: Counting[]): string {
   const suites = entriesOf(report, counting).map(one => ({ ...one, cases: casesOf(one) }))
   const all = suites.flatMap(({ cases }) => cases)
   const name = `${report.plan?.title ?? 'haywire'} ${stableTarget(report.target)}`

@@ -1,7 +1,7 @@
 // A run as JUnit and Allure list it: each scenario from the part that counts, and one entry for the run as a whole.
 import { worst } from '../../harness/check.ts'
-import { blankScenario, type Report, type ScenarioReport } from '../model.ts'
-import { runsCases, type CaseResults } from '../test-plan/results.ts'
+import { blankScenario, type ScenarioReport } from '../model.ts'
+import { runsCases, type CaseResults, type RunReport } from '../test-plan/results.ts'
 import { gravestEnding } from '../verdict/overall.ts'
 import { sayNoLimit } from '../verdict/scope.ts'
 import { caseEntry } from './case-entries.ts'
@@ -9,7 +9,7 @@ import { stepNamer } from './stable-names.ts'
 
 /** A scenario in the part of the run that counts for it. */
 export interface Counting {
-  report: Report
+  report: RunReport
   scenario: ScenarioReport
   /** that part's folder, absolute or relative to the run's */
   path: string
@@ -22,7 +22,7 @@ export interface Counting {
  * as damage or `--strict`. So the list as a whole never looks better than the run.
  */
 export function entriesOf(
-  report: Report,
+  report: RunReport,
   scenarios: Counting[] = report.scenarios.map(scenario => ({ report, scenario, path: '.' })),
 ): Counting[] {
   const counting = [
@@ -51,7 +51,7 @@ export function entriesOf(
 }
 
 /** What a scenario left out, as the tests that JUnit and Allure show as skipped. */
-export function skippedIn({ unseen, scope }: ScenarioReport, report: Report): { name: string; why: string }[] {
+export function skippedIn({ unseen, scope }: ScenarioReport, report: RunReport): { name: string; why: string }[] {
   const nameOf = stepNamer(report)
   return [
     ...unseen.map(({ name, title, why }) => ({

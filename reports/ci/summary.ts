@@ -2,13 +2,12 @@
 import type { Tally } from '../../harness/presentation.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { sayTested } from '../cluster-kind.ts'
-import type { Report } from '../model.ts'
 import { oneLine } from '../redact.ts'
 import type { Ending, RecordedOutage } from '../run-file.ts'
 import { count, inShort, precise, sayCounted } from '../say.ts'
 import { headline, words } from '../terminal/end-text.ts'
 import { scopeLines } from '../terminal/scope-lines.ts'
-import { runsCases, type CaseResults } from '../test-plan/results.ts'
+import { runsCases, type CaseResults, type RunReport } from '../test-plan/results.ts'
 import { caseName, resultWords, sayCases } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { gravestEnding } from '../verdict/overall.ts'
@@ -33,7 +32,7 @@ const signs: Record<Ending, string> = {
 }
 
 /** The cases of a test plan keep their order. Of other scenarios, those that did not pass come first. */
-export function markdownSummary(run: JudgedRun, report: Report): string {
+export function markdownSummary(run: JudgedRun, report: RunReport): string {
   const { plan, requirements } = report
   const cases = plan?.cases ?? []
   const order = Object.keys(signs)

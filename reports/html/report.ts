@@ -2,11 +2,12 @@
 import { sayMs } from '../../harness/time/duration.ts'
 import { clusterKindOf, sayTested } from '../cluster-kind.ts'
 import type { Exhibit, Exhibits } from '../evidence.ts'
-import type { Reason, Report, StepReport } from '../model.ts'
+import type { Reason, StepReport } from '../model.ts'
 import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { count, precise, sayCounted } from '../say.ts'
 import { sayCases } from '../test-plan/words.ts'
+import type { RunReport } from '../test-plan/results.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { script, style } from './assets.ts'
@@ -34,7 +35,7 @@ export interface PageOptions {
 }
 
 /** Reads one scenario's events at a time, and keeps only what the page shows of them. */
-export function htmlReport(report: Report, exhibits: Exhibits, options: PageOptions = {}): string {
+export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageOptions = {}): string {
   const { concluded, nights = [], baselines, known = [] } = options
   const packed = report.scenarios.map(scenario =>
     packScenario(scenario, { run: report, exhibits, baseline: baselines?.get(scenario.id) }),
@@ -89,7 +90,7 @@ ${howToRead(report)}
 }
 
 /** Steps that did not pass are read first, so that their pictures are embedded before the size budget is used up. */
-function exhibitsOf({ scenarios, plan }: Report, exhibits: Exhibits): Map<StepReport, Exhibit[]> {
+function exhibitsOf({ scenarios, plan }: RunReport, exhibits: Exhibits): Map<StepReport, Exhibit[]> {
   const steps = scenarios.flatMap(({ stages }) => stages.flatMap(stage => stage.steps))
   const logs = scenarios.flatMap(logEvidenceOf).map(({ path }) => path)
   const shownElsewhere = new Set([...logs, ...(plan ? evidenceShownBy(plan, exhibits) : [])])
@@ -106,7 +107,7 @@ function exhibitsOf({ scenarios, plan }: Report, exhibits: Exhibits): Map<StepRe
 
 type Shown = PageOptions & { listed: ListedScenario[]; packed: (PackedScenario | undefined)[] }
 
-function verdictFirst(report: Report, shown: Shown): Markup {
+function verdictFirst(report: RunReport, shown: Shown): Markup {
   const { concluded, listed, known = [] } = shown
   const { plan } = report
   const { tone, text } = headlineOf(report)
@@ -126,12 +127,12 @@ ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
 }
 
-function testedLine(report: Report): Markup {
+function testedLine(report: RunReport): Markup {
   return html`<p class="lead tested ${clusterKindOf(report.target)}"><b>Tested:</b> ${sayTested(report)}</p>`
 }
 
 /** A run of some cases can pass, while others of its plan have failed earlier or were not run. */
-function headlineOf({ ending, plan }: Report): { tone: Report['ending']; text: string } {
+function headlineOf({ ending, plan }: RunReport): { tone: RunReport['ending']; text: string } {
   const results = new Set(ending === 'pass' ? plan?.cases.map(({ result }) => result) : [])
   if (results.has('fail')) return { tone: 'fail', text: 'This run passed, but the plan has failed' }
   if (results.has('not run') || results.has('inconclusive'))
@@ -150,7 +151,7 @@ function knownNotice(scenarios: ListedScenario[], known: KnownFailure[]): Markup
 
 /** With several scenarios, the list below has their reasons, and only those of the run as a whole stay here. */
 function reasonsFirst(
-  { reasons, scenarios, plan, ending }: Report,
+  { reasons, scenarios, plan, ending }: RunReport,
   { concluded, listed, packed, known = [] }: Shown,
 ): Markup | false {
   if (listed.length > 1) return reasonList(concluded?.reasons?.filter(({ scenario }) => !scenario) ?? reasons)
@@ -165,7 +166,7 @@ function reasonsFirst(
 }
 
 /** This file shows the first attempt, but a rerun may count instead. */
-function rerunNotice(report: Report, takes: Record<string, string>): Markup {
+function rerunNotice(report: RunReport, takes: Record<string, string>): Markup {
   const again = Object.entries(takes).filter(([id, folder]) => folder !== '.' && isIn(report, id))
   const listed = again.map(
     ([id, folder], index) =>
@@ -175,11 +176,11 @@ function rerunNotice(report: Report, takes: Record<string, string>): Markup {
 ${again.length > 0 && html`The test host was overloaded during some of the scenarios below. Their reruns count instead: ${listed}.`}</p>`
 }
 
-function isIn({ scenarios }: Report, id: string): boolean {
+function isIn({ scenarios }: RunReport, id: string): boolean {
   return scenarios.some(scenario => scenario.id === id)
 }
 
-function leadOf({ ending, scenarios, damage }: Report, isList: boolean): string {
+function leadOf({ ending, scenarios, damage }: RunReport, isList: boolean): string {
   const [only] = scenarios.length === 1 && !isList ? scenarios : []
   const tested = only ? `Scenario: ${sentence(only.title)} ` : ''
   switch (ending) {
@@ -205,7 +206,7 @@ function sentence(title: string): string {
 }
 
 /** `concluded`: set for a run in several parts. Faults are then in each part's own report. */
-function keyFigures(report: Report, concluded: Concluded | undefined): Markup {
+function keyFigures(report: RunReport, concluded: Concluded | undefined): Markup {
   const outages = concluded?.outages ?? report.scenarios.flatMap(({ outages }) => outages)
   const longest = outages.toSorted((a, b) => b.ms - a.ms)[0]
   const breakdown = report.scenarios.flatMap(({ outages }) => outages).find(({ id }) => id === longest?.id)?.breakdown
@@ -225,7 +226,7 @@ ${requirementFigure(report)}
 </dl>`
 }
 
-function requirementFigure({ requirements }: Report): Markup | false {
+function requirementFigure({ requirements }: RunReport): Markup | false {
   const verified = requirements.filter(({ outcome }) => outcome === 'pass').length
   const notRun = requirements.filter(({ outcome }) => outcome === undefined).length
   return (
@@ -240,7 +241,7 @@ function sayPrimaries(nodes: string[]): string {
   return nodes.length <= most ? nodes.join(' → ') : `${nodes[0]} → … → ${nodes.at(-1)}, ${nodes.length - 1} changes`
 }
 
-function aboutTheRun(report: Report): Markup {
+function aboutTheRun(report: RunReport): Markup {
   const { target } = report
   return html`<section class="card"><h2>About this run</h2><dl class="facts">
 <div><dt>Cluster</dt><dd>${target.name} (${target.system === 'described' ? 'generic cluster' : target.system})</dd></div>
@@ -262,7 +263,7 @@ ${report.leftOut.length > 0 && html`<div class="wide"><dt>Not run</dt><dd><ul>${
 </dl></section>`
 }
 
-function howToRead(report: Report): Markup {
+function howToRead(report: RunReport): Markup {
   const kinds = [
     ...new Map(report.scenarios.flatMap(({ faults }) => faults).map(fault => [fault.fault, fault.what])).entries(),
   ].filter(([, what]) => what !== '')

@@ -1,11 +1,16 @@
 // The results of a test plan over one or several runs, in the plan's order. Every output derives its cases from this.
 import type { Outcome, PlannedCase, TestPlanEvent } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
-import type { RowReport } from '../model.ts'
+import type { Report, RowReport } from '../model.ts'
 import { canReplace, replacementOf, type Replaced, type ReportedRun, type Retest } from '../verdict/replaced.ts'
 import { attemptsIn, planIn, type CaseAttempt } from './attempts.ts'
 import { withoutAttempt, type StepResults } from './steps.ts'
 import type { PlanResult } from './words.ts'
+
+/** The report of a whole run, with the results of its test plan if it followed one. */
+export interface RunReport extends Report {
+  plan?: PlanResults
+}
 
 export interface PlanResults {
   title: string
