@@ -84,7 +84,7 @@ test('an assertion is recorded under the stored id', async () => {
     without: [],
     checks: systems.ssm.checks,
   })
-  await story.expect('one is active', { check: 'no-split-brain', unreadable: 'no console' })
+  await story.expect('one is active', { check: 'no-split-brain', expected: 'one', look() {}, unreadable: 'no console' })
   expect(events).toMatchObject([{ check: 'one-active-at-a-time' }])
 })
 

@@ -48,18 +48,32 @@ function isKind(kind: unknown): boolean {
   return isRecord(kind) && Array.isArray(kind.checks) && isRecord(kind.bounds)
 }
 
-/** Which nodes were hit matters more than how. */
+/** Which nodes were hit matters more than how. Of two kinds that fit equally, the one with fewer checks applies. */
 function closest(kinds: Kind[], episode: Episode, view: ScenarioView): Kind {
   const harmful = episode.faults.filter(({ effect }) => effect !== 'unharmed')
   const faults = harmful.length > 0 ? harmful : episode.faults
-  const failures: string[] = faults.map(({ effect }) => failureOf[effect])
+  const failures: string[] = faults.map(({ fault, effect }) => (fault === 'disk-full' ? fault : failureOf[effect]))
   const hit = nodesOf(view).filter(name => faults.some(({ node }) => node === name))
   const affected = affectedBy(hit, episode.requested, view)
-  const overlaps = jointAmong(episode.faults).length > 1
-  const fit = ({ failure, affects }: Kind): number =>
-    (affected.includes(affects) ? 6 - affected.indexOf(affects) : 0) +
-    (failure === 'overlapping' ? (overlaps ? 8 : -1) : failures.includes(failure) ? 2 : 0)
-  return kinds.reduce((best, kind) => (fit(kind) > fit(best) ? kind : best))
+  const differ = new Set(failures).size > 1
+  const overlap = differ || jointAmong(faults).length > 1
+  const rank = ({ failure, affects }: Kind): number => {
+    const [fitsNodes, fitsFailure] = [affected.includes(affects), failures.includes(failure)]
+    const preferred = [
+      fitsFailure && !differ && affects === affected[0],
+      fitsFailure && !differ && fitsNodes,
+      failure === 'overlapping' && overlap && fitsNodes,
+      failure === 'overlapping' && overlap,
+      fitsNodes && (fitsFailure || failure === 'degraded'),
+      fitsNodes,
+      fitsFailure,
+      true,
+    ]
+    return preferred.indexOf(true)
+  }
+  return kinds.reduce((best, kind) =>
+    (rank(kind) - rank(best) || kind.checks.length - best.checks.length) < 0 ? kind : best,
+  )
 }
 
 /** The values of `affects` that describe these nodes, the best first. A standby's rules need proof of its role. */

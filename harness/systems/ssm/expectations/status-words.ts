@@ -53,7 +53,7 @@ function sayReplication(
     replayLocation instanceof RegExp ? 'a replay location' : `replay location ${replayLocation ?? 'none'}`
   return [
     `replication${role === undefined ? '' : ` ${say(role)}`}${direction}`,
-    asked.toStandby && (standbys.join(', ') || 'no standby connected'),
+    asked.toStandby && (standbys.join(', ') || (role === 'slave' ? undefined : 'no standby connected')),
     asked.replayLocation === undefined ? undefined : replayed,
   ]
 }

@@ -24,13 +24,7 @@ const notChecked = (rest: string) => unseenOn(read(rest), { promises: recordChec
 
 test('a file that writes only names says that content was not checked', () => {
   const unseen = notChecked('onThisHost: { write: w, read: r }')
-  expect([...unseen.keys()]).toEqual([
-    'content-is-intact',
-    'no-record-stored-twice',
-    'records-keep-their-order',
-    'login-works-or-ends',
-    'login-survives',
-  ])
+  expect([...unseen.keys()]).toEqual(['content-is-intact', 'no-record-stored-twice', 'records-keep-their-order'])
   expect(unseen.get('content-is-intact')).toBe(
     "the target one has no command that prints each record's content (add `clientCommands.readContent`)",
   )
