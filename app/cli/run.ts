@@ -24,6 +24,7 @@ import { buildName, collect, minutes, resolveChecks, positiveInteger, nonNegativ
 import { isAttended } from './run/attendance.ts'
 import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
+import { requirePlanToResume, ResumablePlan } from './run/resume.ts'
 import { casesAskedFor, type PlanArguments } from './run/test-plan.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 import { displayId, storedId } from '../../harness/history/stored-ids.ts'
@@ -50,6 +51,12 @@ export function runCommand(): Command {
       'variant of the twin: addresses, version, number of nodes (default: the first that suits the scenarios)',
     )
     .option('--case <id...>', 'run only these cases of the test plan')
+    .addOption(
+      new Option(
+        '--resume [run]',
+        'continue this run of the test plan (default: its latest) with the cases that have no result',
+      ).conflicts(['repeat', 'soak']),
+    )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
     .option('--without <check>', 'disable this check (repeatable)', collect, [])
     .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-<name>)')
@@ -88,7 +95,17 @@ export function runCommand(): Command {
 }
 
 async function run(typed: string[], asked: Options): Promise<void> {
-  const { options, usual, names, defects, all, withheld, without } = await resolveArguments(typed, asked)
+  requirePlanToResume(typed, asked)
+  const resolved = await resolveArguments(typed, asked)
+  const { options, usual, names, defects, withheld, without } = resolved
+  const plan = ResumablePlan.of(resolved)
+  const all = plan?.choose() ?? resolved.all
+  if (plan && all.length === 0) {
+    if (options.plan) return
+    if (options.json) process.stdout.write('[]\n')
+    process.exitCode = plan.conclude()
+    return
+  }
   const { shard: part, earlier } = options
   if (earlier !== undefined && !part)
     throw new ExitError(exitCodes.usage, '--earlier needs --shard: it balances the shards by earlier durations')
@@ -136,6 +153,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
     without,
     workers: workersOf(scenarios, target, options, attended),
     attended,
+    plan,
     options,
     screen,
     interrupts,

@@ -1,9 +1,11 @@
 // Writes the files that every process of a run starts from: the context, and the history with its first event.
-import { join } from 'node:path'
+import { realpathSync } from 'node:fs'
+import { join, relative } from 'node:path'
 import { HistoryWriter, type RunPlan } from '../../harness/history/history.ts'
 import { writeRunContext, type RunContext } from '../../harness/run-context.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { RunClock } from '../../harness/time/clock.ts'
+import type { PlanRun } from '../../reports/test-plan/earlier-runs.ts'
 import { heldEpoch } from '../fleet/held.ts'
 import { lackedBy } from '../catalogue/capabilities.ts'
 
@@ -11,6 +13,13 @@ export interface BegunRun {
   context: RunContext
   contextPath: string
   history: HistoryWriter
+}
+
+/** What a run of a test plan records so that it can be resumed. */
+export interface Lineage {
+  cluster: string[]
+  /** the runs that it continues, oldest first */
+  earlier: PlanRun[]
 }
 
 /** Throws if the run's folder cannot be written. */
@@ -31,6 +40,7 @@ export function beginRun(
     | 'expectedFailures'
   >,
   plan?: RunPlan,
+  { cluster, earlier = [] }: Partial<Lineage> = {},
 ): BegunRun {
   const { runDir, target, seed } = run
   const epoch = heldEpoch(target.name)
@@ -48,6 +58,10 @@ export function beginRun(
   writeRunContext(contextPath, context)
   const history = new HistoryWriter(context.historyPath, clock)
   const { name, system, twin, client, power, dataDirectories } = target
+  const resumes = earlier.map(({ folder, run }) => ({
+    path: relative(realpathSync(runDir), folder),
+    startedAt: run.clock.utc,
+  }))
   history.append({
     type: 'run',
     run: context.run,
@@ -75,6 +89,8 @@ export function beginRun(
     seed,
     clock: { monotonicNs: context.startNs, utc: clock.startUtc },
     ...(plan && { plan }),
+    ...(cluster && { cluster }),
+    ...(resumes.length > 0 && { resumes }),
   })
   return { context, contextPath, history }
 }

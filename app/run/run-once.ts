@@ -16,7 +16,7 @@ import { Journal, noted, openLeases, owedAfterBoot, type JournalLease } from '..
 import { startProbes, type ProbeProcess } from './probes.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import type { Target } from '../../harness/target/target.ts'
-import { beginRun, type BegunRun } from './begin.ts'
+import { beginRun, type BegunRun, type Lineage } from './begin.ts'
 import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { configurationText } from '../scenario/configuration.ts'
 import type { Defect } from '../catalogue/defect.ts'
@@ -48,6 +48,7 @@ export interface RunOptions {
   /** the system's scenarios that were not selected, for the report */
   leftOut?: { id: string; why: string }[]
   askedByName: boolean
+  lineage?: Lineage | undefined
   /** anything that was not checked makes the run inconclusive */
   strict?: boolean
   /** the shard, such as 2/5, if several machines share the scenarios */
@@ -132,6 +133,7 @@ export async function runOnce(options: RunOptions): Promise<{
         expectedFailures: defects.flatMap(({ breaks = [] }) => breaks),
       },
       plan,
+      options.lineage,
     ),
   )
   const planned = testPlanOf(scenarios)

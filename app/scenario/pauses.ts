@@ -6,7 +6,7 @@ import { message } from '../../harness/message.ts'
 import { NotAttested, type Answer, type Question } from '../../harness/person.ts'
 import { paceChannel } from '../../harness/run-context.ts'
 import { limited, stopClocks } from '../../harness/time/deadline.ts'
-import { sayMs } from '../../harness/time/duration.ts'
+import { roughly } from '../../reports/say.ts'
 
 /** A question, with the id of the pause that waits for its answer. */
 export type OpenQuestion = Question & { pause: string }
@@ -56,7 +56,7 @@ export class Pauses {
     const ended = await this.#wait({ at: task ? 'task' : 'question', title, expected, limitMs }, [signal], question)
     if (typeof ended === 'object') return ended
     signal.throwIfAborted()
-    throw new NotAttested(message('reason.answer-missing', 'nobody answered within {time}', { time: sayMs(limitMs) }))
+    throw new NotAttested(message('reason.answer-missing', 'nobody answered within {time}', { time: roughly(limitMs) }))
   }
 
   /** An answer after a fault has been undone would prove nothing, but a task that undoes one is never too late. */

@@ -38,7 +38,11 @@ const mostLines = { pass: 8, other: 15 }
 export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): string {
   const plan = glossary && planRunAt(runDir) && openPlan(runDir, glossary)
   const passed = run.verdict === 'pass'
-  const head = ['', headline(run), indented(plan ? `${oneLine(plan.title)}, ${sayCases(plan)}` : subject(run))]
+  // The verdict and the cases of the whole plan follow a resumed run.
+  const isResumed = planRunAt(runDir)?.run.resumes !== undefined
+  const head = isResumed
+    ? ['', `This run only: ${headline(run)}`]
+    : ['', headline(run), indented(plan ? `${oneLine(plan.title)}, ${sayCases(plan)}` : subject(run))]
   const facts = [
     ...(run.verdict === 'unhealed' ? ['Run `haywire heal` to try again.'] : []),
     ...figureLines(run),
@@ -47,7 +51,9 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   const links = [...reportLines(runDir, run), ...(passed || run.again === undefined ? [] : [`rerun   ${run.again}`])]
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
   const logs = glossary && new LogQuotes(runDir, run, glossary)
-  const why = plan ? [...caseLines(plan), ...whyLines(besidesCases(run, plan), room, logs)] : whyLines(run, room, logs)
+  const why = plan
+    ? [...(isResumed ? [] : caseLines(plan)), ...whyLines(besidesCases(run, plan), room, logs)]
+    : whyLines(run, room, logs)
   const notes = passed ? noteLines(run.scope, room) : []
   return withPlainIds([...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n'))
 }

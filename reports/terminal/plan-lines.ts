@@ -22,7 +22,7 @@ export function stepLine(step: NumberedStep, paint: Paint): string {
 }
 
 /** Every case in the plan's order. */
-export function caseLines({ cases }: PlanResults): string[] {
+export function caseLines({ cases }: Pick<PlanResults, 'cases'>): string[] {
   return cases.flatMap(one => {
     const { result, attested, reasons } = one
     const tone = resultTones[result]

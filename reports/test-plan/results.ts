@@ -34,8 +34,11 @@ export interface CaseResults extends Pick<PlannedCase, 'id' | 'title' | 'expecte
 }
 
 /** `runs` are in order of time. Undefined if none of them followed a test plan. */
-export function planResultsOf(runs: ReportedRun[], retests: Retest[] = []): PlanResults | undefined {
-  const plan = runs.map(planIn).findLast(one => one !== undefined)
+export function planResultsOf(
+  runs: ReportedRun[],
+  retests: Retest[] = [],
+  plan: TestPlanEvent | undefined = runs.map(planIn).findLast(one => one !== undefined),
+): PlanResults | undefined {
   if (!plan) return undefined
   const attempts = Map.groupBy(
     runs.flatMap(run => attemptsIn(run, plan)),

@@ -8,6 +8,8 @@ export interface Options extends DashboardFlags {
   variant?: string
   /** the ids of a test plan's cases */
   case?: string[]
+  /** a run's folder or name, or true for the plan's latest run */
+  resume?: string | true
   defect: string[]
   without: string[]
   out?: string

@@ -27,6 +27,7 @@ import { Webhook, type AnnouncedRun } from '../../run/webhook.ts'
 import type { RunResult } from '../../scenario/result.ts'
 import { openDashboard } from '../dashboard-server.ts'
 import { wantsDashboard, type Options } from './options.ts'
+import type { ResumablePlan } from './resume.ts'
 import { seriesOf } from './series.ts'
 
 interface Asked {
@@ -34,6 +35,7 @@ interface Asked {
   /** the system's scenarios that were not selected */
   leftOut: RunResult['leftOut']
   askedByName: boolean
+  plan: ResumablePlan | undefined
   defects: Defect[]
   /** stored ids, while `options.without` is as it was typed */
   without: string[]
@@ -54,7 +56,7 @@ interface Worker {
 
 /**
  * Returns the runs, each with its reruns. `cutShort` is true if an interrupt prevented some of them. `trouble` is the
- * exit code for a twin that could not be removed.
+ * exit code for a twin that could not be removed, or for the earlier runs of a resumed plan.
  */
 export async function runRepeatedly(
   asked: Asked,
@@ -103,6 +105,7 @@ export async function runRepeatedly(
     several ? numbered(1) : workerOn(screen),
     ...Array.from({ length: asked.workers - 1 }, (_, index) => numbered(index + 2)),
   ]
+  let ofPlan: ExitCode = exitCodes.pass
   let last: RunAttempt | undefined
 
   const runPart = async (
@@ -121,6 +124,7 @@ export async function runRepeatedly(
       scenarios: part.scenarios,
       leftOut,
       askedByName: asked.askedByName,
+      lineage: asked.plan,
       strict: options.strict,
       ...(options.shard ? { shard: `${options.shard.number}/${options.shard.of}` } : {}),
       defects,
@@ -169,6 +173,7 @@ export async function runRepeatedly(
       await writeConcludedReports(attempts[0].runDir, glossary())
     }
     say(endText(attempts[0].runDir, concluded, glossary()))
+    ofPlan = asked.plan?.conclude(attempts[0].runDir) ?? ofPlan
     return concluded
   }
 
@@ -203,7 +208,7 @@ export async function runRepeatedly(
   return {
     runs,
     cutShort: signal.aborted && (series.wantsMore(runs.length) || waiting === true),
-    trouble: gravest([exitCodes.pass, ...workers.map(({ cluster }) => cluster.trouble)]),
+    trouble: gravest([ofPlan, ...workers.map(({ cluster }) => cluster.trouble)]),
   }
 }
 

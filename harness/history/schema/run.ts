@@ -95,6 +95,10 @@ export const runEvent = z
     plan: plan
       .optional()
       .describe('What the run was asked to do. A history that has a plan is complete only with its end event.'),
+    cluster: z
+      .array(z.string())
+      .optional()
+      .describe('Identifies the cluster of a test plan, which resumes only on the same one.'),
     resumes: z
       .array(
         z.object({

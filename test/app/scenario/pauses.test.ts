@@ -70,6 +70,7 @@ test("without an answer it ends before a fault's deadline, and has used none of 
   const { story, journal, lastStep } = attended(scenario.signal)
   const deadlineNs = String(process.hrtime.bigint() + 50_000_000_000n)
   journal.append({ type: 'lease', id: 'f', phase: 'requested', by: 'harness', fault: {}, deadlineNs } as never)
+  journal.append({ type: 'lease', id: 'f', phase: 'injected', by: 'harness' })
   await expect(story.ask(green, driver.signal)).rejects.toThrow('nobody answered within 45 s')
   expect([lastStep()?.outcome, lastStep()?.attested]).toEqual(['unknown', undefined])
   await pause(999)

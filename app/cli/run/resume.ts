@@ -1,0 +1,106 @@
+// `haywire run PLAN --resume`: which cases are run, the result of the whole plan, and the command that continues it.
+import type { TestPlanEvent } from '../../../harness/history/history.ts'
+import { oneLine } from '../../../reports/redact.ts'
+import type { PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
+import type { CatalogueEntry } from '../../catalogue/catalogue.ts'
+import type { Defect } from '../../catalogue/defect.ts'
+import { isPlanFile, testPlanOf } from '../../catalogue/test-plan/in-run.ts'
+import { ExitError, exitCodes, type ExitCode } from '../../exit.ts'
+import type { Lineage } from '../../run/begin.ts'
+import { standingOf, type PlanStanding } from '../../run/plan-standing.ts'
+import { commandLine, rerunCommand } from '../../run/rerun-command.ts'
+import { clusterIdentity, resumedRuns } from '../../run/resumed-runs.ts'
+import type { OpenTarget } from '../../targets/open-target.ts'
+import type { Options } from './options.ts'
+
+interface Asked {
+  options: Options
+  names: string[]
+  usual: OpenTarget
+  all: CatalogueEntry[]
+  defects: Defect[]
+  without: string[]
+}
+
+/** Throws ExitError 2 for --resume without a test plan, or with a defect. */
+export function requirePlanToResume(typed: string[], { resume, defect }: Options): void {
+  if (resume !== undefined && !typed.some(isPlanFile))
+    throw new ExitError(exitCodes.usage, '--resume needs a test plan before it: haywire run plan.yaml --resume [RUN]')
+  if (resume !== undefined && defect.length > 0)
+    throw new ExitError(exitCodes.usage, '--resume cannot be used with --defect: no earlier pass applies to that twin')
+}
+
+/** A run of a test plan, with the earlier runs that it continues, if any. */
+export class ResumablePlan implements Lineage {
+  readonly cluster: string[]
+  readonly earlier: PlanRun[]
+  readonly #asked: Asked
+  readonly #plan: TestPlanEvent
+
+  /** Undefined if no test plan is run. Throws ExitError 2 if the run to resume does not fit. */
+  static of(asked: Asked): ResumablePlan | undefined {
+    const planned = testPlanOf(asked.all)
+    return planned && new ResumablePlan(asked, { ...planned.event, t: 0 })
+  }
+
+  private constructor(asked: Asked, plan: TestPlanEvent) {
+    const { usual, defects, without } = asked
+    const { resume, variant, strict = false } = asked.options
+    this.#asked = asked
+    this.#plan = plan
+    this.cluster = clusterIdentity(usual, { variant, defects })
+    const next = { title: plan.title, cluster: this.cluster, without, strict }
+    this.earlier = resume === undefined ? [] : resumedRuns(resume, next)
+  }
+
+  /** The scenarios to run, which may be none. Cases that `--case` names are run even if they have a result. */
+  choose(): CatalogueEntry[] {
+    const { all, options } = this.#asked
+    const last = this.earlier.at(-1)
+    if (!last) return all
+    const wanted = options.case ? this.#chosen : this.#standing().left
+    const scenarios = all.filter(({ testPlan }) => testPlan?.cases.some(id => wanted.includes(id)) ?? wanted.length > 0)
+    const cases = testPlanOf(scenarios)?.cases.join(', ')
+    say(
+      cases ? `resuming ${last.folder} with: ${oneLine(cases)}` : 'Every case has a result. Repeat one with --case ID.',
+    )
+    return scenarios
+  }
+
+  /** Prints what the earlier runs add, and how to go on. Returns the exit code that they add to this run's own. */
+  conclude(runDir?: string): ExitCode {
+    const { left, summary, exitCode } = this.#standing(runDir)
+    const isResumed = this.earlier.length > 0
+    if (isResumed) say(`\n${summary}`)
+    const open = left.filter(id => this.#chosen.includes(id))
+    if (runDir !== undefined && open.length > 0 && this.#asked.defects.length === 0)
+      say(`resume  ${this.#resumeCommand(runDir, open)}`)
+    return isResumed ? exitCode : exitCodes.pass
+  }
+
+  get #chosen(): string[] {
+    return this.#plan.cases.flatMap(({ id, chosen }) => (chosen ? id : []))
+  }
+
+  #standing(runDir?: string): PlanStanding {
+    return standingOf(this.earlier.map(({ folder }) => folder).concat(runDir ?? []), this.#plan)
+  }
+
+  /** It never adds cases that the user left out. */
+  #resumeCommand(runDir: string, open: string[]): string {
+    const { names, options } = this.#asked
+    const { pause, dashboard, dashboardAddress, language } = options
+    const more = [
+      ...(options.case ? ['--case', ...open] : []),
+      ...(pause ? ['--pause'] : []),
+      ...(dashboard ? ['--dashboard'] : []),
+      ...(dashboardAddress === undefined ? [] : ['--dashboard-address', dashboardAddress]),
+      ...(language === 'en' ? [] : ['--language', language]),
+    ]
+    return `${rerunCommand(names, options)} ${commandLine([...more, '--resume', runDir])}`
+  }
+}
+
+function say(line: string): void {
+  process.stderr.write(`${line}\n`)
+}

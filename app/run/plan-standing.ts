@@ -1,0 +1,59 @@
+// Where a test plan stands after all its runs: the cases that are left, and one exit code for the whole plan.
+import type { TestPlanEvent } from '../../harness/history/history.ts'
+import { readRuns } from '../../reports/acceptance/runs.ts'
+import { oneLine } from '../../reports/redact.ts'
+import { count, inShort } from '../../reports/say.ts'
+import { words } from '../../reports/terminal/end-text.ts'
+import { caseLines } from '../../reports/terminal/plan-lines.ts'
+import { hasRun, planResultsOf, type CaseResults } from '../../reports/test-plan/results.ts'
+import { sayCases } from '../../reports/test-plan/words.ts'
+import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
+import type { ExitCode } from '../exit.ts'
+import { asUsage } from './folder.ts'
+import { glossary } from './glossary.ts'
+
+export interface PlanStanding {
+  /** the ids of the cases that have no result as they are written now */
+  left: string[]
+  exitCode: ExitCode
+  /** the verdict, and every case */
+  summary: string
+}
+
+const endings = {
+  pass: 'pass',
+  'not applicable': 'pass',
+  fail: 'fail',
+  inconclusive: 'inconclusive',
+  'not run': 'inconclusive',
+} as const
+
+/** `current` is the plan as its file is now. Throws ExitError 2 if a history cannot be read. */
+export function standingOf(folders: string[], current: TestPlanEvent): PlanStanding {
+  const runs = runsIn(folders)
+  const { cases = [] } = planResultsOf(runs, [], current) ?? {}
+  const between = runs.flatMap(({ concluded }) => concluded?.runChecks ?? []).filter(one => one.verdict === 'fail')
+  const ending = gravestEnding([...cases.map(({ result }) => endings[result]), between.length > 0 ? 'fail' : 'pass'])
+  const details = [...caseLines({ cases }), ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`)]
+  return {
+    left: cases.filter(isLeft).map(({ id }) => id),
+    exitCode: exitCodeOf[ending],
+    summary: [
+      `${words[ending]}: the whole plan after ${count(folders.length, 'run')}, ${sayCases({ cases })}`,
+      ...details.map(line => `  ${line}`),
+    ].join('\n'),
+  }
+}
+
+function runsIn(folders: string[]): ReturnType<typeof readRuns> {
+  try {
+    return readRuns(new Map(folders.map(folder => [folder, folder])), glossary())
+  } catch (error) {
+    throw asUsage('cannot read the runs of this plan', error)
+  }
+}
+
+function isLeft({ notApplicable, attempts }: CaseResults): boolean {
+  const results = attempts.filter(one => hasRun(one) && !one.outdated).map(({ result }) => result)
+  return notApplicable === undefined && !results.includes('fail') && results.at(-1) !== 'pass'
+}
