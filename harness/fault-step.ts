@@ -1,17 +1,15 @@
 // How a fault kind offers itself to test plans: its parameters, and how they make the fault.
-import type { ClusterNode } from './cluster.ts'
 import type { Fault } from './fault.ts'
-import type { ScenarioContext } from './scenario/context.ts'
 import type { Need } from './target/needs.ts'
 import { milliseconds, type Duration } from './time/duration.ts'
 
-export interface FaultStep<Given = Record<string, unknown>> {
+export interface FaultAsStep<Given = Record<string, unknown>> {
   /** a second name, such as `stop` for each system's graceful stop */
   alias?: string
   /** the keys of the step's `with` */
   parameters?: { [Name in keyof Given]: Parameter<Given[Name]> }
   /** The fault on one node. Throws if the parameters do not go together. */
-  make(node: ClusterNode, given: Given, situation: Situation): Fault | Fault[]
+  make(node: Machine, given: Given, situation: Situation): Fault | Fault[]
   /** What the target must have besides the kind's own `needs`. */
   needs?(given: Given): Need[]
   /** `group`: it is made once for all nodes of the step. `nothing`: it hits no node, so the step has no `on` */
@@ -22,10 +20,19 @@ export interface FaultStep<Given = Record<string, unknown>> {
   destroys?: true
 }
 
+type Machine = { name: string }
+
 interface Situation {
-  t: ScenarioContext
+  /** the faults of a scenario's `t` that depend on the target file */
+  t: {
+    stopNode(node: Machine): Fault
+    wipeNode(node: Machine): Fault
+    killService(node: Machine, service: string, options: { mayStayDown: boolean }): Fault
+    partitionAtPeers(node: Machine): Fault
+    partitionFromPeers(nodes: Machine | readonly Machine[]): Fault[]
+  }
   /** all nodes that the step names */
-  group: readonly ClusterNode[]
+  group: readonly Machine[]
   /** whether the node is known not to be the primary */
   isStandby: boolean
 }
@@ -35,23 +42,26 @@ export interface Parameter<Value = unknown> {
   shown: string
   isOptional?: true
   isList?: true
+  /** the default, as a plan would write it */
+  usual?: string
   /** Throws an error that says what is expected. */
   read(written: string[], names: Names): Value
 }
 
 /** Resolves the names in a test plan. Each method throws an error that suggests what was meant. */
 export interface Names {
-  nodes(typed: string[]): ClusterNode[]
+  nodes(typed: string[]): Machine[]
   network(typed: string): string
+  service(typed: string): string
   oneOf<Word extends string>(typed: string, words: readonly Word[]): Word
 }
 
 /** Infers the type of `given` from the parameters. */
-export function faultStep<Given>(step: FaultStep<Given>): FaultStep {
-  return step as FaultStep
+export function faultStep<Given>(step: FaultAsStep<Given>): FaultAsStep {
+  return step as FaultAsStep
 }
 
-const nodes: Parameter<ClusterNode[]> = { shown: 'nodes', isList: true, read: (typed, names) => names.nodes(typed) }
+const nodes: Parameter<Machine[]> = { shown: 'nodes', isList: true, read: (typed, names) => names.nodes(typed) }
 
 /** The kinds of parameter. */
 export const takes = {
@@ -65,6 +75,7 @@ export const takes = {
   duration: single('duration', (typed): Duration => `${milliseconds(typed) / 1000}s`),
   milliseconds: single('duration', milliseconds),
   network: single('network', (typed, names) => names.network(typed)),
+  service: single('service of the target', (typed, names) => names.service(typed)),
   nodes,
   node: single('node', (typed, names) => {
     const [node, ...more] = names.nodes([typed])

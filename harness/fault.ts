@@ -1,7 +1,7 @@
 // Defines faults, which are plain data, and fault kinds, which inject, prove and heal them.
 import type { Access } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
-import type { FaultStep } from './fault-step.ts'
+import type { FaultAsStep } from './fault-step.ts'
 import type { Need } from './target/needs.ts'
 import { deviceOf, type Target } from './target/target.ts'
 
@@ -77,7 +77,7 @@ export interface FaultKind<P = unknown> {
   /** a cluster need not fail over for it, so a scenario may assert the service after the heal only */
   needsNoFailover?: true
   /** how a test plan injects it; absent if it is only a part of a longer procedure */
-  step?: FaultStep
+  step?: FaultAsStep
   /** the uses of it that `haywire explore` draws from */
   examples?: FaultExample[]
   /** A use that `haywire explore` draws for each of the target's services. */

@@ -20,7 +20,8 @@ export function describeMistakes(mistakes: Mistake[], content: Content): string 
 
 export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format: Format): Mistake[] {
   const whole = jsonSchemaOf(format.schema)
-  return issues.slice(0, 2 * mostShown).flatMap((issue): Mistake | Mistake[] => {
+  const shown = issues.flatMap(insideKeys).slice(0, 2 * mostShown)
+  return shown.flatMap((issue): Mistake | Mistake[] => {
     const path = issue.path.map(String)
     const schemas = schemasAt([whole], path, content)
     const value = valueAt(content, path)
@@ -45,6 +46,15 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
     const takesText = onlyText || (Array.isArray(value) && format.kindOf(path, false) === 'command')
     return { path, what: isCollection && takesText && issue.code !== 'custom' ? `${wanted}; ${quotingAdvice}` : wanted }
   })
+}
+
+/** If a value may be a text or have keys, and some of its keys are wrong, the mistakes of those keys. */
+function insideKeys(issue: z.core.$ZodIssue): z.core.$ZodIssue[] {
+  if (issue.code !== 'invalid_union' || issue.errors.length !== 2) return [issue]
+  const [[asText] = [], asKeys = []] = issue.errors
+  const isNoText = asText?.code === 'invalid_type' && asText.expected === 'string' && asText.path.length === 0
+  if (!isNoText || asKeys.every(({ path }) => path.length === 0)) return [issue]
+  return asKeys.flatMap(inner => insideKeys({ ...inner, path: [...issue.path, ...inner.path] }))
 }
 
 function wantedAt(schemas: JsonSchema[], issue: z.core.$ZodIssue, value: unknown, { aliases }: Format): string {

@@ -1,6 +1,6 @@
 // Tabulates the faults, checks and tolerances of all systems, by their plain ids.
 import { checkTitle } from '../../harness/check.ts'
-import type { FaultStep } from '../../harness/fault-step.ts'
+import type { FaultAsStep } from '../../harness/fault-step.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { tolerancesOf } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
@@ -51,7 +51,7 @@ export function toleranceTable(): string {
   return table(['Id', 'Allows', 'Why', 'Checks'], sorted(rows))
 }
 
-function inPlans({ alias, parameters = {} }: FaultStep): string {
+function inPlans({ alias, parameters = {} }: FaultAsStep): string {
   const keys = Object.entries(parameters).map(
     ([name, { shown, isOptional }]) => `${code(name)} (${shown}${isOptional ? '; optional' : ''})`,
   )

@@ -31,7 +31,7 @@ export async function compile({ file, plan }: PlanFile, chain: Chain, target: Ta
   ).catch((cause: unknown) => {
     throw cause instanceof PlanMistake ? cause : new PlanMistake([...path, first.steps ? 'steps' : 'scenario'], cause)
   })
-  const limits = { ...scenario.statedLimits, ...plan.limits, ...first.limits }
+  const limits = [plan, ...chain].reduce((all, part) => ({ ...all, ...part.limits }), { ...scenario.statedLimits })
   return {
     file,
     ...scenario,

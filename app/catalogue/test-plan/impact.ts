@@ -1,4 +1,5 @@
 // Derives from the faults of a step what the cluster must do meanwhile, and which standard checks apply.
+import { sparesAny } from '../../../harness/checks/analysis/losses.ts'
 import type { Cluster, ClusterNode } from '../../../harness/cluster.ts'
 import { effectOf, type Fault } from '../../../harness/fault.ts'
 import { diskFullKind } from '../../../harness/faults/disk/disk-full.ts'
@@ -94,12 +95,11 @@ function hitBy(faults: Fault[], { nodes, target }: Cluster): Hit {
   const victims = nodes.filter(({ name }) => (harming.length > 0 ? harming : faults).some(({ node }) => node === name))
   const [first] = harming
   const { networks, peers } = (first && faultKinds[first.kind]?.drops?.(first.parameters)) ?? {}
-  const spares = (cut: string[] | undefined, all: string[]): boolean => all.some(name => cut?.includes(name) === false)
   const otherNames = nodes.filter(node => !victims.includes(node)).map(({ name }) => name)
   return {
     victims,
     effect: first ? effectOf(first, faultKinds, target) : 'unharmed',
-    isPartial: spares(networks, Object.keys(victims[0]?.addresses ?? {})) || spares(peers, otherNames),
+    isPartial: sparesAny(networks, Object.keys(victims[0]?.addresses ?? {})) || sparesAny(peers, otherNames),
   }
 }
 

@@ -64,7 +64,7 @@ export class Injections {
 
   async inject(step: Step, name: string): Promise<void> {
     const t = this.#t
-    const kind = atKey('fault', () => faultNamed(name, t.cluster.target, this.#setting.faults))
+    const kind = atKey('fault', () => faultNamed(name, t, this.#setting.faults))
     const victim = kind.hits === 'nothing' ? 'role all' : kind.victim
     const on = step.on ?? (victim === undefined ? [] : [victim])
     if (on.length === 0) throw new PlanMistake(['on'], 'is missing; name a node, or a role such as primary')

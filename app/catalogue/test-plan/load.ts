@@ -1,6 +1,7 @@
 // Turns a plan file into the scenarios of a run, or refuses it with the line of each mistake.
 import { resolve } from 'node:path'
 import type { PlannedCase } from '../../../harness/history/history.ts'
+import { unknownMachinesIn } from '../../../harness/systems/generic/operations/schema.ts'
 import { limitName } from '../../../harness/target/limit-names.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -19,6 +20,9 @@ export async function loadTestPlan(path: string, target: Target, asked: string[]
   const { plan, refusal } = readTestPlan(path)
   const planFile = { file: resolve(path), plan }
   const mistakes = await unusedLimits(plan, target)
+  for (const [name, fault] of Object.entries(plan.faults ?? {}))
+    for (const [keys, what] of unknownMachinesIn(fault, target))
+      mistakes.push({ path: ['faults', name, ...keys], what })
   const compiled = new Map<Case, CatalogueEntry>()
   for (const chain of chainsOf(plan)) {
     try {

@@ -38,15 +38,23 @@ function caseMistakes(testCase: Case, earlier: Case[], plan: TestPlan): Mistake[
   ]
 }
 
-function chainMistakes({ scenario, limits = {} }: Case, earlier: Case[], plan: TestPlan): Mistake[] {
+function chainMistakes(testCase: Case, earlier: Case[], plan: TestPlan): Mistake[] {
+  const { scenario, limits = {} } = testCase
   const first = earlier.findLast(({ continues }) => !continues)
   if (!first?.steps || first.notApplicable || scenario)
     return [{ path: ['continues'], what: 'needs `steps` in this case and in an applicable case before it' }]
-  const shared = { ...plan.limits, ...first.limits }
+  const chain = earlier.slice(earlier.indexOf(first))
+  const injects = ({ steps = [] }: Case): boolean => steps.some(({ fault }) => fault !== undefined)
+  const isInConflict = ([id, limit]: [string, number]): boolean => {
+    const stated = chain.find(other => other.limits?.[id] !== undefined)?.limits?.[id]
+    if (stated !== undefined) return stated !== limit
+    // It would also judge the faults of the earlier cases.
+    return plan.limits?.[id] !== limit && injects(testCase) && chain.some(injects)
+  }
   return mistakeIf(
-    Object.entries(limits).some(([id, limit]) => shared[id] !== limit),
+    Object.entries(limits).some(isInConflict),
     'limits',
-    `cases that continue each other share their limits; state them in ${first.id}`,
+    `cases that continue each other share their limits; state them in ${first.id}, or remove \`continues\``,
   )
 }
 

@@ -32,7 +32,7 @@ export const killServiceKind: FaultKind<Killed> = {
     'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
   effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
   step: faultStep({
-    parameters: { service: takes.text },
+    parameters: { service: takes.service },
     make: (node, { service }, { t, isStandby }) => t.killService(node, service, { mayStayDown: isStandby }),
   }),
   needsNoFailover: true,

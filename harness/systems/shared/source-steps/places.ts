@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../../check.ts'
 import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
 import { fencingsOf } from '../../../checks/analysis/fencings.ts'
-import { isDown } from '../../../checks/analysis/losses.ts'
+import { isDown, sparesAny } from '../../../checks/analysis/losses.ts'
 import { nameOf } from '../../../cluster.ts'
 import type { Effect } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
@@ -43,8 +43,15 @@ export function reachIn(view: ScenarioView, { nodes }: Target): Reach {
   const active = faultsOf(view).filter(fault => ended(fault) === Infinity)
   const effectsOn = ({ name }: TargetNode): Effect[] =>
     active.flatMap(({ node, effect }) => (node === name && effect !== 'unharmed' ? effect : []))
+  // A node that has lost only some of its networks may still be the primary.
+  const isIsolated = ({ name, addresses }: TargetNode): boolean =>
+    active.some(
+      ({ node, effect, drops }) =>
+        node === name && effect === 'cut-off' && !sparesAny(drops?.networks, Object.keys(addresses)),
+    )
   const isAway = (node: TargetNode): boolean =>
-    effectsOn(node).some(effect => isDown(effect) || effect === 'cut-off' || effect === 'stopped') ||
+    isIsolated(node) ||
+    effectsOn(node).some(effect => isDown(effect) || effect === 'stopped') ||
     fencingsOf(view).some(fencing => fencing.node === node.name && active.some(({ began }) => began < fencing.by))
   const present = nodes.filter(node => !isAway(node))
   return {

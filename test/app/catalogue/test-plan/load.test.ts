@@ -32,6 +32,19 @@ test('cases keep their order, ids and limits, and two may name the same scenario
   expect(argumentsOf(scenarios)).toEqual([file])
 })
 
+test('a continuing case may add a limit, unless that would judge an earlier fault as well as its own', async () => {
+  const stops = 'title: Stop, steps: [{ fault: stop, on: primary, for: 1min }]'
+  const second = `id: 2, continues: true, limits: { outage: 5s }, ${stops}`
+  expect((await loadTestPlan(planWith(`id: 1, ${checks}`, second), lab))[0]?.statedLimits).toEqual({ outageMs: 5000 })
+  await expect(loadTestPlan(planWith(`id: 1, ${stops}`, second), lab)).rejects.toThrow('share their limits')
+})
+
+test("a plan's own fault must run on a machine of the target", async () => {
+  const fault = '{ do: { command: ./down, on: swich }, prove: ./is-down, undo: ./up }'
+  const file = fileWith(`plan: P\nfaults: { port: ${fault} }\ncases: [{ id: 1, ${checks} }]`)
+  await expect(loadTestPlan(file, lab)).rejects.toThrow('line 2: faults.port.do.on: must be one of a, b, c, switch')
+})
+
 test('--case adds the cases that one continues, and the history lists all', async () => {
   const file = planWith(...cases)
   const scenarios = await loadTestPlan(file, lab, ['007,5.1'])
@@ -109,7 +122,9 @@ test.for([
   [`id: 2, limits: { sipFailover: 5s }, ${checks}`, 'limits.sipFailover: no check of this system applies that limit'],
   [`id: 2, continues: true, limits: { outage: 5s }, ${checks}`, 'limits: cases that continue each other share their'],
 ] as const)('the case %s is refused', async ([second, mistake]) => {
-  await expect(loadTestPlan(planWith(`id: TC-1, ${checks}`, second), lab)).rejects.toThrow(`line 4: cases.1.${mistake}`)
+  await expect(loadTestPlan(planWith(`id: TC-1, limits: { outage: 9s }, ${checks}`, second), lab)).rejects.toThrow(
+    `line 4: cases.1.${mistake}`,
+  )
 })
 
 test.for([
