@@ -5,7 +5,7 @@ import { displayed } from '../../../text/displayed-text.ts'
 import { whyEmptyProof } from './empty-proof.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import type { Output } from './output.ts'
-import { filledIn, type Place } from './placeholders.ts'
+import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { affirms, hasWords, nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
 
 export interface Judging {
@@ -36,15 +36,18 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
   const { expect = [], absent = [], extract, primary: pattern } = check
   const { text: printed, errors = '', failure, complaint } = output
   const { place, shown, nodes } = judging
-  const near = (words: string): string => (shown === '' ? 'nothing' : quoted(nearestLine(shown, words)))
+  const near = (words: string): string =>
+    shown === '' ? 'nothing' : quoted(nearestLine(selected(shown, check, place) || shown, words))
   if (failure !== undefined)
     return shown === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(shown)}`
   const text = `${printed}\n${errors}`
-  const spellings = spellingsOf(output, nodes)
+  const spellings = spellingsOf(check, output, judging)
+  if (check.only !== undefined && spellings.join('').trim() === '')
+    return `showed no line that matches ${quoted(filledIn(check.only, place))}`
   const missing = expect.map(words => filledIn(words, place)).find(words => !spellings.some(one => affirms(one, words)))
   if (missing !== undefined) return `did not show ${quoted(missing)}, but ${near(missing)}`
   // A command that prints nothing lacks every text.
-  if (absent.length > 0 && displayed(text).trim() === '') return 'showed nothing'
+  if (absent.length > 0 && selected(text, check, place).trim() === '') return 'showed nothing'
   const present = absentTextIn(check, output, judging)
   if (present !== undefined) return `showed ${near(present)}`
   if (extract !== undefined && valueIn(check, printed) === undefined)
@@ -56,8 +59,9 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
 }
 
 /** The first text of `absent` that the output has. */
-export function absentTextIn({ absent = [] }: Source, output: Output, { place, nodes }: Judging): string | undefined {
-  const spellings = spellingsOf(output, nodes)
+export function absentTextIn(source: Source, output: Output, judging: Judging): string | undefined {
+  const [{ absent = [] }, { place }] = [source, judging]
+  const spellings = spellingsOf(source, output, judging)
   return absent.map(words => filledIn(words, place)).find(words => spellings.some(one => hasWords(one, words)))
 }
 
@@ -66,8 +70,18 @@ export function valueIn({ extract }: Source, text: string): string | undefined {
   return (extract === undefined ? displayed(text) : new RegExp(extract, 'm').exec(displayed(text))?.[1])?.trim()
 }
 
-function spellingsOf({ text, errors = '', styled = '' }: Output, nodes: readonly TargetNode[]): string[] {
-  return [`${text}\n${errors}`, styled, withFullNames(`${text}\n${errors}`, nodes)]
+function spellingsOf(
+  check: NamedCheck,
+  { text, errors = '', styled = '' }: Output,
+  { place, nodes }: Judging,
+): string[] {
+  const printed = selected(`${text}\n${errors}`, check, place)
+  // Capitals could hide a line from `ignore`.
+  return [printed, check.ignore ? '' : selected(styled, check, place), withFullNames(printed, nodes)]
+}
+
+function selected(text: string, check: NamedCheck, place: Place): string {
+  return displayed(text).split('\n').filter(lineFilter(check, place)).join('\n')
 }
 
 /** A console's error message is a failure, unless it is what the source expects. */

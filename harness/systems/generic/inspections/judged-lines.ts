@@ -5,7 +5,7 @@ import { displayed } from '../../../text/displayed-text.ts'
 import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { NamedCheck } from './keys.ts'
 import type { Output } from './output.ts'
-import { filledIn, type Place } from './placeholders.ts'
+import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { hasWords, nearestLine, quoted } from './text.ts'
 
 /** How many lines a sentence quotes, and how many are rescued from the middle of a long output. */
@@ -32,7 +32,9 @@ export function judgedOutput(
   const all = withoutSecrets(whole)
     .split('\n')
     .filter(line => line.trim() !== '')
-  const decisive = new Set(isCompared ? all.filter(isCompared) : decisiveLines(check, all, place))
+  const decisive = new Set(
+    isCompared ? all.filter(isCompared) : decisiveLines(check, all.filter(lineFilter(check, place)), place),
+  )
   const lines = all.filter(line => decisive.has(line)).map(line => line.trim())
   const judged = new Set(lines)
   const absent = (check.absent ?? []).map(words => `no ${quoted(redacted(filledIn(words, place)))}`)
@@ -63,10 +65,11 @@ export function sayEach<T extends { where: string }>(results: T[], say: (result:
 }
 
 function decisiveLines(
-  { expect = [], absent = [], extract, primary }: NamedCheck,
+  { expect = [], absent = [], extract, primary, only }: NamedCheck,
   lines: string[],
   place: Place,
 ): string[] {
+  if (only !== undefined) return lines
   const text = lines.join('\n')
   const matching = (pattern: string): string[] =>
     [...text.matchAll(new RegExp(pattern, 'gm'))].slice(0, most.rescued).flatMap(({ 0: match, index }) => {

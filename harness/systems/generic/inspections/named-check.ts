@@ -31,7 +31,7 @@ const inWords = {
   HAYWIRE_PRIMARY_ADDRESS: "<the primary's address>",
 }
 
-export function expectationOf({ exitCode, expect, absent, extract, primary }: NamedCheck): string {
+export function expectationOf({ exitCode, expect, absent, extract, primary, only }: NamedCheck): string {
   const parts = [
     ...(expect ?? []).map(quoted),
     ...(absent ?? []).map(words => `no ${quoted(words)}`),
@@ -39,8 +39,9 @@ export function expectationOf({ exitCode, expect, absent, extract, primary }: Na
     ...(extract === undefined ? [] : [`a match for ${extract}`]),
     ...(typeof exitCode === 'number' ? [`exit code ${exitCode}`] : []),
   ]
-  return parts.length > 0
-    ? filledIn(listed(parts), { variables: inWords })
+  const where = only === undefined ? '' : `${parts.length > 0 ? ' in ' : ''}a line that matches ${quoted(only)}`
+  return parts.length > 0 || where
+    ? filledIn((parts.length > 0 ? listed(parts) : '') + where, { variables: inWords })
     : message('reason.no-error', 'success, without an error')
 }
 

@@ -29,6 +29,16 @@ export function filledIn(text: string, place: Place, written?: (value: string) =
   return withVariables(text, variablesAt(place), written)
 }
 
+/** Whether `only` and `ignore` keep a line. */
+export function lineFilter(
+  { only = '', ignore = [] }: Pick<NamedCheck, 'only' | 'ignore'>,
+  place: Place,
+): (line: string) => boolean {
+  const expression = (pattern: string): RegExp => new RegExp(filledIn(pattern, place, RegExp.escape))
+  const [kept, ignored] = [expression(only), ignore.map(expression)]
+  return line => kept.test(line) && !ignored.some(pattern => pattern.test(line))
+}
+
 export function urlAt(url: string, place: Place): string {
   return filledIn(url.replace(eachNode, '$1$${HAYWIRE_ADDRESS}'), place, inUrl)
 }
@@ -39,8 +49,8 @@ export function isOnEachNode({ command, clientCommand, url, page }: Source): boo
 }
 
 /** Whether it has a placeholder for the primary. */
-export function usesPrimary({ command, clientCommand, url, page, expect, absent }: NamedCheck): boolean {
-  return /\bHAYWIRE_PRIMARY/.test(String([command, clientCommand, url, page, expect, absent]))
+export function usesPrimary(check: NamedCheck): boolean {
+  return /\bHAYWIRE_PRIMARY/.test(JSON.stringify({ ...check, change: undefined }))
 }
 
 export function refersToPrimary(check: NamedCheck): boolean {

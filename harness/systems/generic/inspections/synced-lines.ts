@@ -4,7 +4,7 @@ import { diff } from 'node:util'
 import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { SyncedItem } from './keys.ts'
 import type { Output } from './output.ts'
-import { filledIn, type Place } from './placeholders.ts'
+import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { affirms, quoted } from './text.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 
@@ -21,7 +21,7 @@ const digestsOfNothing = ['md5', 'sha1', 'sha256', 'sha512'].map(kind => createH
  * differs if the secret does. `redacted` removes the secrets that the target file refers to.
  */
 export function linesOf(
-  { expect = [], only = '', ignore = [], confidential = false }: SyncedItem,
+  { expect = [], only, ignore, confidential = false }: SyncedItem,
   { text, errors = '', styled = '', failure }: Output,
   { place, redacted, unmasked }: { place: Place; redacted(text: string): string; unmasked?: true },
 ): { lines: string[] } | { problem: string } {
@@ -31,14 +31,14 @@ export function linesOf(
   if (isChecksumOfNothing(text)) return { problem: `gave the checksum of empty input${said}` }
   const missing = expect.map(words => filledIn(words, place)).find(words => !affirms(`${text}\n${styled}`, words))
   if (missing !== undefined) return { problem: `did not show ${quoted(missing)}` }
-  const [kept, ignored] = [new RegExp(only), ignore.map(pattern => new RegExp(pattern))]
+  const isKept = lineFilter({ only, ignore }, place)
   let isInKey = false
   const lines = text.split(/\r?\n/).flatMap(line => {
     if (/-----BEGIN .*PRIVATE KEY/.test(line)) isInKey = true
     const isSecret = confidential || isInKey
     if (line.includes('-----END ')) isInKey = false
     const visible = displayed(line)
-    if (visible.trim() === '' || !kept.test(visible) || ignored.some(pattern => pattern.test(visible))) return []
+    if (visible.trim() === '' || !isKept(visible)) return []
     const shown = isSecret ? '…' : withoutSecrets(redacted(visible))
     return unmasked || shown === line ? line : `${shown} (digest ${digestOf(line)})`
   })

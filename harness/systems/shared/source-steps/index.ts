@@ -172,7 +172,13 @@ export class Steps implements SourceSteps {
     const used = Object.entries(known).filter(
       ([name]) => !name.startsWith('HAYWIRE_VALUE_') || JSON.stringify(source).includes(name),
     )
-    return this.#placed(use, completed(source, target, this.#parts.ui()), Object.fromEntries(used), { on, usual })
+    const extract = source.extract && filledIn(source.extract, { variables: known }, RegExp.escape)
+    return this.#placed(
+      use,
+      completed({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
+      Object.fromEntries(used),
+      { on, usual },
+    )
   }
 
   #placed(

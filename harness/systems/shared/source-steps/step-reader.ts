@@ -80,7 +80,9 @@ export class StepReader {
   async read(place: Place, signal: AbortSignal): Promise<Answer> {
     const { source, target } = this
     const isScript = source.command === undefined || (place.node && goesToShell(source, target, place.node))
-    const result = await readSource(this.#use === 'read' && isScript ? withPipefail(source) : source, {
+    // As in `inSync`, `expect` is about the whole output of which a value is a part.
+    const { only: _only, ignore: _ignore, ...whole } = isScript ? withPipefail(source) : source
+    const result = await readSource(this.#use === 'read' ? whole : source, {
       ...place,
       access: this.#parts.driver.cluster.access,
       called: 'the step',

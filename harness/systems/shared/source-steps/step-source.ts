@@ -15,7 +15,7 @@ import type { LabelledStep } from '../../generic/inspections/page-steps.ts'
 import { withServer } from '../../generic/inspections/paths.ts'
 import { checkMistakes } from '../../generic/inspections/schema.ts'
 
-export type ParsedSource = NamedCheck & Pick<SyncedItem, 'only' | 'ignore' | 'confidential'>
+export type ParsedSource = NamedCheck & Pick<SyncedItem, 'confidential'>
 
 const { only, ignore, confidential } = syncedItem.shape
 export const schemas = {

@@ -163,3 +163,14 @@ test.for([
   await watch.compare('after', access.target.nodes)
   expect(results).toEqual([true, holds])
 })
+
+test.for([
+  ['old Active\nu1 Active', 'pass: n2 showed "u1 Active"'],
+  ['old Active\nu1 Pending', 'fail: n2 did not show "Active", but "u1 Pending"'],
+  ['old Active', 'fail: n2 showed no line that matches "^u1"'],
+])('`only` judges one row of %j', async ([rows, result]) => {
+  const { t, file, set, ended } = lab()
+  set('n2', rows)
+  const check = { command: `cat ${file}`, only: '^$HAYWIRE_UNIQUE', expect: 'Active' }
+  expect(await ended(t.check(check, { on: 'n2' }))).toBe(result)
+})
