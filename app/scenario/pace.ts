@@ -73,7 +73,8 @@ export class Pace implements LeasePace {
 
   #follow(): void {
     for (const event of this.#tail.read()) {
-      if (event.type !== 'step') continue
+      // A test plan's numbered step only encloses a fault or a heal, and has no limit of its own.
+      if (event.type !== 'step' || event.planStep) continue
       if (event.phase === 'begin') this.#underway.add(event.step)
       else {
         this.#underway.delete(event.step)

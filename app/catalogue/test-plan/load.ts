@@ -1,5 +1,6 @@
 // Turns a plan file into the scenarios of a run, or refuses it with the line of each mistake.
-import { resolve } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { isAbsolute, resolve } from 'node:path'
 import type { PlannedCase } from '../../../harness/history/history.ts'
 import { unknownMachinesIn } from '../../../harness/systems/generic/operations/schema.ts'
 import { limitName } from '../../../harness/target/limit-names.ts'
@@ -60,13 +61,14 @@ async function unusedLimits(plan: TestPlan, { system }: Target): Promise<Mistake
 
 function listed(testCase: Case, { limits, faults }: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
   const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
+  const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
   return {
     id,
     title,
     expected,
     covers,
     scenario: scenario?.id,
-    digest: digestOf([testCase, limits, steps.map(({ fault = '' }) => faults?.[fault.toLowerCase()])]),
+    digest: digestOf([testCase, ownCode, limits, steps.map(({ fault = '' }) => faults?.[fault.toLowerCase()])]),
     chosen: false,
     notApplicable,
     steps: steps.map((step, index) => ({ number: index + 1, title: titleOf(step), expected: step.expected })),

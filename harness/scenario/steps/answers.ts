@@ -2,8 +2,6 @@
 import { message, nested } from '../../message.ts'
 import type { Answer, Question } from '../../person.ts'
 
-export const answersCheck = 'scenario-steps'
-
 export function sayAnswer(question: Question, answer: Answer): string {
   const said = sayOutcome(question, answer)
   const { note } = answer

@@ -38,7 +38,7 @@ function paced({ signal } = {}) {
       stage,
       ...(phase === 'end' ? { outcome: 'pass' } : {}),
     })
-  return { pace, pauses, held }
+  return { pace, pauses, held, history }
 }
 
 test('before a fault it announces the fault and its requirements, and waits for the audience', async () => {
@@ -71,6 +71,13 @@ test('there is no pause while a step with a time limit is in progress', async ()
   held('begin')
   await pace.before({ does: 'fault', fault, leftMs: Infinity })
   expect(pauses()).toEqual([])
+})
+
+test("it pauses before a fault inside a test plan's numbered step", async () => {
+  const { pace, pauses, history } = paced({ signal: AbortSignal.abort() })
+  history.append({ type: 'step', step: 's#1', phase: 'begin', title: 'Stop a', planStep: { case: '5.1', number: 1 } })
+  await pace.before({ does: 'fault', fault, leftMs: Infinity })
+  expect(pauses()[0]).toMatchObject({ at: 'fault' })
 })
 
 test('it goes on by itself before a fault in force has used up its time', async () => {
