@@ -23,7 +23,7 @@ export class NotAttested extends Error {
   override name = 'NotAttested'
 }
 
-/** A process runs one scenario at a time, for one person. Faults and drivers, which are built from data, find it here. */
+/** A process runs one scenario at a time. Faults and drivers, which are built from data, find it here. */
 let attendant: ((task: Question, signal: AbortSignal) => Promise<Attestation>) | undefined
 
 /** Sends all tasks to `ask` until the result is disposed. */

@@ -32,3 +32,6 @@ export const effects = [
 
 export type Severity = (typeof severities)[number]
 export const severities = ['blocking', 'before go-live', 'minor'] as const
+
+/** The check that a scenario's own steps count towards, including the questions that a person answers. */
+export const stepsCheck = 'scenario-steps'

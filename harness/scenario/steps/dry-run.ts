@@ -5,7 +5,7 @@ import type { InjectOptions, Lease } from '../../leases/lease.ts'
 import type { Attestation } from '../../history/history.ts'
 import type { Question } from '../../person.ts'
 import type { Target } from '../../target/target.ts'
-import { scenarioSteps } from '../../checks/status/scenario-steps.ts'
+import { stepsCheck } from '../../history/vocabulary.ts'
 import { Story, type Expectation, type Stage, type StepOptions } from './story.ts'
 import { requireExpectation } from './expectation-mistakes.ts'
 
@@ -53,7 +53,7 @@ export class RehearsedStory extends Story {
 
   override async ask({ text: title, expected = title, task }: Question): Promise<Attestation> {
     const asked = { title, byPerson: true } as const
-    this.#emit(task ? { does: 'step', ...asked } : { does: 'expect', ...asked, check: scenarioSteps.name, expected })
+    this.#emit(task ? { does: 'step', ...asked } : { does: 'expect', ...asked, check: stepsCheck, expected })
     return { by: '', via: 'terminal' }
   }
 

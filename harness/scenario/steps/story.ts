@@ -7,7 +7,7 @@ import { EvidenceFolder } from './evidence-folder.ts'
 import type { Attestation, Evidence, HistoryWriter, Outcome, StepEvent } from '../../history/history.ts'
 import { message, nested, type NestedText } from '../../message.ts'
 import { NotAttested, type Ask, type Question } from '../../person.ts'
-import { scenarioSteps } from '../../checks/status/scenario-steps.ts'
+import { stepsCheck } from '../../history/vocabulary.ts'
 import { sayAnswer } from './answers.ts'
 import { NoteTaker } from './notes.ts'
 import { resolveId } from '../../history/stored-ids.ts'
@@ -237,7 +237,7 @@ export class Story {
   /** Asks a person, and records the answer as attested. Rejects unless they confirm it, or have done the task. */
   async ask(question: Question, signal: AbortSignal = this.signal): Promise<Attestation> {
     const { text: title, expected = title, task } = question
-    const asserted = !task && { check: scenarioSteps.name, expected }
+    const asserted = !task && { check: stepsCheck, expected }
     const common = { type: 'step' as const, step: this.#next(), title, stage: this.#stage, ...asserted }
     this.#history.append({ ...common, phase: 'begin' })
     this.#unsettled.add(title)

@@ -56,7 +56,7 @@ test.for([
   expect(standingOf([folder], headOf(folder).plan)).toMatchObject({ left, exitCode: 4 })
 })
 
-test('all runs of one attempt at the plan are found from any of them, also after a move, and none may be missing', () => {
+test('runs that continue each other are found from any of them, also after a move, and none may be missing', () => {
   const home = temporaryFolder()
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(home)
   onTestFinished(() => cwd.mockRestore())
