@@ -1,51 +1,32 @@
-// `haywire run --plan`: every step, fault, node and undo, in the order in which a run would take them.
+// `haywire run --plan` as text: every step, command, undo and time, in the order in which a run would take them.
+import type { PlannedCase } from '../../harness/history/history.ts'
+import type { Target } from '../../harness/target/target.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
-import { afterBootOf } from '../../harness/leases/after-boot.ts'
-import { limitName, limitUnit } from '../../harness/target/limit-names.ts'
-import { limitsFor, nobodyStates } from '../../harness/scenario/scenario.ts'
-import { formatAmount } from '../../harness/units.ts'
-import { systemOf } from '../../harness/systems/index.ts'
-import { addressOf, type Target } from '../../harness/target/target.ts'
-import { count } from '../../reports/say.ts'
 import { sayMinutes } from '../../reports/terminal/progress.ts'
-import { checksOn, unseenOn } from './capabilities.ts'
 import type { CatalogueEntry } from './catalogue.ts'
-import { recoveryWatchTitle } from './recovery-watch.ts'
-import { Schedule, type PlannedEvent, type ScheduleOptions } from './schedule.ts'
-import { displayId } from '../../harness/history/stored-ids.ts'
-import { saySource } from '../../harness/source.ts'
-
-type Say = (line: string) => void
+import { previewOf, type Preview, type PreviewOptions, type ScenarioPreview } from './preview/preview.ts'
+import type { PreviewStep } from './preview/steps.ts'
 
 export async function printPlan(
   target: Target,
-  scenarios: CatalogueEntry[],
-  say: Say,
-  options?: ScheduleOptions & { without?: string[] },
+  entries: CatalogueEntry[],
+  say: (line: string) => void,
+  options: PreviewOptions = {},
 ): Promise<void> {
-  printTarget(target, say)
-  const schedule = new Schedule(target, options)
-  const total = { fixedMs: 0, expectedMs: 0 }
-  for (const scenario of scenarios) {
-    say(`\n${displayId('scenario', scenario.id)}: ${scenario.title}`)
-    if (scenario.destroys) say(`warning: ${damageBy(scenario)}`)
-    const { refused, events, fixedMs, expectedMs } = await schedule.add(scenario)
-    total.fixedMs += fixedMs
-    total.expectedMs += expectedMs
-    if (refused) {
-      say(`skipped: ${refused}`)
-      continue
-    }
-    for (const line of events.flatMap(lineOf)) say(line)
-    printLimits(target, scenario, say)
-    printChecks(target, scenario, options?.without ?? [], say)
-  }
-  say('\nLEASE stands for the id that a fault gets when it is injected.')
-  say(
-    `\nexpected total time: about ${sayMinutes(total.expectedMs)}, of which ${sayMinutes(total.fixedMs)} are fixed ` +
-      'waits. The rest depends on how fast the cluster recovers.',
-  )
-  say('\nThis is only a plan. Nothing was changed.')
+  const preview = await previewOf(target, entries, options)
+  const { scenarios, testPlan, times } = preview
+  const lines = [
+    ...openingOf(preview),
+    ...scenarios.flatMap(one => linesOf(one, testPlan?.cases.filter(({ scenario }) => scenario === one.id) ?? [])),
+    '\nRoles are found during the run, so a fault may hit another node than the one shown. LEASE stands for the id of ' +
+      'a fault, and names such as DEVICE or PID for what Haywire reads from the node first. `undo` is for doing it ' +
+      'by hand.',
+    `\nexpected total time: about ${sayMinutes(times.expectedMs)}, of which ${sayMinutes(times.fixedMs)} are fixed ` +
+      `waits. The rest depends on how fast the cluster recovers. The timeouts add up to ${sayMinutes(times.timeoutMs)}.`,
+    '\nThis is only a plan. Nothing was changed.',
+  ]
+  // No further line of a user's text may look like a line of the plan.
+  for (const line of lines) say(line.replaceAll(/(?<!^)\n/g, `\n${indent}    | `))
 }
 
 /** In the largest unit that keeps it exact: `70000ms` is `70s`, and `600s` is `10min`. */
@@ -55,85 +36,97 @@ export function readable(duration: Duration): Duration {
   return ms < 1000 ? `${ms}ms` : `${ms / 1000}s`
 }
 
-function printTarget(target: Target, say: Say): void {
-  const { name, twin, nodes, workload } = target
-  const { described, allWrites } = systemOf(target)
-  const kind = target.simulator ? 'a simulator' : twin ? 'a test cluster in containers' : 'a real cluster'
-  say(`target: ${name}, ${kind} (${described(target)})`)
-  say(`nodes: ${nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`).join(', ')}`)
-  for (const [command, booted] of Map.groupBy(nodes, node => afterBootOf(target, node.name)))
-    if (command !== undefined)
-      say(
-        `after each boot of ${booted.map(node => node.name).join(', ')}, Haywire runs there: ${saySource(command).trim()}`,
-      )
-  for (const line of systemOf(target).plannedChanges?.(target) ?? []) say(line)
-  if (!workload) return say('workload: none')
-  const things = count(workload.perSecond, allWrites[0]?.thing ?? 'record')
-  const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'
-  say(`workload: Haywire creates ${things} per second with the prefix ${workload.prefix}, and ${afterwards}`)
+const indent = ' '.repeat(10)
+
+function openingOf({ target: { name, description, nodes, workload, commands }, testPlan }: Preview): string[] {
+  return [
+    ...labelled('test plan:', testPlan?.title),
+    ...(testPlan?.cases ?? []).flatMap(({ id, title, chosen, notApplicable }) =>
+      chosen ? [] : `not run: case ${id}, ${title} (${notApplicable ?? 'not chosen'})`,
+    ),
+    `target: ${name}, ${description}`,
+    `nodes: ${nodes.join(', ')}`,
+    `workload: ${workload}`,
+    ...[...Map.groupBy(commands, ({ when }) => when)].flatMap(([when, all]) => [
+      `${when}, Haywire runs:`,
+      ...all.map(({ key, command }) => `- ${key}: ${command}`),
+    ]),
+  ]
 }
 
-function damageBy({ destroys, needs }: CatalogueEntry): string {
-  if (needs.includes('wipe'))
-    return "This scenario deletes a standby's data. If the node cannot copy it from the others, you have to restore it."
-  if (destroys === 'for a while')
-    return 'This scenario removes the cluster and deploys it again. If it fails in between, no cluster is left.'
-  const damage = needs.includes('upgrade') ? 'The nodes keep their new version' : 'This scenario destroys the cluster'
-  return `${damage}. That cannot be undone.`
+function linesOf(scenario: ScenarioPreview, cases: PlannedCase[]): string[] {
+  const { id, title, warning, skipped, needsPerson, steps, limits, checks, notChecked, times } = scenario
+  const headings = cases.length === 0 ? [`\n${id}: ${title}`] : (skipped ? cases : cases.slice(0, 1)).flatMap(headingOf)
+  const opening = [...headings, ...labelled('warning:', warning)]
+  if (skipped) return [...opening, `skipped: ${skipped}`]
+  const scripts = new Set<string>()
+  return [
+    ...opening,
+    ...(needsPerson ? ['needs a person: an unattended run skips it, and the times leave out the wait for answers'] : []),
+    ...steps.flatMap(step => {
+      if (step.does === 'stage' && cases.some(one => one.steps.length > 0)) return []
+      const continuing = cases.slice(1).filter(one => step.planStep?.number === 1 && one.id === step.planStep.case)
+      return [...continuing.flatMap(headingOf), lineOf(step), ...detailsOf(step, scripts)]
+    }),
+    ...(limits.length > 0 ? [`limits: ${limits.join(', ')} (a step may wait longer; the checks apply these limits)`] : []),
+    `checks: ${checks.join(', ') || 'none'}`,
+    ...notChecked.map(({ checks, why }) => `not checked: ${checks.join(', ')}, because ${why}`),
+    `time: about ${sayMinutes(times.expectedMs)}; timeout ${sayMinutes(times.timeoutMs)}`,
+  ]
 }
 
-/** The limits that the target file sets, and whether the outage has one. */
-function printLimits(target: Target, scenario: CatalogueEntry, say: Say): void {
-  const { bounds: limits, boundSources: sources } = limitsFor(scenario, target)
-  const shown = Object.entries(limits)
-    .filter(([id]) => id === 'outageMs' || id in target.bounds)
-    .map(([id, limit]) =>
-      sources[id]?.startsWith(nobodyStates)
-        ? `${limitName(id)} is measured without a limit`
-        : `${limitName(id)} ${formatAmount(limit, limitUnit(id))}`,
-    )
-  if (shown.length > 0) say(`limits: ${shown.join(', ')} (a step may wait longer; the checks apply these limits)`)
+function headingOf({ id, title, expected, covers }: PlannedCase): string[] {
+  return [`\ncase ${id}: ${title}`, ...labelled('expected:', expected), ...labelled('covers:', covers.join(', '))]
 }
 
-function printChecks(target: Target, scenario: CatalogueEntry, without: string[], say: Say): void {
-  const unchecked = unseenOn(target, scenario)
-  const { checked = [], disabled = [] } = Object.groupBy(checksOn(target, scenario), check =>
-    without.includes(check) ? 'disabled' : 'checked',
-  )
-  for (const check of disabled) unchecked.set(check, 'of --without')
-  say(`checks: ${checked.map(check => displayId('check', check)).join(', ') || 'none'}`)
-  for (const [why, checks] of Map.groupBy(unchecked, ([, why]) => why))
-    say(`not checked: ${checks.map(([check]) => displayId('check', check)).join(', ')}, because ${why}`)
-}
-
-function lineOf(event: PlannedEvent): string[] {
-  switch (event.does) {
+function lineOf({ does, title, node, planStep, expected, requirements = [], withinMs, forMs, until }: PreviewStep): string {
+  switch (does) {
     case 'stage':
-      return [`stage: ${event.stage}`]
+      return `stage: ${title}`
     case 'step':
-      return [`  do      ${event.title}`]
-    case 'command':
-      return [`          by:   ${event.command}`]
+      return planStep ? `step ${planStep.number}: ${title}` : `  do      ${title}`
     case 'measure':
-      return [`  measure ${event.probe} of ${event.node}`]
+      return `  measure ${title} of ${node}`
     case 'expect': {
-      const { title, expected, within, for: length, rows = [] } = event
-      const limit = within ? ` within ${readable(within)}` : length ? ` for ${readable(length)}` : ''
-      return [`  expect  ${title}${limit}${rows.length > 0 ? ` [${rows.join(', ')}]` : ''}: ${expected}`]
+      const limit = timed(' within', withinMs) || timed(' for', forMs)
+      return `  expect  ${title}${limit}${requirements.length > 0 ? ` [${requirements.join(', ')}]` : ''}: ${expected}`
     }
     case 'fault':
-      return [
-        `  fault   on ${event.fault.node}: ${event.fault.title}`,
-        ...(event.by === undefined ? [] : [`          by:   ${event.by}`]),
-        `          undo: ${event.undo}`,
-      ]
     case 'heal':
-      return [`  heal    on ${event.fault.node}: ${event.fault.title}`]
+      return `  ${does.padEnd(8)}on ${node}: ${title}`
     case 'hold':
-      return [`  hold    for ${readable(event.length)}${event.until ? ', or until the failover is complete' : ''}`]
+      return `  hold    ${timed('for', forMs)}${until ? ', or until the failover is complete' : ''}`
     case 'watch':
-      return event.repeated
-        ? ['  do      confirm the recovery; watch in full only if the node has not returned in this way before']
-        : [`  do      ${recoveryWatchTitle}, until it has been healthy for ${readable(`${event.ms}ms`)}`]
+      return `  do      ${title}${timed(', until it has been healthy for', forMs)}`
   }
+}
+
+/** `scripts` has the commands that this scenario has shown in full. */
+function detailsOf(step: PreviewStep, scripts: Set<string>): string[] {
+  const { does, expected, byPerson, commands = [], proof = [], undo, forMs, timeoutMs, deadlineMs } = step
+  const once = (command: string): string => {
+    if (scripts.has(command)) return command.replace(/\n.*/s, ' … (as above)')
+    scripts.add(command)
+    return command
+  }
+  const times = [
+    does === 'step' && timed('lasts', forMs),
+    timed('each command may take', timeoutMs),
+    timed('the deadline for the undo is', deadlineMs),
+  ]
+  return [
+    ...labelled('expected:', does === 'step' && expected),
+    ...labelled('by:  ', byPerson && 'a person', ...commands.map(once)),
+    ...labelled('proof:', ...proof.map(once)),
+    ...labelled('undo:', undo),
+    ...labelled('time:', times.filter(Boolean).join('; ')),
+  ].map(line => indent + line)
+}
+
+function labelled(label: string, ...texts: (string | false | undefined)[]): string[] {
+  return texts.flatMap(text => (text ? `${label} ${text}` : []))
+}
+
+function timed(words: string, ms: number | undefined): string {
+  return ms === undefined ? '' : `${words} ${readable(`${ms}ms`)}`
 }

@@ -1,0 +1,157 @@
+// What a run would do, as data: `--plan` prints it as text, and `--plan --json` as it is.
+import type { TestPlanEvent } from '../../../harness/history/history.ts'
+import { displayId, displayIds } from '../../../harness/history/stored-ids.ts'
+import { afterBootOf } from '../../../harness/leases/after-boot.ts'
+import { attendedLength } from '../../../harness/leases/limits.ts'
+import { limitsFor, nobodyStates, withStatedLimits } from '../../../harness/scenario/scenario.ts'
+import { saySource } from '../../../harness/source.ts'
+import type { PlannedCommand } from '../../../harness/systems/contract/system.ts'
+import { systemOf } from '../../../harness/systems/index.ts'
+import { limitName, limitUnit } from '../../../harness/target/limit-names.ts'
+import { addressOf, type Target } from '../../../harness/target/target.ts'
+import { formatAmount } from '../../../harness/units.ts'
+import { count } from '../../../reports/say.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import { checksOn, unseenOn } from '../capabilities.ts'
+import type { CatalogueEntry } from '../catalogue.ts'
+import { ClusterUsedInDryRun } from '../dry-run.ts'
+import { needingPerson } from '../needs-person.ts'
+import { Schedule, type ScheduleOptions } from '../schedule.ts'
+import { testPlanOf } from '../test-plan/in-run.ts'
+import { Timing } from '../timing.ts'
+import { safeToShare } from './safe-to-share.ts'
+import { stepsOf, type PreviewStep } from './steps.ts'
+
+export interface PreviewOptions extends ScheduleOptions {
+  without?: string[]
+  pause?: boolean | undefined
+}
+
+export interface Preview {
+  target: { name: string; description: string; nodes: string[]; workload: string; commands: PlannedCommand[] }
+  testPlan?: Pick<TestPlanEvent, 'title' | 'cases'>
+  scenarios: ScenarioPreview[]
+  times: Times
+}
+
+export interface ScenarioPreview {
+  id: string
+  title: string
+  warning?: string
+  /** why the target cannot run it */
+  skipped?: string
+  needsPerson: boolean
+  steps: PreviewStep[]
+  limits: string[]
+  checks: string[]
+  notChecked: { checks: string[]; why: string }[]
+  times: Times
+}
+
+type Times = Record<'fixedMs' | 'expectedMs' | 'timeoutMs', number>
+
+/** Throws ExitError 2 if a scenario hides its commands from the dry run. */
+export async function previewOf(target: Target, entries: CatalogueEntry[], options: PreviewOptions): Promise<Preview> {
+  const schedule = new Schedule(target, options)
+  const scenarios: ScenarioPreview[] = []
+  try {
+    for (const entry of entries) scenarios.push(await scenarioPreview(target, entry, schedule, options))
+  } catch (cause) {
+    throw cause instanceof ClusterUsedInDryRun ? new ExitError(exitCodes.usage, cause.message, { cause }) : cause
+  }
+  const total = (time: keyof Times): number => scenarios.reduce((sum, { times }) => sum + times[time], 0)
+  const planned = testPlanOf(entries)?.event
+  return safeToShare(target, {
+    target: targetPreview(target),
+    ...(planned && { testPlan: { title: planned.title, cases: planned.cases } }),
+    scenarios,
+    times: { fixedMs: total('fixedMs'), expectedMs: total('expectedMs'), timeoutMs: total('timeoutMs') },
+  })
+}
+
+function targetPreview(target: Target): Preview['target'] {
+  const { name, twin, nodes, versionCommand } = target
+  const { described, plannedCommands } = systemOf(target)
+  const kind = target.simulator ? 'a simulator' : twin ? 'a test cluster in containers' : 'a real cluster'
+  const afterBoot = [...Map.groupBy(nodes, node => afterBootOf(target, node.name))].flatMap(([source, booted]) => {
+    const when = `after each boot of ${booted.map(node => node.name).join(', ')}`
+    return source === undefined ? [] : { when, key: 'afterBoot', command: saySource(source) }
+  })
+  const version = versionCommand && { when: 'for the report', key: 'versionCommand', command: saySource(versionCommand) }
+  return {
+    name,
+    description: `${kind} (${described(target)})`,
+    nodes: nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`),
+    workload: workloadOf(target),
+    commands: [...(plannedCommands?.(target) ?? []), ...afterBoot, ...(version ? [version] : [])],
+  }
+}
+
+function workloadOf(target: Target): string {
+  const { workload } = target
+  if (!workload) return 'none'
+  const things = count(workload.perSecond, systemOf(target).allWrites[0]?.thing ?? 'record')
+  const afterwards = workload.cleanUp === 'remove' ? 'removes them after each scenario' : 'does not remove them'
+  return `Haywire creates ${things} per second with the prefix ${workload.prefix}, and ${afterwards}`
+}
+
+async function scenarioPreview(
+  target: Target,
+  scenario: CatalogueEntry,
+  schedule: Schedule,
+  { without = [], pause }: PreviewOptions,
+): Promise<ScenarioPreview> {
+  const { refused, events, ...times } = await schedule.add(scenario)
+  const named = {
+    id: displayId('scenario', scenario.id),
+    title: scenario.title,
+    ...(scenario.destroys && { warning: damageBy(scenario) }),
+  }
+  const nothing = { needsPerson: false, steps: [], limits: [], checks: [], notChecked: [] }
+  if (refused) return { ...named, skipped: refused, ...nothing, times: { ...times, timeoutMs: 0 } }
+  const timing = new Timing(target, scenario, events.filter(event => event.does !== 'watch'))
+  const needsPerson = (await needingPerson(target, [scenario])).length > 0
+  const paced = pause || needsPerson ? attendedLength : undefined
+  return {
+    ...named,
+    needsPerson,
+    steps: stepsOf(events, target, (fault, options) => timing.deadlineOf(fault, options, paced)),
+    limits: limitsOf(withStatedLimits(target, scenario), scenario),
+    ...checksOf(target, scenario, without),
+    times: { ...times, timeoutMs: timing.timeoutMs },
+  }
+}
+
+function damageBy({ destroys, needs }: CatalogueEntry): string {
+  if (needs.includes('wipe'))
+    return "This scenario deletes a standby's data. If the node cannot copy it from the others, you have to restore it."
+  if (destroys === 'for a while')
+    return 'This scenario removes the cluster and deploys it again. If it fails in between, no cluster is left.'
+  const damage = needs.includes('upgrade') ? 'The nodes keep their new version' : 'This scenario destroys the cluster'
+  return `${damage}. That cannot be undone.`
+}
+
+/** The limits that the user has set, and whether the outage has one. */
+function limitsOf(target: Target, scenario: CatalogueEntry): string[] {
+  const { bounds: limits, boundSources: sources } = limitsFor(scenario, target)
+  return Object.entries(limits)
+    .filter(([id]) => id === 'outageMs' || id in target.bounds)
+    .map(([id, limit]) =>
+      sources[id]?.startsWith(nobodyStates)
+        ? `${limitName(id)} is measured without a limit`
+        : `${limitName(id)} ${formatAmount(limit, limitUnit(id))}`,
+    )
+}
+
+function checksOf(target: Target, scenario: CatalogueEntry, without: string[]): Pick<ScenarioPreview, 'checks' | 'notChecked'> {
+  const unchecked = unseenOn(target, scenario)
+  const { checked = [], disabled = [] } = Object.groupBy(checksOn(target, scenario), check =>
+    without.includes(check) ? 'disabled' : 'checked',
+  )
+  for (const check of disabled) unchecked.set(check, 'of --without')
+  const byReason = Map.groupBy(unchecked.keys(), check => unchecked.get(check) ?? '')
+  return {
+    checks: displayIds('check', checked),
+    notChecked: Array.from(byReason, ([why, checks]) => ({ checks: displayIds('check', checks), why })),
+  }
+}

@@ -1,0 +1,90 @@
+// Turns the events of a dry run into steps, each with its commands and its times.
+import type { Fault, FaultPlan } from '../../../harness/fault.ts'
+import type { InjectOptions } from '../../../harness/leases/lease.ts'
+import { faultKinds } from '../../../harness/systems/index.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { milliseconds, type Duration } from '../../../harness/time/duration.ts'
+import { recoveryWatchTitle } from '../recovery-watch.ts'
+import type { PlannedEvent } from '../schedule.ts'
+
+export interface PreviewStep {
+  does: Exclude<PlannedEvent['does'], 'command'>
+  title: string
+  /** It opens this numbered step of a test plan, and the following steps belong to that. */
+  planStep?: { case: string; number: number }
+  node?: string
+  expected?: string
+  requirements?: string[]
+  byPerson?: true
+  commands?: string[]
+  proof?: string[]
+  /** how a person undoes a fault; its heal has the commands that Haywire runs */
+  undo?: string
+  withinMs?: number
+  forMs?: number
+  /** of each command */
+  timeoutMs?: number
+  /** when a fault is undone at the latest */
+  deadlineMs?: number
+  /** a hold ends early once the failover is complete */
+  until?: 'failover'
+}
+
+type DeadlineOf = (fault: Fault, options: InjectOptions) => Duration
+
+export function stepsOf(events: PlannedEvent[], target: Target, deadlineOf: DeadlineOf): PreviewStep[] {
+  const steps: PreviewStep[] = []
+  for (const event of events) {
+    const last = steps.at(-1)
+    if (event.does !== 'command') steps.push(stepOf(event, target, deadlineOf))
+    else if (last) {
+      last.commands = [...(last.commands ?? []), event.command]
+      last.timeoutMs = msOf(event.timeout)
+    }
+  }
+  return steps
+}
+
+function stepOf(event: Exclude<PlannedEvent, { does: 'command' }>, target: Target, deadlineOf: DeadlineOf): PreviewStep {
+  const { does } = event
+  switch (does) {
+    case 'stage':
+      return { does, title: event.stage }
+    case 'step': {
+      const { title, expected, planStep, byPerson } = event
+      return { does, title, expected, planStep, byPerson, forMs: msOf(event.for) }
+    }
+    case 'measure':
+      return { does, title: event.probe, node: event.node }
+    case 'expect': {
+      const { title, expected, rows: requirements, byPerson } = event
+      return { does, title, expected, requirements, byPerson, withinMs: msOf(event.within), forMs: msOf(event.for) }
+    }
+    case 'fault': {
+      const { do: commands, proof, about } = planOf(event.fault, target)
+      return { does, ...about, commands, proof, undo: event.undo, deadlineMs: msOf(deadlineOf(event.fault, event)) }
+    }
+    case 'heal': {
+      const { undo: commands, undoProof: proof, about } = planOf(event.fault, target)
+      return { does, ...about, commands, proof }
+    }
+    case 'hold':
+      return { does, title: 'keep the fault', forMs: msOf(event.length), until: event.until }
+    case 'watch':
+      return event.repeated
+        ? { does, title: 'confirm the recovery; watch in full only if the node has not returned in this way before' }
+        : { does, title: recoveryWatchTitle, forMs: event.ms }
+  }
+}
+
+function planOf(
+  { kind: name, parameters, node, title }: Fault,
+  target: Target,
+): Partial<FaultPlan> & { about: Pick<PreviewStep, 'title' | 'node' | 'timeoutMs'> } {
+  const kind = faultKinds[name]
+  return { ...kind?.plan?.(parameters, node, target), about: { title, node, timeoutMs: kind?.timeoutMs?.(parameters) } }
+}
+
+function msOf(duration: Duration | undefined): number | undefined {
+  return duration && milliseconds(duration)
+}

@@ -1,0 +1,42 @@
+// For `--plan`: the commands of a target file that run alongside the scenarios, and not as one of their steps.
+import { describeSource } from '../../source.ts'
+import type { Source } from '../../target/keys/source.ts'
+import type { PlannedCommand } from '../contract/system.ts'
+import { momentsOf } from './inspections/placeholders.ts'
+import { statusSourcesOn } from './sampler/commands.ts'
+import type { GenericTarget } from './target.ts'
+
+export function plannedCommands(target: GenericTarget): PlannedCommand[] {
+  const { nodes, checks = {}, inSync = {}, onNodes, onThisHost: clients, workload } = target
+  const { once: setup, write, read, readContent, set, get, remove, logIn, useLogin, logOut } = clients
+  const described = (source: Source & { on?: string | string[] }): string => {
+    const said = describeSource(source, undefined, target)
+    return source.on === undefined || source.on === 'all' ? said : `${said}; only for ${[source.on].flat().join(', ')}`
+  }
+  const status = nodes.flatMap(({ name }) =>
+    statusSourcesOn(target, name).map(({ key, source }) => ({ key, command: describeSource(source, name, target) })),
+  )
+  const asClient = 'as a client on the test host'
+  return [
+    ...status.map(one => ({ when: 'all the time', ...one })),
+    ...Object.entries(checks).flatMap(([name, check]) =>
+      momentsOf(check).length === 0
+        ? []
+        : listed(`around the faults (${momentsOf(check).join(', ')})`, 'checks', { [name]: described(check) }),
+    ),
+    ...Object.entries(inSync).flatMap(([name, item]) => [
+      ...listed('to compare the nodes', 'inSync', { [name]: described(item) }),
+      ...listed('on the primary in each scenario that takes a node away', `inSync.${name}.change`, item.change),
+    ]),
+    ...listed(asClient, 'clientCommands', workload && { setup, write, read, readContent, set, get, remove }),
+    ...listed(asClient, 'clientCommands', { logIn, useLogin, logOut }),
+    ...listed(asClient, 'workload', { module: workload?.module }),
+    ...listed("to read each node's copy", 'onNodes', workload && { read: onNodes.read, readContent: onNodes.readContent }),
+  ]
+}
+
+function listed(when: string, section: string, commands: Record<string, string | undefined> = {}): PlannedCommand[] {
+  return Object.entries(commands).flatMap(([name, command]) =>
+    command === undefined ? [] : { when, key: `${section}.${name}`, command },
+  )
+}

@@ -1,0 +1,52 @@
+// A ping endpoint, from the target file to the host's own `ping`.
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterEach, expect, test, vi } from 'vitest'
+import { readTargetText } from '../../../app/targets/target-file.ts'
+import { endpointCaveatsOf } from '../../../harness/endpoints/caveats.ts'
+import { ping } from '../../../harness/probes/ping.ts'
+import { endpointTrials } from '../../../harness/systems/generic/endpoint-trials.ts'
+import { notedEndpoints } from '../../../harness/systems/generic/noted-endpoints.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
+
+afterEach(() => void vi.unstubAllEnvs())
+
+function targetWith(endpoint: string): GenericTarget {
+  const file = `name: lab\nsystem: generic\nnodes: [{ container: a }, { container: b }]\nendpoints:\n  vip: ${endpoint}`
+  return readTargetText(Buffer.from(file), 'lab.yaml') as GenericTarget
+}
+
+test('an address that answers is served, with the caveat that this proves little', async () => {
+  const target = targetWith('ping://127.0.0.1')
+  expect(await endpointTrials(target)[0]!.whyClosed()).toBeUndefined()
+  expect(endpointCaveatsOf(notedEndpoints(target)).map(({ says }) => says)).toEqual([
+    'endpoint vip: a ping shows only that the address answers, not that a service works',
+  ])
+})
+
+test('a host without ping is told what to install', async () => {
+  const [trial] = endpointTrials(targetWith('ping://127.0.0.1'))
+  vi.stubEnv('PATH', import.meta.dirname)
+  expect(await trial!.whyClosed()).toContain('ping is not installed. Install it on this host')
+})
+
+test.for([
+  ['echo "1 packets transmitted, 0 received"; exit 1', { error: 'timeout' }],
+  ['echo "From 192.0.2.1 icmp_seq=1 Destination Host Unreachable"; exit 1', { error: 'unreachable' }],
+  ['kill $$', undefined],
+] as const)('a ping that does `%s`', async ([script, outcome]) => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), 'ping-'))
+  writeFileSync(join(folder.path, 'ping'), `#!/bin/sh\n${script}\n`, { mode: 0o755 })
+  vi.stubEnv('PATH', folder.path)
+  expect(await ping('127.0.0.1')()).toEqual(outcome)
+})
+
+test.for([
+  ['ping://-f', 'or ping://HOST'],
+  ['ping://127.0.0.1:80', 'or ping://HOST'],
+  ['{ url: "ping://127.0.0.1", expect: up }', 'does not apply to ping endpoints'],
+  ['ping://127.0.0.1\nguarantees: [connections-survive]', '`connections-survive` needs an endpoint'],
+] as const)('%s is refused', ([endpoint, why]) => {
+  expect(() => targetWith(endpoint)).toThrow(why)
+})
