@@ -1,4 +1,5 @@
 // One connection to an endpoint that is never replaced, so that an answer proves that this very connection is alive.
+import type { Agent, ClientRequest } from 'node:http'
 import type { Socket } from 'node:net'
 import type { Endpoint, EndpointHttp } from '../endpoints/endpoint.ts'
 import { longestMs } from '../time/duration.ts'
@@ -9,6 +10,8 @@ import { request } from './tcp-request.ts'
 
 /** `last-answer`: the server said that it now closes the connection. `silent`: Haywire stopped waiting. */
 export type ConnectionOutcome = 'answered' | 'last-answer' | 'closed' | 'reset' | 'silent' | 'unusable'
+
+type Dispatcher = Agent & { addRequest(call: ClientRequest, options: object): void }
 
 export class OpenConnection implements Disposable {
   readonly #request: () => Promise<ConnectionOutcome | undefined>
@@ -42,16 +45,7 @@ export class OpenConnection implements Disposable {
   }
 
   #overHttp(endpoint: Endpoint, http: EndpointHttp): () => Promise<ConnectionOutcome | undefined> {
-    const agent = agentFor(endpoint, http, { keepAlive: true })
-    const connect = agent.createConnection.bind(agent)
-    agent.maxSockets = 1
-    agent.createConnection = (options, created) => {
-      // The kernel's keep-alive probes would end the connection in an outage that it could survive.
-      if (!this.#socket) return this.#watch(connect({ ...options, keepAlive: false } as typeof options) as Socket)
-      created?.(new Error('the connection has ended'), this.#socket)
-      return undefined
-    }
-    agent.keepSocketAlive = () => true
+    const agent = this.#withoutPool(agentFor(endpoint, http, { keepAlive: true }) as Dispatcher)
     const { host, port } = endpoint
     const asked = { host, port, http, path: http.path, method: methodOf(http), body: http.post }
     const way = { agent, connectLimitMs: longestMs, limitMs: longestMs, keep: true }
@@ -60,6 +54,29 @@ export class OpenConnection implements Disposable {
       if ('error' in response) return undefined
       return /\bclose\b/i.test(response.headers.connection ?? '') ? 'last-answer' : 'answered'
     }
+  }
+
+  /** Node's pool would replace the socket, and does not tell how an idle one has ended. */
+  #withoutPool(agent: Dispatcher): Agent {
+    const [connect, addFirst] = [agent.createConnection.bind(agent), agent.addRequest.bind(agent)]
+    let free = Promise.withResolvers<void>()
+    agent.removeAllListeners('free').on('free', () => free.resolve())
+    agent.createConnection = options => {
+      // The kernel's keep-alive probes would end the connection in an outage that it could survive.
+      const socket = connect({ ...options, keepAlive: false } as typeof options) as Socket
+      return this.#watch(socket).once('close', () => free.resolve())
+    }
+    agent.addRequest = (call, options) => {
+      const socket = this.#socket
+      if (!socket) return addFirst(call, options)
+      call.reusedSocket = true
+      void free.promise.then(() => {
+        free = Promise.withResolvers()
+        if (this.hasEnded) call.emit('error', new Error('the connection has ended'))
+        else call.onSocket(socket)
+      })
+    }
+    return agent
   }
 
   #watch(socket: Socket): Socket {

@@ -97,7 +97,7 @@ describe.skipIf(missing)(`an endpoint behind a jump host${missing ? ` (skipped: 
     const target = targetWith({ a: { url: 'http://vip/', via: 'direct' }, b: 'http://localhost/', c: 'http://NODE/' })
     expect(probedEndpointsOf(target).map(({ via }) => via?.host)).toEqual([undefined, undefined, 'gate'])
     expect(() => targetWith({ dns: 'udp://192.0.2.10:53' })).toThrow(
-      'endpoints.dns: SSH cannot carry UDP through a jump host: add `via: direct`, or use a `command`',
+      'endpoints.dns: SSH cannot carry UDP or pings through a jump host: add `via: direct`, or use a `command`',
     )
   })
 })

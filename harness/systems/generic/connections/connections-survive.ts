@@ -87,12 +87,13 @@ function silenceOf(connection: Use[], watched: Watched): Found | undefined {
 
 function lossOf(connection: Use[], watched: Watched): Found | undefined {
   const has = (outcome: Use['outcome']): Use | undefined => connection.find(use => use.outcome === outcome)
-  const lost = has('reset') ?? has('closed') ?? has('silent')
+  const lost = has('reset') ?? has('closed') ?? has('silent') ?? has('unusable')
   if (!lost) return undefined
   const { outcome, end } = lost
   const unclear = (why: string): Found => ({
     missing: finding(`a connection to ${watched.called} was ${outcome} ${atTime(end)}, but ${why}`, end),
   })
+  if (outcome === 'unusable') return unclear('not because of a reset or a timeout')
   if (outcome === 'silent') return unclear('new ones were not served for long enough to tell whether it was dead')
   const answeredAt = connection.findLast(isAnswer)?.end ?? lost.t
   const inOutage = watched.service.some(sample => sample.state === 'bad' && answeredAt <= sample.end && sample.t <= end)

@@ -54,6 +54,16 @@ describe.for(['http', 'tcp'])('%s', scheme => {
     await expect.poll(() => outcomes, patiently).toEqual(['answered', 'closed', 'idle-closed'])
   })
 
+  test('a reset between two requests is seen', async () => {
+    const sockets: Socket[] = []
+    const outcomes = await held(scheme, socket => {
+      sockets.push(socket)
+      socket.write(answer())
+    })
+    sockets[0]!.resetAndDestroy()
+    await expect.poll(() => outcomes, patiently).toEqual(['answered', 'reset', 'idle-kept'])
+  })
+
   test('a server without keep-alive gives no evidence', async () => {
     expect(await held(scheme, socket => socket.end(answer()))).toEqual([])
   })
