@@ -2,7 +2,6 @@
 import type { Access } from './access.ts'
 import type { Fault } from './fault.ts'
 import type { InjectOptions, Lease, Leases } from './leases/lease.ts'
-import { partitionLength } from './leases/limits.ts'
 import { dataNodesOf, type Target, type TargetNode } from './target/target.ts'
 
 /** One node of the cluster, with its name and addresses. In a template string it prints as its name. */
@@ -107,7 +106,7 @@ export class Cluster<T extends Target = Target> {
   /** Injects several faults as one, such as a partition with rules on several nodes, and heals them together. */
   async injectAll(faults: readonly Fault[]): Promise<JointLease> {
     // Give all parts one deadline, so that the nodes undo them together if this host dies.
-    const leases = await Promise.all(faults.map(fault => this.inject(fault, { for: partitionLength(this.target) })))
+    const leases = await Promise.all(faults.map(fault => this.inject(fault, { joint: true })))
     const ofEach = async (act: (lease: Lease) => PromiseLike<void>): Promise<void> =>
       void (await Promise.all(leases.map(act)))
     return {

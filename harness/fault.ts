@@ -110,8 +110,6 @@ export interface FaultKind<P = unknown> {
   afterwards?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Fault | undefined>
   /** For `--plan`: what it would run on this target. It gets the parameters from before `prepare`. */
   plan?(parameters: P, node: string, target: Target): FaultPlan
-  /** For `--plan`: which setting of the target file it uses, if the title does not say. */
-  by?(parameters: P, node: string): string
   /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
   undo(parameters: P, node: string, lease: string, target?: Target): string
 }
@@ -120,7 +118,7 @@ export interface FaultKind<P = unknown> {
 export interface FaultPlan {
   do: string[]
   proof: string[]
-  /** default: the instructions for undoing it manually */
+  /** absent if the heal only follows the instructions for undoing it manually */
   undo?: string[]
   undoProof?: string[]
 }

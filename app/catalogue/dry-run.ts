@@ -30,7 +30,7 @@ export async function dryRun(
           : () => {
               throw new ClusterUsedInDryRun(
                 `${displayId('scenario', scenario.id)} uses cluster.access.${String(name)}() in its dry run. ` +
-                  'Skip that if `t.dryRun` is true.',
+                  'Use t.run(), whose command the plan shows, or skip that if `t.dryRun` is true.',
               )
             },
     },
@@ -45,6 +45,12 @@ export async function dryRun(
   addSourceSteps(story, target)
   await scenario.body(system.rehearse({ cluster, story }) as never)
   return leases.mostAtOnce
+}
+
+export async function eventsOf(target: Target, scenario: Scenario): Promise<DryRunEvent[]> {
+  const events: DryRunEvent[] = []
+  await dryRun(target, scenario, event => events.push(event))
+  return events
 }
 
 /** Why the scenario is skipped: the target lacks a capability, forbids that blast radius, or would be damaged. */

@@ -137,7 +137,7 @@ export async function mistakesOn(target: Target, scenario: Scenario): Promise<st
     ...wrongDefaults(disruption, faults, target),
     ...checks
       .filter(({ name, assertedBy }) => assertedBy !== undefined && checkNames.includes(name))
-      .filter(() => lackingFor(target, { needs: ['holder'] }) === undefined)
+      .filter(check => lackingFor(target, { needs: ['holder', ...(check.needs ?? [])] }) === undefined)
       .flatMap(({ name: check, assertedBy: call }) => {
         const shown = displayId('check', check)
         if (!asserted.includes(check))

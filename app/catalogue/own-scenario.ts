@@ -13,6 +13,7 @@ import { idOf, isDefinition, isForProduct, isPlainForAny, perSystem, type Export
 import { mistakesForProduct, optionsNeedingSystem } from './product-mistakes.ts'
 import { isPlanFile } from './test-plan/in-run.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
+import { Timing } from './timing.ts'
 
 /** Undefined if there is no such file. Throws ExitError 2 if the file has no valid scenario. */
 export async function ownScenario(path: string): Promise<(Scenario & { file: string })[] | undefined> {
@@ -31,8 +32,9 @@ export async function ownScenario(path: string): Promise<(Scenario & { file: str
 
 /** Throws ExitError 2 if a user's scenario among these has a mistake that shows on this target. */
 export async function requireSound(target: Target, scenarios: (Scenario & { file: string })[]): Promise<void> {
-  for (const scenario of scenarios.filter(({ file }) => isAbsolute(file) && !isPlanFile(file))) {
-    const mistakes = await mistakesOn(target, scenario)
+  for (const scenario of scenarios.filter(({ file }) => isAbsolute(file))) {
+    const mistakes = isPlanFile(scenario.file) ? [] : await mistakesOn(target, scenario)
+    if (mistakes.length === 0) mistakes.push(...(await Timing.of(target, scenario)).mistakes)
     if (mistakes.length > 0) throw refusal(scenario.file, mistakes)
   }
 }

@@ -112,7 +112,7 @@ function detailsOf(step: PreviewStep, scripts: Set<string>): string[] {
   const times = [
     does === 'step' && timed('lasts', forMs),
     timed('each command may take', timeoutMs),
-    timed('the deadline for the undo is', deadlineMs),
+    deadlineMs !== undefined && `its deadline is ${Number((deadlineMs / 60_000).toFixed(2))}min`,
   ]
   return [
     ...labelled('expected:', does === 'step' && expected),

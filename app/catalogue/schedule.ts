@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { stableMs } from '../../harness/checks/analysis/health.ts'
 import { isLoss } from '../../harness/checks/analysis/losses.ts'
-import { recordedName, type Fault } from '../../harness/fault.ts'
+import { recordedName, effectOf, type Fault } from '../../harness/fault.ts'
 import type { Effect } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
@@ -83,15 +83,15 @@ export class Schedule {
   }
 
   #returnsFrom(healed: Fault[]): Return[] {
-    const harms = healed.filter(fault => effectOf(fault) !== 'unharmed')
+    const harms = healed.filter(fault => this.#effectOf(fault) !== 'unharmed')
     return [...new Map(harms.map(fault => [fault.node, fault])).values()].map(fault => {
       // A switchover always leaves the node that is primary by then.
       const index = recordedName(fault) === 'switchover' ? 0 : this.#nodes.indexOf(fault.node)
       return {
         node: (index < 0 ? undefined : this.#nodes[(index + this.#failovers) % this.#nodes.length]) ?? fault.node,
         fault: recordedName(fault),
-        effect: effectOf(fault),
-        wasDemoted: index === 0 && takesAway(fault),
+        effect: this.#effectOf(fault),
+        wasDemoted: index === 0 && this.#takesAway(fault),
       }
     })
   }
@@ -116,16 +116,24 @@ export class Schedule {
 
   /** An isolated primary cannot be asked whether it has stepped down, but its fencing can be seen. */
   #showsFailover(faults: Fault[], scenario: Scenario): boolean {
-    const lost = faults.filter(takesAway)
+    const lost = faults.filter(fault => this.#takesAway(fault))
     const primary = lost.find(({ node }) => node === this.#nodes[0])
     if (!primary || !hasOneRole(this.#target) || lost.length > this.#target.nodes.length / 2) return false
-    return effectOf(primary) !== 'cut-off' || checksOn(this.#target, scenario).includes('fenced-before-takeover')
+    return this.#effectOf(primary) !== 'cut-off' || checksOn(this.#target, scenario).includes('fenced-before-takeover')
   }
 
   #recoveryMs(round: DryRunEvent[]): number {
-    const effects = round.flatMap(event => (event.does === 'fault' ? effectOf(event.fault) : []))
+    const effects = round.flatMap(event => (event.does === 'fault' ? this.#effectOf(event.fault) : []))
     const boots = effects.includes('off') && !this.#target.twin && !hasContainers(this.#target)
     return (effects.length > 0 ? usualMs.recovery : 0) + (boots ? usualMs.boot : 0)
+  }
+
+  #effectOf(fault: Fault): Effect {
+    return effectOf(fault, faultKinds, this.#target)
+  }
+
+  #takesAway(fault: Fault): boolean {
+    return isLoss(this.#effectOf(fault)) || this.#effectOf(fault) === 'stopped'
   }
 }
 
@@ -147,12 +155,4 @@ function roundsOf(events: DryRunEvent[]): DryRunEvent[][] {
     rounds.at(-1)?.push(event)
   }
   return rounds
-}
-
-function effectOf({ kind, parameters }: Fault): Effect {
-  return faultKinds[kind]?.effect(parameters) ?? 'hurt'
-}
-
-function takesAway(fault: Fault): boolean {
-  return isLoss(effectOf(fault)) || effectOf(fault) === 'stopped'
 }

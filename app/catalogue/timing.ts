@@ -3,12 +3,13 @@ import { scenarioSteps } from '../../harness/checks/status/scenario-steps.ts'
 import { extraTimeOf, type Fault } from '../../harness/fault.ts'
 import type { InjectOptions } from '../../harness/leases/lease.ts'
 import { defaultDeadlineMs, faultLimitMs } from '../../harness/leases/limits.ts'
-import { limitFor, withStatedLimits, type Scenario } from '../../harness/scenario/scenario.ts'
+import { limitFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { longestMs, milliseconds, sayMs, type Duration } from '../../harness/time/duration.ts'
 import { eventsOf } from './dry-run.ts'
+import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
 
 type Injection = Extract<DryRunEvent, { does: 'fault' }>
 
@@ -41,18 +42,18 @@ export class Timing {
     const alike = this.#spans.filter(([one]) => (options.joint ? one.joint : one.fault.kind === fault.kind))
     const waitsMs = Math.max(0, ...alike.map(([, during]) => waitsIn(during)))
     const ms = defaultDeadlineMs(fault, faultKinds[fault.kind], this.#target, { ...options, paced, waitsMs })
-    return `${Math.ceil(ms / 1000)}s`
+    return `${Math.ceil(Math.min(ms, longestMs) / 1000)}s`
   }
 
   /** Why the scenario could not pass in time, however fast the cluster is. */
   get mistakes(): string[] {
-    if (this.timeoutMs > longestMs) return [`its waits and limits add up to more than ${sayMs(longestMs)}.`]
-    return this.#spans.flatMap(([{ fault, for: deadline }, during]) => {
+    return this.#spans.flatMap(([{ fault, ...options }, during]) => {
+const deadline = this.deadlineOf(fault, options)
       const holds = during.map(event => (event.does === 'hold' && !event.until ? milliseconds(event.length) : 0))
       const heldMs = Math.max(sum(during.map(fixedOf)), ...holds)
-      return deadline === undefined || heldMs < milliseconds(deadline)
+      return heldMs <= milliseconds(deadline)
         ? []
-        : `"${fault.title}" is kept for ${sayMs(heldMs)}, but its deadline is ${deadline}. Raise or remove \`for\`.`
+        : `"${fault.title}" is kept for ${sayMs(heldMs)}, but would be undone at its deadline of ${deadline}.`
     })
   }
 }

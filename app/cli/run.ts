@@ -29,6 +29,7 @@ import { casesAskedFor, type PlanArguments } from './run/test-plan.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 import { displayId, storedId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
+import { previewOf } from '../catalogue/preview/preview.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
@@ -85,11 +86,11 @@ export function runCommand(): Command {
       workers,
       1,
     )
-    .option('--plan', 'dry run: print every step, fault and undo command without changing anything')
+    .option('--plan', 'dry run: print every step, command, undo and time without changing anything')
     .option('--yes <name>', yesHelp)
     .option('--seed <n>', 'number used in the names of test data (default: random)', positiveInteger)
     .option('--build <name>', buildHelp, buildName)
-    .option('--json', 'print run.json on stdout and progress on stderr')
+    .option('--json', 'print run.json, or the plan, on stdout and progress on stderr')
     .option('--dashboard', 'serve a live dashboard of the run')
   return withDashboardOptions(command).action(run)
 }
@@ -129,6 +130,11 @@ async function run(typed: string[], asked: Options): Promise<void> {
   if (!options.plan) requireYes(target, options)
   // This calls the user's code for a dry run, so it comes after the confirmation.
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
+  if (options.plan && options.json) {
+    const previews = parts.map(part => previewOf(part.target.described, part.scenarios, { ...options, without }))
+    process.stdout.write(`${JSON.stringify({ clusters: await Promise.all(previews) }, undefined, 2)}\n`)
+    return
+  }
   if (options.plan) {
     for (const part of parts)
       await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`), {

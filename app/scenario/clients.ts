@@ -9,7 +9,7 @@ import type { Journal } from '../../harness/leases/journal.ts'
 import { registerChecks } from '../../harness/workload/register-ops.ts'
 import { Registers } from '../../harness/workload/registers.ts'
 import { repeats } from '../../harness/workload/repeats.ts'
-import { limitFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Load } from '../../harness/systems/contract/system.ts'
 import type { Target } from '../../harness/target/target.ts'
@@ -48,8 +48,9 @@ export class Clients {
 
   constructor(
     parts: Parts,
-    scenario: Pick<Scenario, 'needs' | 'uses' | 'limit' | 'bounds' | 'promises' | 'waived'>,
+    scenario: Pick<Scenario, 'needs' | 'uses' | 'promises' | 'waived'>,
     writer: Writer | undefined,
+    timeoutMs: number,
   ) {
     this.#parts = parts
     this.#workload =
@@ -58,7 +59,7 @@ export class Clients {
             ...parts,
             writer,
             // Healing may take as long as the body.
-            lastsMs: 2 * limitFor(scenario, parts.target),
+            lastsMs: 2 * timeoutMs,
             ...(asksFor(scenario, 'full-load') ? { perSecond: fullLoad, clients: fullLoadClients } : {}),
           })
         : undefined

@@ -12,7 +12,7 @@ import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { PowerWatch } from '../../harness/leases/power-watch.ts'
 import { attend } from '../../harness/person.ts'
-import { limitFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { Story } from '../../harness/scenario/steps/story.ts'
 import { judgeScenario } from '../../harness/systems/checks.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
@@ -46,6 +46,7 @@ import { gatherUnsyncedWrites } from './unsynced-writes.ts'
 import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
 import { faultDespiteNone } from '../../harness/scenario/disruption.ts'
 import { connectOwnSteps } from './own-steps.ts'
+import { Timing } from '../catalogue/timing.ts'
 
 /** Timeouts for reading back and fetching evidence, and for saving the packet capture. */
 const afterwards: Duration = '3min'
@@ -56,10 +57,11 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   const { context, system, access, browser, history, journal, ownership, interrupted } = session
   const target = withStatedLimits(context.target, scenario)
 
+  const timing = await Timing.of(target, scenario)
   const ended = new AbortController()
   const decided = new AbortController()
   using limit = limited(
-    limitFor(scenario, target) + milliseconds(steadyWithinFor(scenario, session)),
+    timing.timeoutMs + milliseconds(steadyWithinFor(scenario, session)),
     interrupted,
     ended.signal,
     decided.signal,
@@ -70,6 +72,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     ? new Pace({ historyPath: context.historyPath, pauses, outlook: await outlookOf(target, scenario) })
     : undefined
   using power = system.mayFence ? new PowerWatch({ access, journal, history, ownership }) : undefined
+  const leasePace = pace ?? (context.needPerson?.includes(scenario.id) ? unhurried : undefined)
   const leases = new Leases({
     access,
     journal,
@@ -77,7 +80,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
     kinds: faultKinds,
     power,
     ...(ownership && { ownership }),
-    pace: pace ?? (context.needPerson?.includes(scenario.id) ? unhurried : undefined),
+    pace: leasePace,
   })
   using live = new LiveView(context.historyPath)
   const recovery = new RecoveryWatch(scenario, session, { limit, live })
@@ -97,7 +100,7 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   })
   using _attended = context.attended ? attend((task, until) => story.ask(task, until)) : undefined
   const writer = system.writer?.(target, access)
-  const clients = new Clients({ target, access, history, journal, run: context.run }, scenario, writer)
+  const clients = new Clients({ target, access, history, journal, run: context.run }, scenario, writer, timing.timeoutMs)
   const leftovers = new Leftovers(target, journal)
   const losses = new Losses(leases, target)
   const opened = await system.open({
@@ -109,7 +112,8 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
           const failure = failureSoFar(live.read(), decisive)
           if (failure) throw failure
         }
-        return holds.of(await losses.inject(fault, options), signal)
+        const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)
+        return holds.of(await losses.inject(fault, { ...options, for: deadline }), signal)
       },
     }),
     story,

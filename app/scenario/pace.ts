@@ -1,13 +1,11 @@
 // Pauses a scenario for its audience, before each fault and after each proof.
-import type { Duration } from '../../harness/time/duration.ts'
 import { HistoryTail } from '../../harness/history/tail.ts'
 import type { StepEvent } from '../../harness/history/history.ts'
 import type { LeasePace } from '../../harness/leases/lease.ts'
 import type { Outlook } from './outlook.ts'
 import type { Pause, Pauses } from './pauses.ts'
+import { attendedLength } from '../../harness/leases/limits.ts'
 
-/** How long a fault may stay in force, including pauses for discussion. */
-const usualLength: Duration = '30min'
 /** The part of that time that is left for the scenario itself. */
 const shareOfPeople = 1 / 2
 /** A shorter pause is of no use to an audience, in ms. */
@@ -16,10 +14,10 @@ const leastMs = 5000
 type Next = Parameters<LeasePace['before']>[0]
 
 /** For a scenario that waits only for answers: its faults may last as long, but it has no pauses for an audience. */
-export const unhurried: LeasePace = { usualLength, before: async () => undefined }
+export const unhurried: LeasePace = { usualLength: attendedLength, before: async () => undefined }
 
 export class Pace implements LeasePace {
-  readonly usualLength = usualLength
+  readonly usualLength = attendedLength
   readonly #pauses: Pauses
   readonly #tail: HistoryTail
   readonly #outlook: Outlook

@@ -139,7 +139,7 @@ export const customKind: FaultKind<CustomFault> = {
   plan: (fault, node, target) => ({
     do: say('inject', fault, node, target),
     proof: say('prove', fault, node, target),
-    ...(taskOf(fault.commands.undo) && { undo: say('undo', fault, node, target) }),
+    undo: say('undo', fault, node, target),
     undoProof: say('proveUndone', fault, node, target),
   }),
 

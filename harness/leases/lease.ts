@@ -18,7 +18,7 @@ import { healLease, NotHealed } from './heal.ts'
 import { putInForce } from './in-force.ts'
 import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.ts'
 import { noted, type Journal } from './journal.ts'
-import { deadlineMs, faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
+import { defaultDeadlineMs, faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import type { PowerWatch, WatchedFault } from './power-watch.ts'
 import { now } from '../time/clock.ts'
@@ -95,6 +95,8 @@ export interface InjectOptions {
   for?: Duration
   /** never pause for a presenter before this fault, because its timing matters */
   atOnce?: boolean
+  /** set by `injectAll`, whose faults share one deadline */
+  joint?: boolean
 }
 
 /** Injects the faults of one scenario, and tracks them until they are healed. */
@@ -133,7 +135,7 @@ export class Leases {
   }
 
   /** Injects the fault and proves that it took effect. If that fails, undoes it and rejects with `NotProven`. */
-  async inject(fault: Fault, { for: length, atOnce = false }: InjectOptions = {}): Promise<Lease> {
+  async inject(fault: Fault, { for: length, atOnce = false, joint }: InjectOptions = {}): Promise<Lease> {
     if (!atOnce) await this.#pause({ does: 'fault', fault })
     if (this.#closed) throw new Error(`${fault.title}: not injected, because the scenario is over`)
     if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because all faults are being healed`)
@@ -148,12 +150,8 @@ export class Leases {
         `${fault.title}: not injected, because ${broken.join(' and ')} would be broken at once, ` +
           'and the target may lose only one node at a time',
       )
-    const effect = this.#options.kinds[fault.kind]?.effect(fault.parameters) ?? 'unharmed'
-    const { access, pace } = this.#options
-    const usual = effect === 'unharmed' || !pace ? usualLength(effect, access.target) : pace.usualLength
-    // The deadline runs from the request, and a user's command and its proof may take minutes.
-    const commandsMs = 2 * (this.#options.kinds[fault.kind]?.timeoutMs?.(fault.parameters) ?? 0)
-    const lengthMs = length ? milliseconds(length) : deadlineMs(usual, access.target) + commandsMs
+    const { access, kinds, pace } = this.#options
+    const lengthMs = length ? milliseconds(length) : defaultDeadlineMs(fault, kinds[fault.kind], access.target, { joint, paced: pace?.usualLength })
     const lease = new OpenLease(fault, lengthMs, this.#options, {
       closed: () => this.#open.delete(lease),
       // Heal the fault even if the pause cannot be recorded.

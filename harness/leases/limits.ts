@@ -1,6 +1,6 @@
 // Timeouts for booting a node and for injecting and healing faults.
 import { milliseconds, type Duration } from '../time/duration.ts'
-import type { FaultKind } from '../fault.ts'
+import type { FaultKind, Fault } from '../fault.ts'
 import type { Effect } from '../history/history.ts'
 import type { Target } from '../target/target.ts'
 
@@ -58,9 +58,24 @@ export function deadlineMs(usual: Duration, target: Pick<Target, 'power' | 'boun
   return Math.max(milliseconds(usual), Math.max(2 * statedWaitsMs(target), ...others) + faultLimitMs(target))
 }
 
-/** The deadline of a partition, whatever each of its parts does to its node. */
-export function partitionLength(target: Pick<Target, 'power' | 'bounds'>): Duration {
-  return `${deadlineMs('30min', target)}ms`
+/** How long a fault may stay in force while people take part, including pauses for discussion. */
+export const attendedLength: Duration = '30min'
+
+/** The usual deadline of faults that are injected as one, whatever each of them does to its node. */
+const jointLength: Duration = '30min'
+
+/** `paced` replaces the usual deadline while people take part. `waitsMs` is how long the fault may be kept. */
+export function defaultDeadlineMs(
+  { parameters }: Fault,
+  kind: FaultKind | undefined,
+  target: Pick<Target, 'power' | 'bounds'>,
+  { joint, paced, waitsMs = 0 }: { joint?: boolean | undefined; paced?: Duration | undefined; waitsMs?: number },
+): number {
+  const effect = kind?.effect(parameters) ?? 'unharmed'
+  const usual = effect === 'unharmed' || !paced ? usualLength(effect, target) : paced
+  // The deadline runs from the request, and a user's command and its proof may take minutes.
+  const commandsMs = 2 * (kind?.timeoutMs?.(parameters) ?? 0)
+  return Math.max(deadlineMs(joint ? jointLength : usual, target), waitsMs + faultLimitMs(target)) + commandsMs
 }
 
 /** How often to ask whether a silent node has power. A BMC is slow, and the cluster's fence agent needs it too. */

@@ -1,6 +1,7 @@
 // Records a value in the history, for a user's check.
 import { nameOf, type Cluster, type NodeLike } from '../cluster.ts'
 import type { Story } from './steps/story.ts'
+import { rootRuns } from '../faults/planned.ts'
 
 /** A shell command, which runs as root on the node and must exit 0, or a function that returns a JSON value. */
 export type ObservationSource = string | (() => unknown)
@@ -15,7 +16,7 @@ export function observe(
   if (typeof source !== 'string' && typeof source !== 'function')
     throw new TypeError(`observe "${name}": pass a name, a node, and a shell command or a function`)
   const on = cluster.node(nameOf(node)).name
-  return story.measure(probeOf(name), on, async () => {
+  const measured = story.measure(probeOf(name), on, async () => {
     if (typeof source === 'function') {
       const value: unknown = await source()
       if (JSON.stringify(value) === undefined) throw new Error(`observe "${name}": the function returned no JSON value`)
@@ -26,6 +27,8 @@ export function observe(
     if (code !== 0) throw new Error(`observe "${name}": \`${source}\` exited ${code} on ${on}. ${stderr}`.trim())
     return stdout.trim()
   })
+  if (typeof source === 'string') story.wouldRun(rootRuns(on, source), { timeout: `${commandTimeoutMs}ms` })
+  return measured
 }
 
 const commandTimeoutMs = 30_000

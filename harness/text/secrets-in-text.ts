@@ -40,8 +40,8 @@ const named: [RegExp, string][] = [
   [new RegExp(String.raw`(<${name}\b[^<>]*>)[^<]+`, 'gi'), '$1…'],
   // Key: "…", "password":"…", PASSWORD=…
   [new RegExp(String.raw`(${word}(?:\\?["'])?[ \t]*[:=][ \t]*)${value}`, 'gi'), '$1…'],
-  // --password …, idtoken …, install -p '…'
-  [new RegExp(String.raw`((?:${word}(?<=-[\w-]*)|token)[ \t]+)${value}`, 'gi'), '$1…'],
+  // --password …, idtoken …, install -p '…'; not a remark in parentheses
+  [new RegExp(String.raw`((?:${word}(?<=-[\w-]*)|token)[ \t]+)(?!\([a-z]+ )${value}`, 'gi'), '$1…'],
   [new RegExp(String.raw`( -p[ \t]*)(?:${quoted})`, 'g'), '$1…'],
   [new RegExp(`(${beforePassword})${value}`, 'g'), '$1…'],
   // redis-cli config get requirepass

@@ -3,7 +3,7 @@ import type { TestPlanEvent } from '../../../harness/history/history.ts'
 import { displayId, displayIds } from '../../../harness/history/stored-ids.ts'
 import { afterBootOf } from '../../../harness/leases/after-boot.ts'
 import { attendedLength } from '../../../harness/leases/limits.ts'
-import { limitsFor, nobodyStates, withStatedLimits } from '../../../harness/scenario/scenario.ts'
+import { limitsFor, nobodyStates } from '../../../harness/scenario/scenario.ts'
 import { saySource } from '../../../harness/source.ts'
 import type { PlannedCommand } from '../../../harness/systems/contract/system.ts'
 import { systemOf } from '../../../harness/systems/index.ts'
@@ -21,6 +21,7 @@ import { testPlanOf } from '../test-plan/in-run.ts'
 import { Timing } from '../timing.ts'
 import { safeToShare } from './safe-to-share.ts'
 import { stepsOf, type PreviewStep } from './steps.ts'
+import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
 
 export interface PreviewOptions extends ScheduleOptions {
   without?: string[]
@@ -71,7 +72,7 @@ export async function previewOf(target: Target, entries: CatalogueEntry[], optio
 
 function targetPreview(target: Target): Preview['target'] {
   const { name, twin, nodes, versionCommand } = target
-  const { described, plannedCommands } = systemOf(target)
+  const system = systemOf(target)
   const kind = target.simulator ? 'a simulator' : twin ? 'a test cluster in containers' : 'a real cluster'
   const afterBoot = [...Map.groupBy(nodes, node => afterBootOf(target, node.name))].flatMap(([source, booted]) => {
     const when = `after each boot of ${booted.map(node => node.name).join(', ')}`
@@ -80,10 +81,10 @@ function targetPreview(target: Target): Preview['target'] {
   const version = versionCommand && { when: 'for the report', key: 'versionCommand', command: saySource(versionCommand) }
   return {
     name,
-    description: `${kind} (${described(target)})`,
+    description: `${kind} (${system.described(target)})`,
     nodes: nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`),
     workload: workloadOf(target),
-    commands: [...(plannedCommands?.(target) ?? []), ...afterBoot, ...(version ? [version] : [])],
+    commands: [...(system.plannedCommands?.(target) ?? []), ...afterBoot, ...(version ? [version] : [])],
   }
 }
 

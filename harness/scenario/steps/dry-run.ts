@@ -8,6 +8,7 @@ import type { Target } from '../../target/target.ts'
 import { stepsCheck } from '../../history/vocabulary.ts'
 import { Story, type Expectation, type Stage, type StepOptions } from './story.ts'
 import { requireExpectation } from './expectation-mistakes.ts'
+import { anyLease } from '../../faults/planned.ts'
 
 /** One thing that a scenario would do. */
 export type DryRunEvent =
@@ -18,7 +19,7 @@ export type DryRunEvent =
       Expectation<unknown>,
       'check' | 'expected' | 'rows' | 'within' | 'for' | 'action'
     >)
-  | { does: 'fault'; fault: Fault; by: string | undefined; undo: string; atOnce?: boolean }
+  | ({ does: 'fault'; fault: Fault; undo: string } & InjectOptions)
   | { does: 'command'; command: string; timeout?: Duration }
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration; until?: 'failover' }
@@ -83,13 +84,13 @@ export class RehearsedLeases {
     this.#emit = emit
   }
 
-  async inject(fault: Fault, { atOnce }: InjectOptions = {}): Promise<Lease> {
+  async inject(fault: Fault, options: InjectOptions = {}): Promise<Lease> {
     const emit = this.#emit
-    const undo = this.#kinds[fault.kind]?.undo(fault.parameters, fault.node, 'LEASE', this.#target) ?? 'unknown fault'
+    const undo = this.#kinds[fault.kind]?.undo(fault.parameters, fault.node, anyLease, this.#target) ?? 'unknown fault'
     this.#inForce.add(fault)
     const broken = nodesBrokenBy([...this.#inForce], this.#kinds, this.#target)
     if (broken.length > this.mostAtOnce.length) this.mostAtOnce = broken
-    emit({ does: 'fault', fault, by: this.#kinds[fault.kind]?.by?.(fault.parameters, fault.node), undo, atOnce })
+    emit({ does: 'fault', fault, undo, ...options })
     let healed = false
     const heal = async (): Promise<void> => {
       if (!healed) emit({ does: 'heal', fault })
@@ -97,7 +98,7 @@ export class RehearsedLeases {
       this.#inForce.delete(fault)
     }
     return {
-      id: 'LEASE',
+      id: anyLease,
       fault,
       said: '',
       saidAtHeal: '',

@@ -138,8 +138,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   noted(target: T): Omit<RunEvent['target'], keyof Target>
   /** what a person needs to know of a target besides its nodes, in a few words: `VIP 10.0.0.12` */
   described(target: T): string
-  /** for `--plan`: what its observers change on the cluster, and how that is undone */
-  plannedChanges?(target: T): string[]
+  /** for `--plan`: the commands of the target file that run alongside the scenarios */
+  plannedCommands?(target: T): PlannedCommand[]
   /** printed before scenarios with these needs run: what the target file omits, and a right verdict may depend on */
   warnings?(target: T, needs: Scenario['needs']): string[]
   /** absent if its logs are not read */
@@ -177,6 +177,14 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   forAny(scenario: PortableScenario): Scenario | undefined
   /** The same for a dry run, which reaches nothing and waits for nothing. */
   rehearse(parts: Pick<Parts<T>, 'cluster' | 'story'>): Given
+}
+
+export interface PlannedCommand {
+  /** comes before ", Haywire runs" */
+  when: string
+  /** its place in the target file */
+  key: string
+  command: string
 }
 
 /** The defaults of a system's optional parts. */

@@ -28,7 +28,7 @@ import { genericTargetSchema } from './target-schema.ts'
 import type { GenericTarget } from './target.ts'
 import { ActiveActive } from './topology/active-active.ts'
 import { commandsCanFail, doubtingWrites } from './checks/commands-can-fail.ts'
-import { plannedChanges } from './inspections/change.ts'
+import { plannedCommands } from './planned-commands.ts'
 
 export const generic = systemWith<GenericDriver, GenericTarget>({
   name: 'described',
@@ -48,7 +48,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   observers: parts => features.flatMap(feature => feature.observers?.(parts) ?? []),
   described: ({ nodes, doors: endpoints }) =>
     `${nodes.length} nodes, ${Object.values(endpoints).map(sayEndpoint).join(', ')}`,
-  plannedChanges,
+  plannedCommands,
   warnings: (target, needs) => (needs.includes('packet-filter') ? leaderOverlapWarnings(target) : []),
   mayFence: true,
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },

@@ -2,9 +2,9 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind } from '../../../fault.ts'
 import { faultStep, takes } from '../../../fault-step.ts'
-import { killProcess, killProcessKind, killProcessWith } from '../../../faults/process/kill-process.ts'
+import { killProcess, killProcessKind, killProcessWith, plannedKill } from '../../../faults/process/kill-process.ts'
 import { onService } from '../services.ts'
-import { runSource, saySource } from '../../../source.ts'
+import { runSource, saySource, describeSource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
 
 type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: SourceLike; mayStayDown?: boolean }
@@ -55,6 +55,11 @@ export const killServiceKind: FaultKind<Killed> = {
     await killProcessKind.heal(parameters, node, context)
     if (parameters.start !== undefined) await runSource(parameters.start, { ...context, node, called: 'start' })
   },
+
+  plan({ start, ...service }, node, target) {
+const kill = plannedKill(service, node)
+return start === undefined ? kill : { ...kill, undo: [...kill.undo, describeSource(start, node, target)] }
+},
 
   undo: (parameters, node, lease) =>
     parameters.start === undefined

@@ -71,19 +71,6 @@ export const inSyncChangeKind: FaultKind<Change> = {
   undo: ({ undo }, node) => `on the primary (the change was made on ${node}): ${undo.trim()}`,
 }
 
-/** For `--plan`. */
-export function plannedChanges({ inSync = {} }: GenericTarget): string[] {
-  return Object.entries(inSync).flatMap(([name, { change }]) =>
-    change
-      ? [
-          `change: in each scenario that takes a node away, Haywire changes inSync.${name} on the primary`,
-          `  by:   ${change.do.trim()}`,
-          `  undo: ${change.undo.trim()}`,
-        ]
-      : [],
-  )
-}
-
 type Context = Pick<FaultContext, 'access' | 'signal'>
 
 /** Runs `undo` and leaves the lease open, so that the scenario can judge how it spreads before a heal repairs that. */

@@ -9,7 +9,7 @@ import { hasRootShell, dataNodesOf } from '../../../target/target.ts'
 import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
 import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
-import { runSource, saySource } from '../../../source.ts'
+import { runSource, saySource, describeSource } from '../../../source.ts'
 
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
 type OnCluster = Pick<FaultContext, 'access' | 'signal'>
@@ -62,7 +62,9 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
 
   heal: (...where) => stopNodeKind.heal(...where),
   proveHealed: (...where) => stopNodeKind.proveHealed(...where),
-  by: ({ stop, wipe }) => `${saySource(stop)}; then \`onNodes.wipe\`: ${wipe}`,
+  plan: ({ stop, wipe, isEmpty, start }, node, target) => ({
+do: [describeSource(stop, node, target), describeSource(wipe, node, target)], proof: [describeSource(isEmpty, node, target)], undo: [describeSource(start, node, target)] }),
+
   undo: ({ start }, node) => `on ${node}: ${saySource(start)} (Haywire cannot restore the data)`,
 }
 
