@@ -29,6 +29,7 @@ export function stepsOf(plan: string): string[] {
     .split('\n')
     .map(line => line.replace(/^stage: /, ''))
     .filter(line => /^(?: |[a-z]+\/|[a-z]+$|skipped: )/.test(line))
+    .filter(line => !/^ {10}(?!undo:)/.test(line))
     .filter((line, index, all) => !line.startsWith('  hold') || line !== all[index - 1])
     .map(line => line.replaceAll(/(?<= (?:within|for) )[\d.]+(?:ms|s|min)\b/g, found => readable(found as Duration)))
 }

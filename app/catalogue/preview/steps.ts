@@ -82,7 +82,7 @@ function planOf(
   target: Target,
 ): Partial<FaultPlan> & { about: Pick<PreviewStep, 'title' | 'node' | 'timeoutMs'> } {
   const kind = faultKinds[name]
-  return { ...kind?.plan?.(parameters, node, target), about: { title, node, timeoutMs: kind?.timeoutMs?.(parameters) } }
+  return { ...kind?.plan?.(parameters, node, target), about: { title, node, timeoutMs: kind?.timeoutMs?.(parameters) || undefined } }
 }
 
 function msOf(duration: Duration | undefined): number | undefined {

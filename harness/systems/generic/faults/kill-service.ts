@@ -6,6 +6,7 @@ import { killProcess, killProcessKind, killProcessWith, plannedKill } from '../.
 import { onService } from '../services.ts'
 import { runSource, saySource, describeSource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
+import { stopAndStartMs } from './stop-node.ts'
 
 type Killed = ReturnType<typeof killProcess>['parameters'] & { start?: SourceLike; mayStayDown?: boolean }
 
@@ -36,6 +37,7 @@ export const killServiceKind: FaultKind<Killed> = {
     make: (node, { service }, { t, isStandby }) => t.killService(node, service, { mayStayDown: isStandby }),
   }),
   needsNoFailover: true,
+  timeoutMs: stopAndStartMs,
   serviceExample: service => ({
     name: 'kill',
     says: `has ${service} killed, and is left alone`,

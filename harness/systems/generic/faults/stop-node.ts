@@ -4,7 +4,7 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { proofOf, serviceWithin } from '../../../faults/on-node.ts'
 import { runsAs } from '../../../faults/process/processes.ts'
 import { message } from '../../../message.ts'
-import { nodeOf } from '../../../own-commands.ts'
+import { nodeOf, actionLimitMs } from '../../../own-commands.ts'
 import { eventually } from '../../../time/eventually.ts'
 import { explainedWord, type ExplainedWord } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
@@ -51,6 +51,7 @@ export const stopNodeKind: FaultKind<StopNode> = {
     'Proven when the node is no longer primary. Healing runs `onNodes.start` and waits for its services to run again.',
   effect: () => 'stopped',
   needs: ['stop'],
+  timeoutMs: stopAndStartMs,
   step: { alias: 'stop', make: (node, _, { t }) => t.stopNode(node) },
   examples: [
     {
@@ -138,6 +139,11 @@ function showsSuccess(action: SourceLike, name: string, { access: { target } }: 
   const [source, node] = [longForm(action), nodeOf(target, name)]
   const isTyped = source.command !== undefined && node && hasConsole(node) && !goesToShell(source, target, node)
   return source.expect !== undefined || (source.page === undefined && !isTyped)
+}
+
+/** How long the slower of the two commands may take. */
+export function stopAndStartMs({ stop, start }: Partial<StopNode>): number {
+  return Math.max(0, ...[stop, start].flatMap(source => (source ? (timeoutOf(source) ?? actionLimitMs) : [])))
 }
 
 export async function thoseThatRun(

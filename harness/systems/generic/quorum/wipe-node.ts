@@ -6,7 +6,7 @@ import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
 import { runFor } from '../../../own-commands.ts'
 import { hasRootShell, dataNodesOf } from '../../../target/target.ts'
-import { stopNodeKind, type stopNode } from '../faults/stop-node.ts'
+import { stopNodeKind, stopAndStartMs, type stopNode } from '../faults/stop-node.ts'
 import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { runSource, saySource, describeSource } from '../../../source.ts'
@@ -40,6 +40,7 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
   step: { destroys: true, make: (node, _, { t }) => t.wipeNode(node) },
   // Two commands, where other faults have one.
   lastsMs: 180_000,
+  timeoutMs: stopAndStartMs,
 
   async prepare(parameters, node, context) {
     await requireSpare(node, context, 'running')
