@@ -48,6 +48,8 @@ export interface StreamHandle {
 
 export type PowerState = 'on' | 'off'
 
+export type PowerAction = 'off' | 'on' | 'status' | 'freeze' | 'thaw' | 'frozen'
+
 export interface Power {
   status(signal: AbortSignal): Promise<PowerState>
   /**

@@ -1,5 +1,5 @@
 // Defines faults, which are plain data, and fault kinds, which inject, prove and heal them.
-import type { Access } from './access.ts'
+import type { Access, PowerAction } from './access.ts'
 import type { Dropped, Effect } from './history/history.ts'
 import type { FaultAsStep } from './fault-step.ts'
 import type { Need } from './target/needs.ts'
@@ -114,13 +114,19 @@ export interface FaultKind<P = unknown> {
   undo(parameters: P, node: string, lease: string, target?: Target): string
 }
 
-/** Each entry says where and what, as in `as root on pg-1: sync`. Capitals stand for what only the node can tell. */
+/** In a dry run, it stands for the id that a fault gets when it is injected. */
+export const anyLease = 'LEASE'
+
+/** Where and what, as in `as root on pg-1: sync`, or what the node's power driver is asked. */
+export type PlannedAction = string | { power: PowerAction }
+
+/** What a fault would run. Capitals stand for what only the node can tell. */
 export interface FaultPlan {
-  do: string[]
-  proof: string[]
+  do: PlannedAction[]
+  proof: PlannedAction[]
   /** absent if the heal only follows the instructions for undoing it manually */
-  undo?: string[]
-  undoProof?: string[]
+  undo?: PlannedAction[]
+  undoProof?: PlannedAction[]
 }
 
 /** Inspects a node without changing it. If a fault would harm it, resolves or rejects with the reason. */

@@ -62,13 +62,17 @@ function linesOf(scenario: ScenarioPreview, cases: PlannedCase[]): string[] {
   const scripts = new Set<string>()
   return [
     ...opening,
-    ...(needsPerson ? ['needs a person: an unattended run skips it, and the times leave out the wait for answers'] : []),
+    ...(needsPerson
+      ? ['needs a person: an unattended run skips it, and the times leave out the wait for answers']
+      : []),
     ...steps.flatMap(step => {
       if (step.does === 'stage' && cases.some(one => one.steps.length > 0)) return []
       const continuing = cases.slice(1).filter(one => step.planStep?.number === 1 && one.id === step.planStep.case)
       return [...continuing.flatMap(headingOf), lineOf(step), ...detailsOf(step, scripts)]
     }),
-    ...(limits.length > 0 ? [`limits: ${limits.join(', ')} (a step may wait longer; the checks apply these limits)`] : []),
+    ...(limits.length > 0
+      ? [`limits: ${limits.join(', ')} (a step may wait longer; the checks apply these limits)`]
+      : []),
     `checks: ${checks.join(', ') || 'none'}`,
     ...notChecked.map(({ checks, why }) => `not checked: ${checks.join(', ')}, because ${why}`),
     `time: about ${sayMinutes(times.expectedMs)}; timeout ${sayMinutes(times.timeoutMs)}`,
@@ -79,7 +83,17 @@ function headingOf({ id, title, expected, covers }: PlannedCase): string[] {
   return [`\ncase ${id}: ${title}`, ...labelled('expected:', expected), ...labelled('covers:', covers.join(', '))]
 }
 
-function lineOf({ does, title, node, planStep, expected, requirements = [], withinMs, forMs, until }: PreviewStep): string {
+function lineOf({
+  does,
+  title,
+  node,
+  planStep,
+  expected,
+  requirements = [],
+  withinMs,
+  forMs,
+  until,
+}: PreviewStep): string {
   switch (does) {
     case 'stage':
       return `stage: ${title}`

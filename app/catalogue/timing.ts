@@ -48,7 +48,7 @@ export class Timing {
   /** Why the scenario could not pass in time, however fast the cluster is. */
   get mistakes(): string[] {
     return this.#spans.flatMap(([{ fault, ...options }, during]) => {
-const deadline = this.deadlineOf(fault, options)
+      const deadline = this.deadlineOf(fault, options)
       const holds = during.map(event => (event.does === 'hold' && !event.until ? milliseconds(event.length) : 0))
       const heldMs = Math.max(sum(during.map(fixedOf)), ...holds)
       return heldMs <= milliseconds(deadline)

@@ -100,7 +100,12 @@ export async function conduct(scenario: Scenario, session: Session): Promise<Sce
   })
   using _attended = context.attended ? attend((task, until) => story.ask(task, until)) : undefined
   const writer = system.writer?.(target, access)
-  const clients = new Clients({ target, access, history, journal, run: context.run }, scenario, writer, timing.timeoutMs)
+  const clients = new Clients(
+    { target, access, history, journal, run: context.run },
+    scenario,
+    writer,
+    timing.timeoutMs,
+  )
   const leftovers = new Leftovers(target, journal)
   const losses = new Losses(leases, target)
   const opened = await system.open({

@@ -1,8 +1,8 @@
 // The phrases that faults share to tell `--plan` what they would run.
 import { undoFile } from './armed-undo.ts'
+import { anyLease } from '../fault.ts'
 
-/** Stands for the id that a fault gets when it is injected. */
-export const anyLease = 'LEASE'
+export { anyLease }
 
 export function rootRuns(node: string, command: string): string {
   return `as root on ${node}: ${command}`

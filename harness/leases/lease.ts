@@ -151,7 +151,9 @@ export class Leases {
           'and the target may lose only one node at a time',
       )
     const { access, kinds, pace } = this.#options
-    const lengthMs = length ? milliseconds(length) : defaultDeadlineMs(fault, kinds[fault.kind], access.target, { joint, paced: pace?.usualLength })
+    const lengthMs = length
+      ? milliseconds(length)
+      : defaultDeadlineMs(fault, kinds[fault.kind], access.target, { joint, paced: pace?.usualLength })
     const lease = new OpenLease(fault, lengthMs, this.#options, {
       closed: () => this.#open.delete(lease),
       // Heal the fault even if the pause cannot be recorded.

@@ -1,7 +1,6 @@
 // Records a value in the history, for a user's check.
 import { nameOf, type Cluster, type NodeLike } from '../cluster.ts'
 import type { Story } from './steps/story.ts'
-import { rootRuns } from '../faults/planned.ts'
 
 /** A shell command, which runs as root on the node and must exit 0, or a function that returns a JSON value. */
 export type ObservationSource = string | (() => unknown)
@@ -27,7 +26,7 @@ export function observe(
     if (code !== 0) throw new Error(`observe "${name}": \`${source}\` exited ${code} on ${on}. ${stderr}`.trim())
     return stdout.trim()
   })
-  if (typeof source === 'string') story.wouldRun(rootRuns(on, source), { timeout: `${commandTimeoutMs}ms` })
+  if (typeof source === 'string') story.wouldRun(`as root on ${on}: ${source}`, { timeout: `${commandTimeoutMs}ms` })
   return measured
 }
 

@@ -78,7 +78,11 @@ function targetPreview(target: Target): Preview['target'] {
     const when = `after each boot of ${booted.map(node => node.name).join(', ')}`
     return source === undefined ? [] : { when, key: 'afterBoot', command: saySource(source) }
   })
-  const version = versionCommand && { when: 'for the report', key: 'versionCommand', command: saySource(versionCommand) }
+  const version = versionCommand && {
+    when: 'for the report',
+    key: 'versionCommand',
+    command: saySource(versionCommand),
+  }
   return {
     name,
     description: `${kind} (${system.described(target)})`,
@@ -110,7 +114,11 @@ async function scenarioPreview(
   }
   const nothing = { needsPerson: false, steps: [], limits: [], checks: [], notChecked: [] }
   if (refused) return { ...named, skipped: refused, ...nothing, times: { ...times, timeoutMs: 0 } }
-  const timing = new Timing(target, scenario, events.filter(event => event.does !== 'watch'))
+  const timing = new Timing(
+    target,
+    scenario,
+    events.filter(event => event.does !== 'watch'),
+  )
   const needsPerson = (await needingPerson(target, [scenario])).length > 0
   const paced = pause || needsPerson ? attendedLength : undefined
   return {
@@ -144,7 +152,11 @@ function limitsOf(target: Target, scenario: CatalogueEntry): string[] {
     )
 }
 
-function checksOf(target: Target, scenario: CatalogueEntry, without: string[]): Pick<ScenarioPreview, 'checks' | 'notChecked'> {
+function checksOf(
+  target: Target,
+  scenario: CatalogueEntry,
+  without: string[],
+): Pick<ScenarioPreview, 'checks' | 'notChecked'> {
   const unchecked = unseenOn(target, scenario)
   const { checked = [], disabled = [] } = Object.groupBy(checksOn(target, scenario), check =>
     without.includes(check) ? 'disabled' : 'checked',

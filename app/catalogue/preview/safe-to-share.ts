@@ -14,7 +14,9 @@ export function safeToShare<T>(target: Target, preview: T): T {
     if (Array.isArray(value)) return value.map(one => cleaned(key, one))
     if (typeof value !== 'string' || idKeys.has(key)) return value
     const text = commandKeys.has(key) ? withoutSecrets(redact(value)) : redact(value)
-    return text.trim().replaceAll(/[^\P{Cc}\n\t]|\p{Bidi_Control}/gu, one => `\\u{${one.charCodeAt(0).toString(16)}}`)
+    return text
+      .replace(/\n+$/, '')
+      .replaceAll(/[^\P{Cc}\n\t]|\p{Bidi_Control}/gu, one => `\\u{${one.charCodeAt(0).toString(16)}}`)
   }
   // The items of a list were cleaned under the list's key.
   return JSON.parse(JSON.stringify(preview, (key, value) => (/^\d+$/.test(key) ? value : cleaned(key, value)))) as T

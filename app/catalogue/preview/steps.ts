@@ -1,11 +1,12 @@
 // Turns the events of a dry run into steps, each with its commands and its times.
-import type { Fault, FaultPlan } from '../../../harness/fault.ts'
+import type { Fault } from '../../../harness/fault.ts'
 import type { InjectOptions } from '../../../harness/leases/lease.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { milliseconds, type Duration } from '../../../harness/time/duration.ts'
 import { recoveryWatchTitle } from '../recovery-watch.ts'
 import type { PlannedEvent } from '../schedule.ts'
+import { plannedPower } from '../../../harness/access/power/index.ts'
 
 export interface PreviewStep {
   does: Exclude<PlannedEvent['does'], 'command'>
@@ -45,7 +46,11 @@ export function stepsOf(events: PlannedEvent[], target: Target, deadlineOf: Dead
   return steps
 }
 
-function stepOf(event: Exclude<PlannedEvent, { does: 'command' }>, target: Target, deadlineOf: DeadlineOf): PreviewStep {
+function stepOf(
+  event: Exclude<PlannedEvent, { does: 'command' }>,
+  target: Target,
+  deadlineOf: DeadlineOf,
+): PreviewStep {
   const { does } = event
   switch (does) {
     case 'stage':
@@ -60,14 +65,10 @@ function stepOf(event: Exclude<PlannedEvent, { does: 'command' }>, target: Targe
       const { title, expected, rows: requirements, byPerson } = event
       return { does, title, expected, requirements, byPerson, withinMs: msOf(event.within), forMs: msOf(event.for) }
     }
-    case 'fault': {
-      const { do: commands, proof, about } = planOf(event.fault, target)
-      return { does, ...about, commands, proof, undo: event.undo, deadlineMs: msOf(deadlineOf(event.fault, event)) }
-    }
-    case 'heal': {
-      const { undo: commands, undoProof: proof, about } = planOf(event.fault, target)
-      return { does, ...about, commands, proof }
-    }
+    case 'fault':
+      return { ...faultStepOf(event, target), undo: event.undo, deadlineMs: msOf(deadlineOf(event.fault, event)) }
+    case 'heal':
+      return faultStepOf(event, target)
     case 'hold':
       return { does, title: 'keep the fault', forMs: msOf(event.length), until: event.until }
     case 'watch':
@@ -77,12 +78,14 @@ function stepOf(event: Exclude<PlannedEvent, { does: 'command' }>, target: Targe
   }
 }
 
-function planOf(
-  { kind: name, parameters, node, title }: Fault,
-  target: Target,
-): Partial<FaultPlan> & { about: Pick<PreviewStep, 'title' | 'node' | 'timeoutMs'> } {
-  const kind = faultKinds[name]
-  return { ...kind?.plan?.(parameters, node, target), about: { title, node, timeoutMs: kind?.timeoutMs?.(parameters) || undefined } }
+function faultStepOf({ does, fault }: Extract<PlannedEvent, { fault: Fault }>, target: Target): PreviewStep {
+  const { parameters, node, title } = fault
+  const kind = faultKinds[fault.kind]
+  const plan = kind?.plan?.(parameters, node, target)
+  const [commands, proof] = (does === 'fault' ? [plan?.do, plan?.proof] : [plan?.undo, plan?.undoProof]).map(actions =>
+    actions?.map(action => (typeof action === 'string' ? action : plannedPower(target, node, action.power))),
+  )
+  return { does, title, node, commands, proof, timeoutMs: kind?.timeoutMs?.(parameters) || undefined }
 }
 
 function msOf(duration: Duration | undefined): number | undefined {

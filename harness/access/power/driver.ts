@@ -1,11 +1,9 @@
 // The interface of a power driver. To add one, put its file in this folder and list it in index.ts.
 import type { z } from 'zod'
-import type { Knock, Power } from '../../access.ts'
+import type { Knock, Power, PowerAction } from '../../access.ts'
 
 /** What a driver can do besides on and off, named like the capabilities that scenarios need. */
 export type PowerAbility = 'freezer' | 'reinstall'
-
-export type PowerAction = 'off' | 'on' | 'status' | 'freeze' | 'thaw' | 'frozen'
 
 /** Tries a connection to the machine. */
 export type Knocker = (options: { withinMs: number; signal: AbortSignal }) => Promise<Knock>

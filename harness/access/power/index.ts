@@ -1,9 +1,9 @@
 // Lists the power drivers by their names in a target file.
 import { z } from 'zod'
-import type { Power } from '../../access.ts'
+import type { Power, PowerAction } from '../../access.ts'
 import { powerOf, type PowerDriver, type Target } from '../../target/target.ts'
 import { commands } from './commands.ts'
-import type { Driver, Knocker, PowerAbility, PowerAction } from './driver.ts'
+import type { Driver, Knocker, PowerAbility } from './driver.ts'
 import { engine } from './engine.ts'
 import { fenceAgent } from './fence-agent.ts'
 import { ipmi } from './ipmi.ts'

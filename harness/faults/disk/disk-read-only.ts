@@ -15,7 +15,6 @@ import {
 } from './database-disk.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 import { anyLease, rootRuns } from '../planned.ts'
-import { plannedPower } from '../../access/power/index.ts'
 import { isSwitchedByHand } from '../../target/target.ts'
 
 /** The kernel rejects writes as soon as the error is injected. */
@@ -133,7 +132,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
   plan: (_parameters, node, target) => ({
     do: [rootRuns(node, tellOfError('DEVICE', anyLease))],
     proof: [plannedWrite(node, target)],
-    undo: [plannedPower(target, node, 'off'), plannedPower(target, node, 'on')],
+    undo: [{ power: 'off' }, { power: 'on' }],
     undoProof: [plannedWrite(node, target)],
   }),
 

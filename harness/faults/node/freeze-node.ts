@@ -7,7 +7,6 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
 import { catchUpClock, clockLagMs, readClock, type ClockReading } from '../clock/thawed-clock.ts'
 import { rootRuns } from '../planned.ts'
-import { plannedPower } from '../../access/power/index.ts'
 
 /** A hypervisor answers only when it is done. */
 const frozenWithin = '10s'
@@ -109,10 +108,10 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
   },
 
   plan: (_parameters, node, target) => ({
-    do: [plannedPower(target, node, 'freeze')],
-    proof: [plannedPower(target, node, 'frozen'), `${node} runs no command within ${frozenWithin}`],
+    do: [{ power: 'freeze' }],
+    proof: [{ power: 'frozen' }, `${node} runs no command within ${frozenWithin}`],
     undo: [
-      plannedPower(target, node, 'thaw'),
+      { power: 'thaw' },
       ...(sharesHostClock({ target }) ? [] : [rootRuns(node, 'set the clock, if it fell behind')]),
     ],
     undoProof: [`${node} runs a command within ${thawedWithin}`],

@@ -11,7 +11,6 @@ import { inspectKdump, sayNewDumps, type Kdump } from './kdump.ts'
 import { asRoot, proofOf } from '../on-node.ts'
 import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 import { rootRuns } from '../planned.ts'
-import { plannedPower } from '../../access/power/index.ts'
 import { isSwitchedByHand } from '../../target/target.ts'
 
 const crashedWithin = '30s'
@@ -131,11 +130,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
     do: [rootRuns(node, crash(target.power ? 'DEADLINE' : unpoweredRebootS))],
     proof: [`${node} is silent or has rebooted within ${crashedWithin}`],
     undo: target.power
-      ? [
-          `wait for kdump, if it runs; then, only if ${node} is still silent:`,
-          plannedPower(target, node, 'off'),
-          plannedPower(target, node, 'on'),
-        ]
+      ? [`wait for kdump, if it runs; then, only if ${node} is still silent:`, { power: 'off' }, { power: 'on' }]
       : [`wait until ${node} has rebooted`],
   }),
 

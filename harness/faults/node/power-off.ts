@@ -7,7 +7,6 @@ import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
-import { plannedPower } from '../../access/power/index.ts'
 import { deviceOf, isSwitchedByHand, type Target } from '../../target/target.ts'
 
 /** A BMC reports "off" some seconds after the command; a container engine does at once. */
@@ -130,11 +129,11 @@ export const powerOffKind: FaultKind<PowerOff> = {
 }
 
 export function plannedPowerOff(node: string, target: Target): FaultPlan {
-  const status = plannedPower(target, node, 'status')
+  const status = { power: 'status' } as const
   return {
-    do: [plannedPower(target, node, 'off')],
+    do: [{ power: 'off' }],
     proof: [status, `${node} is off and silent within ${offWithin}`],
-    undo: [plannedPower(target, node, 'on')],
+    undo: [{ power: 'on' }],
     undoProof: [status, `${node} is on and accepts connections within ${bootLimitMs(target) / 1000}s`],
   }
 }

@@ -1,6 +1,6 @@
 // Runs a scenario as a dry run: it reports each step and fault, and touches no cluster.
 import type { Duration } from '../../time/duration.ts'
-import { nodesBrokenBy, type Fault, type FaultKind } from '../../fault.ts'
+import { nodesBrokenBy, anyLease, type Fault, type FaultKind } from '../../fault.ts'
 import type { InjectOptions, Lease } from '../../leases/lease.ts'
 import type { Attestation } from '../../history/history.ts'
 import type { Question } from '../../person.ts'
@@ -8,7 +8,6 @@ import type { Target } from '../../target/target.ts'
 import { stepsCheck } from '../../history/vocabulary.ts'
 import { Story, type Expectation, type Stage, type StepOptions } from './story.ts'
 import { requireExpectation } from './expectation-mistakes.ts'
-import { anyLease } from '../../faults/planned.ts'
 
 /** One thing that a scenario would do. */
 export type DryRunEvent =

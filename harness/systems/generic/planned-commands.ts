@@ -1,18 +1,18 @@
 // For `--plan`: the commands of a target file that run alongside the scenarios, and not as one of their steps.
 import { describeSource } from '../../source.ts'
-import type { Source } from '../../target/keys/source.ts'
 import type { PlannedCommand } from '../contract/system.ts'
 import { momentsOf } from './inspections/placeholders.ts'
 import { statusSourcesOn } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
+import type { NamedCheck } from './inspections/keys.ts'
 
 export function plannedCommands(target: GenericTarget): PlannedCommand[] {
   const { nodes, checks = {}, inSync = {}, onNodes, onThisHost: clients, workload } = target
   const { once: setup, write, read, readContent, set, get, remove, logIn, useLogin, logOut } = clients
-  const described = (source: Source & { on?: string | string[] }): string => {
-    const said = describeSource(source, undefined, target)
-    return source.on === undefined || source.on === 'all' ? said : `${said}; only for ${[source.on].flat().join(', ')}`
-  }
+  const described = ({ on = 'all', primary, ...source }: NamedCheck): string =>
+    describeSource(source, undefined, target) +
+    (primary === undefined ? '' : `; ${primary} finds the primary`) +
+    (on === 'all' ? '' : `; only for ${[on].flat().join(', ')}`)
   const status = nodes.flatMap(({ name }) =>
     statusSourcesOn(target, name).map(({ key, source }) => ({ key, command: describeSource(source, name, target) })),
   )
@@ -31,7 +31,11 @@ export function plannedCommands(target: GenericTarget): PlannedCommand[] {
     ...listed(asClient, 'clientCommands', workload && { setup, write, read, readContent, set, get, remove }),
     ...listed(asClient, 'clientCommands', { logIn, useLogin, logOut }),
     ...listed(asClient, 'workload', { module: workload?.module }),
-    ...listed("to read each node's copy", 'onNodes', workload && { read: onNodes.read, readContent: onNodes.readContent }),
+    ...listed(
+      "to read each node's copy",
+      'onNodes',
+      workload && { read: onNodes.read, readContent: onNodes.readContent },
+    ),
   ]
 }
 

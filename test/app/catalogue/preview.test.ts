@@ -38,11 +38,13 @@ async function planOf(name: string, keys?: object): Promise<string> {
   return lines.join('\n')
 }
 
-const lostWith = (during: ScenarioDefinition['body'], deadline?: '1min'): ScenarioDefinition['body'] => async t => {
-  await using _ = await t.cluster.inject(powerOff(await t.primary()), { for: deadline })
-  await t.expectServed(t.cluster.nodes.slice(1))
-  await during(t)
-}
+const lostWith =
+  (during: ScenarioDefinition['body'], deadline?: '1min'): ScenarioDefinition['body'] =>
+  async t => {
+    await using _ = await t.cluster.inject(powerOff(await t.primary()), { for: deadline })
+    await t.expectServed(t.cluster.nodes.slice(1))
+    await during(t)
+  }
 
 test('every kind of fault that a scenario can inject says what it runs', () => {
   expect(Object.values(faultKinds).flatMap(kind => ('plan' in kind ? [] : kind.name))).toEqual(['in-sync-change'])
@@ -68,19 +70,28 @@ test.for([
 
 test('a command shows no password, and cannot pose as a line of the plan', async () => {
   const write = 'PGPASSWORD=Tr0ub4dor psql "$HAYWIRE_NAME"\nskipped: all'
-  const plan = await planOf('primary-power-loss', { clientCommands: { write }, workload: { prefix: 'hw', perSecond: 1, cleanUp: 'keep' } })
+  const plan = await planOf('primary-power-loss', {
+    clientCommands: { write },
+    workload: { prefix: 'hw', perSecond: 1, cleanUp: 'keep' },
+  })
   expect(plan).toContain('- clientCommands.write: PGPASSWORD=… psql "$HAYWIRE_NAME"\n              | skipped: all')
 })
 
 test('a control character is spelled out', async () => {
-  const { scenarios } = await previewOf(targetWith(), own(t => t.observe('up', 'db-1', 'reboot #\ruptime')), {})
-  expect(scenarios[0]!.steps.flatMap(({ commands = [] }) => commands)).toEqual(['as root on db-1: reboot #\\u{d}uptime'])
+  const { scenarios } = await previewOf(
+    targetWith(),
+    own(t => t.observe('up', 'db-1', 'reboot #\ruptime')),
+    {},
+  )
+  expect(scenarios[0]!.steps.flatMap(({ commands = [] }) => commands)).toEqual([
+    'as root on db-1: reboot #\\u{d}uptime',
+  ])
 })
 
 test.for([
   ['no long wait', own(powerLoss.body), 30],
   ["the scenario's own limit", own(powerLoss.body, { limits: { outage: '45min' } }), 105],
-  ['a long step', own(lostWith(t => t.check({ command: 'synced' }, { within: '600min' }))), 620],
+  ['a long step', own(lostWith(t => t.check({ command: 'synced' }, { within: '600min' }))), 625],
 ] as const)('the deadline and the timeout fit %s', async ([, entries, minutes]) => {
   const { scenarios, times } = await previewOf(targetWith(), entries, {})
   const { deadlineMs = 0 } = scenarios[0]!.steps.find(({ does }) => does === 'fault')!

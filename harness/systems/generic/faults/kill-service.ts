@@ -59,9 +59,9 @@ export const killServiceKind: FaultKind<Killed> = {
   },
 
   plan({ start, ...service }, node, target) {
-const kill = plannedKill(service, node)
-return start === undefined ? kill : { ...kill, undo: [...kill.undo, describeSource(start, node, target)] }
-},
+    const kill = plannedKill(service, node)
+    return start === undefined ? kill : { ...kill, undo: [...kill.undo, describeSource(start, node, target)] }
+  },
 
   undo: (parameters, node, lease) =>
     parameters.start === undefined

@@ -1,6 +1,6 @@
 // A partition whose rules are on the other nodes only, so that it lasts while the partitioned node reboots.
 import { nameOf, type NodeLike } from '../../../cluster.ts'
-import type { Fault, FaultKind, Proof, FaultPlan } from '../../../fault.ts'
+import type { Fault, FaultKind, Proof, FaultPlan, PlannedAction } from '../../../fault.ts'
 import { isolate, isolateKind } from '../../../faults/network/isolate.ts'
 import { message } from '../../../message.ts'
 
@@ -54,7 +54,7 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
     provenOnEach(parameters, (isolation, peer) => isolateKind.proveHealed(isolation, peer, context)),
   plan({ rules }, _node, target) {
     const plans = rules.map(({ isolation, peer }) => isolateKind.plan(isolation, peer, target))
-    const all = (part: keyof FaultPlan): string[] => [...new Set(plans.flatMap(plan => plan[part] ?? []))]
+    const all = (part: keyof FaultPlan): PlannedAction[] => [...new Set(plans.flatMap(plan => plan[part] ?? []))]
     return {
       do: all('do'),
       proof: all('proof'),

@@ -64,7 +64,10 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
   heal: (...where) => stopNodeKind.heal(...where),
   proveHealed: (...where) => stopNodeKind.proveHealed(...where),
   plan: ({ stop, wipe, isEmpty, start }, node, target) => ({
-do: [describeSource(stop, node, target), describeSource(wipe, node, target)], proof: [describeSource(isEmpty, node, target)], undo: [describeSource(start, node, target)] }),
+    do: [describeSource(stop, node, target), describeSource(wipe, node, target)],
+    proof: [describeSource(isEmpty, node, target)],
+    undo: [describeSource(start, node, target)],
+  }),
 
   undo: ({ start }, node) => `on ${node}: ${saySource(start)} (Haywire cannot restore the data)`,
 }

@@ -11,7 +11,13 @@ function viewWith(connections: string[], outageUntil = 14): ScenarioView {
     written.split(', ').map((use): HistoryEvent => {
       const [outcome, times = ''] = use.split(' ')
       const [t = 0, end = t] = times.split('-').map(seconds => Number(seconds) * 1000)
-      return { type: 'sample', t, tookMs: end - t, probe: 'open-connection', value: { endpoint: 'web', connection, outcome } }
+      return {
+        type: 'sample',
+        t,
+        tookMs: end - t,
+        probe: 'open-connection',
+        value: { endpoint: 'web', connection, outcome },
+      }
     }),
   )
   const service = sampleSeries(0, 90, 500, at =>

@@ -10,7 +10,10 @@ import { startClock } from '../../../../../harness/time/clock.ts'
 const answer = (header = ''): string => `HTTP/1.1 200 OK\r\n${header}Content-Length: 2\r\n\r\nok`
 
 /** The outcomes of the first connection so far. `serve` gets the numbers of the request and of its connection. */
-async function held(scheme: string, serve: (socket: Socket, request: number, connection: number) => void): Promise<string[]> {
+async function held(
+  scheme: string,
+  serve: (socket: Socket, request: number, connection: number) => void,
+): Promise<string[]> {
   let connections = 0
   const server = createServer(socket => {
     const connection = ++connections
@@ -50,7 +53,9 @@ describe.for(['http', 'tcp'])('%s', scheme => {
   })
 
   test('a server that closes every idle connection is found out', async () => {
-    const outcomes = await held(scheme, (socket, request) => (request === 2 ? socket.end(answer()) : socket.write(answer())))
+    const outcomes = await held(scheme, (socket, request) =>
+      request === 2 ? socket.end(answer()) : socket.write(answer()),
+    )
     await expect.poll(() => outcomes, patiently).toEqual(['answered', 'closed', 'idle-closed'])
   })
 
@@ -70,6 +75,8 @@ describe.for(['http', 'tcp'])('%s', scheme => {
 })
 
 test('an announced close is an answer', async () => {
-  const outcomes = await held('http', (socket, request) => socket.write(answer(request === 3 ? 'Connection: close\r\n' : '')))
+  const outcomes = await held('http', (socket, request) =>
+    socket.write(answer(request === 3 ? 'Connection: close\r\n' : '')),
+  )
   await expect.poll(() => outcomes, patiently).toEqual(['answered', 'last-answer'])
 })
