@@ -76,7 +76,9 @@ function ownFault(name: string, defining: Pick<Cluster, 'target'>, t: ScenarioCo
     make(node, { to }, { isStandby }) {
       // A dry run only guesses the roles.
       if (!t.dryRun && (to === node || isStandby))
-        throw new Error(`no switchover from ${node}: it ${to === node ? 'is the candidate' : 'is not the primary'}`)
+        throw new Error(
+          `no switchover from ${node.name}: it ${to === node ? 'is the candidate' : 'is not the primary'}`,
+        )
       return switchover(node, to, defining)
     },
   })

@@ -50,7 +50,16 @@ class Steps {
   async take(step: Step, following: Step[]): Promise<void> {
     if (step.fault !== undefined) this.#isSettled = false
     await this.#act(step)
-    if (!this.#isSettled && !this.#injections.areOpen && !recoversLater(following)) await this.#expectHealthy()
+    if (this.#isRecovering && !recoversLater(following)) await this.#expectHealthy()
+  }
+
+  get #isRecovering(): boolean {
+    return !this.#isSettled && !this.#injections.areOpen
+  }
+
+  /** Such a command has to wait if the cluster has yet to elect a primary. */
+  #runsOnPrimary({ do: action, on = ['role primary'] }: Step): boolean {
+    return longForm(action ?? {}).command !== undefined && this.#injections.names.needPrimary(on)
   }
 
   async #act(step: Step): Promise<unknown> {
@@ -61,6 +70,7 @@ class Steps {
     if (heal) return this.#injections.heal(heal)
     if (wait) return this.#wait(wait, step)
     if (question !== undefined) return t.ask(question, { expected, task: step.task !== undefined })
+    if (this.#isRecovering && this.#runsOnPrimary(step)) await t.expectServed(t.cluster.nodes)
     const where = await this.#where(step)
     if (step.do) return t.run(step.do, where)
     if (check)
@@ -104,6 +114,7 @@ class Steps {
 /** Whether the plan has more to do before the cluster can be healthy, or waits for that itself. */
 function recoversLater(following: Step[]): boolean {
   const [next] = following
-  if (next?.task !== undefined || (next?.do && longForm(next.do).page === undefined)) return true
+  const { command, clientCommand } = longForm(next?.do ?? {})
+  if ((next?.task ?? command ?? clientCommand) !== undefined) return true
   return following.find(({ fault, wait }) => fault !== undefined || wait === 'healthy')?.wait === 'healthy'
 }

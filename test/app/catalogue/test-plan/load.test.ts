@@ -1,5 +1,6 @@
 // Reading a plan file, choosing its cases, and refusing its mistakes.
-import { rmSync } from 'node:fs'
+import { readFileSync, rmSync } from 'node:fs'
+import { basename, dirname } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { argumentsOf } from '../../../../app/catalogue/catalogue.ts'
 import { plannedScenarios, testPlanOf, withTestPlan } from '../../../../app/catalogue/test-plan/in-run.ts'
@@ -43,6 +44,12 @@ test("a plan's own fault must run on a machine of the target", async () => {
   const fault = '{ do: { command: ./down, on: swich }, prove: ./is-down, undo: ./up }'
   const file = fileWith(`plan: P\nfaults: { port: ${fault} }\ncases: [{ id: 1, ${checks} }]`)
   await expect(loadTestPlan(file, lab)).rejects.toThrow('line 2: faults.port.do.on: must be one of a, b, c, switch')
+})
+
+test("a case may name a scenario's file, relative to the plan", async () => {
+  const own = fileWith(readFileSync('examples/power-loss.ts'), 'mine.ts')
+  const [scenario] = await loadTestPlan(planWith(`id: 1, scenario: ../${basename(dirname(own))}/mine.ts`), lab)
+  expect(scenario).toMatchObject({ id: 'case/1', file: own, needs: expect.arrayContaining(['power']) })
 })
 
 test('--case adds the cases that one continues, and the history lists all', async () => {
