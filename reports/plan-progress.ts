@@ -24,9 +24,9 @@ export class PlanProgress {
   #steps: StepEvent[] = []
   #changedFault = false
 
-  /** The first case that the scenario runs. */
-  caseOf(scenario: string): PlannedCase | undefined {
-    return this.#cases.find(one => one.scenario === scenario)
+  /** The names of the cases that the scenario runs. */
+  casesOf(scenario: string): string[] {
+    return this.#cases.filter(one => one.scenario === scenario).map(caseName)
   }
 
   /** Returns the numbered step that this event begins or ends. */

@@ -38,7 +38,11 @@ export interface Tested {
 /** `folders`: the runs' folders, by their names in the report. */
 export function readRuns(folders: Map<string, string>, glossary: Glossary, opening: Opening = {}): AcceptanceRun[] {
   return [...folders]
-    .flatMap(([path, folder]) => takesIn(path, folder, glossary, opening))
+    .flatMap(([path, folder], index) => {
+      // Only the last run can have parts that are still running.
+      const alone = opening.alone && index === folders.size - 1
+      return takesIn(path, folder, glossary, { ...opening, alone })
+    })
     .toSorted((a, b) => a.report.startedAt.localeCompare(b.report.startedAt))
     .map((run, index) => ({ ...run, label: `R${index + 1}` }))
 }

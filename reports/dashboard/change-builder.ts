@@ -16,7 +16,6 @@ import { clusterKindOf } from '../cluster-kind.ts'
 import { freshMs, takeFault, takeSample, type Faults, type Silent, type LatestStates } from '../known.ts'
 import { PlanProgress } from '../plan-progress.ts'
 import { inShort } from '../say.ts'
-import { caseName } from '../test-plan/words.ts'
 import { titleIn } from '../verdict/check-titles.ts'
 import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
@@ -146,8 +145,7 @@ export class ChangeBuilder {
 
   #scenario(event: ScenarioEvent): Change[] {
     const { t, phase, error } = event
-    const first = this.#plan.caseOf(event.scenario)
-    const title = first ? caseName(first) : (event.title ?? this.#begin?.title ?? event.scenario)
+    const title = this.#plan.casesOf(event.scenario)[0] ?? event.title ?? this.#begin?.title ?? event.scenario
     const version = event.productVersions?.join(', ')
     this.#stalls.clear()
     if (phase === 'end') {

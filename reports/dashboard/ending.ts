@@ -1,16 +1,18 @@
 // The dashboard's final result for a run: the decision that the run's acceptance report would have.
-import { basename } from 'node:path'
+import { resolve } from 'node:path'
 import type { RemarkEvent } from '../../harness/history/history.ts'
 import type { ReportWording } from '../acceptance/report.ts'
 import { findingLine } from '../acceptance/findings.ts'
 import { leadingRecoveryTime, lostDataIn, resultOn } from '../acceptance/objectives.ts'
-import { countingIn, readRuns, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
+import { countingIn, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
 import { openIssuesIn, acceptanceDecisionOf, countingChecks } from '../acceptance/decision.ts'
 import type { Glossary } from '../glossary.ts'
+import { runsUpTo } from '../test-plan/open-plan.ts'
 import { planResultsOf, type CaseResults } from '../test-plan/results.ts'
 import { caseName } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import type { Opening } from '../verdict/open-run.ts'
+import { gravestEnding } from '../verdict/overall.ts'
 import type { CaseLine, EndChange } from './change.ts'
 
 export class RunEnd {
@@ -21,14 +23,15 @@ export class RunEnd {
   readonly #parts: AcceptanceRun[]
 
   constructor(runDir: string, glossary: Glossary, opening: Opening) {
-    this.#parts = readRuns(new Map([[basename(runDir), runDir]]), glossary, opening)
-    const first = this.#parts.find(({ retake }) => !retake) as AcceptanceRun
+    this.#parts = runsUpTo(runDir, glossary, opening)
+    const first = this.#parts.find(({ folder }) => folder === resolve(runDir)) as AcceptanceRun
     this.own = first.judged
     this.run = first.concluded ?? first.judged
   }
 
-  get reruns(): AcceptanceRun[] {
-    return this.#parts.filter(({ retake }) => retake)
+  /** Its reruns, and the runs that it resumes. */
+  get others(): AcceptanceRun[] {
+    return this.#parts.filter(({ judged }) => judged !== this.own)
   }
 
   /** An issue that is raised after the run may change the decision. */
@@ -46,7 +49,8 @@ export class RunEnd {
     const plan = planResultsOf(parts)
     return {
       of: 'end',
-      ending: this.run.verdict,
+      // A case may have failed in a run that this one resumes.
+      ending: gravestEnding([this.run.verdict, plan?.cases.some(({ result }) => result === 'fail') ? 'fail' : 'pass']),
       decision,
       vetoed: findings.some(({ severity }) => severity === 'blocking'),
       checks: { passed, failed, undecided, notChecked: notChecked.length },

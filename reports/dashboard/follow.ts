@@ -163,7 +163,7 @@ export class Follower {
   #tellEnd(): void {
     if (!this.#end) return
     this.#endIsTold = true
-    for (const { history } of this.#end.reruns) this.#translator.learn(this.#run.runDir, history.outline)
+    for (const { history } of this.#end.others) this.#translator.learn(this.#run.runDir, history.outline)
     this.#translator.learnScenarios(this.#end.run.scenarios)
     const t = this.#story.t
     this.#send([

@@ -12,18 +12,28 @@ export function stepPart(step: StepReport, anchor: string, exhibits: Exhibit[]):
   const number = step.planStep && `${step.planStep.case} step ${step.planStep.number}: `
   const wanted = tone === 'fail' || tone === 'unknown'
   const tags = [...(step.attested ? ['attested'] : []), ...exhibits.map(exhibitWord)]
-  const head = html`${told ? icon(tone) : html`<span class="icon"></span>`}<b>${number}${step.title}</b>${wanted && html`<span class="word ${tone}">${told}</span>`}${[...new Set(tags)].map(kind => html`<span class="tag">${kind}</span>`)}<span class="time">${sayMoment(step.from)}${step.to !== undefined && step.to > step.from && `, took ${precise(step.to - step.from)}`}</span>`
-  const empty =
-    step.expected === undefined &&
-    step.observed === undefined &&
-    step.rows.length === 0 &&
-    step.check === undefined &&
-    tags.length === 0
-  if (empty) return html`<div class="step ${tone}" id="${anchor}"><p class="title">${head}</p></div>`
-  return html`<details class="step ${tone}" id="${anchor}"${new Markup(wanted ? ' open' : '')}><summary class="title">${head}</summary>
-<dl>${step.expected !== undefined && html`<dt>Expected</dt><dd>${step.expected}</dd>`}${step.observed !== undefined && html`<dt>Observed</dt><dd>${capped(step.observed)}</dd>`}
-${(step.rows.length > 0 || step.check) && html`<dt>Counts toward</dt><dd>${[...(step.check ? [step.check] : []), ...step.rows].join(', ')}</dd>`}</dl>
-${attestedPart(step)}${exhibitList(exhibits)}</details>`
+  const took = step.to !== undefined && step.to > step.from && `, took ${precise(step.to - step.from)}`
+  const head = html`${told ? icon(tone) : html`<span class="icon"></span>`}<b>${number}${step.title}</b>
+${wanted && html`<span class="word ${tone}">${told}</span>`}
+${[...new Set(tags)].map(kind => html`<span class="tag">${kind}</span>`)}
+<span class="time">${sayMoment(step.from)}${took}</span>`
+  const facts = factList({
+    Expected: step.expected,
+    Observed: step.observed,
+    'Counts toward': [step.check ?? [], step.rows].flat().join(', '),
+  })
+  if (!facts && tags.length === 0)
+    return html`<div class="step ${tone}" id="${anchor}"><p class="title">${head}</p></div>`
+  return html`<details class="step ${tone}" id="${anchor}"${new Markup(wanted ? ' open' : '')}>
+<summary class="title">${head}</summary>${facts}${attestedPart(step)}${exhibitList(exhibits)}</details>`
+}
+
+/** Empty facts are left out. */
+export function factList(facts: Record<string, string | undefined>): Markup | false {
+  const items = Object.entries(facts).flatMap(([name, text]) =>
+    text ? html`<dt>${name}</dt><dd>${capped(text)}</dd>` : [],
+  )
+  return items.length > 0 && html`<dl>${items}</dl>`
 }
 
 export function attestedPart({ attested }: Pick<StepReport, 'attested'>): Markup | undefined {
@@ -36,10 +46,11 @@ export function exhibitList(exhibits: Exhibit[]): Markup | false {
 
 const observedCharacters = 4000
 
-export function capped(text: string): string {
-  return text.length <= observedCharacters
+function capped(text: string): string {
+  const more = text.length - observedCharacters
+  return more <= 0
     ? text
-    : `${text.slice(0, observedCharacters)}… (${(text.length - observedCharacters).toLocaleString('en')} more characters in history.jsonl)`
+    : `${text.slice(0, observedCharacters)}… (${more.toLocaleString('en')} more characters in history.jsonl)`
 }
 
 function exhibitWord({ kind }: Exhibit): string {
@@ -49,9 +60,12 @@ function exhibitWord({ kind }: Exhibit): string {
 function exhibitPart(exhibit: Exhibit): Markup {
   const { title, path } = exhibit
   if (exhibit.kind === 'file')
-    return html`<div class="exhibit"><h5>${title} ${exhibit.linked ? fileLink(path, sayBytes(exhibit.bytes)) : html`<span class="muted">${path}</span>`}</h5>${exhibit.why && html`<p class="muted">${exhibit.why}</p>`}</div>`
+    return html`<div class="exhibit"><h5>${title}
+${exhibit.linked ? fileLink(path, sayBytes(exhibit.bytes)) : html`<span class="muted">${path}</span>`}</h5>
+${exhibit.why && html`<p class="muted">${exhibit.why}</p>`}</div>`
   if (exhibit.kind === 'picture')
-    return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5><img alt="Screenshot: ${title}" src="${new Markup(exhibit.dataUri)}" loading="lazy" decoding="async"></div>`
+    return html`<div class="exhibit"><h5>${title} ${fileLink(path, 'open')}</h5>
+<img alt="Screenshot: ${title}" src="${new Markup(exhibit.dataUri)}" loading="lazy" decoding="async"></div>`
   const whole = html`<pre tabindex="0">${textOf(exhibit)}</pre>`
   const judged =
     exhibit.judged &&
@@ -65,7 +79,8 @@ function numberedLine({ number, text, judged }: NumberedLine): Markup {
 }
 
 function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): (string | Markup)[] {
-  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript: ${fileLink(path, path)} …</span>`
+  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript:
+${fileLink(path, path)} …</span>`
   return leftOutBytes > 0 ? [head, gap, tail] : [head]
 }
 

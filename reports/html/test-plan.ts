@@ -8,7 +8,7 @@ import type { StepResults } from '../test-plan/steps.ts'
 import { caseName, resultTones, resultWords, type PlanResult } from '../test-plan/words.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { html, type Markup } from './markup.ts'
-import { attestedPart, capped, exhibitList, fileLink } from './step-part.ts'
+import { attestedPart, exhibitList, factList, fileLink } from './step-part.ts'
 import { rowWords, sayDate, shortened, word } from './words.ts'
 
 /** `exhibits` reads the report's own folder. A case may have run in another. */
@@ -77,11 +77,10 @@ ${made.map((attempt, number) => attemptLine(attempt, made.length > 1 && `Attempt
 
 function numberedStep(step: StepResults, anchor: string, exhibits: Exhibit[]): Markup {
   const { number, title, result, expected, observed } = step
-  const entry = (name: string, lines: string[]): Markup | false =>
-    lines.length > 0 && html`<dt>${name}</dt><dd>${lines.map(capped).join('\n')}</dd>`
+  const facts = factList({ Expected: expected.join('\n'), Observed: observed.join('\n') })
   return html`<li class="step ${resultTones[result]}" id="${anchor}-${number}">
 <p class="title"><b>${number}. ${title}</b><span class="time">${resultWord(result)}</span></p>
-<dl>${entry('Expected', expected)}${entry('Observed', observed)}</dl>${attestedPart(step)}${exhibitList(exhibits)}</li>`
+${facts}${attestedPart(step)}${exhibitList(exhibits)}</li>`
 }
 
 function attemptLine(attempt: CaseAttempt, name: string | false, folder: string): Markup {

@@ -21,7 +21,7 @@ import { PlanProgress, type NumberedStep } from '../plan-progress.ts'
 import { oneLine, plain } from '../redact.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import { faultStates, precise, sayFirst, sayStage } from '../say.ts'
-import { caseName, sayAttested } from '../test-plan/words.ts'
+import { sayAttested } from '../test-plan/words.ts'
 import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
 import { stepLine, stepName } from './plan-lines.ts'
 import { Progress } from './progress.ts'
@@ -85,8 +85,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       return []
     case 'scenario': {
       state.step = undefined
-      const first = state.plan.caseOf(event.scenario)
-      const title = first ? caseName(first) : (event.title ?? event.scenario)
+      const title = state.plan.casesOf(event.scenario)[0] ?? event.title ?? event.scenario
       state.scenario = event.phase === 'begin' ? { title } : undefined
       return state.scenario ? line(paint('bold', oneLine(state.scenario.title))) : heldSoFar(state, paint)
     }
@@ -389,7 +388,8 @@ export function followLive(
       progress.scenarioEnded(now())
       // A scenario's last steps come before its result.
       if (!over.signal.aborted) refresh()
-      if (several) say([endingLine({ ...scenario, failures: withTitles(scenario.failures ?? [], checks) })])
+      const title = state.plan.casesOf(scenario.id).join('; ') || scenario.title
+      if (several) say([endingLine({ ...scenario, title, failures: withTitles(scenario.failures ?? [], checks) })])
     },
     async stop() {
       over.abort()

@@ -1,6 +1,6 @@
 // report.html, the dashboard and the console use a test plan's ids, order and words.
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { readHistory } from '../../../harness/history/history.ts'
 import { presentation } from '../../../harness/systems/ssm/presentation.ts'
@@ -103,4 +103,23 @@ test('the dashboard ticks only a step that was checked', async () => {
   const tape = await replayed(recordPlanRun([{ id: '1', steps: ['pass', 'fault', 'not checked', 'fail'] }]), glossary)
   const states = tape.at(Infinity).notes.flatMap(note => (note.of === 'numbered' ? note.state : []))
   expect(states).toEqual(['pass', 'done', 'unknown', 'fail'])
+})
+
+test('a resumed run shows the failure of the day before, and links to its evidence', async () => {
+  const first = recordPlanRun([
+    { id: '1', steps: ['fail'] },
+    { id: '2', chosen: false },
+  ])
+  const second = recordPlanRun([{ id: '1', chosen: false }, { id: '2' }], { day: 2, parent: dirname(first) })
+  const resumes = JSON.stringify([{ path: '../day-1', startedAt: '2026-11-01T09:00:00.000Z' }])
+  const history = join(second, 'history.jsonl')
+  writeFileSync(history, readFileSync(history, 'utf8').replace('"type":"run"', `$&,"resumes":${resumes}`))
+  const page = readFileSync((await writeReports(second, { glossary, allureReport: false })).html, 'utf8')
+  expect(textsOf(page, /<h1>.*<\/h1>/g)).toEqual(['This run passed, but the plan has failed'])
+  expect(page).toContain('href="./../day-1/evidence/status.txt"')
+  expect((await replayed(second, glossary)).at(Infinity).end).toMatchObject({
+    ending: 'fail',
+    decision: 'refused',
+    plan: { cases: [{ result: 'fail' }, { result: 'pass' }] },
+  })
 })
