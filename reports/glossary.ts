@@ -22,6 +22,8 @@ export interface Glossary {
   phases?(view: ScenarioView): PhaseLine[]
   /** the ways in which a scenario's evidence is weaker than its checks suggest, one sentence each */
   caveats(view: ScenarioView): string[]
+  /** the listed checks that belong only to disruptions that did not happen, and so have no verdict */
+  unusedChecks?(view: ScenarioView): string[]
   /** the nodes that were not seen as primary in a scenario; undefined if no primary was seen */
   neverPrimary?(view: ScenarioView): string[] | undefined
 }

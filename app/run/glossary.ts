@@ -2,6 +2,7 @@
 import type { Glossary } from '../../reports/glossary.ts'
 import { nodesOf } from '../../harness/checks/analysis/evidence.ts'
 import { timelineOf } from '../../harness/checks/analysis/phases.ts'
+import { roundsOf } from '../../harness/checks/analysis/rounds.ts'
 import { neverPrimary } from '../../harness/systems/across-scenarios.ts'
 import { convergences, made, scenarioOutages, scenarioOutagesByObserver } from '../../harness/systems/checks.ts'
 import { switchoverName } from '../../harness/systems/generic/operations/faults.ts'
@@ -38,6 +39,7 @@ export function glossary(): Glossary {
       made: made(view),
     }),
     caveats: caveatsOf,
+    unusedChecks: view => roundsOf(view).unused,
     neverPrimary,
   }
 }

@@ -15,6 +15,8 @@ import { glossary } from './glossary.ts'
 export interface PlanStanding {
   /** the ids of the cases that have no result as they are written now */
   left: string[]
+  /** for `--json` */
+  cases: Pick<CaseResults, 'id' | 'title' | 'result' | 'attested' | 'reasons'>[]
   exitCode: ExitCode
   /** the verdict, and every case */
   summary: string
@@ -37,6 +39,7 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
   const details = [...caseLines({ cases }), ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`)]
   return {
     left: cases.filter(isLeft).map(({ id }) => id),
+    cases: cases.map(({ id, title, result, attested, reasons }) => ({ id, title, result, attested, reasons })),
     exitCode: exitCodeOf[ending],
     summary: [
       `${words[ending]}: the whole plan after ${count(folders.length, 'run')}, ${sayCases({ cases })}`,

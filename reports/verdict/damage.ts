@@ -52,7 +52,8 @@ export function countedEvents({ length, outline }: HistoryReader): number {
 
 /** Each check of a scenario has a verdict, unless it says why it could not be checked. */
 export function missingVerdicts(view: ObservedScenario, verdicts: CheckVerdict[]): string[] {
-  const missing = (view.begin?.promises ?? []).filter(
+  const due = (view.begin?.promises ?? []).filter(name => !view.unusedChecks?.includes(name))
+  const missing = due.filter(
     name => !verdicts.some(({ check }) => check === name) && view.unwatched.get(name) === undefined,
   )
   return missing.length === 0 ? [] : [`the history lacks verdicts of ${view.scenario}: ${sayFirst(missing)}`]

@@ -11,6 +11,7 @@ export interface ObservedScenario extends ScenarioHead {
   measures: Measures
   caveats: string[]
   neverPrimary: string[] | undefined
+  unusedChecks?: string[] | undefined
   /** what went wrong besides the checks */
   causes: string[]
   /** by the name of a listed check, why it could not be checked */
@@ -27,6 +28,7 @@ export function observe(view: ScenarioView, glossary: Glossary): ObservedScenari
     measures: glossary.measure(view),
     caveats: glossary.caveats(view),
     neverPrimary: glossary.neverPrimary?.(view),
+    unusedChecks: glossary.unusedChecks?.(view),
     causes: causesIn(view),
     unwatched: new Map(listed.map(name => [name, checks.find(check => check.name === name)?.unwatched?.(view)])),
   }

@@ -207,7 +207,7 @@ function notCheckedIn(
     ...(view.begin?.inapplicable ?? []).map(one => ({ ...one, notApplicable: true as const })),
     ...(view.begin?.unseen ?? []),
     ...(view.begin?.promises ?? []).flatMap(name => {
-      const why = judged.has(name) ? undefined : view.unwatched.get(name)
+      const why = judged.has(name) || view.unusedChecks?.includes(name) ? undefined : view.unwatched.get(name)
       return why === undefined ? [] : [{ check: name, why }]
     }),
     ...steps.map(step => ({ check: step.check ?? '', ...reasonOf(step) })),

@@ -174,7 +174,7 @@ export async function runRepeatedly(
     }
     say(endText(attempts[0].runDir, concluded, glossary()))
     ofPlan = asked.plan?.conclude(attempts[0].runDir) ?? ofPlan
-    return concluded
+    return { ...concluded, ...(options.json && asked.plan && { cases: asked.plan.casesAfter(attempts[0].runDir) }) }
   }
 
   try {

@@ -78,6 +78,11 @@ export class ResumablePlan implements Lineage {
     return isResumed ? exitCode : exitCodes.pass
   }
 
+  /** Each case's result after this run and the earlier ones. */
+  casesAfter(runDir: string): PlanStanding['cases'] {
+    return this.#standing(runDir).cases
+  }
+
   get #chosen(): string[] {
     return this.#plan.cases.flatMap(({ id, chosen }) => (chosen ? id : []))
   }

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Evidence, Outcome } from '../../history/history.ts'
+import { passwordsIn } from '../../text/secrets-in-text.ts'
 import type { Note } from './notes.ts'
 
 /** If a step takes more notes than this, only the last ones are kept. */
@@ -33,7 +34,9 @@ export class EvidenceFolder {
     mkdirSync(this.#folder, { recursive: true })
     this.#files += 1
     const unique = `${Date.now().toString(36)}-${this.#files}`
-    const name = `${String(step).padStart(2, '0')}-${slug(called)}-${unique}.${ending}`
+    // A step may be called by its command.
+    const safe = passwordsIn(called).reduce((text, password) => text.replaceAll(password, ''), called)
+    const name = `${String(step).padStart(2, '0')}-${slug(safe)}-${unique}.${ending}`
     writeFileSync(join(this.#folder, name), content)
     return { title, path: join('evidence', this.#name, name), contentType }
   }

@@ -56,6 +56,17 @@ test.for([
   expect(standingOf([folder], headOf(folder).plan)).toMatchObject({ left, exitCode: 4 })
 })
 
+test('--json has the result of every case', () => {
+  const folder = recordPlanRun([
+    { id: '5.10', steps: ['fail'] },
+    { id: '007', chosen: false },
+  ])
+  expect(standingOf([folder], headOf(folder).plan).cases).toMatchObject([
+    { id: '5.10', result: 'fail' },
+    { id: '007', result: 'not run' },
+  ])
+})
+
 test('runs that continue each other are found from any of them, also after a move, and none may be missing', () => {
   const home = temporaryFolder()
   const cwd = vi.spyOn(process, 'cwd').mockReturnValue(home)

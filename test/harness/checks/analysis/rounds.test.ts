@@ -2,10 +2,13 @@
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
+import { glossary } from '../../../../app/run/glossary.ts'
 import { scenariosOf } from '../../../../harness/check.ts'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { displayId } from '../../../../harness/history/stored-ids.ts'
 import { judgeScenario } from '../../../../harness/systems/checks.ts'
+import { missingVerdicts } from '../../../../reports/verdict/damage.ts'
+import { observe } from '../../../../reports/verdict/observed.ts'
 
 const recorded = gunzipSync(readFileSync(new URL('mixed-faults.jsonl.gz', import.meta.url)))
   .toString()
@@ -22,6 +25,19 @@ test('the failovers do not count against the round of the standby', () => {
   const verdicts = verdictsWith(event => event)
   expect(verdicts).toMatchObject({ 'no-read-outage': 'pass', 'survivors-answer': 'pass' })
   expect(new Set(Object.values(verdicts))).toEqual(new Set(['pass']))
+})
+
+test('a check for a disruption that did not happen needs no verdict, but every other does', () => {
+  const [view] = scenariosOf(
+    recorded.map(event => {
+      if (event.type !== 'scenario' || !event.disruptions) return event
+      const other = { failure: 'partition', affects: 'all', checks: ['one-side-serves'], bounds: {}, boundSources: {} }
+      return { ...event, promises: event.promises?.concat(other.checks), disruptions: [...event.disruptions, other] }
+    }),
+  )
+  const [observed, verdicts] = [observe(view, glossary()), judgeScenario(view)]
+  expect(missingVerdicts(observed, verdicts)).toEqual([])
+  expect(missingVerdicts(observed, verdicts.slice(1))).toHaveLength(1)
 })
 
 test('an outage within the limit fails if only the standby was lost', () => {
