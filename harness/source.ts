@@ -45,9 +45,10 @@ export function timeoutOf(source: SourceLike | undefined): number | undefined {
 }
 
 /** Whether its `command` goes to a Unix shell on this node. */
-export function goesToShell(source: Source, { system }: Pick<Target, 'system'>, node: TargetNode): boolean {
+export function goesToShell(source: Source, target: Target, node: TargetNode): boolean {
   if (source.command === undefined) return false
-  if (system !== 'described') return source.in === 'shell' && hasRootShell(node)
+  const isProduct = !('onNodes' in target)
+  if (isProduct) return source.in === 'shell' && hasRootShell(node)
   return hasShell(node) && !(source.in === 'console' && hasConsole(node))
 }
 

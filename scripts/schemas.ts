@@ -4,11 +4,12 @@ import { z } from 'zod'
 import { historyLineSchema } from '../harness/history/schema/line.ts'
 import { targetJsonSchema } from './target-schema.ts'
 import { testPlanJsonSchema } from './test-plan-schema.ts'
+import { withSharedSources } from './shared-sources.ts'
 
 /** The content of each file, by its path from the project's root. */
 export const jsonSchemas: Record<string, object> = {
   'harness/history.schema.json': z.toJSONSchema(historyLineSchema, { io: 'input' }),
-  'harness/target.schema.json': targetJsonSchema(),
+  'harness/target.schema.json': withSharedSources(targetJsonSchema()),
   'harness/test-plan.schema.json': testPlanJsonSchema(),
 }
 

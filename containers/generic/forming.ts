@@ -3,12 +3,12 @@ import type { Access, Shell } from '../../harness/access.ts'
 import { closedEndpoints, health } from '../../harness/systems/generic/health.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import type { Forming, Lab, Progress } from '../twin.ts'
+import { withSources } from '../../harness/systems/generic/inspections/with-sources.ts'
 
 /** How often to check for failed systemd units while an endpoint is down. */
 const pollEveryMs = 10_000
 
 export function forming(lab: Lab, target: GenericTarget, limitMs: number): Forming {
-  const access = fromInside(lab, target)
   let failed = ''
   let polledAt = performance.now()
   return {
@@ -24,12 +24,13 @@ export function forming(lab: Lab, target: GenericTarget, limitMs: number): Formi
         }
         return { state: 'forming', seen: `${closed}${failed}` }
       }
+      const access = fromInside(lab, target)
       try {
         const { satisfied, observed } = await health(access, lab.signal)
         return { state: satisfied ? 'formed' : 'serves', seen: observed }
       } catch (error) {
         return { state: 'serves', seen: (error as Error).message }
-      }
+      } finally { await access.close() }
     },
   }
 }
@@ -42,7 +43,7 @@ function fromInside(lab: Lab, target: GenericTarget): Access<GenericTarget> {
       return { code, stdout: output, stderr: '', tookMs: 0 }
     },
   })
-  return { target, root } as Access<GenericTarget>
+  return withSources({ target, root, close: () => Promise.resolve() } as Access<GenericTarget>) as Access<GenericTarget>
 }
 
 /** The systemd units that failed, each with its last log lines. */

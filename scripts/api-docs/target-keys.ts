@@ -4,6 +4,7 @@ import { knownLimits } from '../../app/catalogue/catalogue.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 import { code, table } from './markdown.ts'
+import { sourcePointer } from '../shared-sources.ts'
 
 interface Schema {
   $ref?: string
@@ -29,7 +30,7 @@ const { definitions } = JSON.parse(readFileSync('harness/target.schema.json', 'u
   definitions: Record<string, Schema>
 }
 const genericForms = { containers: 'containers', clusterFolder: 'a cluster folder' }
-const systems = Object.keys(definitions).filter(name => !(name in genericForms))
+const systems = Object.keys(definitions).filter(name => name !== 'source' && !(name in genericForms))
 
 export function keyTables(): string {
   const generic = keysOf('generic')
@@ -37,6 +38,7 @@ export function keyTables(): string {
   return [
     section('every system', common, []),
     section('a generic cluster', generic, common),
+    section('a source', keysOf('source'), []),
     ...Object.entries(genericForms).map(([name, title]) => section(title, keysOf(name), generic)),
     ...systems.filter(name => name !== 'generic').map(name => section(code(name), keysOf(name), common)),
   ].join('\n\n')
@@ -53,12 +55,15 @@ export async function limitTable(): Promise<string> {
 
 /** A row for each key below `path`, at any depth and in any of its forms. */
 export function rowsOf(schema: Schema, path = ''): Row[] {
+  const ofSource: Row = [code(`${path}.*`), 'The [keys of a source](#keys-for-a-source).']
+  if (schema.$ref === sourcePointer) return [ofSource]
   const { properties = {}, additionalProperties, items, anyOf = [], oneOf = [], allOf = [] } = resolved(schema)
   const required = [resolved(schema), ...allOf.map(rule => rule.else)].flatMap(part => part?.required ?? [])
   const driver = path === 'power' && properties.driver?.enum?.[0]
   const own = Object.entries(properties)
     .filter(([, key]) => !key.deprecated)
     .flatMap(([name, key]): Row[] => {
+      if (key.$ref?.startsWith(sourcePointer)) return [ofSource]
       const below = path ? `${path}.${name}` : name
       return [[code(below), meaningOf(resolved(key), required.includes(name))], ...rowsOf(key, below)]
     })

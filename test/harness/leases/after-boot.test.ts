@@ -112,3 +112,18 @@ test('a witness has its own', () => {
   const own = { ...witnesses, onWitnesses: { afterBoot: 'start-voting' } }
   expect([afterBootOf(witnesses, a), afterBootOf(own, a)]).toEqual([undefined, 'start-voting'])
 })
+
+test('without a shell, it runs once after each power-off and each fencing', async () => {
+  const nodes = target.nodes.map(({ name, addresses, console }) => ({ name, addresses, console }))
+  const { access, leases, power, journal } = await watched({ ...target, system: 'described', nodes })
+  const readSource = vi.fn(async () => ({ answer: true, shown: '', value: '', output: { text: '' } }))
+  Object.assign(access, { readSource })
+  for (const fault of [powerOff(a), cut(b), powerOff(a)]) await (await leases.inject(fault)).heal()
+  expect(readSource).toHaveBeenCalledTimes(2)
+  const lease = await leases.inject(cut(a))
+  access.power_[a] = 'off'
+  await lease.heal()
+  await power.stop()
+  expect(readSource).toHaveBeenCalledTimes(3)
+  expect(leftOpen(journal.read())).toEqual([])
+})
