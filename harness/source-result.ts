@@ -15,6 +15,8 @@ export interface SourceOptions {
   limitMs?: number | undefined
   /** it changes something, so it gets a new session, and may leave processes behind */
   isAction?: boolean
+  /** it is an `isPrimary`, whose "no" needs more evidence than a missing text */
+  isRole?: boolean | undefined
 }
 
 export interface SourceResult {

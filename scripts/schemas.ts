@@ -10,7 +10,7 @@ import { withSharedSources } from './shared-sources.ts'
 export const jsonSchemas: Record<string, object> = {
   'harness/history.schema.json': z.toJSONSchema(historyLineSchema, { io: 'input' }),
   'harness/target.schema.json': withSharedSources(targetJsonSchema()),
-  'harness/test-plan.schema.json': testPlanJsonSchema(),
+  'harness/test-plan.schema.json': withSharedSources(testPlanJsonSchema()),
 }
 
 if (import.meta.main)

@@ -8,7 +8,7 @@ import { namesContainers } from '../../harness/systems/generic/container-schema.
 import { containerTargetSchema } from '../../harness/systems/generic/target-schema.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
-import type { Target } from '../../harness/target/target.ts'
+import { hasConsole, type Target } from '../../harness/target/target.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import type { FileAliases, KeyAlias } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -86,7 +86,11 @@ export function targetFileText({
   twinOf: _t,
   ...target
 }: Target): string {
-  const yaml = stringify(withCurrentNames(target, aliasesFor(target)), { lineWidth: 0 })
+  // On a generic node, the key itself says that there is a console.
+  const nodes = target.nodes.map(({ console, ...node }) =>
+    target.system === 'described' && !hasConsole({ console }) ? node : { ...node, console },
+  )
+  const yaml = stringify(withCurrentNames({ ...target, nodes }, aliasesFor(target)), { lineWidth: 0 })
   return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${yaml}`
 }
 

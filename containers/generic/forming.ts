@@ -30,7 +30,9 @@ export function forming(lab: Lab, target: GenericTarget, limitMs: number): Formi
         return { state: satisfied ? 'formed' : 'serves', seen: observed }
       } catch (error) {
         return { state: 'serves', seen: (error as Error).message }
-      } finally { await access.close() }
+      } finally {
+        await access.close()
+      }
     },
   }
 }

@@ -10,7 +10,7 @@ export { fileOf, readSecret, secretRef }
 const secretKeys = new Set(['password', 'sudoPassword', 'privateKey', 'passphrase', 'secret', 'token'])
 
 /** Every readable secret of a target, so that reports can redact them. */
-export function secretsOf(target: Target): string[] {
+export function secretsOf(target: object): string[] {
   return [...new Set(refsIn(target))].flatMap(ref => {
     try {
       return [readSecret(ref)]
@@ -22,7 +22,7 @@ export function secretsOf(target: Target): string[] {
 }
 
 /** Removes those secrets from a text. */
-export function redactorFor(target: Target): (text: string) => string {
+export function redactorFor(target: object): (text: string) => string {
   const secrets = secretsOf(target).filter(secret => secret !== '')
   return text => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
 }

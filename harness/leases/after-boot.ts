@@ -79,13 +79,6 @@ export class AfterBoot {
     await (isBooting ? this.#on(node, { signal }) : this.#inTurn(node, signal)).catch(() => undefined)
   }
 
-  /** For a boot that the power driver has shown. A node with a shell shows its boots itself. */
-  noteBoot(node: string, signal: AbortSignal): void {
-    if (!this.#isBare(node) || !this.#watched.includes(node)) return
-    this.#journal(node, 'owed')
-    void this.tryOn(node, signal)
-  }
-
   /** For a node that a fault or its heal may have booted. Resolves with whether this call ran the command. */
   async require(node: string, signal: AbortSignal | undefined): Promise<boolean> {
     if (!this.#nodes.includes(node)) return false

@@ -210,11 +210,9 @@ export class PowerWatch implements Disposable {
     node.boot = boot?.id ?? node.boot
     if (isNew) node.bootSeenAt = t
     node.answeredAt = asked
-    if (node.state === 'booting' && hasReturned) {
-      this.afterBoot.noteBoot(node.name, this.#over.signal)
-      await this.#isBack(node)
-    }
-    if (isNew) void this.afterBoot.tryOn(node.name, this.#over.signal, { waits: true })
+    const hasBooted = node.state === 'booting' && hasReturned
+    if (hasBooted) await this.#isBack(node)
+    if (isNew || (hasBooted && !boot)) void this.afterBoot.tryOn(node.name, this.#over.signal, { waits: true })
   }
 
   #rebooted(node: WatchedNode, t: number): void {

@@ -5,13 +5,15 @@ const rejection = new RegExp(
     String.raw`\b(?:unknown|unrecogni[sz]ed|invalid|ambiguous|incomplete|illegal|bad|unsupported|no such|not a valid) ` +
       String.raw`(?:sub)?(?:command|input|syntax|action|keyword|option|argument|parameter)\b`,
     String.raw`\bcommand\b.{0,60}\b(?:not (?:found|recogni[sz]ed|allowed|permitted|supported|available)|unknown)\b`,
-    String.raw`\b(?:syntax|parse) error\b|\bis not recognized as\b|\btakes no arguments\b|sh: .*not found$|^usage:`,
+    String.raw`\b(?:syntax|parse) error\b|\bis not recognized as\b|\btakes no arguments\b|sh: .*not found$`,
+    String.raw`^usage: +[a-z]\S* (?:-|.*[[<{])`,
   ].join('|'),
   'i',
 )
 
 export const denial = new RegExp(
-  String.raw`(?:permission|access)(?: is)? denied|auth(?:entic|oriz)ation fail|not authori[sz]ed|insufficient priv|` +
+  String.raw`(?:permission|access)(?: is)? denied|auth(?:entic|oriz)ation fail(?:ed|ure)\b|not authori[sz]ed|` +
+    String.raw`insufficient priv|` +
     String.raw`(?:bad|wrong|incorrect|invalid) (?:password|secret)|(?:password|login) incorrect|sorry, try again`,
   'i',
 )
@@ -19,7 +21,7 @@ export const denial = new RegExp(
 const complaint = new RegExp(
   [
     String.raw`^\W*(?:[\w./-]+: |(?:server|internal) )?(?:error|err|fatal|failed|failure)(?: \d+)? ?` +
-      String.raw`(?:$|[:!\]-](?!\s*(?:0|no|none|null|false)\s*(?:$|,)))`,
+      String.raw`(?:$|(?:[:!\]]|- )(?!\s*(?:0|no|none|null|false)\s*(?:$|,)))`,
     String.raw`^\W*(?:failed to|unable to|cannot|can't|could not|aborted|cancell?ed|(?:command|operation) fail(?:ed)?)\b`,
     String.raw`^%+ (?!warn|note|info)[a-z]|^Traceback \(`,
   ].join('|'),

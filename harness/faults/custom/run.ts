@@ -33,7 +33,10 @@ export async function observe(field: ProofField, aimed: Aimed): Promise<PollResu
   }
   const isAbsence = field === 'proveUndone' && step.negated
   const [source, options] = asSource(isAbsence ? 'prove' : field, step, aimed)
-  const { answer, problem, shown, output } = await readSource(source, options)
+  const { answer, problem, shown, output } = await readSource(source, {
+    ...options,
+    isRole: step.negated && !isAbsence,
+  })
   // A source that fails does not show the fault's text either, but that is no sign that the fault is gone.
   const isBlind = isAbsence && output.failure !== undefined && (step.expect ?? step.absent ?? output.connection)
   const value = answer === null || isBlind ? null : answer !== (step.negated ?? false)

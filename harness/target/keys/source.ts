@@ -122,7 +122,10 @@ export function sourceSchema(isVariable?: (name: string) => boolean): z.ZodType<
     for (const [path, message] of sourceMistakes(written, isVariable))
       context.addIssue({ code: 'custom', path, message })
   })
-  return z.union([command, keys], { error: 'must be a command, or have `command`, `clientCommand`, `url` or `page`' })
+  return z.union([command, keys], {
+    error: ({ input }) =>
+      Array.isArray(input) ? 'must be text' : 'must be a command, or have `command`, `clientCommand`, `url` or `page`',
+  })
 }
 
 export const source = sourceSchema()

@@ -29,7 +29,7 @@ export const loginKeys = {
 /** A Unix login as root is also a root shell. Any other login cannot be asked for the node's address. */
 export function withImpliedAccess(node: TargetNode): TargetNode {
   if (!node.ssh) return node
-  // `lab up` writes the default prompt into its files.
+  // The files that `lab up` of earlier releases wrote have the default prompt.
   if (node.root && node.console.prompt.trim() === shellPrompt)
     return { ...node, console: { ...node.console, prompt: shellPrompt } }
   if (hasShell(node)) return !node.root && node.ssh.user === 'root' ? { ...node, root: node.ssh } : node

@@ -93,3 +93,16 @@ export function withComplaintJudged(output: Output, { expect = [] }: Source, pla
     hasWords(complaint ?? '', filledIn(words, place))
   return complaint === undefined || expect.some(isExpected) ? output : { ...output, failure: 'printed an error' }
 }
+
+/** A claim counts even beside an error about something else. With `absent`, only its texts or a closed port say no. */
+export function roleIn(source: Source, output: Output, judging: Judging): ReturnType<typeof answerIn> {
+  const said = answerIn(source, output, judging)
+  if (said.answer || absentTextIn(source, output, judging) !== undefined || output.connection) return said
+  const errors = output.complaint?.split('\n')
+  if (errors && source.expect) {
+    const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
+    if (answerIn(source, { text: rest.join('\n') }, judging).answer) return { answer: true }
+  }
+  if (!source.absent || output.unanswered || output.timedOut) return said
+  return { answer: null, problem: `${said.problem} (if that means "not primary", add it to \`absent\`)` }
+}

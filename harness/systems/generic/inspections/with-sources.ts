@@ -7,10 +7,11 @@ import type { TargetNode } from '../../../target/target.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { GenericTarget } from '../target.ts'
-import { answerIn, valueIn } from './judge.ts'
+import { answerIn, roleIn, valueIn } from './judge.ts'
 import { readLimitS } from './output.ts'
 import { Sources } from './sources.ts'
 import { variablesAt } from './placeholders.ts'
+import { redactorFor } from '../../../access/secrets.ts'
 
 /** Without a `shared` browser, the first page starts one, which closes with the access. */
 export function withSources(access: Access, shared?: KeptBrowser): Access {
@@ -22,7 +23,7 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
     ...access,
     async readSource(
       source,
-      { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction },
+      { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction, isRole },
     ) {
       const sources = new Sources(access as Access<GenericTarget>, browser, undefined, () => limitMs / 1000)
       const meant = { node: known(node), primary: known(primary), variables }
@@ -32,9 +33,11 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
         throw error instanceof AccessError && error.cause instanceof AccessError ? error.cause : error
       })
       const { text, masked = text, errors = '' } = output
-      const safe = (words: string): string => withoutSecrets(sources.redacted(words))
-      const shown = asEvidence(sources.redacted(displayed(`${masked}\n${errors}`)))
-      const { answer, problem } = answerIn(source, output, { place, shown, nodes: target.nodes })
+      // The source may be a scenario's own, with secrets that the target does not name.
+      const redacted = redactorFor([target, source])
+      const safe = (words: string): string => withoutSecrets(redacted(words))
+      const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
+      const { answer, problem } = (isRole ? roleIn : answerIn)(source, output, { place, shown, nodes: target.nodes })
       const value = safe(valueIn(source, source.extract === undefined ? masked : text) ?? '')
       return { answer, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
     },

@@ -5,8 +5,7 @@ import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { readSource, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../target/keys/source.ts'
-import { absentTextIn, answerIn, valueIn, type Judging } from '../inspections/judge.ts'
-import type { Output } from '../inspections/output.ts'
+import { answerIn, roleIn, valueIn } from '../inspections/judge.ts'
 import type { Ran } from '../on-nodes.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
@@ -59,17 +58,4 @@ const judges: Record<Asking['about'], typeof answerIn> = {
   },
   // If `extract` finds nothing in a good answer, the node has no upstream.
   upstream: ({ extract: _, ...source }, output, judging) => answerIn(source, output, judging),
-}
-
-/** A claim counts even beside an error about something else. With `absent`, only its texts or a closed port say no. */
-function roleIn(source: Source, output: Output, judging: Judging): ReturnType<typeof answerIn> {
-  const said = answerIn(source, output, judging)
-  if (said.answer || absentTextIn(source, output, judging) !== undefined || output.connection) return said
-  const errors = output.complaint?.split('\n')
-  if (errors && source.expect) {
-    const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
-    if (answerIn(source, { text: rest.join('\n') }, judging).answer) return { answer: true }
-  }
-  if (!source.absent || output.unanswered || output.timedOut) return said
-  return { answer: null, problem: `${said.problem} (if that means "not primary", add it to \`absent\`)` }
 }

@@ -29,7 +29,10 @@ process.env.HAYWIRE_TEST_CONSOLE = password
 export const passwordRef = 'env:HAYWIRE_TEST_CONSOLE'
 
 /** `executes` answers a session's command with its exit code and stdout. Without it, every session is a console. */
-export async function startAppliance(commands: Commands, executes?: (command: string) => [number, string]): Promise<Appliance> {
+export async function startAppliance(
+  commands: Commands,
+  executes?: (command: string) => [number, string],
+): Promise<Appliance> {
   const clients: Connection[] = []
   const server = new ssh2.Server({ hostKeys: [keys.private] }, client => {
     clients.push(client)
@@ -84,7 +87,11 @@ async function converse(channel: ServerChannel, commands: Commands, received: st
 
 /** The nodes are named a, b and c. */
 export function fileWith(nodes: object[], more: object = {}): string {
-  const named = nodes.map((node, index) => ({ name: 'abc'[index], addresses: { public: `127.0.0.${index + 1}` }, ...node }))
+  const named = nodes.map((node, index) => ({
+    name: 'abc'[index],
+    addresses: { public: `127.0.0.${index + 1}` },
+    ...node,
+  }))
   const file = { name: 'appliance', system: 'generic', nodes: named, endpoints: { web: { command: 'true' } }, ...more }
   return JSON.stringify(file, null, 1)
 }

@@ -41,7 +41,9 @@ test('checking, calibrating and sampling type nothing but the commands of the fi
   await requireReachable(access.target, { power: false, signal })
   const findings = await inspectTarget(access.target, { found: () => undefined, signal })
   expect(findings.filter(({ works }) => !works)).toEqual([])
-  expect(findings.map(({ told }) => told)).toEqual(expect.arrayContaining(['8', 'not run now: halt', expect.stringContaining('less evidence')]))
+  expect(findings.map(({ told }) => told)).toEqual(
+    expect.arrayContaining(['8', 'not run now: halt', expect.stringContaining('less evidence')]),
+  )
   expect(await readBoot(access, 'a', signal)).toBeUndefined()
   for (const script of [
     () => runFor('a', 'stop', 'halt', { access, signal }),
@@ -53,8 +55,14 @@ test('checking, calibrating and sampling type nothing but the commands of the fi
   expect(new Set([...a.received, ...b.received.splice(0)])).toEqual(new Set([command, 'exec cli']))
 
   const samples: Record<string, unknown> = {}
-  new NodeWatch(access, 'b', '/record', { clock: startClock(), signal, emit: one => void (samples[one.probe] = one.value) }).tick([], false)
-  await expect.poll(() => samples, { timeout: 10_000 }).toMatchObject({ word: { holds: false, whole: true }, upstream: { kind: 'node', name: 'a' } })
+  new NodeWatch(access, 'b', '/record', {
+    clock: startClock(),
+    signal,
+    emit: one => void (samples[one.probe] = one.value),
+  }).tick([], false)
+  await expect
+    .poll(() => samples, { timeout: 10_000 })
+    .toMatchObject({ word: { holds: false, whole: true }, upstream: { kind: 'node', name: 'a' } })
   expect(b.received).toEqual(['exec cli', command])
 })
 
@@ -64,7 +72,7 @@ test('only a text of the file decides the role, and all samples share one sessio
   await using access = accessWith([consoleOf(a, { errors: '^E42' })], { onNodes: status })
   for (const [text, holds, whole] of [
     ['active, in sync', true, true],
-    ['active, in sync\nError: 0\nFailed Actions:', true, true],
+    ['active, in sync\nUsage: 45 %\nfailure-timeout=60\nError: 0\nFailed Actions:', true, true],
     ['passive', false, false],
     ['Error: HA is not running', false, false],
     ['active, in sync\nError: the peer is silent', true, false],
@@ -101,7 +109,10 @@ test('a stop answers its questions, is proven, and is healed from JSON, also twi
     return runs ? '' : `\ngot ${await terminal.ask('\nPassword: ')}`
   })
   await using access = accessWith([consoleOf(a)], { onNodes: status })
-  const stop = source.parse({ command: 'halt $HAYWIRE_NODE', answers: { 'are you sure': 'y', 'Password:': passwordRef } })
+  const stop = source.parse({
+    command: 'halt $HAYWIRE_NODE',
+    answers: { 'are you sure': 'y', 'Password:': passwordRef },
+  })
   const stored = JSON.stringify(await stopNodeKind.prepare?.({ stop, start: 'resume' }, 'a', onA(access)))
   const fault = [JSON.parse(stored), 'a', onA(access)] as const
   expect(stored).not.toContain(password)
@@ -115,7 +126,9 @@ test('a stop answers its questions, is proven, and is healed from JSON, also twi
 test("a standby's role does not prove its stop", async () => {
   using a = await startAppliance(() => 'passive, in sync')
   await using access = accessWith([consoleOf(a)], { onNodes: status })
-  expect(await stopNodeKind.prepare?.({ stop: 'halt', start: 'resume' }, 'a', onA(access))).toMatchObject({ provenByHealth: true })
+  expect(await stopNodeKind.prepare?.({ stop: 'halt', start: 'resume' }, 'a', onA(access))).toMatchObject({
+    provenByHealth: true,
+  })
 })
 
 test('a rejected password is never typed again', async () => {
@@ -132,9 +145,13 @@ test('lines are typed up to the first error, and their mode ends with them', asy
     return line === 'port 99' ? '% No port 99' : `in ${terminal.prompt}mode`
   })
   await using access = accessWith([consoleOf(a)])
-  await expect(runSource('configure\nport 99\nshutdown', onA(access))).rejects.toThrow('printed an error: "% No port 99"')
+  await expect(runSource('configure\nport 99\nshutdown', onA(access))).rejects.toThrow(
+    'printed an error: "% No port 99"',
+  )
   expect((await readSource('mode', onA(access))).value).toBe('in fw> mode')
-  await expect(runSource('add $HAYWIRE_X', { ...onA(access), variables: { HAYWIRE_X: 'x\nreload' } })).rejects.toThrow('not typed')
+  await expect(runSource('add $HAYWIRE_X', { ...onA(access), variables: { HAYWIRE_X: 'x\nreload' } })).rejects.toThrow(
+    'not typed',
+  )
   expect(a.received).toEqual(['configure', 'port 99', 'mode'])
 })
 
@@ -161,7 +178,10 @@ test('nothing is typed at a question that the file does not answer', async () =>
 
 test('Windows gets each command unwrapped, and an unknown one is no "no"', async () => {
   let answer: [number, string] = [0, 'Owner : a\r\n']
-  using a = await startAppliance(() => '', () => answer)
+  using a = await startAppliance(
+    () => '',
+    () => answer,
+  )
   const isPrimary = `if ($env:X -ne '$HAYWIRE_NODE') { exit 1 }`
   await using access = accessWith([{ ssh: a.ssh, unwrapped: true }], { onNodes: { isPrimary } })
   expect(await askNode(access, 'a', untilEnd())).toEqual({ holds: true })

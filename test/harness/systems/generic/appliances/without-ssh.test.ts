@@ -22,7 +22,11 @@ test('a URL gives the role, but a rejected login does not', async () => {
   await using access = accessWith([{}], {
     onNodes: { isPrimary: { url: `http://NODE:${port}/` }, healthCheck: { clientCommand: 'test $HAYWIRE_NODE = a' } },
   })
-  for (const [code, holds] of [[200, true], [503, false], [401, null]] as const) {
+  for (const [code, holds] of [
+    [200, true],
+    [503, false],
+    [401, null],
+  ] as const) {
     status = code
     expect(await askNode(access, 'a', untilEnd())).toEqual({ holds, whole: true })
   }
@@ -31,27 +35,31 @@ test('a URL gives the role, but a rejected login does not', async () => {
   expect(await access.knock('a', { withinMs: 5000, signal: untilEnd() })).toBe('accepts')
 })
 
-test.skipIf(!findBrowser())("a form is sent once, with the target's login, and only if it is confirmed", async () => {
-  const sent: string[] = []
-  const login = '<form action=/in><p><label>User <input name=u></label></p><button>Log in</button></form>'
-  const form = `<form action=/save onsubmit="return confirm('Really stop HA?')">
+test.skipIf(!findBrowser())(
+  "a form is sent once, with the target's login, and only if it is confirmed",
+  async () => {
+    const sent: string[] = []
+    const login = '<form action=/in><p><label>User <input name=u></label></p><button>Log in</button></form>'
+    const form = `<form action=/save onsubmit="return confirm('Really stop HA?')">
 <p><label>Mode <select name=mode><option>Auto<option>Off</select></label></p>
 <p><label><input type=checkbox name=sync checked> Sync</label></p><button>Save</button></form>`
-  const { port } = await serve(({ url = '', headers }, response) => {
-    if (url.includes('?')) sent.push(url)
-    if (url.startsWith('/in')) return void response.writeHead(302, { location: '/ha', 'set-cookie': 's=1' }).end()
-    response.setHeader('content-type', 'text/html').end(headers.cookie ? (url === '/ha' ? form : 'Saved') : login)
-  })
-  await using access = accessWith([{}], {
-    endpoints: { web: `http://127.0.0.1:${port}/` },
-    checks: { ha: { page: '/ha', loginSteps: [{ fill: 'User', with: 'me' }, { click: 'Log in' }], expect: 'Mode' } },
-  })
-  const options = { access, called: 'do', signal: untilEnd() }
-  const steps = [{ fill: 'Mode', with: 'Off' }, { untick: 'Sync' }, { click: 'Save', confirm: 'Really stop' }]
-  expect(await runSource({ page: '/ha', steps }, options)).toBe('Saved')
-  await expect(runSource({ page: '/ha', steps: [{ click: 'Save' }] }, options)).rejects.toThrow('Really stop HA?')
-  expect(sent).toEqual(['/in?u=me', '/save?mode=Off'])
-}, 60_000)
+    const { port } = await serve(({ url = '', headers }, response) => {
+      if (url.includes('?')) sent.push(url)
+      if (url.startsWith('/in')) return void response.writeHead(302, { location: '/ha', 'set-cookie': 's=1' }).end()
+      response.setHeader('content-type', 'text/html').end(headers.cookie ? (url === '/ha' ? form : 'Saved') : login)
+    })
+    await using access = accessWith([{}], {
+      endpoints: { web: `http://127.0.0.1:${port}/` },
+      checks: { ha: { page: '/ha', loginSteps: [{ fill: 'User', with: 'me' }, { click: 'Log in' }], expect: 'Mode' } },
+    })
+    const options = { access, called: 'do', signal: untilEnd() }
+    const steps = [{ fill: 'Mode', with: 'Off' }, { untick: 'Sync' }, { click: 'Save', confirm: 'Really stop' }]
+    expect(await runSource({ page: '/ha', steps }, options)).toBe('Saved')
+    await expect(runSource({ page: '/ha', steps: [{ click: 'Save' }] }, options)).rejects.toThrow('Really stop HA?')
+    expect(sent).toEqual(['/in?u=me', '/save?mode=Off'])
+  },
+  60_000,
+)
 
 const ssh = { host: '127.0.0.1', user: 'admin', hostKey: 'ssh-ed25519 AAAA', password: passwordRef }
 const withConsole = { ssh, console: { prompt: '$' } }
