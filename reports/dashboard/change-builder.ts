@@ -98,7 +98,7 @@ export class ChangeBuilder {
       case 'step':
         return [
           numbered ? { t, of: 'numbered', ...numbered } : { t, ...stepChange(event) },
-          ...evidenceChanges(event, numbered ?? this.#plan.current),
+          ...evidenceChanges({ ...event, evidence: this.#worthShowing(event) }, numbered ?? this.#plan.current),
         ]
       case 'fault': {
         const { title, effect, blow } = takeFault(this.#faults, event)
@@ -141,6 +141,16 @@ export class ChangeBuilder {
       case 'end':
         return []
     }
+  }
+
+  /** Judged lines are not displaced by the text of a page that has a screenshot, or by the routine polls of a case. */
+  #worthShowing({ evidence = [], outcome = 'pass', action }: StepEvent): Evidence[] {
+    const pictures = evidence.filter(one => kindOf(one) === 'picture')
+    const isRoutine = outcome === 'pass' && !action && this.#plan.casesOf(this.#begin?.scenario ?? '').length > 0
+    return evidence.filter(
+      one =>
+        one.judgedLines || pictures.includes(one) || !(isRoutine || pictures.some(({ title }) => title === one.title)),
+    )
   }
 
   #scenario(event: ScenarioEvent): Change[] {

@@ -53,7 +53,7 @@ export class RunEnd {
       ending: gravestEnding([this.run.verdict, plan?.cases.some(({ result }) => result === 'fail') ? 'fail' : 'pass']),
       decision,
       vetoed: findings.some(({ severity }) => severity === 'blocking'),
-      checks: { passed, failed, undecided, notChecked: notChecked.length },
+      checks: { passed, failed, undecided, notChecked: notChecked.filter(one => !one.notApplicable).length },
       // A cause may quote a command or an exit code, which mean nothing to an audience.
       reasons: findings.map(({ shortfall, ...finding }) =>
         findingLine({ ...finding, shortfall: shortfall && { ...shortfall, causes: [] } }, words),

@@ -210,7 +210,8 @@ function keyFigures(report: RunReport, concluded: Concluded | undefined): Markup
   const outages = concluded?.outages ?? report.scenarios.flatMap(({ outages }) => outages)
   const longest = outages.toSorted((a, b) => b.ms - a.ms)[0]
   const breakdown = report.scenarios.flatMap(({ outages }) => outages).find(({ id }) => id === longest?.id)?.breakdown
-  const { passed, failed, undecided, notChecked } = report.scope
+  const { passed, failed, undecided } = report.scope
+  const notChecked = report.scope.notChecked.filter(({ notApplicable }) => !notApplicable)
   const checks = passed + failed + undecided + notChecked.length
   const scenarios = concluded ? [] : report.scenarios
   const faults = scenarios.flatMap(({ faults }) => faults)

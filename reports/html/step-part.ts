@@ -79,8 +79,8 @@ function numberedLine({ number, text, judged }: NumberedLine): Markup {
 }
 
 function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'text' }>): (string | Markup)[] {
-  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript:
-${fileLink(path, path)} …</span>`
+  const link = fileLink(path, path)
+  const gap = html`<span class="cut">… ${sayBytes(leftOutBytes)} omitted; full transcript: ${link} …</span>`
   return leftOutBytes > 0 ? [head, gap, tail] : [head]
 }
 

@@ -26,7 +26,7 @@ export function drawCluster(place, moment) {
     .map(fact => ({ name: fact.name, ...weightiest(fact) }))
   redraw(place, { nodes, doors, facts }, () => {
     if (nodes.length === 0) return []
-    const primaryAt = nodes.findIndex(({ holds }) => holds)
+    const primaryAt = nodes.findIndex(({ name }) => name === (moment.holder ?? onlyPrimary(nodes)))
     const drawing = element(
       'div.drawing',
       element('p.clients', say('clients')),
@@ -67,6 +67,12 @@ export function drawCluster(place, moment) {
     return [drawing]
   })
   for (const trace of place.querySelectorAll('svg.pulse')) beat(/** @type {SVGElement} */ (trace), moment)
+}
+
+/** For endpoints whose answers name no node. @param {ReturnType<typeof nodeNow>[]} nodes */
+function onlyPrimary(nodes) {
+  const primaries = nodes.filter(({ style, effect }) => style === 'active' && (!effect || ableStill.includes(effect)))
+  return primaries.length === 1 ? primaries[0]?.name : undefined
 }
 
 /** @param {string} kind @param {HTMLElement[]} cards */
