@@ -100,7 +100,7 @@ export interface ScenarioReport {
   checks: CheckReport[]
   scope: Scope
   /** what was not checked; `name` is empty for a single assertion of a check that was otherwise judged */
-  unseen: { name: string; title: string; statement: string; why: string }[]
+  unseen: { name: string; title: string; statement: string; why: string; notApplicable?: true }[]
   faults: FaultReport[]
   outages: OutageReport[]
   made: Tally[]
@@ -327,7 +327,7 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
     unseen: scope.notChecked.map(item => {
       const name = 'check' in item ? item.check : ''
       const statement = known.checks.find(check => check.name === name)?.statement ?? ''
-      return { name, title: notCheckedTitle(item), statement, why: item.why }
+      return { name, title: notCheckedTitle(item), statement, why: item.why, notApplicable: item.notApplicable }
     }),
     faults,
     outages: outagesOf(run, faults, rows),

@@ -5,6 +5,7 @@ import { clusterKindOf, type ClusterKind } from '../cluster-kind.ts'
 import { sayDate, type Tone } from '../html/words.ts'
 import { precise } from '../say.ts'
 import type { PlanResults } from '../test-plan/results.ts'
+import { lacking } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import type { Decision } from './decision.ts'
 import { findingList } from './findings.ts'
@@ -155,9 +156,9 @@ export function notice(report: AcceptanceReport): Block[] {
 }
 
 function sayCases({ cases }: PlanResults, { t }: ReportWording): string {
-  const applicable = cases.filter(({ result }) => result !== 'not applicable')
   const passed = cases.filter(({ result }) => result === 'pass')
-  const [attested, others] = [passed.filter(one => one.attested).length, cases.length - applicable.length]
+  const attested = passed.filter(one => one.attested).length
+  const others = cases.filter(({ result }) => result === 'not applicable').length
   return [
     t('cases-passed', { passed: passed.length, all: cases.length }),
     ...(attested > 0 ? [t('cases-attested', { number: attested })] : []),
@@ -176,7 +177,7 @@ function leadOf({ tested, plan, verdict, words }: AcceptanceReport): string {
       checks,
       failed,
       undecided,
-      notChecked: notChecked.length,
+      notChecked: lacking(notChecked).length,
     }),
   ].join(' ')
   if (verdict.decision !== 'refused') return counted

@@ -50,7 +50,8 @@ export const detailsSchema = z.strictObject({
 
 export type Details = z.infer<typeof detailsSchema>
 
-export const exampleDetails = `## What Haywire cannot know. Use with: haywire acceptance-report RUN --details details.yaml
+export const exampleDetails = `## What Haywire cannot know.
+## Use with: haywire acceptance-report RUN --details details.yaml
 ## The values are only examples: remove the "# " before each key that you need, and enter your own.
 ## Every key is optional. For a missing key, the report has a blank line to fill in by hand.
 

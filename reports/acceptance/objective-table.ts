@@ -43,6 +43,8 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
         ],
     resultCell(result, t('not-checked')),
   ])
+  const longestMs = Math.max(0, ...scenarios.flatMap(({ outages }) => outages.map(({ ms }) => ms)))
+  const exceedsLongest = measured.some(({ outage }) => outage.ms > longestMs)
   const data = lostDataIn(scenarios)
   const loss: Cell[] | undefined = data && [
     [data.limitMs === 0 ? t('no-loss') : sayMs(data.limitMs)],
@@ -63,7 +65,7 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
       ],
       rows: [...(times.length > 0 ? times : [[rto, ...notMeasured]]), [rpo, ...(loss ?? notMeasured)]],
     },
-    paragraph(small(t('rto-explained')), small(t('rpo-explained')), ...builtInLimits(measured, words).map(small)),
+    paragraph(small(t('rto-explained')), exceedsLongest && small(t('longest-explained')), small(t('rpo-explained')), ...builtInLimits(measured, words).map(small)),
   ]
 }
 

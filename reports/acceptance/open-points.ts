@@ -2,7 +2,7 @@
 import { severities } from '../../harness/history/history.ts'
 import { stableTarget } from '../ci/stable-names.ts'
 import { resultWords, type PlanResult } from '../test-plan/words.ts'
-import { notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
+import { lacking, notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import { isOnlyGraceful } from './objectives.ts'
 import { severityPhrase } from './phrases.ts'
@@ -36,15 +36,14 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
   // On a generic cluster the reason is a key that the target file lacks, which means nothing to those who sign.
   const inBrief = (why: string, { run }: Attempt): string =>
     run.report.target.system === 'described' ? t('not-in-test-setup') : why
-  const notChecked = (isRuledOut: boolean): { name: string; why: string }[] =>
-    countingIn(tested).flatMap(attempt =>
-      attempt.scenario.scope.notChecked
-        .filter(({ notApplicable = false }) => notApplicable === isRuledOut)
-        .map(item => ({
-          name: quoted(notCheckedTitle(item)),
-          why: isRuledOut ? item.why : inBrief(item.why, attempt),
-        })),
-    )
+  const notChecked = countingIn(tested).flatMap(attempt =>
+    lacking(attempt.scenario.scope.notChecked).map(item => ({ name: quoted(notCheckedTitle(item)), why: inBrief(item.why, attempt) })),
+  )
+  // What the target file rules out is someone's decision. What the nature of a test rules out is no deviation.
+  const ruledOut = countingIn(tested).flatMap(({ run, scenario }) => {
+    const reasons = run.history.outline.find(event => event.type === 'run')?.target.notApplicable ?? {}
+    return scenario.unseen.flatMap(({ name, title }) => (reasons[name] ? { name: quoted(title), why: reasons[name] } : []))
+  })
   const casesThatAre = (result: PlanResult): { name: string; why: string }[] =>
     (plan?.cases ?? []).filter(one => one.result === result).map(({ id, reasons: [why = ''] }) => ({ name: id, why }))
   const untested = requirements
@@ -58,14 +57,14 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
       ...without.map(check => row(t('check-taken-out-on-purpose'), [`${check} (${label})`], '')),
     ]),
     ...byReason(t('cases-not-run'), casesThatAre('not run')),
-    ...byReason(translate(resultWords['not applicable']), [...casesThatAre('not applicable'), ...notChecked(true)]),
+    ...byReason(translate(resultWords['not applicable']), [...casesThatAre('not applicable'), ...ruledOut]),
     ...byReason(t('requirements-not-run'), untested),
     ...(isOnlyGraceful(countingIn(tested)) ? [row(t('no-failure-tested'), [], t('only-graceful'))] : []),
     ...byReason(
       t('not-tested'),
       skipped.map(({ title, decisive }) => ({ name: quoted(title), why: inBrief(decisive.scenario.why, decisive) })),
     ),
-    ...byReason(t('not-checked'), notChecked(false)),
+    ...byReason(t('not-checked'), notChecked),
     ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(caveat =>
       row(t('weaker-evidence'), [], caveat),
     ),
@@ -76,9 +75,9 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
   ]
   if (rows.length === 0) return [paragraph(t('none-known'), ...orBlank(undefined))]
   const columns: [string, number][] = [
-    [t('deviation'), 38],
-    [t('reason'), 47],
-    [t('agreed'), 15],
+    [t('deviation'), 45],
+    [t('reason'), 42],
+    [t('agreed'), 13],
   ]
   return [{ kind: 'table', columns, rows }]
 }

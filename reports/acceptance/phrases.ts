@@ -136,7 +136,7 @@ const english = {
   'editable-copy': 'editable copy',
   'digest-covers': 'This SHA-256 hash covers the text of this report (book.html), its annex and every evidence file.',
   'digest-does-not-cover':
-    'Only a digital signature covers book.pdf. Nothing covers book.docx and results.xlsx, which are copies for editing.',
+    'Only a digital signature covers book.pdf. Nothing covers book.docx and results.xlsx, which are editable copies.',
   // Objectives and tests
   'recovery-objectives': 'Recovery objectives',
   objective: 'Objective',
@@ -204,6 +204,7 @@ const english = {
   'limit-of-target': 'set for this cluster',
   'limit-of-case': 'set by the test case',
   'limit-of-haywire': 'set by Haywire',
+  'longest-explained': 'If two outages differ by less than their errors (±), the more exact one counts as the longest.',
   'limit-basis': 'Basis of Haywire’s limit of {limit}: {source}.',
   'timeline-of-longest': 'Timeline of the test with the longest outage',
   'saw-primaries': 'Primary: {nodes}.',

@@ -138,9 +138,9 @@ export function scenarioLabel(index: number): string {
   return `S${index + 1}`
 }
 
-/** A step's number in its scenario, from its id. */
+/** A step's number in its scenario, from its id. Empty for the steps that the runner adds. */
 export function stepNumber(step: string): string {
-  return step.slice(step.lastIndexOf('#') + 1)
+  return /#(\d+)$/.exec(step)?.[1] ?? ''
 }
 
 /** The date and time of a moment in a run. */
@@ -154,7 +154,8 @@ export function momentIn(run: ReportedRun, t: number): string {
 }
 
 export function sayReplaced({ by, reason }: Replaced, { t, translate }: ReportWording): string {
-  return `${t('counts-in-its-place', { run: by })} ${reason === undefined ? t('only-host-had-spoiled') : translate(reason)}`
+  const why = reason === undefined ? t('only-host-had-spoiled') : translate(reason)
+  return `${t('counts-in-its-place', { run: by })} ${why}`
 }
 
 export function bytes(number: number): string {

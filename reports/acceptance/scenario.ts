@@ -5,6 +5,7 @@ import { html, type Markup } from '../html/markup.ts'
 import { checkWords, endingWords, sayLength, sayMoment } from '../html/words.ts'
 import type { FaultReport, ScenarioReport } from '../model.ts'
 import { precise, sayLimit, triedIn } from '../say.ts'
+import { resultWords } from '../test-plan/words.ts'
 import {
   checkHeading,
   cut,
@@ -36,7 +37,8 @@ export function scenarioRecord(
     .filter(remark => remark.t >= from && remark.t <= to)
   return html`<section class="scenario" id="${id}">
 <h3><span class="number">${number}</span> ${title}</h3>
-<p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${scenario.id}</span> · ${run.label} · ${startOf(run, from)}${to > from && ` · ${sayLength(to - from)}`}</p>
+<p class="under">${sign(ending, translate(endingWords[ending]))} <span class="mono">${scenario.id}</span>
+· ${run.label} · ${startOf(run, from)}${to > from && ` · ${sayLength(to - from)}`}</p>
 ${otherReasons.length > 0 && html`<ul class="findings">${otherReasons.map(({ why }) => html`<li>${cut(translateReason(withoutPatterns(why)), 900)}</li>`)}</ul>`}
 ${endedEarly !== undefined && html`<p>${t('scenario-ended-early-what-held-until')}</p>`}
 ${faults.length > 0 && html`<h4>${t('what-was-done-and-how-long')}</h4>${faultTable(scenario, words)}`}
@@ -88,6 +90,7 @@ const byGravity = ['fail', 'unknown', 'pass']
 
 function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): Markup {
   const { t, translate, translateReason } = words
+  const ruledOut = Map.groupBy(unseen.filter(({ notApplicable }) => notApplicable), ({ why }) => why)
   return paperTable(
     'checks',
     [
@@ -102,9 +105,14 @@ function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): M
           check =>
             html`<tr><td>${checkHeading(check, words)}${whyNotPassed(check, words)}</td><td>${check.limits.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
         ),
-      ...unseen.map(
+      ...unseen.filter(({ notApplicable }) => !notApplicable).map(
         check =>
           html`<tr><td>${checkHeading(check, words)}<small>${translateReason(check.why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
+      ),
+      ...[...ruledOut].map(
+        ([why, those]) => html`<tr><td>${those.map(({ title }) => translate(title)).join(', ')}
+<small>${translateReason(why)}</small></td><td></td>
+<td>${sign('none', translate(resultWords['not applicable']))}</td></tr>`,
       ),
     ],
   )

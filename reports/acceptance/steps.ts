@@ -19,7 +19,7 @@ export function stepTable({ stages }: ScenarioReport, run: ReportedRun, words: R
   // In a test plan, only the plan's own steps have numbers.
   const followsPlan = steps.some(({ planStep }) => planStep)
   const numberOf = ({ step, planStep }: StepReport): string =>
-    planStep ? `${t('step-of-case', planStep)} ` : followsPlan ? '' : `${stepNumber(step)}. `
+    planStep ? `${t('step-of-case', planStep)} ` : followsPlan || !stepNumber(step) ? '' : `${stepNumber(step)}. `
   return paperTable(
     'steps',
     [

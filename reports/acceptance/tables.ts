@@ -73,7 +73,9 @@ function attempts(report: AcceptanceReport, words: ReportWording): Markup | fals
     const longest = scenario.outages.toSorted((a, b) => b.ms - a.ms)[0]
     const shortfall = scenario.ending === 'pass' ? '' : sayShortfall(shortfallOf(scenario), words)
     return html`<td>${run.label}<small>${startOf(run, scenario.from)}</small></td>
-<td>${sign(scenario.ending, translate(endingWords[scenario.ending]))}${replaced && html`<small>${sayReplaced(replaced, words)}</small>`}${shortfall && html`<small>${shortfall}</small>`}</td>
+<td>${sign(scenario.ending, translate(endingWords[scenario.ending]))}
+${replaced && html`<small>${sayReplaced(replaced, words)}</small>`}
+${shortfall && html`<small>${shortfall}</small>`}</td>
 <td>${longest ? html`${longest.ms === 0 ? t('none-seen') : precise(longest.ms)} ± ${precise(longest.errorMs)}${longest.boundMs !== undefined && html`<small>${t('limit-allowed', { limit: sayMs(longest.boundMs) })}</small>`}` : '–'}</td>`
   }
   return paperTable(

@@ -24,7 +24,8 @@ export function caseEntry(planCase: CaseResults, report: RunReport): Counting {
   const { run, from, to, outages } = decisive
   // In a chain, a check that failed another case is not this one's failure.
   const checks = decisive.scenario.checks.filter(({ verdict }) => verdict !== 'fail' || result === 'fail')
-  const scenario: ScenarioReport = { ...decisive.scenario, ...head, expected, rows, from, to, checks, outages }
+  const unseen = decisive.scenario.unseen.filter(({ notApplicable }) => !notApplicable)
+  const scenario: ScenarioReport = { ...decisive.scenario, ...head, expected, rows, from, to, checks, unseen, outages }
   return { report: run.report, planCase, scenario, path: run.folder }
 }
 

@@ -86,9 +86,9 @@ function endingOfAll({ verdict }: JudgedRun, cases: CaseResults[]): Ending {
 
 function caseRow(one: CaseResults): string {
   const { result, attested, decisive } = one
-  const said = `${signs[endingOf[result]]} ${resultWords[result].toUpperCase()}${attested ? ', with attested steps' : ''}`
+  const said = `${signs[endingOf[result]]} ${resultWords[result].toUpperCase()}`
   const ran = result === 'not run' ? undefined : decisive
-  return rowOf([said, caseName(one)], ran?.outages ?? [], ran?.scenario.made)
+  return rowOf([attested ? `${said}, with attested steps` : said, caseName(one)], ran?.outages ?? [], ran?.scenario.made)
 }
 
 function scenarioRow({ id, title, verdict, made }: JudgedScenario, { outages }: JudgedRun): string {
