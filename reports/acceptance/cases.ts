@@ -104,9 +104,9 @@ function stepTable({ steps, decisive }: CaseResults, words: ReportWording): Bloc
     kind: 'table',
     columns: [
       ['', 4],
-      [t('step'), 22],
-      [t('expected'), 25],
-      [t('seen'), 30],
+      [t('step'), 21],
+      [t('expected'), 22],
+      [t('seen'), 34],
       [t('result'), 15],
       ['', 4],
     ],
@@ -115,7 +115,7 @@ function stepTable({ steps, decisive }: CaseResults, words: ReportWording): Bloc
 }
 
 function stepRows(step: StepResults, attempt: CaseAttempt | undefined, words: ReportWording): Cell[][] {
-  const { t, translate, translateReason } = words
+  const { translate, translateReason } = words
   const { number, title, expected, observed, result, attested, from } = step
   const evidence = attempt ? judgedEvidence(step.evidence, new Exhibits(attempt.run.folder), words) : []
   const row: Cell[] = [
@@ -125,7 +125,6 @@ function stepRows(step: StepResults, attempt: CaseAttempt | undefined, words: Re
     [
       ...observed.map(text => cut(translateReason(text), 400)),
       attested && { text: translate(sayAttested(attested)), style: 'strong' },
-      attested?.note && t('quoted', { text: attested.note }),
     ],
     [resultLine(result, words), attempt && from !== undefined && small(momentIn(attempt.run, from))],
     box,

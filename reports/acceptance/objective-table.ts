@@ -34,13 +34,13 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
       outage.boundMs === undefined ? t('no-limit-stated') : sayMs(outage.boundMs),
       limitSource && small(t(limitSources.get(limitSource) ?? 'limit-of-haywire')),
     ],
-    outage.ms === 0
-      ? [{ text: t('none-seen'), style: 'strong' }]
-      : [
-          { label: precise(outage.ms), text: `± ${precise(outage.errorMs)}` },
-          small(t('after-fault', { fault: cut(translate(outage.title), 120) })),
-          outage.countedFrom !== undefined && small(t('counted-from-when', { what: translate(outage.countedFrom) })),
-        ],
+    [
+      outage.ms === 0
+        ? { text: t('none-seen'), style: 'strong' }
+        : { label: precise(outage.ms), text: `± ${precise(outage.errorMs)}` },
+      small(t('after-fault', { fault: cut(translate(outage.title), 120) })),
+      outage.countedFrom !== undefined && small(t('counted-from-when', { what: translate(outage.countedFrom) })),
+    ],
     resultCell(result, t('not-checked')),
   ])
   const longestMs = Math.max(0, ...scenarios.flatMap(({ outages }) => outages.map(({ ms }) => ms)))
@@ -65,7 +65,12 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
       ],
       rows: [...(times.length > 0 ? times : [[rto, ...notMeasured]]), [rpo, ...(loss ?? notMeasured)]],
     },
-    paragraph(small(t('rto-explained')), exceedsLongest && small(t('longest-explained')), small(t('rpo-explained')), ...builtInLimits(measured, words).map(small)),
+    paragraph(
+      small(t('rto-explained')),
+      exceedsLongest && small(t('longest-explained')),
+      small(t('rpo-explained')),
+      ...builtInLimits(measured, words).map(small),
+    ),
   ]
 }
 

@@ -37,12 +37,17 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
   const inBrief = (why: string, { run }: Attempt): string =>
     run.report.target.system === 'described' ? t('not-in-test-setup') : why
   const notChecked = countingIn(tested).flatMap(attempt =>
-    lacking(attempt.scenario.scope.notChecked).map(item => ({ name: quoted(notCheckedTitle(item)), why: inBrief(item.why, attempt) })),
+    lacking(attempt.scenario.scope.notChecked).map(item => ({
+      name: quoted(notCheckedTitle(item)),
+      why: inBrief(item.why, attempt),
+    })),
   )
   // What the target file rules out is someone's decision. What the nature of a test rules out is no deviation.
   const ruledOut = countingIn(tested).flatMap(({ run, scenario }) => {
     const reasons = run.history.outline.find(event => event.type === 'run')?.target.notApplicable ?? {}
-    return scenario.unseen.flatMap(({ name, title }) => (reasons[name] ? { name: quoted(title), why: reasons[name] } : []))
+    return scenario.unseen.flatMap(({ name, title }) =>
+      reasons[name] ? { name: quoted(title), why: reasons[name] } : [],
+    )
   })
   const casesThatAre = (result: PlanResult): { name: string; why: string }[] =>
     (plan?.cases ?? []).filter(one => one.result === result).map(({ id, reasons: [why = ''] }) => ({ name: id, why }))

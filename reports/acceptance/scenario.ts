@@ -90,7 +90,10 @@ const byGravity = ['fail', 'unknown', 'pass']
 
 function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): Markup {
   const { t, translate, translateReason } = words
-  const ruledOut = Map.groupBy(unseen.filter(({ notApplicable }) => notApplicable), ({ why }) => why)
+  const ruledOut = Map.groupBy(
+    unseen.filter(({ notApplicable }) => notApplicable),
+    ({ why }) => why,
+  )
   return paperTable(
     'checks',
     [
@@ -105,10 +108,12 @@ function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): M
           check =>
             html`<tr><td>${checkHeading(check, words)}${whyNotPassed(check, words)}</td><td>${check.limits.map(({ name, limit, source }) => (source.startsWith(nobodyStates) ? t('no-limit-stated') : translateReason(sayLimit(name, limit)))).join(', ')}</td><td>${sign(check.verdict, translate(checkWords[check.verdict]))}</td></tr>`,
         ),
-      ...unseen.filter(({ notApplicable }) => !notApplicable).map(
-        check =>
-          html`<tr><td>${checkHeading(check, words)}<small>${translateReason(check.why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
-      ),
+      ...unseen
+        .filter(({ notApplicable }) => !notApplicable)
+        .map(
+          check =>
+            html`<tr><td>${checkHeading(check, words)}<small>${translateReason(check.why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
+        ),
       ...[...ruledOut].map(
         ([why, those]) => html`<tr><td>${those.map(({ title }) => translate(title)).join(', ')}
 <small>${translateReason(why)}</small></td><td></td>

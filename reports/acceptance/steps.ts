@@ -6,7 +6,7 @@ import type { ScenarioReport, StepReport } from '../model.ts'
 import { cut, fact, momentIn, sign, stepNumber, paperTable, type ReportWording } from './report.ts'
 import { exhibits } from './exhibits.ts'
 import { expectedWords, withoutPatterns } from './pattern-words.ts'
-import { sayAttestation } from '../test-plan/words.ts'
+import { sayAttested } from '../test-plan/words.ts'
 import type { ReportedRun } from '../verdict/replaced.ts'
 
 const shownCharacters = 500
@@ -48,7 +48,7 @@ function stepRows(
   const facts = [
     expected !== '' && fact(t('expected'), cut(translateReason(expected), shownCharacters)),
     observed !== '' && fact(t('seen'), cut(translateReason(observed), shownCharacters)),
-    attested && fact(t('note'), sayAttestation(attested, translate)),
+    attested && fact(t('note'), translate(sayAttested(attested))),
   ]
   return html`<tr class="step ${evidence.length > 0 && 'shown'} ${planStep && 'numbered'}">
 <td>${momentIn(run, from)}</td>

@@ -9,7 +9,7 @@ import { oneLine, plain } from '../redact.ts'
 import type { Ending } from '../run-file.ts'
 import { sayStage, stageNames } from '../say.ts'
 import type { StepResults } from '../test-plan/steps.ts'
-import { sayAttestation } from '../test-plan/words.ts'
+import { sayAttested } from '../test-plan/words.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
 import { endingOf } from './case-entries.ts'
 import type { Counting } from './run-entries.ts'
@@ -77,7 +77,7 @@ function stepOf(one: StepReport, { at, attach }: RunAccess): StepResult {
     parameters: [
       ...(one.expected === undefined ? [] : [{ name: 'expected', value: oneLine(one.expected) }]),
       ...(observed === '' ? [] : [{ name: 'observed', value: oneLine(observed).slice(0, 1000) }]),
-      ...(one.attested ? [{ name: 'attested', value: oneLine(sayAttestation(one.attested)) }] : []),
+      ...(one.attested ? [{ name: 'attested', value: oneLine(sayAttested(one.attested)) }] : []),
       ...(one.check === undefined ? [] : [{ name: 'check', value: displayId('check', one.check) }]),
       ...(one.rows.length === 0 ? [] : [{ name: 'requirements', value: one.rows.join(' ') }]),
     ],

@@ -4,7 +4,7 @@ import { quotedEvidence } from '../evidence.ts'
 import type { Report, ScenarioReport } from '../model.ts'
 import { plain } from '../redact.ts'
 import type { CaseResults } from '../test-plan/results.ts'
-import { resultWords, sayAttestation } from '../test-plan/words.ts'
+import { resultWords, sayAttested } from '../test-plan/words.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { endingOf } from './case-entries.ts'
 import { skippedIn, type Counting } from './run-entries.ts'
@@ -68,7 +68,7 @@ function assertions(scenario: ScenarioReport, report: Report, classname: string)
       `check: ${step.check ?? '–'}`,
       `expected: ${step.expected ?? '–'}`,
       `observed: ${step.observed ?? '–'}`,
-      ...(step.attested ? [sayAttestation(step.attested)] : []),
+      ...(step.attested ? [sayAttested(step.attested)] : []),
       ...step.evidence.map(({ path }) => `evidence: ${path}`),
     ].join('\n'),
   }))
@@ -85,7 +85,7 @@ function numberedSteps({ id, steps }: CaseResults, folder: string, classname: st
     text: [
       ...expected.map(text => `expected: ${text}`),
       ...observed.map(text => `observed: ${text}`),
-      ...(attested ? [sayAttestation(attested)] : []),
+      ...(attested ? [sayAttested(attested)] : []),
       ...quotedEvidence(evidence, folder),
     ].join('\n'),
   }))

@@ -88,7 +88,11 @@ function caseRow(one: CaseResults): string {
   const { result, attested, decisive } = one
   const said = `${signs[endingOf[result]]} ${resultWords[result].toUpperCase()}`
   const ran = result === 'not run' ? undefined : decisive
-  return rowOf([attested ? `${said}, with attested steps` : said, caseName(one)], ran?.outages ?? [], ran?.scenario.made)
+  return rowOf(
+    [attested ? `${said}, with attested steps` : said, caseName(one)],
+    ran?.outages ?? [],
+    ran?.scenario.made,
+  )
 }
 
 function scenarioRow({ id, title, verdict, made }: JudgedScenario, { outages }: JudgedRun): string {

@@ -6,7 +6,7 @@ import { checkOf } from '../acceptance/objectives.ts'
 import { sayObserved } from '../assertions.ts'
 import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../model.ts'
 import { precise } from '../say.ts'
-import type { PlanResult } from './words.ts'
+import { resultWords, type PlanResult } from './words.ts'
 
 export interface StepResults {
   number: number
@@ -57,25 +57,31 @@ function resultsOf(
   const faults = scenario.faults.filter(({ phases }) => during(phases.requested))
   const healed = scenario.faults.filter(({ phases }) => during(phases['proven-healed']))
   const outages = scenario.outages.filter(({ id }) => faults.some(fault => fault.id === id))
-  const changesFaults = faults.length + healed.length > 0
   const all = [...parts, outer]
-  // The waits that follow a fault are Haywire's own, and the scenario's scope lists those that were left out.
-  const doubtful = all.find(step => isUndecided(step) || (step.notChecked !== undefined && !changesFaults))
+  const own = all.filter(isOwn)
+  const doubtful = all.find(isUndecided) ?? own.find(({ notChecked }) => notChecked !== undefined)
   // An enclosing step only repeats the failure of its assertion, which an overloaded host may have excused since.
   const failed = parts.find(({ outcome, check }) => outcome === 'fail' && check !== undefined)
   const deciding = failed ?? doubtful
-  const shown = deciding ? [deciding] : all
+  const shown = deciding ? [deciding] : own
+  const waits = deciding ? [] : parts.filter(part => !isOwn(part) && part.outcome === 'pass')
   const attested = [deciding, ...all].find(step => step?.attested)?.attested
   return {
     number: planned.number,
     title: planned.title,
     result: failed || outages.some(outage => isTooLong(outage, scenario)) ? 'fail' : doubtful ? 'inconclusive' : 'pass',
-    expected: distinct([planned.expected, ...outages.map(sayLimit), ...shown.map(({ expected }) => expected)]),
+    expected: distinct([
+      planned.expected ?? (healed.length > 0 ? message('case.expect-healed', 'The fault is healed') : undefined),
+      ...outages.map(sayLimit),
+      deciding?.check !== undefined && !isOwn(deciding) ? deciding.title : undefined,
+      ...shown.map(({ expected }) => expected),
+    ]),
     observed: distinct([
       ...faults.filter(({ phases }) => phases.proven).map(sayInEffect),
       ...healed.map(({ title }) => message('case.healed', 'Healed: {fault}', { fault: nested(title) })),
       ...outages.map(sayOutage),
       ...shown.map(observedIn),
+      ...new Map(waits.map(wait => [wait.title, sayWait(wait)])).values(),
     ]),
     ...(attested && { attested }),
     evidence: [...new Map(shown.flatMap(({ evidence }) => evidence).map(one => [one.path, one])).values()],
@@ -85,6 +91,12 @@ function resultsOf(
     from,
     to,
   }
+}
+
+/** Whether the plan asked for it. The others are Haywire's waits, and the scope lists any that were left out. */
+function isOwn({ check, attested, notChecked, evidence }: StepReport): boolean {
+  if (attested || check === 'scenario-steps') return true
+  return check === undefined && (notChecked !== undefined || evidence.length > 0)
 }
 
 function isUndecided({ outcome, to }: StepReport): boolean {
@@ -115,6 +127,14 @@ function sayOutage({ ms }: OutageReport): string {
 function observedIn(step: StepReport): string {
   if (step.to === undefined) return message('case.step-never-ended', 'The step never ended')
   return step.notChecked ?? sayObserved(step)
+}
+
+/** A longer observation of a wait that passed would bury those of the step itself. */
+const longestOfWait = 40
+
+function sayWait({ title, observed = '' }: StepReport): string {
+  const seen = nested(observed.length > longestOfWait ? resultWords.pass : observed)
+  return message('case.wait', '{title}: {seen}', { title: nested(title), seen })
 }
 
 function distinct(texts: (string | undefined)[]): string[] {

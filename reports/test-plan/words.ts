@@ -39,11 +39,3 @@ export function caseName({ id, title }: { id: string; title: string }): string {
 export function sayAttested({ by }: { by: string }): string {
   return message('case.attested-by', 'Attested by {by}, not measured', { by })
 }
-
-/** With the person's note, on one line. */
-export function sayAttestation(
-  attested: { by: string; note?: string },
-  translate = (text: string): string => text,
-): string {
-  return [translate(sayAttested(attested)), attested.note].filter(Boolean).join(': ')
-}

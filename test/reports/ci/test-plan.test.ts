@@ -33,7 +33,7 @@ test('JUnit', async () => {
     ]
   `)
   expect(xml).toContain(`observed: b is a standby\nevidence/status.txt\n 40  ${judgedLine}</failure>`)
-  expect(xml).toContain('Attested by A. Rossi, not measured: Both green</system-out>')
+  expect(xml).toContain('Both green\nAttested by A. Rossi, not measured</system-out>')
 })
 
 test('Allure', async () => {

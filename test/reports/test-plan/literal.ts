@@ -113,7 +113,7 @@ function recordChain(scenario: string, chain: LiteralCase[], events: HistoryEven
     { t, type: 'scenario', scenario, phase: 'end', ...(stopper && { error: 'b is a standby' }) },
     {
       ...verdict,
-      check: 'steps',
+      check: 'scenario-steps',
       verdict: own,
       why: 'see the steps',
       at: (stopper ? [stopper] : asserted).map(one => one.t),
@@ -149,7 +149,7 @@ function recordStep(
           phase,
           detail: 'power off a',
         })
-    else step({ title: 'status on b', check: 'steps' }, () => ends[kind])
+    else step({ title: 'status on b', check: 'scenario-steps' }, () => ends[kind])
     return kind === 'fail' || kind === 'unknown' ? { outcome: kind, observed: 'it threw' } : {}
   })
 }
@@ -158,6 +158,10 @@ const ends = {
   pass: { outcome: 'pass', expected: 'replication master', observed: judgedLine, evidence: [evidence] },
   fail: { outcome: 'fail', expected: 'replication master', observed: 'b is a standby', evidence: [evidence] },
   unknown: { outcome: 'unknown', observed: 'b does not answer' },
-  attested: { outcome: 'pass', observed: 'confirmed', attested: { by: 'A. Rossi', note: 'Both green', via: 'board' } },
+  attested: {
+    outcome: 'pass',
+    observed: 'confirmed by A. Rossi: Both green',
+    attested: { by: 'A. Rossi', note: 'Both green', via: 'board' },
+  },
   'not checked': { unwatched: 'the page is unreadable' },
 } satisfies Record<string, Partial<StepEvent>>
