@@ -176,6 +176,8 @@ export interface FaultReport {
   /** it is a graceful stop or a switchover, not a failure */
   graceful?: true
   phases: Partial<Record<FaultPhase, { t: number; detail: string }>>
+  /** a person injected it, at some time before its proof */
+  byHand?: true
 }
 
 export interface OutageReport extends RecordedOutage {
@@ -483,6 +485,7 @@ function faultsOf(events: History, glossary: Glossary): FaultReport[] {
     }
     fault.phases[event.phase] ??= { t: event.t, detail: event.detail ?? '' }
     if (event.phase === 'requested' && event.detail) fault.title = event.detail
+    if (event.notBefore !== undefined) fault.byHand = true
     faults.set(event.id, fault)
   }
   return [...faults.values()]

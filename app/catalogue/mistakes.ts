@@ -8,7 +8,7 @@ import {
   type Disruption,
 } from '../../harness/scenario/disruption.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
-import type { Fault } from '../../harness/fault.ts'
+import { effectOf, type Fault } from '../../harness/fault.ts'
 import { knownNeeds } from '../../harness/target/needs.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
@@ -194,14 +194,14 @@ function assertedInTime(
  * The defaults describe the loss of the primary. For any other fault they would leave out checks that apply, and add
  * some that can reach no verdict.
  */
-function wrongDefaults(stated: Disruption, faults: Fault[], { nodes }: Target): string[] {
+function wrongDefaults(stated: Disruption, faults: Fault[], target: Target): string[] {
   if (stated.failure !== undefined || stated.duringUpgrade) return []
   if (faults.length === 0)
     return ["the scenario injects no fault. Add one with t.cluster.inject(), or state disruption: { failure: 'none' }."]
-  const failures = faults.map(({ kind, parameters }) => failureOf[faultKinds[kind]?.effect(parameters) ?? 'hurt'])
+  const failures = faults.map(fault => failureOf[effectOf(fault, faultKinds, target)])
   const failure = (['partition', 'node-loss'] as const).find(worst => failures.includes(worst)) ?? failures[0]
   // In a dry run the first node is the primary.
-  const hit = nodes.map(({ name }) => faults.some(({ node }) => node === name))
+  const hit = target.nodes.map(({ name }) => faults.some(({ node }) => node === name))
   const affects = stated.affects ?? (!hit[0] ? 'standby' : hit.every(Boolean) && hit.length > 1 ? 'all' : 'primary')
   const assumed = withDefaults(stated)
   if (failure === assumed.failure && affects === assumed.affects) return []

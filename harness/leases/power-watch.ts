@@ -373,7 +373,7 @@ function sayWentOff(node: string, { isInFault, isContainer }: { isInFault: boole
 
 function sayPoweredOn(node: string, held: WatchedFault | undefined): string {
   if (!held) return message('state.was-powered-on', '{node} was powered on, not by Haywire', { node })
-  return held.keepsPower
+  return held.keepsPower && !held.isCustom
     ? message('state.was-rebooted', '{node} rebooted, not by Haywire', { node })
     : message('state.powered-on-early', '{node} was powered on, not by Haywire, which has ended the fault', { node })
 }

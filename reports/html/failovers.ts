@@ -43,7 +43,8 @@ export function failoversOf(scenario: ScenarioReport, rows: Row[], lines: LogLin
   return faults.flatMap((fault, index) => {
     const start = startOf(fault)
     const together = faults.filter(other => Math.abs(startOf(other) - start) < togetherMs)
-    if (together[0] !== fault) return []
+    // The time that a person took would count as the cluster's.
+    if (together[0] !== fault || fault.byHand) return []
     const next = faults.map(startOf).find(t => t >= start + togetherMs)
     const end = Math.min(next ?? Infinity, Math.max(...together.map(({ phases }) => phases.healed?.t ?? scenario.to)))
     const before = primaries.filter(({ from, to }) => from <= start && to >= start - togetherMs).map(({ node }) => node)

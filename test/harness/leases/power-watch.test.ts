@@ -133,3 +133,22 @@ test('a node that is switched off again and again is left off, at once after a t
   await expect(awaitBoot(b, { ...parts, by: 'heal' })).rejects.toThrow('keeps switching it off')
   expect(access.done).toEqual([`${b}: power on`, `${b}: power on`])
 })
+
+test('a requested reboot that is over before its proof ends the fault, and is no fencing', async () => {
+  const { access, parts, power, told } = await watched()
+  const reboot: FaultKind = {
+    ...parts.kinds.rule,
+    effect: () => 'off',
+    keepsPower: true,
+    inject: async (_, node) => access.boot(node),
+    async prove() {
+      await power.explainsEndOf({ id: '', node: a, effect: 'off', requestedAt: 0 })
+      return { proven: true, evidence: 'its peer lists it as offline' }
+    },
+  }
+  const leases = new Leases({ ...parts, power, kinds: { rule: reboot } })
+  await leases.inject({ ...cut(a), custom: { name: 'fence', description: '' } })
+  expect(await leases.healAll()).toEqual({ left: [], lapsed: [] })
+  await power.stop()
+  expect(told()).toEqual([`${a} was powered on, not by Haywire, which has ended the fault`, `${a} has booted`])
+})
