@@ -37,8 +37,8 @@ export function needsOfTargets(names: string[], { vm }: { vm: boolean }): Prereq
   return inVms ? withVmNeeds(chosen) : chosen
 }
 
-function usesOpenSsh({ nodes, client }: Target): boolean {
-  return [...nodes.flatMap(({ ssh, root }) => [ssh, root]), client?.ssh].some(login => login?.openSsh !== undefined)
+function usesOpenSsh({ nodes, devices = [], client }: Target): boolean {
+  return [...[...nodes, ...devices].flatMap(({ ssh, root }) => [ssh, root]), client?.ssh].some(login => login?.openSsh !== undefined)
 }
 
 /** Each of the products has a GUI. */

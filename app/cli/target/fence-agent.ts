@@ -6,6 +6,7 @@ interface AgentOption {
   name: string
   description: string
   isRequired: boolean
+  usual: string | undefined
 }
 
 /** Agents mark neither as required if there is another way to log in. */
@@ -18,14 +19,12 @@ export async function askFenceAgent(nodes: string[], answers: Answers): Promise<
   const isForBmc = options.some(({ name }) => name === 'port_as_ip')
   const ownKey = isForBmc ? 'ip' : 'plug'
   const hasLogin = isForBmc || options.some(({ name, isRequired }) => name === 'username' && isRequired)
-  for (const { name, description, isRequired } of options) {
-    const isAsked = isRequired || name === 'region' || (hasLogin && loginOptions.includes(name))
+  for (const { name, description, isRequired, usual } of options) {
+    const isAsked = isRequired || ['region', 'ssl'].includes(name) || (hasLogin && loginOptions.includes(name))
     if (!isAsked || ['action', 'plug', ownKey].includes(name)) continue
-    await answers.ask({
-      key: `power.options.${name}`,
-      asks: description,
-      ...(secretOption.test(name) && { secret: true }),
-    })
+    const secret = secretOption.test(name) && { secret: true as const }
+    // Some agents send the password in plain text by default.
+    await answers.ask({ key: `power.options.${name}`, asks: description, ...secret }, name === 'ssl' ? 'true' : usual)
   }
   const plugs: Record<string, unknown> = {}
   for (const node of nodes) {
@@ -48,6 +47,7 @@ export async function optionsOfAgent(agent: string): Promise<AgentOption[]> {
             name,
             description: /<shortdesc[^>]*>([^<]+)/.exec(body)?.[1]?.trim() ?? name,
             isRequired: attributes.includes('required="1"'),
+ usual: /<content [^>]*default="([^"]+)"/.exec(body)?.[1],
           },
   )
 }

@@ -1,7 +1,7 @@
 // The power driver that asks a person, and measures the result by whether the machine answers.
 import { z } from 'zod'
 import type { Power } from '../../access.ts'
-import { askUntilSeen } from '../../faults/by-hand.ts'
+import { askUntilSeen } from '../../by-hand.ts'
 import { message } from '../../message.ts'
 import { isAttended } from '../../person.ts'
 import { eventually, NotObserved } from '../../time/eventually.ts'

@@ -4,7 +4,7 @@ import type { FaultContext } from '../../fault.ts'
 import { isAttended, NotAttested } from '../../person.ts'
 import { withVariables } from '../../text/variables.ts'
 import { limited } from '../../time/deadline.ts'
-import { askUntilSeen } from '../by-hand.ts'
+import { askUntilSeen } from '../../by-hand.ts'
 import { taskOf, variablesFor, type Aimed } from './parameters.ts'
 import { act, observe, until, untilItHolds, type ProofField } from './run.ts'
 

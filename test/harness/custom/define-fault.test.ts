@@ -40,9 +40,9 @@ test.each([
     { commands: { ...commands, heal: ':' } },
     '"break-it": `commands` has no field `heal`; its fields are inject, prove, undo, proveUndone',
   ],
-  [{ effect: 'hurt' }, '"break-it": `effect` must be one of degraded, stopped, partitioned, isolated, none'],
-  [{ timeout: 30 }, `"break-it": \`timeout\` must be a duration from '1s' to '60s'`],
-  [{ timeout: '2min' }, `"break-it": \`timeout\` must be a duration from '1s' to '60s'`],
+  [{ effect: 'hurt' }, '"break-it": `effect` must be one of degraded, stopped, partitioned, isolated, down, none'],
+  [{ timeout: 30 }, `"break-it": \`timeout\` must be a duration from '1s' to '180min'`],
+  [{ timeout: '181min' }, `"break-it": \`timeout\` must be a duration from '1s' to '180min'`],
 ])('the mistake %j is refused with its field', (mistake, message) => {
   expect(() => defineFault({ ...definition, ...mistake } as never)).toThrow(new TypeError(`defineFault ${message}`))
 })

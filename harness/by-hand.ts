@@ -1,8 +1,8 @@
 // Gives a person a task and measures its effect meanwhile, so that the walk back from the rack is part of no time.
-import { askToDo } from '../person.ts'
-import { either } from '../time/deadline.ts'
-import { longestMs } from '../time/duration.ts'
-import { eventually } from '../time/eventually.ts'
+import { askToDo } from './person.ts'
+import { either } from './time/deadline.ts'
+import { longestMs } from './time/duration.ts'
+import { eventually } from './time/eventually.ts'
 
 /** One answer may be a flicker of the status command. */
 const sightingsNeeded = 2
