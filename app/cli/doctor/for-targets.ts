@@ -1,5 +1,6 @@
 // The prerequisites of `haywire doctor --target`: only what those clusters need.
 import type { InspectionKeys } from '../../../harness/systems/generic/inspections/keys.ts'
+import type { OperationKeys } from '../../../harness/systems/generic/operations/keys.ts'
 import { hasContainers, type Target } from '../../../harness/target/target.ts'
 import { readTargetFile } from '../../targets/target-file.ts'
 import { findTwin } from '../../targets/twins.ts'
@@ -38,10 +39,20 @@ export function needsOfTargets(names: string[], { vm }: { vm: boolean }): Prereq
 }
 
 function usesOpenSsh({ nodes, devices = [], client }: Target): boolean {
-  return [...[...nodes, ...devices].flatMap(({ ssh, root }) => [ssh, root]), client?.ssh].some(login => login?.openSsh !== undefined)
+  return [...[...nodes, ...devices].flatMap(({ ssh, root }) => [ssh, root]), client?.ssh].some(
+    login => login?.openSsh !== undefined,
+  )
 }
 
 /** Each of the products has a GUI. */
-function readsPages({ system, checks = {}, inSync = {} }: Target & InspectionKeys): boolean {
-  return system !== 'described' || [...Object.values(checks), ...Object.values(inSync)].some(({ page }) => page)
+function readsPages({
+  system,
+  checks = {},
+  inSync = {},
+  faults = {},
+}: Target & InspectionKeys & OperationKeys): boolean {
+  const ofFaults = Object.values(faults).flatMap(fault => Object.values(fault).filter(part => typeof part === 'object'))
+  return (
+    system !== 'described' || [...Object.values(checks), ...Object.values(inSync), ...ofFaults].some(({ page }) => page)
+  )
 }

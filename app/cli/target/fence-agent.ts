@@ -47,7 +47,7 @@ export async function optionsOfAgent(agent: string): Promise<AgentOption[]> {
             name,
             description: /<shortdesc[^>]*>([^<]+)/.exec(body)?.[1]?.trim() ?? name,
             isRequired: attributes.includes('required="1"'),
- usual: /<content [^>]*default="([^"]+)"/.exec(body)?.[1],
+            usual: /<content [^>]*default="([^"]+)"/.exec(body)?.[1],
           },
   )
 }

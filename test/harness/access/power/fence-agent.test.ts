@@ -85,13 +85,21 @@ describe.skipIf(missing)(`Debian's agents ${missing ?? ''}`, () => {
     const typed = ['fence-agent', 'fence_pve', 'pve', '', 'root@pam', '', '101']
     vi.stubEnv('LAB_POWER_OPTIONS_PASSWORD', 'secret')
     onTestFinished(() => void vi.unstubAllEnvs())
-    const answers = new Answers(['name=lab'], { ask: async (_: string, usual?: string) => typed.shift() || usual } as never)
+    const answers = new Answers(['name=lab'], {
+      ask: async (_: string, usual?: string) => typed.shift() || usual,
+    } as never)
     answers.set('nodes', [{ name: 'a.example' }])
     await askPower(answers)
     expect(answers.get('power')).toEqual({
       driver: 'fence-agent',
       agent: 'fence_pve',
-      options: { ip: 'pve', ssl: 'true', vmtype: 'qemu', username: 'root@pam', password: 'env:LAB_POWER_OPTIONS_PASSWORD' },
+      options: {
+        ip: 'pve',
+        ssl: 'true',
+        vmtype: 'qemu',
+        username: 'root@pam',
+        password: 'env:LAB_POWER_OPTIONS_PASSWORD',
+      },
       plugs: { 'a.example': '101' },
     })
   })

@@ -18,7 +18,8 @@ import { viewOf } from '../../../checks/literal.ts'
 import { inject, noSandbox, sandbox } from '../../../faults/sandbox.ts'
 import { targetWith } from '../endpoint-target.ts'
 
-const read = (devices: string, ...more: string[]) => targetWith('web: "http://127.0.0.1/"', `devices: [${devices}]`, ...more)
+const read = (devices: string, ...more: string[]) =>
+  targetWith('web: "http://127.0.0.1/"', `devices: [${devices}]`, ...more)
 const pdu = (plugs: string): string => `power: { driver: fence-agent, agent: fence_dummy, plugs: { ${plugs} } }`
 
 test.for([
@@ -68,14 +69,27 @@ describe.skipIf(noSandbox)(`on a device${noSandbox}`, () => {
 })
 
 const node = 'primary-node'
-const event = (t: number, phase: FaultEvent['phase'], more: Partial<FaultEvent> = {}): FaultEvent => ({ t, type: 'fault', id: '1', fault: 'cable', node: 'san', phase, ...more })
+const event = (t: number, phase: FaultEvent['phase'], more: Partial<FaultEvent> = {}): FaultEvent => ({
+  t,
+  type: 'fault',
+  id: '1',
+  fault: 'cable',
+  node: 'san',
+  phase,
+  ...more,
+})
 const reboot = (t: number): HistoryEvent => ({ t, type: 'power', node, action: 'reboot', after: t - 1, detail: '' })
 
 test.for([
   { dependents: [node], cause: 'san', phase: 'faulted' },
   { dependents: [], cause: undefined, phase: 'healthy' },
 ])('if $dependents need the device, the node is $phase', ({ dependents, cause, phase }) => {
-  const view = viewOf({}, event(1000, 'requested', { effect: 'unharmed', dependents }), event(2000, 'proven'), reboot(5000))
+  const view = viewOf(
+    {},
+    event(1000, 'requested', { effect: 'unharmed', dependents }),
+    event(2000, 'proven'),
+    reboot(5000),
+  )
   expect(fencingsOf(view).map(fencing => fencing.cause?.through)).toEqual([cause])
   expect(phaseAt(view, 1500, node).name).toBe(phase)
   expect(jointFaultsOf(view)).toMatchObject([{ main: { id: '1' }, others: [] }])

@@ -95,7 +95,9 @@ test('after a crash, heal says what to plug in, and keeps the lease until it is 
   // A proof that fails does not show "down" either.
   rmSync(join(folder, 'link'))
   const context = { access: parts.access, signal: new AbortController().signal }
-  expect((await observe('proveUndone', { fault: fault.parameters as CustomFault, node: 'n1', context })).value).toBeNull()
+  expect(
+    (await observe('proveUndone', { fault: fault.parameters as CustomFault, node: 'n1', context })).value,
+  ).toBeNull()
 
   link('up')
   expect((await healRun({ ...parts, by: 'heal' })).left).toEqual([])
