@@ -18,11 +18,12 @@ export async function printPlan(
   const lines = [
     ...openingOf(preview),
     ...scenarios.flatMap(one => linesOf(one, testPlan?.cases.filter(({ scenario }) => scenario === one.id) ?? [])),
-    '\nRoles are found during the run, so a fault may hit another node than the one shown. LEASE stands for the id of ' +
-      'a fault, and names such as DEVICE or PID for what Haywire reads from the node first. `undo` is for doing it ' +
-      'by hand.',
+    '\nRoles are found during the run, so a fault may hit another node than the one shown. LEASE stands for the ' +
+      'id of a fault, and names such as DEVICE or PID for what Haywire reads from the node first. `undo` is for ' +
+      'doing it by hand.',
     `\nexpected total time: about ${sayMinutes(times.expectedMs)}, of which ${sayMinutes(times.fixedMs)} are fixed ` +
-      `waits. The rest depends on how fast the cluster recovers. The timeouts add up to ${sayMinutes(times.timeoutMs)}.`,
+      'waits. The rest depends on how fast the cluster recovers. ' +
+      `The timeouts add up to ${sayMinutes(times.timeoutMs)}.`,
     '\nThis is only a plan. Nothing was changed.',
   ]
   // No further line of a user's text may look like a line of the plan.

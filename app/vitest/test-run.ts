@@ -46,7 +46,9 @@ export async function startTestRun(target: OpenTarget, options: TestOptions): Pr
   const body = Promise.withResolvers<void>()
   const definition: ScenarioDefinition = {
     options: options.scenario,
-    body(t) {
+    async body(t) {
+      // A test's code runs only once.
+      if (t.dryRun) return
       begun.resolve(t)
       return body.promise
     },

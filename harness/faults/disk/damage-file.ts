@@ -96,9 +96,7 @@ export const damageFileKind: FaultKind<DamageFile> = {
   },
 
   plan: ({ how, path, offset }, node) => ({
-    do: [
-      `on the data disk of ${node}: ${how === 'flip' ? 'flip a bit of' : 'truncate'} ${path} at ${offset ?? 'its middle'}`,
-    ],
+    do: [`on ${node}: ${how === 'flip' ? 'flip a bit of' : 'truncate'} ${path} at ${offset ?? 'its middle'}`],
     proof: ['the file is read back, and has the damage'],
   }),
 

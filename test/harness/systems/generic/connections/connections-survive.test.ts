@@ -60,6 +60,8 @@ test('a survivor does not make up for one that a load balancer closed at the fau
   const view = viewWith(['answered 9, answered 11', 'answered 9, closed 11, idle-kept 11-14'], 0)
   expect(connectionsSurvive.judge(view)).toMatchObject({
     verdict: 'unknown',
-    why: 'the server closed a connection to the endpoint web from before power-off on primary-node, perhaps of its own accord',
+    why:
+      'the server closed a connection to the endpoint web from before power-off on primary-node, ' +
+      'perhaps of its own accord',
   })
 })
