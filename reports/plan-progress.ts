@@ -11,7 +11,7 @@ export interface NumberedStep {
   steps: number
   title: string
   expected?: string
-  /** `done`: it asserted nothing, or it changed a fault, whose outage is judged only at the end */
+  /** `done`: it asserted nothing. A fault passes once it is proven; its outage is judged only at the end. */
   state: Outcome | 'running' | 'done'
   observed?: string
   attestedBy?: string
@@ -68,7 +68,7 @@ export class PlanProgress {
       const { t: from } = this.#steps.find(({ step }) => step === wrong.step) ?? wrong
       return { state: wrong.outcome ?? 'unknown', observed: sayObserved({ ...wrong, from, to: wrong.t }), attestedBy }
     }
-    if (this.#changedFault) return { state: 'done', attestedBy }
+    if (this.#changedFault) return { state: 'pass', attestedBy }
     const unchecked = this.#steps.find(({ unwatched }) => unwatched !== undefined)
     if (unchecked) return { state: 'unknown', observed: unchecked.unwatched, attestedBy }
     return { state: having('pass') ? 'pass' : 'done', attestedBy }

@@ -13,6 +13,7 @@ import { caseName } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import type { Opening } from '../verdict/open-run.ts'
 import { gravestEnding } from '../verdict/overall.ts'
+import { lacking } from '../verdict/scope.ts'
 import type { CaseLine, EndChange } from './change.ts'
 
 export class RunEnd {
@@ -53,7 +54,7 @@ export class RunEnd {
       ending: gravestEnding([this.run.verdict, plan?.cases.some(({ result }) => result === 'fail') ? 'fail' : 'pass']),
       decision,
       vetoed: findings.some(({ severity }) => severity === 'blocking'),
-      checks: { passed, failed, undecided, notChecked: notChecked.filter(one => !one.notApplicable).length },
+      checks: { passed, failed, undecided, notChecked: lacking(notChecked).length },
       // A cause may quote a command or an exit code, which mean nothing to an audience.
       reasons: findings.map(({ shortfall, ...finding }) =>
         findingLine({ ...finding, shortfall: shortfall && { ...shortfall, causes: [] } }, words),

@@ -9,7 +9,7 @@ import { count, precise, sayCounted } from '../say.ts'
 import { sayCases } from '../test-plan/words.ts'
 import type { RunReport } from '../test-plan/results.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
-import { sayScope } from '../verdict/scope.ts'
+import { lacking, sayScope } from '../verdict/scope.ts'
 import { script, style } from './assets.ts'
 import type { Baseline } from './baseline.ts'
 import { failureLink } from './failure-part.ts'
@@ -211,7 +211,7 @@ function keyFigures(report: RunReport, concluded: Concluded | undefined): Markup
   const longest = outages.toSorted((a, b) => b.ms - a.ms)[0]
   const breakdown = report.scenarios.flatMap(({ outages }) => outages).find(({ id }) => id === longest?.id)?.breakdown
   const { passed, failed, undecided } = report.scope
-  const notChecked = report.scope.notChecked.filter(({ notApplicable }) => !notApplicable)
+  const notChecked = lacking(report.scope.notChecked)
   const checks = passed + failed + undecided + notChecked.length
   const scenarios = concluded ? [] : report.scenarios
   const faults = scenarios.flatMap(({ faults }) => faults)

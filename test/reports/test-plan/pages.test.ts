@@ -68,7 +68,7 @@ test('the console prints each numbered step once', () => {
       "    4.0 s  injected: power off a",
       "    5.0 s  healing: power off a",
       "    6.0 s  healed: power off a",
-      "    7.0 s  · 5.10 step 1: Action 1",
+      "    7.0 s  ✓ 5.10 step 1: Action 1",
       "   11.0 s  ✓ 5.10 step 2: Action 2. Attested by A. Rossi, not measured",
       "   12.0 s  5.11 Title of 5.11",
       "   15.0 s  ✓ 5.11 step 1: Action 1",
@@ -102,7 +102,7 @@ test('the summary names the case and the step that failed', () => {
 test('the dashboard ticks only a step that was checked', async () => {
   const tape = await replayed(recordPlanRun([{ id: '1', steps: ['pass', 'fault', 'not checked', 'fail'] }]), glossary)
   const states = tape.at(Infinity).notes.flatMap(note => (note.of === 'numbered' ? note.state : []))
-  expect(states).toEqual(['pass', 'done', 'unknown', 'fail'])
+  expect(states).toEqual(['pass', 'pass', 'unknown', 'fail'])
 })
 
 test('a resumed run shows the failure of the day before, and links to its evidence', async () => {
