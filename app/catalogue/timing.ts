@@ -22,7 +22,8 @@ export class Timing {
 
   constructor(target: Target, scenario: Scenario, events: DryRunEvent[]) {
     this.#target = withStatedLimits(target, scenario)
-    this.timeoutMs = Math.max(limitFor(scenario, this.#target), sum(events.map(longestOf)) + faultLimitMs(target))
+    const stepsMs = events.length === 0 ? 0 : sum(events.map(longestOf)) + faultLimitMs(target)
+    this.timeoutMs = Math.max(limitFor(scenario, this.#target), stepsMs)
     this.#spans = events.flatMap((event, index) => {
       if (event.does !== 'fault') return []
       const later = events.slice(index + 1)

@@ -8,6 +8,7 @@ import { conduct } from '../scenario/conduct.ts'
 import { unfinished } from '../scenario/result.ts'
 import { openSession } from '../scenario/session.ts'
 import { told } from './thread.ts'
+import { Timing } from '../catalogue/timing.ts'
 
 const context = readRunContext(inject('contextPath'))
 const scenarios = [
@@ -20,7 +21,9 @@ afterAll(() => session.close())
 
 for (const scenario of scenarios) {
   test(scenario.title, async ({ task, skip }) => {
-    const result = await conduct(scenario, session).catch((error: unknown) => unfinished(scenario, messageOf(error)))
+    const result = await conduct(scenario, session, await Timing.of(session.context.target, scenario)).catch(
+      (error: unknown) => unfinished(scenario, messageOf(error)),
+    )
     task.meta.haywire = result
     if (result.verdict === 'skipped') skip(result.why)
     if (result.verdict !== 'pass') throw new Error(`${result.verdict}: ${result.why}`)

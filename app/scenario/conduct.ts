@@ -51,13 +51,17 @@ import { Timing } from '../catalogue/timing.ts'
 /** Timeouts for reading back and fetching evidence, and for saving the packet capture. */
 const afterwards: Duration = '3min'
 
-export async function conduct(scenario: Scenario, session: Session): Promise<ScenarioResult> {
+/** Without `timing` from a dry run, the scenario gets the usual timeout and deadlines. */
+export async function conduct(
+  scenario: Scenario,
+  session: Session,
+  timing = new Timing(session.context.target, scenario, []),
+): Promise<ScenarioResult> {
   const refused = await resultIfNotStarted(scenario, session)
   if (refused) return refused
   const { context, system, access, browser, history, journal, ownership, interrupted } = session
   const target = withStatedLimits(context.target, scenario)
 
-  const timing = await Timing.of(target, scenario)
   const ended = new AbortController()
   const decided = new AbortController()
   using limit = limited(
