@@ -30,9 +30,10 @@ const harmless = /\.(txt|log|json|jsonl|csv|png|jpe?g|webp|pcap|pcapng|zip|gz)$/
 /** Reads evidence from one run's folder. Pictures are embedded until their budget is used up. */
 export class Exhibits {
   readonly folder: string
-  #leftBytes = picturesBytes
+  #leftBytes: number
 
-  constructor(folder: string) {
+  constructor(folder: string, budgetBytes: number = picturesBytes) {
+    this.#leftBytes = budgetBytes
     this.folder = realpathSync(folder)
   }
 

@@ -8,7 +8,7 @@ import { notice } from './cover.ts'
 import { matrix } from './matrix.ts'
 import { htmlPage } from './page.ts'
 import type { AcceptancePhrase } from './phrases.ts'
-import { fact, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
+import { cut, fact, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { scenarioRecord } from './scenario.ts'
 import { evidence, results } from './tables.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
@@ -85,9 +85,9 @@ function recordsIn({
     ...atCases
       .filter(({ planned, chain, scenario }) => chain[0] === planned.id && scenario.stages.length > 0)
       .map(attempt => {
-        const { chain, planned, run } = attempt
+        const { chain, planned, run, scenario } = attempt
         const number = chain.length > 1 ? `${chain[0]} – ${chain.at(-1)}` : planned.id
-        const title = `${translate(planned.title)}${chain.length > 1 ? ', …' : ''}`
+        const title = cut(translate(scenario.title))
         return { number, title: runs.length > 1 ? `${title} (${run.label})` : title, attempt }
       }),
     ...tested

@@ -1,5 +1,4 @@
 // A test plan on the pages to sign: a row for each case, then each case with its numbered steps, to tick off.
-import { Exhibits } from '../evidence.ts'
 import type { CaseAttempt } from '../test-plan/attempts.ts'
 import type { CaseResults, PlanResults } from '../test-plan/results.ts'
 import type { StepResults } from '../test-plan/steps.ts'
@@ -98,13 +97,13 @@ function resultLine(result: PlanResult, { translate }: ReportWording): Line {
   return { tone: resultTones[result], text: translate(resultWords[result]) }
 }
 
-function stepTable({ steps, decisive }: CaseResults, words: ReportWording): Block {
+function stepTable({ id, steps, decisive }: CaseResults, words: ReportWording): Block {
   const { t } = words
   return {
     kind: 'table',
     columns: [
       ['', 4],
-      [t('step'), 21],
+      [`${t('step')} (${id})`, 21],
       [t('expected'), 22],
       [t('seen'), 34],
       [t('result'), 15],
@@ -117,7 +116,7 @@ function stepTable({ steps, decisive }: CaseResults, words: ReportWording): Bloc
 function stepRows(step: StepResults, attempt: CaseAttempt | undefined, words: ReportWording): Cell[][] {
   const { translate, translateReason } = words
   const { number, title, expected, observed, result, attested, from } = step
-  const evidence = attempt ? judgedEvidence(step.evidence, new Exhibits(attempt.run.folder), words) : []
+  const evidence = attempt ? judgedEvidence(step, attempt.run.folder, words) : []
   const row: Cell[] = [
     [{ text: String(number), style: 'strong' }],
     [translate(title)],

@@ -50,7 +50,9 @@ export function entryCriteria({ runs }: AcceptanceReport, words: ReportWording):
   const steady = runs.flatMap(run =>
     run.report.scenarios.flatMap(({ stages }) => {
       const [first] = stages
-      return first?.stage === 'steady' ? first.steps.map(step => ({ run, step })) : []
+      const steps = first?.stage === 'steady' ? first.steps : []
+      const firstOfPlan = steps.find(({ planStep }) => planStep)?.from ?? Infinity
+      return steps.filter(({ from }) => from < firstOfPlan).map(step => ({ run, step }))
     }),
   )
   const asked = steady.flatMap(({ run, step: { title, outcome } }) => (outcome ? { run, title, outcome } : []))

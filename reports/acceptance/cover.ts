@@ -41,7 +41,7 @@ export function cover(report: AcceptanceReport): Block[] {
         [t('cluster-tested'), [targets.join(', ')]],
         [t('tested'), [days.length > 2 ? `${days[0]} – ${days.at(-1)}` : days.join(', ')]],
         [t('classification'), orBlank(details.classification)],
-        ...(plan ? [[t('test-plan'), [plan.title]] satisfies [string, Cell]] : []),
+        ...(plan && details.project ? [[t('test-plan'), [plan.title]] satisfies [string, Cell]] : []),
       ],
     },
     { kind: 'verdict', tone: decisionTone(report), decision: decisionWords(report), lead: leadOf(report) },
@@ -119,7 +119,7 @@ function kindsIn({ runs }: AcceptanceReport): Set<ClusterKind> {
 
 /** The product's name from details.yaml, or else from the runs. */
 function productOf({ details, runs }: AcceptanceReport): string {
-  const names = runs.map(({ report }) => report.presentation.product ?? report.target.name)
+  const names = runs.map(({ report }) => report.presentation.product ?? stableTarget(report.target))
   return details.product ?? [...new Set(names)].join(', ')
 }
 

@@ -1,21 +1,28 @@
 // The evidence below a numbered step on the pages to sign: the lines that were judged, screenshots and photos.
-import type { Evidence } from '../../harness/history/history.ts'
-import { judgedLinesOf, type Exhibits } from '../evidence.ts'
+import { Exhibits, judgedLinesOf } from '../evidence.ts'
+import type { StepResults } from '../test-plan/steps.ts'
 import { small, type Cell } from './blocks.ts'
 import type { ReportWording } from './report.ts'
 
 /** The annex has more of them, with the lines around them. */
 const mostLines = 12
+/** For one step: enough for a photo from a phone. */
+const picturesBytes = 12_000_000
 
-export function judgedEvidence(evidence: Evidence[], files: Exhibits, { t, translate }: ReportWording): Cell {
+export function judgedEvidence(
+  { evidence, result }: StepResults,
+  folder: string,
+  { t, translate }: ReportWording,
+): Cell {
+  const files = new Exhibits(folder, picturesBytes)
   return evidence.flatMap((one): Cell => {
     const exhibit = files.read(one)
     const title = translate(one.title)
     if (exhibit.kind === 'picture') return [{ text: title, picture: exhibit.dataUri }]
-    if (exhibit.kind === 'file') return [small(`${title}: ${one.path}`)]
     const lines = judgedLinesOf(exhibit).slice(0, mostLines)
     const more = (one.judgedLines?.length ?? 0) - lines.length
-    if (lines.length === 0) return []
+    // A failure may have no line to show, because the expected text was missing.
+    if (lines.length === 0) return exhibit.kind === 'file' || result !== 'pass' ? [small(`${title}: ${one.path}`)] : []
     return [
       small(title),
       { text: lines.join('\n'), style: 'output' },

@@ -22,7 +22,7 @@ export function sheetsOf(report: AcceptanceReport, digest: string): Sheet[] {
     ...(plan ? [cases(plan, words), caseSteps(plan, words)] : []),
     ...(hasScenarios ? [fromTable(t('test-results'), testTable(report)), scenarioSteps(report)] : []),
     fromTable(t('requirements'), matrixTable(report)),
-  ]
+  ].filter(({ rows }) => rows.length > 0)
 }
 
 function summary(report: AcceptanceReport, digest: string): Sheet {

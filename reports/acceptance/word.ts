@@ -224,10 +224,10 @@ function outputLine(text: string): Paragraph {
   return new Paragraph({ style: 'Small', children: [new TextRun({ text: forXml(text), font: 'Courier New' })] })
 }
 
-/** It fits into 110 × 70 mm, as on the PDF. */
+/** It fits into 85 × 55 mm, as on the PDF. */
 function pictureOf(dataUri: string): Paragraph[] {
   const picture = pictureIn(Buffer.from(dataUri.slice(dataUri.indexOf(',') + 1), 'base64'))
-  return picture ? [new Paragraph({ children: [fitted(picture, { width: 416, height: 265 })] })] : []
+  return picture ? [new Paragraph({ children: [fitted(picture, { width: 321, height: 208 })] })] : []
 }
 
 function paragraphOf({ label, text, style, tone }: Line, options: IParagraphOptions = {}): Paragraph {

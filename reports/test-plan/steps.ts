@@ -1,5 +1,6 @@
 // The result of each numbered step of a case: what was expected, what was observed, and the evidence that was judged.
 import type { Evidence, PlannedCase, PlannedStep, StepEvent } from '../../harness/history/history.ts'
+import { stepsCheck } from '../../harness/history/vocabulary.ts'
 import { message, nested } from '../../harness/message.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { checkOf } from '../acceptance/objectives.ts'
@@ -95,7 +96,7 @@ function resultsOf(
 
 /** Whether the plan asked for it. The others are Haywire's waits, and the scope lists any that were left out. */
 function isOwn({ check, attested, notChecked, evidence }: StepReport): boolean {
-  if (attested || check === 'scenario-steps') return true
+  if (attested || check === stepsCheck) return true
   return check === undefined && (notChecked !== undefined || evidence.length > 0)
 }
 
