@@ -89,6 +89,8 @@ export class Moment {
         this.faults.set(change.id, change)
         this.last = change
         if (change.phase === 'requested') this.#blow(change)
+        // A screenshot from during the fault would look like a failed recovery.
+        if (change.phase === 'healed') this.evidence = {}
         this.stage = ['requested', 'proven'].includes(change.phase) ? 'fault' : 'heal'
         return
       case 'outage':
