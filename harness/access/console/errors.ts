@@ -22,7 +22,8 @@ const complaint = new RegExp(
   [
     String.raw`^\W*(?:[\w./-]+: |(?:server|internal) )?(?:error|err|fatal|failed|failure)(?: \d+)? ?` +
       String.raw`(?:$|(?:[:!\]]|- )(?!\s*(?:0|no|none|null|false)\s*(?:$|,)))`,
-    String.raw`^\W*(?:failed to|unable to|cannot|can't|could not|aborted|cancell?ed|(?:command|operation) fail(?:ed)?)\b`,
+    String.raw`^\W*(?:failed to|unable to|cannot|can't|could not|aborted|cancell?ed)\b`,
+    String.raw`^\W*(?:command|operation) fail(?:ed)?\b`,
     String.raw`^%+ (?!warn|note|info)[a-z]|^Traceback \(`,
   ].join('|'),
   'i',

@@ -1,7 +1,7 @@
 // Reads a source of any kind. No browser starts until a page is read.
 import { AccessError, type Access } from '../../../access.ts'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
-import { secretsOf } from '../../../access/secrets.ts'
+import { redactorFor } from '../../../access/secrets.ts'
 import { NoteTaker } from '../../../scenario/steps/notes.ts'
 import { dataNodesOf, type TargetNode } from '../../../target/target.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
@@ -27,7 +27,8 @@ export class Sources {
   readonly #browser: KeptBrowser
   readonly #sessions: Map<string, PageSession>
   readonly #status: Status
-  readonly #secrets: string[]
+  /** removes the secrets that the target file refers to */
+  readonly redacted: (text: string) => string
   /** the timeout of the command at this place in the target file */
   readonly limitS: (key: string) => number
 
@@ -44,7 +45,7 @@ export class Sources {
     this.#browser = browser
     this.#sessions = sessions.get(browser) ?? new Map()
     sessions.set(browser, this.#sessions)
-    this.#secrets = secretsOf(access.target).filter(secret => secret !== '')
+    this.redacted = redactorFor(access.target)
   }
 
   /** `key` is its place in the target file. Rejects only if Haywire's own access fails, or if it is aborted. */
@@ -74,11 +75,6 @@ export class Sources {
       if (primary) return other && !this.target.activeActive ? undefined : primary
     }
     return undefined
-  }
-
-  /** Without the secrets that the target file refers to. */
-  redacted(text: string): string {
-    return this.#secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
   }
 
   closePages(): Promise<void> {
