@@ -48,7 +48,9 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
     ...figureLines(run),
     ...plantedLine(run),
   ]
-  const links = [...reportLines(runDir, run), ...(passed || run.again === undefined ? [] : [`rerun   ${run.again}`])]
+  // An unfinished plan is resumed instead, which keeps its results.
+  const again = passed || (plan && run.verdict !== 'fail' && !run.planted?.length) ? undefined : run.again
+  const links = [...reportLines(runDir, run), ...(again === undefined ? [] : [`rerun   ${again}`])]
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
   const logs = glossary && new LogQuotes(runDir, run, glossary)
   const why = plan

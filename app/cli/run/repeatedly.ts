@@ -148,7 +148,7 @@ export async function runRepeatedly(
     return last
   }
   const shared: Omit<PartsRun, 'out' | 'runPart'> = {
-    name: only && more.length === 0 ? only.id.replace('/', '-') : parts[0].target.system,
+    name: asked.plan ? 'plan' : only && more.length === 0 ? only.id.replace('/', '-') : parts[0].target.system,
     workers: asked.workers,
     reruns: options.rerun,
     mayGoOn: ({ target, scenarios }, done) =>
