@@ -20,7 +20,7 @@ import { deliberateChanges, withChanges } from '../../harness/checks/analysis/de
 import type { AfterChange } from '../../harness/systems/contract/observer.ts'
 import { changedOnPurpose } from '../../harness/scenario/titles.ts'
 
-type Entry = Pick<Reading, 'name' | 'called' | 'node' | 'sameDuringLoss' | 'listsTestData'>
+type Entry = Pick<Reading, 'name' | 'called' | 'node' | 'sameDuringLoss' | 'listsTestData' | 'perNode'>
 
 interface StateSnapshotOptions {
   history: HistoryWriter
@@ -80,7 +80,9 @@ export class StateSnapshots {
     const before = await readNow()
     return async () => {
       const baseline = this.#before ?? []
-      const changed = deliberateChanges({ baseline, before, after: await readNow() }, mayDiffer)
+      const changed = deliberateChanges({ baseline, before, after: await readNow() }, mayDiffer, (snapshot, fact) =>
+        entriesOf([snapshot], entries).some(({ perNode }) => perNode?.test(fact)),
+      )
       if (changed.length === 0) return
       this.#before = withChanges(baseline, changed)
       const title = changedOnPurpose(changed.map(({ fact }) => fact))

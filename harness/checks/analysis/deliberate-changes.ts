@@ -10,20 +10,28 @@ type Changes = NonNullable<StepEvent['changed']>
 export function deliberateChanges(
   { baseline, before, after }: Record<'baseline' | 'before' | 'after', StateSnapshot[]>,
   allowed: MayDiffer[],
+  isPerNode: (snapshot: StateSnapshot, fact: string) => boolean,
 ): Changes {
   const drifted = changesIn(baseline, before, allowed)
   return changesIn(baseline, after, allowed)
     .filter(({ face }) => before.some(one => one.facts && idOf(one) === idOf(face)))
     .filter(({ face, fact }) => !drifted.some(one => one.fact === fact && idOf(one.face) === idOf(face)))
-    .map(({ face: { reading }, fact, was, is }) => ({ reading, fact, from: was, to: is }))
+    .map(({ face, fact, was, is }) => ({
+      reading: face.reading,
+      ...(isPerNode(face, fact) && { node: face.node }),
+      fact,
+      from: was,
+      to: is,
+    }))
 }
 
-/** A change is expected on every node that had the same value, also on one that was away. */
+/** A change of a shared fact is expected on every node that had the same value, also on one that was away. */
 export function withChanges(baseline: StateSnapshot[], changes: Changes): StateSnapshot[] {
   return baseline.map(snapshot => {
     const { facts } = snapshot
     const own = changes.filter(
-      ({ reading, fact, from }) => reading === snapshot.reading && (facts?.[fact] ?? '') === from,
+      ({ reading, node = snapshot.node, fact, from }) =>
+        idOf({ reading, node }) === idOf(snapshot) && (facts?.[fact] ?? '') === from,
     )
     return facts
       ? { ...snapshot, facts: { ...facts, ...Object.fromEntries(own.map(one => [one.fact, one.to])) } }

@@ -46,9 +46,17 @@ export const stepEvent = z
       .optional()
       .describe("What the step does to the cluster: start-vm, on a VM's uuid."),
     changed: z
-      .array(z.strictObject({ reading: z.string(), fact: z.string(), from: z.string(), to: z.string() }))
+      .array(
+        z.strictObject({
+          reading: z.string(),
+          node: z.string().optional(),
+          fact: z.string(),
+          from: z.string(),
+          to: z.string(),
+        }),
+      )
       .optional()
-      .describe("The facts that a scenario's command has changed on purpose."),
+      .describe("The facts that a scenario's command has changed on purpose, on one node or on all."),
     isCaveat: z.boolean().optional().describe('The title says what a pass does not show.'),
     repeated: z.literal(true).optional().describe('A watch was short: the run had watched the same return in full.'),
     seenLast: z.string().optional().describe('The last observation of a wait that timed out.'),

@@ -22,6 +22,8 @@ export interface Reading<T extends Target = Target> {
   sameDuringLoss?: true | RegExp
   /** it lists the run's test data on each node, so the nodes are compared before that is removed */
   listsTestData?: true
+  /** the facts that each node has for itself, so that a change on one is not expected on the others */
+  perNode?: RegExp
   /** Changes nothing. Rejects if nothing can be read, with a message that gives expected and observed. */
   read(parts: Reader<T>): Promise<ReadingResult>
 }

@@ -39,6 +39,7 @@ export function machineReadings({ nodes }: Pick<Target, 'nodes'>): Reading[] {
           {
             name: 'machine',
             called: "the machine's settings",
+            perNode: /./,
             source: 'the manual pages hostname(1), passwd(5), resolv.conf(5), localtime(5), proc(5)',
             node,
             read: reader => readMachine(node, reader),

@@ -29,6 +29,8 @@ export const consoleReadings = {
   },
   settings: {
     called: 'the full configuration (`xConfiguration`)',
+    // The cluster guide's peer-specific items.
+    perNode: /^(?:SystemUnit|Alternates|Ethernet|IP|DNS|NTP|TimeZone|SNMP|Log|Option)\b/,
     source: console,
     sameDuringLoss: true,
     async read({ node, console, signal }) {

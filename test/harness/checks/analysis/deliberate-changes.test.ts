@@ -12,12 +12,18 @@ const shown = (values: string, at: StateSnapshot['at'] = 'after'): StateSnapshot
 test.for([
   ['aa', 'ba', 'bb', 'pass'],
   ['aa', 'ba', 'ba', 'fail'],
+  ['aa', 'ba', 'ba', 'pass', 'per node'],
+  ['aa', 'ba', 'aa', 'fail', 'per node'],
   ['aa', 'bb', 'aa', 'fail'],
   ['aa', 'aa', 'bb', 'fail'],
   ['bb', 'bb', 'bb', 'fail'],
-])('from aa to %s, by the command to %s, and in the end %s: %s', ([before, after, end, verdict]) => {
+])('from aa to %s, by the command to %s, and in the end %s: %s', ([before, after, end, verdict, scope]) => {
   const baseline = shown('aa', 'before')
-  const changed = deliberateChanges({ baseline, before: shown(before), after: shown(after) }, [])
+  const changed = deliberateChanges(
+    { baseline, before: shown(before), after: shown(after) },
+    [],
+    () => scope === 'per node',
+  )
   const samples = [...baseline, ...shown(end)].map(({ node = '', ...value }, index) =>
     sample(index, 'face', value, { node }),
   )
