@@ -1,4 +1,4 @@
-// `npm run demo`: sets everything up, runs an SSM failover and failback, writes the reports, and offers the replay.
+// `npm run demo`: sets everything up, runs a test plan on the SSM twin, writes the reports, and offers the replay.
 // A machine that cannot run the twin gets the simulator, and one that cannot run that either gets a recording.
 import { typedValue } from '../app/cli/typed-value.ts'
 import { exitCodes } from '../app/exit.ts'
@@ -12,14 +12,16 @@ import { codeOf, haywire, run, setUp } from './steps.ts'
 
 type Ending = { code: number; next?: string }
 
+const plan = 'examples/plans/demo.yaml'
+/** The simulator has no power to switch and no network to cut. */
 const scenario = 'ssm/failover-and-failback'
 const typed = process.argv.slice(2)
 
 await script(async () => {
-  if (typed.some(word => /^--target\b/.test(word))) return asAsked()
+  if (typed.some(word => /^--target\b/.test(word))) return asAsked([])
   const noContainers = await whyNoContainers()
   const noBrowser = await whyNoBrowser()
-  if (noContainers === undefined && noBrowser === undefined) return asAsked()
+  if (noContainers === undefined && noBrowser === undefined) return asAsked(['--target', 'ssm-twin'])
   say('\nThe SSM twin needs containers and a browser, and cannot run on this machine:')
   for (const why of [noContainers, noBrowser]) if (why !== undefined) say(`  ${why}`)
   say('The demo uses the SSM simulator instead: two Node processes that imitate the product.')
@@ -27,9 +29,9 @@ await script(async () => {
   return onSimulator({ browser: noBrowser === undefined })
 })
 
-async function asAsked(): Promise<Ending> {
+async function asAsked(target: string[]): Promise<Ending> {
   const unfit = await setUp('ssm-twin')
-  return unfit ? { code: unfit } : withReport(codeOf(await run('failover and failback', [scenario])))
+  return unfit ? { code: unfit } : withReport(codeOf(await run(`the test plan ${plan}`, [plan, ...target])))
 }
 
 async function onSimulator(options: { browser: boolean }): Promise<Ending> {
@@ -48,7 +50,7 @@ async function withReport(verdict: number): Promise<Ending> {
   const replay = commandLine(['npx', 'haywire', 'dashboard', ...folder])
   const report = codeOf(await shown('acceptance report')`${haywire} acceptance-report ${folder}`)
   // Without an acceptance report there is no run to replay. The demo must end by itself, so it starts no server.
-  const next = report === 0 ? `To watch this failover again in your browser, run:\n\n  ${replay}` : undefined
+  const next = report === 0 ? `To watch this run again in your browser, run:\n\n  ${replay}` : undefined
   return { code: verdict || report, next }
 }
 

@@ -1,5 +1,6 @@
 // Runs a product's twin as a generic cluster: the target file alone describes it, and only its administrator logs in.
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
+import { hasConsole } from '../../harness/target/target.ts'
 import { asAppliance, describedTarget } from '../twin-up.ts'
 import { firstVariant, type Twin, type Variant } from '../twin.ts'
 import { withPathsIn } from './paths.ts'
@@ -30,7 +31,7 @@ export function asGenericCluster(
         twinOf: product.system,
         nodes: there.nodes.map(({ root: _, ...node }) => {
           const ssh = nodes.find(({ name }) => name === node.name)?.ssh
-          return { ...node, ssh, ...(ssh?.user === 'root' && !node.console ? { root: ssh } : {}) }
+          return { ...node, ssh, ...(ssh?.user === 'root' && !hasConsole(node) && { root: ssh }) }
         }),
       }
     },

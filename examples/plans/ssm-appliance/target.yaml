@@ -7,3 +7,16 @@ nodes:
   - { name: secondary-node, addresses: { public: 192.0.2.10 }, console: { prompt: '>>' } }
 endpoints:
   vip: { url: 'https://192.0.2.12:8443/admin/', ca: 'file:ca.crt', expect: Smart Software Manager }
+onNodes:
+  isPrimary: { command: ha_status, expect: replication master, absent: [replication slave, not currently running] }
+  healthCheck: { command: ha_status, expect: [Promoted, Unpromoted], absent: [OFFLINE, Stopped, not currently running] }
+  replicatesFrom: { command: ha_status, extract: 'Replicating from (\S+)' }
+  stop: { command: ha_cluster_stop, expect: Stopping Cluster (corosync) }
+  start: { command: ha_cluster_start, expect: Starting Cluster }
+checks:
+  active-server:
+    page: /admin/
+    loginSteps: [{ fill: Username, with: admin }, { fill: Password, with: 'file:password' }, { click: Log In }]
+    steps: [{ click: High Availability Status }]
+    primary: 'Active Server\s+public address \((\S+)\)'
+guarantees: [no-automatic-failback]

@@ -1,0 +1,52 @@
+# `npm run demo` runs this plan: npx haywire run examples/plans/demo.yaml --target ssm-twin
+plan: Licence server HA acceptance
+requirements:
+  REQ-1: The VIP stays reachable if a server is stopped or lost
+  REQ-2: The database replicates from the active server to the standby
+  REQ-3: Licences and their synchronization survive a failover
+x-steps:
+  - &gui-shows-takeover
+    title: The GUI at the VIP shows the new active server
+    check:
+      page: /admin/
+      steps: [{ click: High Availability Status }]
+      expect: [Degraded, Active Server public address ($HAYWIRE_PRIMARY_ADDRESS)]
+    within: 30s
+  - &replication-turned
+    title: It now replicates from the other server
+    check: { command: ha_status, expect: replication slave - Replicating from $HAYWIRE_PRIMARY }
+    on: standby
+cases:
+  - id: TC-1
+    title: HA stop and start
+    expected: The service fails over and back, with the same products and licence counts
+    covers: [REQ-1, REQ-2, REQ-3]
+    scenario: ssm/licence-sync
+  - id: TC-2
+    title: Power loss of the active server
+    expected: The standby takes over, and still has the last licence synchronization
+    covers: [REQ-1, REQ-2, REQ-3]
+    needs: [surroundings]
+    steps:
+      - title: Synchronize the licences with Cisco
+        do:
+          page: /admin/
+          steps: [{ click: Synchronization }, { click: Actions, beside: Default }, { click: Synchronize }]
+      - title: Note the result
+        remember: synchronization
+        from: { page: /admin/, steps: [{ click: Synchronization }], only: '^Default.*Successful' }
+        within: 30s
+      - { title: Power the active server off, fault: power-off, on: primary, as: lost }
+      - *gui-shows-takeover
+      - { title: It shows the same licence synchronization, compare: synchronization }
+      - { title: Power the lost server on, heal: lost }
+      - *replication-turned
+  - id: TC-3
+    title: Network cut of the active server
+    expected: It steps down before the standby takes over
+    covers: [REQ-1, REQ-2]
+    steps:
+      - { title: Cut the active server off all networks, fault: isolate, on: primary, as: cut }
+      - *gui-shows-takeover
+      - { title: Reconnect the isolated server, heal: cut }
+      - *replication-turned
