@@ -4,7 +4,7 @@ import type { Need } from './target/needs.ts'
 import { milliseconds, type Duration } from './time/duration.ts'
 
 export interface FaultAsStep<Given = Record<string, unknown>> {
-  /** a second name, such as `stop` for each system's graceful stop */
+  /** a second name, such as `stop` for the graceful stop of one node */
   alias?: string
   /** the keys of the step's `with` */
   parameters?: { [Name in keyof Given]: Parameter<Given[Name]> }
@@ -16,6 +16,8 @@ export interface FaultAsStep<Given = Record<string, unknown>> {
   hits?: 'group' | 'nothing'
   /** it asks the cluster to move the primary role away from its node */
   handsOver?: true
+  /** it stops the whole cluster, on whichever node it is injected */
+  stopsService?: true
   /** it deletes data, so a real cluster requires `--destroy` */
   destroys?: true
 }

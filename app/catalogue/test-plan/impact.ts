@@ -51,6 +51,8 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
   const staysOnVictim = service === 'stays' && hitsPrimary
   const failure = (): Impact['failure'] => {
     if (handsOver) return 'graceful-stop'
+    // A product's limits for a graceful stop are those of a switchover, not of a cold start.
+    if (effect === 'stopped' && service === 'may-stop' && t.cluster.target.system !== 'described') return 'overlapping'
     if (faults.some(({ kind }) => kind === diskFullKind.name)) return 'disk-full'
     if (failureOf[effect] === 'partition' && (staysOnVictim || (hit.isPartial && service !== 'moves')))
       return 'degraded'

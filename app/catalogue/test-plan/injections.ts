@@ -78,7 +78,11 @@ export class Injections {
       made: kind.make(node, given, { t, group, isStandby: now.primary !== undefined && now.primary !== node }),
     }))
     const faults = parts.flatMap(({ made }) => made)
-    const impact = impactOf(step, faults, { ...now, t, handsOver: kind.handsOver === true })
+    const impact = impactOf(kind.stopsService ? { service: 'may-stop', ...step } : step, faults, {
+      ...now,
+      t,
+      handsOver: kind.handsOver === true,
+    })
     if (impact.service === 'moves' && this.#others(impact).every(({ role }) => role === 'witness'))
       throw new PlanMistake(['service'], 'no node is left to which the service could move')
     this.#note(impact, faults, kind.needs?.(given))
@@ -105,7 +109,8 @@ export class Injections {
     const chosen = words.flatMap(word => atKey('heal', () => this.#openAs(word)))
     const last = this.#open.at(-1)
     // A fault must last until the cluster has reacted in full, or a late split brain would go unseen.
-    if (last && ['moves', 'may-stop'].includes(last.impact.service)) await this.#untilNoticed([last])
+    if (last && this.present.length > 0 && ['moves', 'may-stop'].includes(last.impact.service))
+      await this.#untilNoticed([last])
     const latestFirst = this.#open.filter(open => chosen.includes(open)).toReversed()
     for (const together of Map.groupBy(latestFirst, ({ step }) => step).values()) await this.#heal(together)
   }

@@ -10,6 +10,7 @@ import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import { phaseAt } from '../../../checks/analysis/phases.ts'
 import type { Effect } from '../../../history/history.ts'
 import { byMajority } from '../checks/endpoints.ts'
+import { withoutQuorum } from '../quorum/outages.ts'
 import { records } from '../writes.ts'
 import { storedId } from '../../../history/stored-ids.ts'
 
@@ -55,12 +56,14 @@ export function situationAt(view: ScenarioView, t: number, noticeMs: number): Si
   const writes = attemptsOf(view, records)
   const phase = phaseAt(view, t)
   const hasFailedOver = phase.name === 'failed-over' && t - phase.from >= stableMs
+  // Stops leave no minority, but may leave too few nodes.
+  const isClosed = active.some(({ effect }) => effect === 'stopped') && withoutQuorum(view).at(-1)?.to === Infinity
   return {
     intact: inMajority.filter(node => effectsOn(node).length === 0),
     impaired: inMajority.filter(node => effectsOn(node).length > 0),
     away: nodesOf(view).filter(node => effectsOn(node).some(one => isLoss(one) || one === 'stopped')),
     withoutQuorum: reachable.filter(node => inMinority.has(node) && effectsOn(node).every(one => one === 'cut-apart')),
-    hasQuorum: !minorities.some(({ isAlone }) => isAlone),
+    hasQuorum: !minorities.some(({ isAlone }) => isAlone) && !isClosed,
     wasServed: passed.some(({ check }) => check === storedId('check', 'outage-within-limit')),
     writesStall: writes.length > 0 && !writes.some(({ invoked, outcome }) => invoked > changed && outcome === 'ok'),
     isNoticed:

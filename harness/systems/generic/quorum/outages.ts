@@ -1,21 +1,35 @@
 // When a cluster that needs a quorum is right to serve no client.
 import type { ScenarioView } from '../../../check.ts'
-import { lacks } from '../../../checks/analysis/evidence.ts'
+import { lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
+import { mergeWindows } from '../../../checks/analysis/watch.ts'
+import { isDown, isLoss } from '../../../checks/analysis/losses.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
-import { withoutMajority } from '../../../checks/analysis/majority.ts'
+import { withoutMajority, withTooFew } from '../../../checks/analysis/majority.ts'
 import { records } from '../writes.ts'
 import { usualNoticeMs } from '../limits.ts'
+
+/** The periods in which too few nodes were left to serve. */
+export function withoutQuorum(view: ScenarioView): TimeWindow[] {
+  const { length } = nodesOf(view)
+  const needsMajority = !lacks(view, 'majority')
+  // A stopped node neither votes nor serves. Some clusters shrink their quorum for it, so it only excuses an outage.
+  const withStops = withTooFew(
+    view,
+    ({ effect }) => effect === 'stopped' || (needsMajority ? isLoss(effect) : isDown(effect)),
+    left => length - left > 1 && (needsMajority ? left * 2 <= length : left === 0),
+  ).map(({ from, to }) => ({ from, to }))
+  return mergeWindows([...(needsMajority ? afterLosses(view) : []), ...withStops])
+}
 
 /**
  * The periods without quorum. If nodes keep running and wait for one that was off, the period lasts until that node
  * has booted: it cannot vote before. A cold start of all nodes is measured from power-on.
  */
-export function withoutQuorum(view: ScenarioView): TimeWindow[] {
-  if (lacks(view, 'majority')) return []
+function afterLosses(view: ScenarioView): TimeWindow[] {
   const waiting = minoritiesOf(view).filter(
     ({ isAlone, nodes }) => isAlone && nodes.some(({ until }) => until === Infinity),
   )

@@ -30,7 +30,7 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
   details: 'Consul keeps running. Healing starts the VM and the services again (zsha start).',
   effect: () => 'stopped',
   needs: ['console'],
-  step: { alias: 'stop', make: node => zshaStop(node) },
+  step: { stopsService: true, make: node => zshaStop(node) },
 
   async prepare(parameters, node, context) {
     const { value } = await stopped(node, context)

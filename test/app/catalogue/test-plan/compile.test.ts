@@ -96,7 +96,7 @@ test('a case needs what its faults need, and `isPrimary` only if it uses a role'
 
 test.for([
   ['ssm-twin', 'stop', 'ha-stop'],
-  ['zstack-twin', 'stop', 'zsha-stop'],
+  ['zstack-twin', 'zsha-stop', 'zsha-stop'],
   ['expressway-twin', 'restarted', 'restarted'],
 ] as const)('on %s, %s is %s', async ([twin, fault, kind]) => {
   const target = openTarget(twin, undefined).described

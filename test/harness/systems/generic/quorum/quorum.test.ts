@@ -59,6 +59,8 @@ test('a loss of quorum that is too short for a write is not checked', () => {
   expect(check.unwatched?.(viewOf([off('n1', 5, 80), off('n2', 10, 13)]))).toContain('too briefly')
 })
 
+const stopped = (...when: Parameters<typeof off>) =>
+  off(...when).map(event => ({ ...event, effect: 'stopped' as const }))
 const allMembers = { quorumReturnsWith: 'all-members' } as const
 
 test.each([
@@ -71,6 +73,9 @@ test.each([
     allMembers,
     [{ from: 36_000, to: 70_000 }],
   ],
+  ['while two of three are stopped', [stopped('n1', 5, 80), stopped('n2', 10, 50)], {}, [{ from: 10_000, to: 50_000 }]],
+  ['while no node is left', [twoOff, stopped('n3', 20, 40)], { lacks: ['majority'] }, [{ from: 20_000, to: 40_000 }]],
+  ['never, if one of two is stopped', [stopped('n1', 5, 80)], { size: 2 }, []],
   ['never, if a majority remains', [twoOff], { size: 5 }, []],
   ['never, if the cluster needs no quorum', [twoOff], { lacks: ['majority'] }, []],
 ])('clients may be refused %s', (_, events, options, expected) => {
