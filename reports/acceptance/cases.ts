@@ -1,6 +1,6 @@
 // A test plan on the pages to sign: a row for each case, then each case with its numbered steps, to tick off.
 import type { CaseAttempt } from '../test-plan/attempts.ts'
-import type { CaseResults, PlanResults } from '../test-plan/results.ts'
+import { hasRun, type CaseResults, type PlanResults } from '../test-plan/results.ts'
 import type { StepResults } from '../test-plan/steps.ts'
 import { caseName, resultTones, resultWords, sayAttested, type PlanResult } from '../test-plan/words.ts'
 import { linesIn, small, subheading, type Block, type Cell, type Line } from './blocks.ts'
@@ -75,8 +75,7 @@ export function sayAttempts({ attempts, decisive }: CaseResults, words: ReportWo
     [
       `${attempt.run.label}, ${startOf(attempt.run, attempt.from)}`,
       words.translate(resultWords[attempt.result]),
-      attempt !== decisive && reasonsOf(attempt, words)[0],
-      remarkOn(attempt, words),
+      ...(hasRun(attempt) ? [attempt !== decisive && reasonsOf(attempt, words)[0], remarkOn(attempt, words)] : []),
     ]
       .filter(Boolean)
       .join(' · '),

@@ -1,5 +1,6 @@
 // Decides whether the runs justify accepting the cluster. docs/results/acceptance.md has the rules.
 import { severities, type Severity } from '../../harness/history/history.ts'
+import { message } from '../../harness/message.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import { oneLine } from '../redact.ts'
 import type { CheckReport, ScenarioReport } from '../model.ts'
@@ -229,7 +230,8 @@ function incomplete({ label, path, concluded }: AcceptanceRun): DecisionReason[]
 /** An incomplete run of a test plan is only a reservation if it was merely killed, or its cases were run again. */
 function damageOf(run: AcceptanceRun, isReplaced: boolean): DecisionReason[] {
   if (!isReplaced && !run.concluded?.killed) return incomplete(run)
-  return planIn(run) ? incomplete(run).map(reason => ({ ...reason, kind: 'cut short' })) : []
+  const killed = run.concluded?.killed && { why: message('case.run-killed', 'Haywire was stopped abruptly') }
+  return planIn(run) ? incomplete(run).map(reason => ({ ...reason, ...killed, kind: 'cut short' })) : []
 }
 
 /** Whether later runs replace every scenario of this one: as agreed retests, or by repeating its cases. */
