@@ -2,8 +2,8 @@
 
 const rejection = new RegExp(
   [
-    String.raw`\b(?:unknown|unrecogni[sz]ed|invalid|ambiguous|incomplete|illegal|bad|unsupported|no such|not a valid) ` +
-      String.raw`(?:sub)?(?:command|input|syntax|action|keyword|option|argument|parameter)\b`,
+    String.raw`\b(?:unknown|unrecogni[sz]ed|invalid|ambiguous|incomplete|illegal|bad|unsupported|` +
+      String.raw`no such|not a valid) (?:sub)?(?:command|input|syntax|action|keyword|option|argument|parameter)\b`,
     String.raw`\bcommand\b.{0,60}\b(?:not (?:found|recogni[sz]ed|allowed|permitted|supported|available)|unknown)\b`,
     String.raw`\b(?:syntax|parse) error\b|\bis not recognized as\b|\btakes no arguments\b|sh: .*not found$`,
     String.raw`^usage: +[a-z]\S* (?:-|.*[[<{])`,

@@ -62,7 +62,7 @@ test.each([
   [`${bare[0]}\nonNodes: { services: [a/b] }`, 'or the path of a program'],
   [`${bare[0]}\nonThisHost: { write: w, remove: rm $HAYWIRE_NAME }`, 'no command lists the records'],
   [`${bare[0]}\nupgrade: { command: u, version: v }`, 'needs `rollback`, a command that restores the previous version'],
-  [`${bare[0]}\nupgrade: { command: { there: u }, version: v, back: b }`, 'must be a command for the node'],
+  [`${bare[0]}\nupgrade: { command: { there: u }, version: v, back: b }`, 'did you mean local?'],
 ])('%s is refused', (lines, why) => {
   expect(() => read(lines)).toThrow(why)
 })
