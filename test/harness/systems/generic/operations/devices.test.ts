@@ -40,7 +40,7 @@ test("the nodes' power driver and network faults do not apply to a device", () =
 
 test('a device is switched by its own driver, and the history says who needs it', async () => {
   const files = runFiles()
-  const commands = `status: cat state || echo on, off: echo off > state, on: rm state, workingDirectory: ${files.folder}`
+  const commands = `status: cat f || echo on, off: echo off > f, on: rm f, workingDirectory: ${files.folder}`
   const target = read(`{ name: san, neededBy: n1, power: { driver: commands, ${commands} } }`)
   await (await new Leases({ ...files, access: accessTo(target), kinds: faultKinds }).inject(powerOff('san'))).heal()
   expect(files.faults()).toMatchObject([
