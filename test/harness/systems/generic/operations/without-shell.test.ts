@@ -19,6 +19,7 @@ import { targetWith } from '../endpoint-target.ts'
 import { observe } from '../../../../../harness/faults/custom/run.ts'
 
 const tasks = 'do: { manual: Pull cable 3 of $HAYWIRE_NODE }, undo: { manual: Plug cable 3 into $HAYWIRE_NODE }'
+const power = 'status: grep -q up link && echo on || echo off, on: echo up > link, off: exit 1'
 
 /** The file `link` stands for a switch port. */
 function lab(keys = tasks) {
@@ -28,6 +29,7 @@ function lab(keys = tasks) {
   const target = targetWith(
     'web: "http://127.0.0.1/"',
     `clientCommands: { workingDirectory: ${files.folder} }`,
+    `power: { driver: commands, ${power}, workingDirectory: ${files.folder} }`,
     `faults: { cable: { ${keys}, prove: { clientCommand: cat link, expect: down } } }`,
   )
   const parts = { ...files, access: accessTo(target), kinds: faultKinds }
@@ -115,6 +117,12 @@ test('the guardian keeps the lease of a person who may still be on the way to th
   expect((await healRun({ ...parts, by: 'guardian' })).left).toEqual([expect.stringContaining('may still be doing it')])
   expect(leftOpen(journal.read())).toEqual(['cable on n1'])
   await leases.healAll()
+})
+
+test('a node that a fault has left powered off is powered on at the heal', async () => {
+  const { leases, fault, phases } = lab('do: { clientCommand: echo down > link }, effect: down, mayEndByItself: true')
+  await (await leases.inject(fault)).heal()
+  expect(phases().at(-1)).toBe('proven-healed cable')
 })
 
 test.for([
