@@ -52,6 +52,16 @@ export function goesToShell(source: Source, target: Target, node: TargetNode): b
   return hasShell(node) && !(source.in === 'console' && hasConsole(node))
 }
 
+/** Whether its `command` is typed into the console of a generic cluster's machine, which has no exit codes. */
+export function goesToConsole(source: Source, target: Target, node: TargetNode): boolean {
+  return source.command !== undefined && 'onNodes' in target && hasConsole(node) && !goesToShell(source, target, node)
+}
+
+/** Whether its output must have a certain text. `absent` is not enough, because an error message satisfies it too. */
+export function expectsText({ expect, extract, primary, only }: Source & { primary?: string; only?: string }): boolean {
+  return (expect ?? extract ?? primary ?? only) !== undefined
+}
+
 /** Whether it is nothing but a command for this node's Unix shell, so that its exit code is its answer. */
 export function isPlainCommand(source: SourceLike, target: Target, node: string): boolean {
   const [long, known] = [longForm(source), nodeOf(target, node)]

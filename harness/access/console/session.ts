@@ -4,7 +4,7 @@ import { promptSign, quietMs, type Answer } from '../prompt-shell.ts'
 import { asks, pager, questionIn, QuestionWatch, unexpected } from '../questions.ts'
 import { short } from '../ssh/connection.ts'
 import type { Channel } from '../transport.ts'
-import { denial } from './errors.ts'
+import { denial, ifUnixShell } from './errors.ts'
 import { afterEcho, Screen } from './screen.ts'
 
 interface Settings {
@@ -56,8 +56,8 @@ export class ConsoleSession {
     const shown = (): string => JSON.stringify(short(this.#screen.last || (this.#screen.lines.findLast(Boolean) ?? '')))
     await this.#untilPrompt(undefined, answers, signal).catch((error: unknown) => {
       if ((error as Error).name !== 'TimeoutError') throw error
-      const wanted = JSON.stringify(prompt)
-      throw new AccessError('timeout', `${name}: the console shows ${shown()}, but \`console.prompt\` is ${wanted}`)
+      const wanted = `\`console.prompt\` is ${JSON.stringify(prompt)}`
+      throw new AccessError('timeout', `${name}: the console shows ${shown()}, but ${wanted}. ${ifUnixShell}`)
     })
     if (this.hasEnded)
       throw new AccessError('broken', `${name}: the console exited before it showed a prompt, after ${shown()}`)

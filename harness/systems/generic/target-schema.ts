@@ -11,7 +11,8 @@ import { removesOne, type GenericTarget } from './target.ts'
 import { withFirstService } from './topology/schema.ts'
 import { displayId } from '../../history/stored-ids.ts'
 import { shellPrompt } from '../../target/target.ts'
-import { loginKeys, withImpliedAccess } from './appliances/keys.ts'
+import { withImpliedLogins } from './appliances/implied-access.ts'
+import { loginKeys } from './appliances/keys.ts'
 
 /** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
@@ -38,7 +39,7 @@ export const genericTargetSchema = schemaWith(
       prompt: shellPrompt,
       byName: true,
       own: { ...loginKeys, ...nodeKeys },
-    }).transform(all => all.map(withImpliedAccess)),
+    }),
   },
   logs.refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`'),
 )
@@ -90,6 +91,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     ...merged(feature => feature.keys),
   })
     .overwrite(withFirstService)
+    .overwrite(withImpliedLogins)
     .superRefine((target, context) => {
       const { workload, onThisHost, onNodes } = target
       const { write, read, remove } = onThisHost

@@ -1,5 +1,6 @@
 // Nodes without a Unix shell: refuses what could not work on them, and shows the actions that cannot be tried.
-import { goesToShell, longForm, saySource } from '../../../source.ts'
+import { ifUnixShell } from '../../../access/console/errors.ts'
+import { expectsText, goesToShell, longForm, saySource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
 import { dataNodesOf, hasConsole, hasShell, type TargetNode } from '../../../target/target.ts'
 import type { Feature } from '../feature.ts'
@@ -28,7 +29,9 @@ export const appliances: Feature = {
       if (mistake !== undefined) wrong(use.path, mistake)
     }
     const bare = dataNodesOf(target.nodes).find(node => !hasShell(node))
-    if (bare) for (const path of scriptsIn(target)) wrong(path, `needs a Unix shell, which ${bare.name} does not have`)
+    if (!bare) return
+    const advice = hasConsole(bare) ? `. ${ifUnixShell}` : ''
+    for (const path of scriptsIn(target)) wrong(path, `needs a Unix shell, which ${bare.name} does not have${advice}`)
   },
   trials: ({ nodes, onNodes }) =>
     (['stop', 'start'] as const).flatMap(key => {
@@ -80,7 +83,7 @@ function mistakeIn({ purpose, source }: Use, target: GenericTarget): string | un
 const needsExtract = 'needs `extract`, a regular expression whose first group is the value'
 
 function mistakeOn(node: TargetNode, { purpose, source }: Use, target: GenericTarget): string | undefined {
-  const { command, expect, absent, extract, primary, only, answers } = source
+  const { command, answers } = source
   if (command === undefined) return undefined
   if (source.in === 'console' && !hasConsole(node)) return `${node.name} has no \`console\``
   if (goesToShell(source, target, node))
@@ -90,11 +93,15 @@ function mistakeOn(node: TargetNode, { purpose, source }: Use, target: GenericTa
   if (!node.ssh) return `is a command, but ${node.name} has no \`ssh\`: add that, or use url, page or clientCommand`
   if (source.in === 'shell') return `${node.name} has no Unix shell`
   if (!hasConsole(node) || purpose === 'action') return undefined
-  const because = `the \`console\` of ${node.name} has no exit codes, so this`
-  if (purpose === 'value') return extract ? undefined : `${because} ${needsExtract}`
-  if (purpose === 'role' && !(expect && absent))
-    return `${because} must be { command, expect: TEXT ON THE PRIMARY, absent: [TEXT ON A STANDBY, TEXT IF STOPPED] }`
-  return (expect ?? extract ?? primary ?? only) ? undefined : `${because} must be { command, expect: TEXT }`
+  const lack = lackWithoutExitCode(source, purpose)
+  return lack && `the \`console\` of ${node.name} has no exit codes, so this ${lack}. ${ifUnixShell}`
+}
+
+function lackWithoutExitCode(source: Use['source'], purpose: Use['purpose']): string | undefined {
+  if (purpose === 'value') return source.extract ? undefined : needsExtract
+  if (purpose === 'role' && !(source.expect && source.absent))
+    return 'must be { command, expect: TEXT ON THE PRIMARY, absent: [TEXT ON A STANDBY, TEXT IF STOPPED] }'
+  return expectsText(source) ? undefined : 'must be { command, expect: TEXT }'
 }
 
 /** The keys that only a Unix shell can serve. */

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { selectivePattern, shellCommand } from '../../../target/keys/fields.ts'
 import { answers } from '../../../target/keys/source.ts'
 import { ssh } from '../../../target/schema/ssh.ts'
-import { hasConsole, hasShell, shellPrompt, type TargetNode } from '../../../target/target.ts'
+import { hasConsole, shellPrompt } from '../../../target/target.ts'
 
 export const loginKeys = {
   ssh: ssh.optional().describe('The login, if there is one: a host as you give it to `ssh`, or its keys.'),
@@ -24,15 +24,4 @@ export const loginKeys = {
     .boolean()
     .optional()
     .describe('`true` to send commands as written, if the login is no Unix shell, as on Windows.'),
-}
-
-/** A Unix login as root is also a root shell. Any other login cannot be asked for the node's address. */
-export function withImpliedAccess(node: TargetNode): TargetNode {
-  if (!node.ssh) return node
-  // The files that `lab up` of earlier releases wrote have the default prompt.
-  if (node.root && node.console.prompt.trim() === shellPrompt)
-    return { ...node, console: { ...node.console, prompt: shellPrompt } }
-  if (hasShell(node)) return !node.root && node.ssh.user === 'root' ? { ...node, root: node.ssh } : node
-  const { discoverAddress, ...known } = node
-  return discoverAddress ? { ...known, addresses: { public: node.ssh.openSsh?.hostName ?? node.ssh.host } } : node
 }

@@ -10,7 +10,7 @@ import { explainedWord, type ExplainedWord } from '../on-nodes.ts'
 import { serviceCalled } from '../services.ts'
 import {
   describeSource,
-  goesToShell,
+  goesToConsole,
   isPlainCommand,
   longForm,
   runSource,
@@ -18,7 +18,6 @@ import {
   timeoutOf,
 } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
-import { hasConsole } from '../../../target/target.ts'
 import { AccessError, type Access } from '../../../access.ts'
 import type { GenericTarget } from '../target.ts'
 import { messageOf } from '../../../text/error-text.ts'
@@ -137,7 +136,7 @@ function wordOf(node: string, { access, signal }: Pick<FaultContext, 'access' | 
 /** A console and a page have neither an exit code nor a status, so only an expected text shows their success. */
 function showsSuccess(action: SourceLike, name: string, { access: { target } }: FaultContext): boolean {
   const [source, node] = [longForm(action), nodeOf(target, name)]
-  const isTyped = source.command !== undefined && node && hasConsole(node) && !goesToShell(source, target, node)
+  const isTyped = node && goesToConsole(source, target, node)
   return source.expect !== undefined || (source.page === undefined && !isTyped)
 }
 

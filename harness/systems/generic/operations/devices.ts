@@ -14,7 +14,8 @@ import {
   type Device,
   type Target,
 } from '../../../target/target.ts'
-import { loginKeys, withImpliedAccess } from '../appliances/keys.ts'
+import { withImpliedAccess } from '../appliances/implied-access.ts'
+import { loginKeys } from '../appliances/keys.ts'
 import type { Feature } from '../feature.ts'
 
 const schema = nodes({

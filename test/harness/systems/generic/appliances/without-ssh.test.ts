@@ -78,3 +78,23 @@ test.for([
 ] as const)('refused: $2', ([node, onNodes, why]) => {
   expect(() => targetWith([node], { onNodes })).toThrow(why)
 })
+
+test.for([
+  ['root', { console: { prompt: '#' } }],
+  ['root', { console: { prompt: '$ ' } }],
+  ['admin', { console: { prompt: 'admin@a:~$' } }],
+  ['admin', { console: { prompt: '>' }, root: 'sudo' }],
+] as const)('the prompt of a shell is ignored, as in earlier releases: %s %j', ([user, keys]) => {
+  const node = { ssh: { ...ssh, user }, addresses: undefined, ...keys }
+  const more = { onNodes: { isPrimary: 'test -e /run/primary' } }
+  expect(targetWith([node], more)).toEqual(targetWith([{ ...node, console: undefined }], more))
+})
+
+test.for([
+  ['admin', { prompt: '#' }],
+  ['root', { prompt: 'fw#' }],
+  ['root', { prompt: '#', entry: 'cli' }],
+] as const)('a shell command is refused for what may be a console: %s %j', ([user, console]) => {
+  const node = { ssh: { ...ssh, user }, console }
+  expect(() => targetWith([node], { onNodes: { isPrimary: 'true' } })).toThrow('remove `console` from the node')
+})
