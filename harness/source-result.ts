@@ -54,6 +54,8 @@ export interface Output {
   isRejected?: boolean
   /** the request reached no server: the machine has closed that port, or was silent */
   connection?: 'refused' | 'lost'
+  /** it comes from a console, so an error message that Haywire does not know looks like a success */
+  lacksExitCode?: boolean
   /** a console's error message. It stands in for an exit code, unless the source expects it */
   complaint?: string | undefined
   picture?(): Promise<Uint8Array | undefined>

@@ -1,7 +1,7 @@
 // Finds out, without changing anything, whether a user's fault could be injected, proven and undone.
 import { quote } from '../../access.ts'
 import { nodeOf, requireAnswer, shellOn } from '../../own-commands.ts'
-import { goesToShell } from '../../source.ts'
+import { expectsText, goesToConsole, goesToShell } from '../../source.ts'
 import { hasRootShell, type Target } from '../../target/target.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import {
@@ -20,12 +20,14 @@ import { observe, runAsRoot } from './run.ts'
 export function whyImpossible(fault: CustomFault, node: string, target: Target): string | undefined {
   if (fault.effect === 'off' && isOnVictim(fault.commands.prove, fault, node))
     return `its proof runs on ${node}, which is down then; give \`prove\` another machine, such as \`on: peer\``
-  for (const step of Object.values(fault.commands)) {
+  for (const [field, step] of Object.entries(fault.commands)) {
     if (typeof step === 'string' || step.command === undefined) continue
     const name = machineFor(step, { peer: peersOf(node, target)[0], ...fault }, node)
     const machine = nodeOf(target, name)
     if (!machine) return `the target ${target.name} has no ${name === anyPeer ? 'second node' : `machine ${name}`}`
     if (!machine.ssh && !hasRootShell(machine)) return `${name} has no \`ssh\` for its command`
+    if (field.startsWith('prove') && goesToConsole(step, target, machine) && !expectsText(step))
+      return `the console of ${name} has no exit codes, so \`${field}\` needs \`expect\`, or an error would be a proof`
   }
   return undefined
 }

@@ -33,7 +33,7 @@ export async function readVerbatim(
   // A reboot ends the session, and only its announcement tells that from a lost connection.
   if (hungUp && !(isAction && expect))
     throw new AccessError('broken', `the console of ${node.name} exited before it showed its prompt again`)
-  const output = { text: plain(stdout), errors: plain(stderr) }
+  const output = { text: plain(stdout), errors: plain(stderr), ...(code === null && { lacksExitCode: true }) }
   const all = `${output.errors}\n${output.text}`
   // PowerShell goes on after an unknown command, and may then exit 0.
   const rejection = rejectionIn(code === 0 ? output.errors : all, node.console.errors)

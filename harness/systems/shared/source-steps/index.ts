@@ -24,7 +24,14 @@ import { readLimitS } from '../../generic/inspections/output.ts'
 import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../generic/inspections/placeholders.ts'
 import { machineNamed, parseOn, sayOn, type On } from './places.ts'
 import { noPrimary, StepReader } from './step-reader.ts'
-import { checkNamed, completed, parseStepSource, type ParsedSource, type Use } from './step-source.ts'
+import {
+  checkNamed,
+  completed,
+  parseStepSource,
+  requireVerifiable,
+  type ParsedSource,
+  type Use,
+} from './step-source.ts'
 import { comparedWith, withValue, type Value } from './values.ts'
 
 /** What a run gives these steps. A dry run has no `reach` and no `beforeChange`. */
@@ -195,6 +202,7 @@ export class Steps implements SourceSteps {
     const placed = isOnEachNode(source) ? { ...source, on: parseOn(on ?? usual, driver.cluster.target) } : source
     if (refersToPrimary(placed) && this.#parts.noPrimary !== undefined)
       throw new TypeError(`the step needs the primary, but ${this.#parts.noPrimary}. Name a node with \`on\``)
+    requireVerifiable(use, placed, driver.cluster.target)
     return new StepReader(use, placed, { driver, variables, secrets: this.#secrets, reach: () => this.#reach() })
   }
 

@@ -3,7 +3,7 @@ import { secretsOf } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
 import { note, NoteTaker } from '../../../scenario/steps/notes.ts'
-import { goesToShell, readSource, saySource, type SourceResult } from '../../../source.ts'
+import { expectsText, goesToShell, readSource, saySource, type SourceResult } from '../../../source.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { withoutSecrets } from '../../../text/secrets-in-text.ts'
@@ -14,6 +14,7 @@ import { NoEvidence, picturedNow } from '../../generic/inspections/output.ts'
 import { isOnEachNode, refersToPrimary, type Place } from '../../generic/inspections/placeholders.ts'
 import { withPipefail } from '../../generic/inspections/read-command.ts'
 import { placeName, placesOf, readEach } from '../../generic/inspections/sources.ts'
+import { quoted } from '../../generic/inspections/text.ts'
 import { machineNamed } from './places.ts'
 import type { ParsedSource, Use } from './step-source.ts'
 
@@ -88,10 +89,25 @@ export class StepReader {
       called: 'the step',
       signal,
       ...(this.#use === 'run' && { isAction: true, limitMs: actionLimitMs }),
-    }).catch((error: unknown): Omit<SourceResult, 'shown'> => {
-      return { answer: null, problem: `gave no answer (${messageOf(error)})`, value: '', output: { text: '' } }
+    }).catch((error: unknown): SourceResult => {
+      return {
+        answer: null,
+        problem: `gave no answer (${messageOf(error)})`,
+        shown: '',
+        value: '',
+        output: { text: '' },
+      }
     })
-    return { ...result, where: placeName(source, place), place }
+    return { ...this.#unlessUnverified(result), where: placeName(source, place), place }
+  }
+
+  /** Any text of a console may be an error message, unless the step expects it. Only an action may be silent. */
+  #unlessUnverified(result: SourceResult): SourceResult {
+    const { answer, output, shown } = result
+    const isSilent = shown.trim() === ''
+    if (!answer || !output.lacksExitCode || expectsText(this.source) || (isSilent && this.#use === 'run')) return result
+    const problem = `showed ${isSilent ? 'nothing' : quoted(shown)}, which proves nothing without \`expect\``
+    return { ...result, answer: null, problem }
   }
 
   /** A wrong answer decides. Otherwise a missing one makes it reject, so that the step is inconclusive. */

@@ -1,8 +1,9 @@
 // Validates the source of a step, and completes it with what the target knows.
 import { z } from 'zod'
 import type { StepSource } from '../../../scenario/source-steps.ts'
+import { expectsText, goesToConsole } from '../../../source.ts'
 import { placeholderNames, sourceFields, sourceMistakes } from '../../../target/keys/source.ts'
-import type { Target } from '../../../target/target.ts'
+import { dataNodesOf, type Target } from '../../../target/target.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
 import {
   namedCheck,
@@ -14,6 +15,7 @@ import {
 import type { LabelledStep } from '../../generic/inspections/page-steps.ts'
 import { withServer } from '../../generic/inspections/paths.ts'
 import { checkMistakes } from '../../generic/inspections/schema.ts'
+import { machineNamed } from './places.ts'
 
 export type ParsedSource = NamedCheck & Pick<SyncedItem, 'confidential'>
 
@@ -45,6 +47,15 @@ export function parseStepSource(use: Use, written: string | StepSource, variable
   if (use === 'read' && source.exitCode === 'any' && !(source.expect ?? source.extract))
     throw new TypeError('`exitCode: any` needs `expect` or `extract`: otherwise two errors would be equal')
   return source
+}
+
+/** Throws if a step that verifies something could not tell a console's error message from a good answer. */
+export function requireVerifiable(use: Use, source: ParsedSource, target: Target): void {
+  if (expectsText(source) || (use === 'run' && !source.absent)) return
+  const { on } = source
+  const nodes = Array.isArray(on) ? on.map(name => machineNamed(name, target)) : dataNodesOf(target.nodes)
+  const node = nodes.find(one => goesToConsole(source, target, one))
+  if (node) throw new TypeError(`the console of ${node.name} has no exit codes: add \`expect\`, or an error would pass`)
 }
 
 export function checkNamed(name: string, { checks = {} }: Target & InspectionKeys): NamedCheck {

@@ -20,23 +20,26 @@ import { localShell } from '../../../local-shell.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { untilEnd } from '../../../until-end.ts'
+import { accessWith, consoleOf, startAppliance } from '../generic/appliances/appliance.ts'
 import { trioWith } from '../generic/trio.ts'
 
 const noFaults = { inject: () => Promise.reject(new Error('no faults')) }
 
-function lab() {
+function lab(appliance?: Access<GenericTarget>) {
   const folder = temporaryFolder()
   const set = (name: string, text: string): void => writeFileSync(join(folder, name), text)
   const get = (name: string): string => readFileSync(join(folder, name), 'utf8')
   for (const [name, text] of Object.entries({ n1: 'seats 50\n', n2: 'seats 50\n', history: '' })) set(name, text)
   const file = `${folder}/$HAYWIRE_NODE`
-  const target = trioWith(
-    'endpoints: { web: "http://127.0.0.1/" }',
-    'onNodes: { isPrimary: test $HAYWIRE_NODE = n2 }',
-    `checks: { seats: { command: cat ${file}, expect: seats 50, when: step } }`,
-  )
+  const target =
+    appliance?.target ??
+    trioWith(
+      'endpoints: { web: "http://127.0.0.1/" }',
+      'onNodes: { isPrimary: test $HAYWIRE_NODE = n2 }',
+      `checks: { seats: { command: cat ${file}, expect: seats 50, when: step } }`,
+    )
   const memory = new MemoryCluster({ root: localShell, target }) as Access as Access<GenericTarget>
-  const access = Object.assign(memory, { readSource: withSources(memory).readSource })
+  const access = appliance ?? Object.assign(memory, { readSource: withSources(memory).readSource })
   const history = new HistoryWriter(join(folder, 'history'), startClock())
   const story = new Story({
     scenario: 's',
@@ -173,4 +176,17 @@ test.for([
   set('n2', rows)
   const check = { command: `cat ${file}`, only: '^$HAYWIRE_UNIQUE', expect: 'Active' }
   expect(await ended(t.check(check, { on: 'n2' }))).toBe(result)
+})
+
+test("a console's unknown error message passes no step", async () => {
+  using a = await startAppliance(line => (line === 'save' ? '' : 'Database is locked'))
+  await using access = accessWith([consoleOf(a)])
+  const { t, ended } = lab(access)
+  const onA = { on: 'a' }
+  expect(await ended(t.run('sync', onA))).toMatch(/^unknown: .*"Database is locked", which proves nothing/)
+  expect(await ended(t.run({ command: 'sync', expect: 'Done' }, onA))).toMatch(/^fail/)
+  expect(await ended(t.run('save', onA))).toMatch(/^pass/)
+  await expect(t.check({ command: 'alarms', absent: 'critical' }, onA)).rejects.toThrow('add `expect`')
+  await expect(t.read('licences', onA)).rejects.toThrow('add `expect`')
+  expect(a.received).toEqual(['sync', 'sync', 'save'])
 })
