@@ -3,6 +3,7 @@ import { Cluster } from '../../harness/cluster.ts'
 import { hazardOf } from '../../harness/systems/hazards.ts'
 import { RehearsedLeases, RehearsedStory, type DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
+import { runAction } from '../../harness/scenario/source-steps.ts'
 import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { lackingFor } from './capabilities.ts'
@@ -51,6 +52,22 @@ export async function eventsOf(target: Target, scenario: Scenario): Promise<DryR
   const events: DryRunEvent[] = []
   await dryRun(target, scenario, event => events.push(event))
   return events
+}
+
+/** Whether the dry run has such an event, as far as it gets. If it throws, the real run reports that. */
+export async function wouldDo(
+  target: Target,
+  scenario: Scenario,
+  isMeant: (event: DryRunEvent) => boolean,
+): Promise<boolean> {
+  let found = false
+  await dryRun(target, scenario, event => (found ||= isMeant(event))).catch(() => undefined)
+  return found
+}
+
+/** Whether the scenario changes the cluster with commands of its own. */
+export function runsCommands(target: Target, scenario: Scenario): Promise<boolean> {
+  return wouldDo(target, scenario, event => event.does === 'expect' && event.action?.name === runAction)
 }
 
 /** Why the scenario is skipped: the target lacks a capability, forbids that blast radius, or would be damaged. */

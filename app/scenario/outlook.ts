@@ -3,7 +3,7 @@ import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { acceptanceRows } from '../catalogue/coverage.ts'
-import { dryRun } from '../catalogue/dry-run.ts'
+import { eventsOf } from '../catalogue/dry-run.ts'
 
 /** An audience does not read more than this before a fault. */
 const most = 5
@@ -14,8 +14,7 @@ export interface Outlook {
 }
 
 export async function outlookOf(target: Target, scenario: Scenario): Promise<Outlook> {
-  const coming: DryRunEvent[] = []
-  await dryRun(target, scenario, event => coming.push(event))
+  const coming = await eventsOf(target, scenario)
   const rows = new Map(acceptanceRows(scenario.system).map(row => [row.id, `${row.statement} (${row.source})`]))
   const isAct = ({ does }: DryRunEvent): boolean => does === 'fault' || does === 'heal'
   return {

@@ -1,6 +1,6 @@
 // Connects a scenario's own commands and checks to its run: the nodes that are there, and who must know of a change.
 import { uniqueOf } from '../../harness/run-context.ts'
-import { NoteTaker } from '../../harness/scenario/steps/notes.ts'
+import { unnoted } from '../../harness/scenario/steps/notes.ts'
 import type { Story } from '../../harness/scenario/steps/story.ts'
 import type { AfterChange, Observer } from '../../harness/systems/contract/observer.ts'
 import { closePagesIn } from '../../harness/systems/generic/inspections/sources.ts'
@@ -28,10 +28,4 @@ export function connectOwnSteps(
     },
   })
   return { [Symbol.asyncDispose]: () => closePagesIn(browser) }
-}
-
-/** These readings are no evidence of the step around them. */
-async function unnoted<T>(read: () => Promise<T>): Promise<T> {
-  using discarded = new NoteTaker()
-  return await discarded.during(read)
 }

@@ -34,7 +34,7 @@ import { probesPast } from './steady.ts'
 import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
-import { runsCommands } from '../catalogue/runs-commands.ts'
+import { runsCommands } from '../catalogue/dry-run.ts'
 
 /** Timeout for reading the table after recovery, and then repeating the entries that differ. */
 const readingLimitMs = 360_000

@@ -99,3 +99,9 @@ export class NoteTaker implements Disposable {
     this.#last.end()
   }
 }
+
+/** Keeps what it reads out of the evidence of the step around it. */
+export async function unnoted<T>(read: () => Promise<T>): Promise<T> {
+  using discarded = new NoteTaker()
+  return await discarded.during(read)
+}

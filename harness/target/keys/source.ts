@@ -116,19 +116,14 @@ export type WrittenSource =
 export type PageStep = z.output<typeof steps>[number]
 export type Answers = z.output<typeof answers>
 
-/** `isVariable` says which placeholders it may have besides the usual ones. */
-export function sourceSchema(isVariable?: (name: string) => boolean): z.ZodType<SourceLike> {
-  const keys = z.strictObject(sourceFields).superRefine((written, context) => {
-    for (const [path, message] of sourceMistakes(written, isVariable))
-      context.addIssue({ code: 'custom', path, message })
-  })
-  return z.union([command, keys], {
-    error: ({ input }) =>
-      Array.isArray(input) ? 'must be text' : 'must be a command, or have `command`, `clientCommand`, `url` or `page`',
-  })
-}
+const sourceKeys = z.strictObject(sourceFields).superRefine((written, context) => {
+  for (const [path, message] of sourceMistakes(written)) context.addIssue({ code: 'custom', path, message })
+})
 
-export const source = sourceSchema()
+export const source: z.ZodType<SourceLike> = z.union([command, sourceKeys], {
+  error: ({ input }) =>
+    Array.isArray(input) ? 'must be text' : 'must be a command, or have `command`, `clientCommand`, `url` or `page`',
+})
 
 export function hasGroup(expression: string): boolean {
   return /(?<!\\)\((?!\?[:=!]|\?<[=!])/.test(expression)

@@ -59,7 +59,7 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
 }
 
 /** The first text of `absent` that the output has. */
-export function absentTextIn(source: Source, output: Output, judging: Judging): string | undefined {
+function absentTextIn(source: Source, output: Output, judging: Judging): string | undefined {
   const [{ absent = [] }, { place }] = [source, judging]
   const spellings = spellingsOf(source, output, judging)
   return absent.map(words => filledIn(words, place)).find(words => spellings.some(one => hasWords(one, words)))

@@ -29,12 +29,7 @@ export function targetFaultVictim(name: string, cluster: Pick<Cluster, 'target'>
 }
 
 /** A fault with the keys of `faults.NAME`, wherever it is written. */
-export function faultFrom(
-  name: string,
-  defined: CommandFault,
-  node: NodeLike,
-  { target }: Pick<Cluster, 'target'>,
-): Fault {
+function faultFrom(name: string, defined: CommandFault, node: NodeLike, { target }: Pick<Cluster, 'target'>): Fault {
   const victim = nodeIn(target, node)
   return faultOf(name, victim, target, {
     title: message('fault.from-target', '{name} on {node}', { name, node: victim.name }),

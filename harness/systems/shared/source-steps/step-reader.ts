@@ -2,7 +2,7 @@
 import { secretsOf } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
-import { note, NoteTaker } from '../../../scenario/steps/notes.ts'
+import { note, unnoted } from '../../../scenario/steps/notes.ts'
 import { expectsText, goesToShell, readSource, saySource, type SourceResult } from '../../../source.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
@@ -132,12 +132,11 @@ export class StepReader {
   /** A node with a fault may still claim the role, so each group is asked only if the earlier ones have no primary. */
   async #primary(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
     const { driver } = this.#parts
-    using discarded = new NoteTaker()
     for (const group of groups.filter(nodes => nodes.length > 0)) {
       const among = group.map(({ name }) => driver.cluster.node(name))
-      const [primary, other] = await discarded
-        .during(async () => (await driver.primariesAmong?.(among, signal)) ?? [await driver.primary(among)])
-        .catch((error: unknown) => Promise.reject(new NoEvidence(`the primary is unknown: ${messageOf(error)}`)))
+      const [primary, other] = await unnoted(
+        async () => (await driver.primariesAmong?.(among, signal)) ?? [await driver.primary(among)],
+      ).catch((error: unknown) => Promise.reject(new NoEvidence(`the primary is unknown: ${messageOf(error)}`)))
       if (primary) return other ? undefined : machineNamed(primary.name, this.target)
     }
     return undefined
