@@ -21,7 +21,10 @@ const english = {
   signatures: 'Signatures',
   accepted: 'Accepted',
   'every-scenario-passed-with-all-its':
-    'Every scenario passed all its checks, and no issue is open. Accepted with reservations: an issue is open, a case, scenario, requirement or check was not run, or an outage had no limit. Refused: a check failed, a scenario was inconclusive, a fault was not healed, the record of a run is incomplete, a blocking issue is open, or the tests were deliberately altered.',
+    'Every scenario passed all its checks, and no issue is open. Accepted with reservations: an issue is ' +
+    'open, a case, scenario, requirement or check was not run, or an outage had no limit. Refused: a check ' +
+    'failed, a scenario was inconclusive, a fault was not healed, the record of a run is incomplete, ' +
+    'a blocking issue is open, or the tests were deliberately altered.',
   'held-broken-not-known': 'Passed, failed, inconclusive',
   'check-judged-by-all':
     'Each check judges everything that was recorded in a scenario. “Inconclusive” means that there is not enough evidence. It never counts as a pass.',

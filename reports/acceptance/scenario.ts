@@ -112,7 +112,8 @@ function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): M
         .filter(({ notApplicable }) => !notApplicable)
         .map(
           check =>
-            html`<tr><td>${checkHeading(check, words)}<small>${translateReason(check.why)}</small></td><td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
+            html`<tr><td>${checkHeading(check, words)}<small>${translateReason(check.why)}</small></td>
+<td></td><td>${sign('none', t('not-checked'))}</td></tr>`,
         ),
       ...[...ruledOut].map(
         ([why, those]) => html`<tr><td>${those.map(({ title }) => translate(title)).join(', ')}

@@ -245,7 +245,8 @@ function sayPrimaries(nodes: string[]): string {
 function aboutTheRun(report: RunReport): Markup {
   const { target } = report
   return html`<section class="card"><h2>About this run</h2><dl class="facts">
-<div><dt>Cluster</dt><dd>${target.name} (${target.system === 'described' ? 'generic cluster' : target.system})</dd></div>
+<div><dt>Cluster</dt>
+<dd>${target.name} (${target.system === 'described' ? 'generic cluster' : target.system})</dd></div>
 <div><dt>When</dt><dd>${sayDate(report.startedAt)}, ${sayLength(report.lengthMs)}</dd></div>
 <div><dt>Versions</dt><dd>${
     Object.entries(report.versions)
@@ -278,8 +279,8 @@ writes, so it is a little longer than the outage.</dd></div>
 failover, fencing or a promotion. Promotion lasts until the new primary reports its role.
 The last phase ends with the clients' outage.</dd></div>
 <div><dt>Acknowledged, refused, unknown</dt><dd>An acknowledged write was confirmed by the cluster. A refused write certainly had no effect. If there was no response, the write may or may not exist, and both are accepted.</dd></div>
-<div><dt>Verified requirement</dt><dd>A requirement from the vendor's documentation is verified only by an assertion that passed in this run.
-One from a test plan is verified if all its cases passed.</dd></div>
+<div><dt>Verified requirement</dt><dd>A requirement from the vendor's documentation is verified only by an assertion
+that passed in this run. One from a test plan is verified if all its cases passed.</dd></div>
 <div><dt>Attested</dt><dd>A person confirmed the step or carried it out. Haywire did not measure it.</dd></div>
 <div><dt>Times</dt><dd>All times are in seconds since the start of the run, on the same clock as <code>history.jsonl</code> and the console output.</dd></div>
 ${kinds.map(([kind, what]) => html`<div><dt>${displayId('fault', kind)}</dt><dd>${what}</dd></div>`)}

@@ -94,7 +94,8 @@ function faultPart(fault: FaultReport, { faults, outages }: ScenarioReport, fail
   return html`<div class="fault"><div><b>${fault.title}</b><p>${told} ${firstOfItsKind && html`<span class="muted">${withCode(fault.what)}</span>`}</p></div>
 ${outage ? outagePart(outage) : html`<p class="muted">${shared ? 'Injected together with another fault, whose outage it shares.' : 'No outage was measured.'}</p>`}
 ${failover}
-<details><summary>Evidence</summary><div class="scroll"><table class="stack"><thead><tr><th>State</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>
+<details><summary>Evidence</summary><div class="scroll"><table class="stack">
+<thead><tr><th>State</th><th class="number">At</th><th>Confirmed by</th></tr></thead><tbody>
 ${faultPhases.map(phase => phaseRow(fault, phase))}</tbody></table></div>
 ${outage && outage.sightings.length > 1 && observerTable(outage)}</details></div>`
 }
@@ -106,7 +107,8 @@ function outagePart(outage: OutageReport): Markup {
   const full = Math.max(boundMs ?? 0, ms + errorMs) * 1.04 || 1
   const x = (value: number): string => ((value / full) * 1000).toFixed(1)
   const [least, most] = [x(Math.max(0, ms - errorMs)), x(ms + errorMs)]
-  return html`<div class="outage ${broken ? 'fail' : unlimited ? 'unknown' : 'pass'}"><b>Outage: ${sayOutage(ms, errorMs)}</b>
+  return html`<div class="outage ${broken ? 'fail' : unlimited ? 'unknown' : 'pass'}">
+<b>Outage: ${sayOutage(ms, errorMs)}</b>
 <span>${unlimited && 'no limit set'}${boundMs !== undefined && html`limit ${sayMs(boundMs)}${broken && html`, <b>exceeded by ${precise(ms - boundMs)}</b>`}`}${sayCounted(outage)}${outage.breakdown && html`<br>${outage.breakdown}`}</span>
 <svg viewBox="0 0 1000 22" preserveAspectRatio="none" role="img" aria-label="${precise(ms)}, ${boundMs === undefined ? 'no limit' : `limit ${sayMs(boundMs)}`}">
 <rect class="all" x="0" y="6" width="1000" height="10"/><rect class="had" x="0" y="6" width="${x(ms)}" height="10"/>

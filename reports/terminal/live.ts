@@ -301,7 +301,8 @@ function faultText({ title, phase, requestedT, untilT }: OpenFault, nowT: number
       : untilT > nowT
         ? `, heals automatically in ${sayWait(untilT - nowT)}`
         : ', overdue'
-  return `${oneLine(title)}: ${paint('cyan', faultStates[phase])} ${paint('dim', `(started ${sayWait(nowT - requestedT)} ago${deadline})`)}`
+  const times = `(started ${sayWait(nowT - requestedT)} ago${deadline})`
+  return `${oneLine(title)}: ${paint('cyan', faultStates[phase])} ${paint('dim', times)}`
 }
 
 function sayWait(ms: number): string {

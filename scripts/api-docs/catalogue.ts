@@ -22,7 +22,8 @@ export function faultTables(): string {
         code(...needs),
         step ? inPlans(step) : 'Not available',
       ])
-      return `### Faults for ${system} clusters\n\n${table(['Id', 'What it does', 'Needs', 'In a test plan'], sorted(rows))}`
+      const columns = ['Id', 'What it does', 'Needs', 'In a test plan']
+      return `### Faults for ${system} clusters\n\n${table(columns, sorted(rows))}`
     })
     .join('\n\n')
 }
