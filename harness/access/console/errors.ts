@@ -1,7 +1,7 @@
 // Recognizes the error messages of a command line that has no exit codes, or none that tell an error from a "no".
 
 /** Earlier releases ignored that key on a generic node, so a file may have it by mistake. */
-export const ifUnixShell = 'If the login gives a Unix shell, remove `console` from the node'
+export const ifUnixShell = 'If the node has only a Unix shell, remove its `console`'
 
 const rejection = new RegExp(
   [

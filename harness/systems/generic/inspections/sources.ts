@@ -2,7 +2,7 @@
 import { AccessError, type Access } from '../../../access.ts'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { redactorFor } from '../../../access/secrets.ts'
-import { NoteTaker } from '../../../scenario/steps/notes.ts'
+import { unnoted } from '../../../scenario/steps/notes.ts'
 import { dataNodesOf, type TargetNode } from '../../../target/target.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
@@ -51,7 +51,7 @@ export class Sources {
   /** `key` is its place in the target file. Rejects only if Haywire's own access fails, or if it is aborted. */
   async read(key: string, source: Source, place: Place, signal: AbortSignal, isAction = false): Promise<Output> {
     const limits = { signal, isAction, limitS: Math.ceil((timeoutOf(source) ?? 1000 * this.limitS(key)) / 1000) }
-    const output = await guarded(() => this.#read(key, withServer(source, this.target), place, limits), signal)
+    const output = await untilAbort(() => this.#read(key, withServer(source, this.target), place, limits), signal)
     if (output.text.length > mostCharacters) return { text: '', failure: tooMuch, unanswered: true }
     return withComplaintJudged(output, source, place)
   }
@@ -70,7 +70,7 @@ export class Sources {
     if (this.target.onNodes.holds === undefined) return undefined
     for (const group of groups) {
       const asking = { status: this.#status, enough: 1, signal }
-      const { primaries } = await guarded(() => primariesAmong(dataNodesOf(group), asking), signal)
+      const { primaries } = await untilAbort(() => primariesAmong(dataNodesOf(group), asking), signal)
       const [primary, other] = group.filter(({ name }) => primaries.includes(name))
       if (primary) return other && !this.target.activeActive ? undefined : primary
     }
@@ -137,14 +137,13 @@ export function placeName({ url, page }: Source, place: Place): string {
  * Keeps the raw output out of the step's evidence, and stops waiting at the abort, which a user's module may ignore.
  * Any failure of Haywire's own access makes an assertion unknown.
  */
-async function guarded<T>(read: () => Promise<T>, signal: AbortSignal): Promise<T> {
+async function untilAbort<T>(read: () => Promise<T>, signal: AbortSignal): Promise<T> {
   signal.throwIfAborted()
-  using discarded = new NoteTaker()
   const { promise: aborted, reject } = Promise.withResolvers<never>()
   const abort = (): void => reject(signal.reason)
   signal.addEventListener('abort', abort)
   try {
-    return await Promise.race([aborted, discarded.during(read)])
+    return await Promise.race([aborted, unnoted(read)])
   } catch (error) {
     if (!(error instanceof AccessError) || error.kind === 'host-changed') throw error
     throw new AccessError('broken', error.message, { cause: error })

@@ -4,6 +4,8 @@ import { inspectTarget } from '../../../../../app/targets/inspect.ts'
 import { requireReachable } from '../../../../../app/targets/reachable.ts'
 import type { Access } from '../../../../../harness/access.ts'
 import type { FaultContext } from '../../../../../harness/fault.ts'
+import type { CustomFault } from '../../../../../harness/faults/custom/parameters.ts'
+import { whyImpossible } from '../../../../../harness/faults/custom/readiness.ts'
 import { readBoot } from '../../../../../harness/leases/boot.ts'
 import { runFor, shellOn } from '../../../../../harness/own-commands.ts'
 import { readSource, runSource, type SourceOptions } from '../../../../../harness/source.ts'
@@ -14,7 +16,7 @@ import { NodeWatch } from '../../../../../harness/systems/generic/sampler/watch.
 import { source } from '../../../../../harness/target/keys/source.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
 import { untilEnd } from '../../../../until-end.ts'
-import { accessWith, consoleOf, password, passwordRef, startAppliance } from './appliance.ts'
+import { accessWith, consoleOf, password, passwordRef, startAppliance, targetWith } from './appliance.ts'
 
 const command = 'show ha | include active'
 const onNodes = {
@@ -129,6 +131,13 @@ test("a standby's role does not prove its stop", async () => {
   expect(await stopNodeKind.prepare?.({ stop: 'halt', start: 'resume' }, 'a', onA(access))).toMatchObject({
     provenByHealth: true,
   })
+})
+
+test('a missing text does not prove a fault, because an error message lacks it too', () => {
+  const target = targetWith([{ ssh: 'admin@127.0.0.1', console: { prompt: '>' } }])
+  const whyNot = (prove: object) => whyImpossible({ commands: { prove } } as CustomFault, 'a', target)
+  expect(whyNot({ command, absent: ['up'] })).toContain('`prove` needs `expect`')
+  expect(whyNot({ command, expect: ['down'] })).toBeUndefined()
 })
 
 test('a rejected password is never typed again', async () => {

@@ -96,5 +96,5 @@ test.for([
   ['root', { prompt: '#', entry: 'cli' }],
 ] as const)('a shell command is refused for what may be a console: %s %j', ([user, console]) => {
   const node = { ssh: { ...ssh, user }, console }
-  expect(() => targetWith([node], { onNodes: { isPrimary: 'true' } })).toThrow('remove `console` from the node')
+  expect(() => targetWith([node], { onNodes: { isPrimary: 'true' } })).toThrow('remove its `console`')
 })
