@@ -86,3 +86,8 @@ export function sayStage(stage: string): string {
 
 /** The state that a fault is in from each of its events on. */
 export const faultStates = { requested: 'injecting', proven: 'injected', healed: 'healing', 'proven-healed': 'healed' }
+
+export function sayBytes(bytes: number): string {
+  if (bytes < 1000) return `${bytes} B`
+  return bytes < 1_000_000 ? `${(bytes / 1000).toFixed(1)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`
+}

@@ -157,11 +157,3 @@ export function sayReplaced({ by, reason }: Replaced, { t, translate }: ReportWo
   const why = reason === undefined ? t('only-host-had-spoiled') : translate(reason)
   return `${t('counts-in-its-place', { run: by })} ${why}`
 }
-
-export function bytes(number: number): string {
-  return number < 1000
-    ? `${number} B`
-    : number < 1_000_000
-      ? `${(number / 1000).toFixed(1)} kB`
-      : `${(number / 1_000_000).toFixed(1)} MB`
-}

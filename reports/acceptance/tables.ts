@@ -2,14 +2,13 @@
 import { sayMs } from '../../harness/time/duration.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { endingWords } from '../html/words.ts'
-import { precise } from '../say.ts'
+import { precise, sayBytes } from '../say.ts'
 import { spreadsOf } from '../trends/spread.ts'
 import type { PlanResults } from '../test-plan/results.ts'
 import { resultWords } from '../test-plan/words.ts'
 import { blockHtml } from './blocks-html.ts'
 import { sayAttempts } from './cases.ts'
 import {
-  bytes,
   sayReplaced,
   sayShortfall,
   startOf,
@@ -99,7 +98,7 @@ ${shortfall && html`<small>${shortfall}</small>`}</td>
 
 export function evidence({ evidence }: AcceptanceReport, { t }: ReportWording): Markup {
   const rows = evidence.map(({ path, files }) => {
-    const size = bytes(files.reduce((sum, file) => sum + file.bytes, 0))
+    const size = sayBytes(files.reduce((sum, file) => sum + file.bytes, 0))
     return html`<tr><td class="mono">${path}</td><td>${files.length}</td><td>${size}</td></tr>`
   })
   const columns: [string, number][] = [

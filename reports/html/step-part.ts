@@ -1,7 +1,7 @@
 // Renders one step of a scenario in report.html, with its transcripts and screenshots.
 import type { Exhibit, NumberedLine } from '../evidence.ts'
 import type { StepReport } from '../model.ts'
-import { precise } from '../say.ts'
+import { precise, sayBytes } from '../say.ts'
 import { sayAttested } from '../test-plan/words.ts'
 import { html, Markup } from './markup.ts'
 import { checkWords, icon, sayMoment, type Tone } from './words.ts'
@@ -87,12 +87,4 @@ function textOf({ path, head, tail, leftOutBytes }: Extract<Exhibit, { kind: 'te
 /** Relative and percent-encoded, so that it can only point to a local file. */
 export function fileLink(path: string, text: string, hash = ''): Markup {
   return html`<a href="./${path.split('/').map(encodeURIComponent).join('/')}${hash}">${text}</a>`
-}
-
-function sayBytes(bytes: number): string {
-  return bytes < 1000
-    ? `${bytes} bytes`
-    : bytes < 1_000_000
-      ? `${Math.round(bytes / 1000)} kB`
-      : `${(bytes / 1_000_000).toFixed(1)} MB`
 }
