@@ -65,6 +65,12 @@ export const testStages: TestStage[] = [
   { ...scenarios('keepalived', 'any/repeated-power-loss'), tier: 'nightly' },
   { ...scenarios('pacemaker', 'any/primary-partitioned'), tier: 'nightly' },
   {
+    ...scenarios('examples/plans/ssm-appliance', 'examples/plans/ssm-failover.yaml'),
+    tier: 'nightly',
+    needs: ['containers', 'browser'],
+    image: 'ssm-twin',
+  },
+  {
     ...scenarios('examples/compose/target.yaml', 'any/primary-power-loss', '--yes', 'compose-etcd'),
     tier: 'nightly',
     needs: ['containers', 'compose'],

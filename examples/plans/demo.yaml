@@ -4,6 +4,7 @@ requirements:
   REQ-1: The VIP stays reachable if a server is stopped or lost
   REQ-2: The database replicates from the active server to the standby
   REQ-3: Licences and their synchronization survive a failover
+limits: { recoveryWatch: 5s } # This keeps the demo short. To catch a late failback, leave it out.
 x-steps:
   - &gui-shows-takeover
     title: The GUI at the VIP shows the new active server
@@ -45,6 +46,7 @@ cases:
     title: Network cut of the active server
     expected: It steps down before the standby takes over
     covers: [REQ-1, REQ-2]
+    continues: true
     steps:
       - { title: Cut the active server off all networks, fault: isolate, on: primary, as: cut }
       - *gui-shows-takeover

@@ -10,7 +10,7 @@ endpoints:
 onNodes:
   isPrimary: { command: ha_status, expect: replication master, absent: [replication slave, not currently running] }
   healthCheck: { command: ha_status, expect: [Promoted, Unpromoted], absent: [OFFLINE, Stopped, not currently running] }
-  replicatesFrom: { command: ha_status, extract: 'Replicating from (\S+)' }
+  replicatesFrom: { command: ha_status, expect: Replication Status, extract: 'Replicating from (\S+)' }
   stop: { command: ha_cluster_stop, expect: Stopping Cluster (corosync) }
   start: { command: ha_cluster_start, expect: Starting Cluster }
 checks:
@@ -19,4 +19,5 @@ checks:
     loginSteps: [{ fill: Username, with: admin }, { fill: Password, with: 'file:password' }, { click: Log In }]
     steps: [{ click: High Availability Status }]
     primary: 'Active Server\s+public address \((\S+)\)'
+versionCommand: { page: /admin/, extract: 'Version\s+(\S+)' }
 guarantees: [no-automatic-failback]
