@@ -20,8 +20,8 @@ cases:
     steps:
       - { title: Validate the configuration, check: { command: crm_verify --live-check }, on: primary }
       - { title: Read the quorum, check: { command: corosync-quorumtool -s, expect: ['Quorate: Yes', 'Nodes: 3'] } }
-      - title: List the fence devices
-        check: { command: stonith_admin --list $HAYWIRE_NODE, expect: fence-$HAYWIRE_NODE }
+      - title: Each fence device runs
+        check: { command: crm_mon -1, expect: 'fence-$HAYWIRE_NODE (stonith:fence_redfish): Started' }
   - id: PM-2
     title: Planned switchover
     expected: The database and its VIP move, and no constraint is left behind
