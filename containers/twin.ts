@@ -7,6 +7,8 @@ import type { PowerDriver, SshAccess, Target } from '../harness/target/target.ts
 export interface Twin {
   /** its name as a target: `ssm-twin` */
   name: string
+  /** what users call it, if they describe it in a target file of their own */
+  label?: string
   /** the system that it simulates, as scenarios, target files and planted defects name it */
   system: string
   /** the folder with its Dockerfile and planted defects */

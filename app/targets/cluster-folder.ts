@@ -10,7 +10,7 @@ import { readLimited } from '../input/source.ts'
 import { clustersFolder, exampleClusters } from './example-clusters.ts'
 import { fenceDevicesOf } from './fence-devices.ts'
 import { readTargetText } from './target-file.ts'
-import { productTwinFor } from './twin-of.ts'
+import { productTwinFor, requirePublicAddresses } from './twin-of.ts'
 import { vmSettingsOf } from './vm-settings.ts'
 
 /**
@@ -25,6 +25,7 @@ export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | un
   const target = readTargetText(readLimited(file), file, content => {
     const { fenceDevices, vm, twinOf, ...rest } = content as typeof labKeys
     labKeys = { fenceDevices, vm, twinOf }
+    if (twinOf !== undefined) requirePublicAddresses(twinOf, rest, file)
     return withLogins(rest)
   })
   if (target.system !== 'described')
@@ -54,9 +55,9 @@ function withLogins(content: unknown): unknown {
   if (!Array.isArray(nodes)) return content
   return {
     ...rest,
-    nodes: nodes.map((node: { addresses?: { public?: unknown } } | null) => ({
+    nodes: nodes.map((node: { addresses?: { public?: unknown } } | null, index) => ({
       ...node,
-      ssh: { host: node?.addresses?.public ?? 'node', user: 'root', hostKey: 'ssh-rsa AAAA', agent: true },
+      ssh: { host: node?.addresses?.public ?? `node-${index}`, user: 'root', hostKey: 'ssh-rsa AAAA', agent: true },
     })),
   }
 }

@@ -13,18 +13,34 @@ export const twinOfSchema = z
 
 /** Throws ExitError 2 unless the product has a twin with the target's nodes and addresses. */
 export function productTwinFor(value: unknown, target: GenericTarget, folder: string, file: string): Twin {
-  const product = allTwins.find(({ system, name }) => [system, name].includes(String(value).toLowerCase()))
-  if (!product)
-    throw new ExitError(exitCodes.usage, `${file}: \`twinOf\` must be one of: ${twinOfSchema.options.join(', ')}`)
+  const product = productCalled(value, file)
   const variants = Object.entries(product.demonstrations)
   const fitting = variants.filter(([, variant]) => fits(variant, target))
   if (fitting.length > 0) return asGenericCluster(product, Object.fromEntries(fitting), target, folder)
-  throw new ExitError(
+  throw wrongNodes(product, file)
+}
+
+/** For a file that is not validated yet, because the schema cannot tell which of the twin's networks is `public`. */
+export function requirePublicAddresses(value: unknown, { nodes }: { nodes?: unknown }, file: string): void {
+  const hasPublic = (node: { addresses?: object } | null): boolean =>
+    Object.keys(node?.addresses ?? {}).some(network => network.toLowerCase() === 'public')
+  if (Array.isArray(nodes) && !nodes.some(hasPublic)) throw wrongNodes(productCalled(value, file), file)
+}
+
+function productCalled(value: unknown, file: string): Twin {
+  const product = allTwins.find(({ system, name }) => [system, name].includes(String(value).toLowerCase()))
+  if (!product)
+    throw new ExitError(exitCodes.usage, `${file}: \`twinOf\` must be one of: ${twinOfSchema.options.join(', ')}`)
+  return product
+}
+
+function wrongNodes(product: Twin, file: string): ExitError {
+  return new ExitError(
     exitCodes.usage,
     [
       `${file}: the nodes must have the names that they have in ${product.name}, and addresses with the same ` +
         'last numbers:',
-      ...variants.slice(0, 1).flatMap(([, variant]) => addressLines(variant)),
+      ...Object.values(product.demonstrations).slice(0, 1).flatMap(addressLines),
     ].join('\n'),
   )
 }
@@ -46,6 +62,7 @@ function fits(variant: Variant, { nodes }: GenericTarget): boolean {
 function addressLines({ networks }: Variant): string[] {
   return Object.entries(networks).map(([network, { hosts }], index) => {
     const listed = Object.entries(hosts).map(([name, last]) => `${name} .${last}`)
-    return `  ${index === 0 ? 'public' : network}: ${listed.join(', ')}`
+    const isRenamed = index === 0 && network !== 'public'
+    return `  ${isRenamed ? `${network}, which you must call public` : network}: ${listed.join(', ')}`
   })
 }

@@ -142,9 +142,9 @@ function newName(twin: Twin): string {
 }
 
 function kindOf(twin: Twin): TwinKind {
-  const { name, system, extras, uses, demonstrations, powers = {}, describe } = twin
+  const { label, system, extras, uses, demonstrations, powers = {}, describe } = twin
   return {
-    name,
+    name: label ?? twin.name,
     system,
     extras,
     uses,
@@ -152,7 +152,7 @@ function kindOf(twin: Twin): TwinKind {
     inVms: twin.guests !== undefined,
     powers: twin.guests ? ['libvirt'] : [...Object.keys(powers), 'engine'],
     describe,
-    described: name => describedTarget(twin, variantOf(twin, name)),
+    described: name => ({ ...describedTarget(twin, variantOf(twin, name)), ...(label && { name: label }) }),
     up: options => up(twin, options),
     prepare: (engine, say) => ensureTwinImage(engine, twin, say),
   }

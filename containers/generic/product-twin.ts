@@ -15,6 +15,7 @@ export function asGenericCluster(
 ): Twin {
   return {
     ...product,
+    label: written.name,
     system: written.system,
     demonstrations: variants,
     // A generic scenario cannot ask for a product's extras.

@@ -152,6 +152,7 @@ endpoints: { gui: { url: 'https://192.0.2.14:8443/', ca: 'file:ca.crt' } }
 test("a product's twin runs as a generic cluster without a root login, and is still reported as a twin", () => {
   const twin = clusterIn(folder({ 'target.yaml': appliance }))
   expect(Object.keys(twin.demonstrations)).toEqual(['B'])
+  expect(twin.label).toBe('appliance')
   expect(twin.alwaysWanted).toContain('as-appliance')
   const up = twin.target({ ...unbuilt(twin, 'B'), dir: '/lab', address: () => '10.9.8.7' })
   expect(up.nodes.map(({ addresses, ssh, root }) => [addresses.public, ssh.user, root])).toEqual([
@@ -168,6 +169,10 @@ test("a product's twin runs as a generic cluster without a root login, and is st
 
 test.for([
   [{ 'target.yaml': appliance.replace('.2.9', '.2.8') }, 'public: gateway .1, primary-node .5, secondary-node .10'],
+  [
+    { 'target.yaml': appliance.replace('ssm', 'zstack').replaceAll('public', 'management') },
+    'management, which you must call public: ',
+  ],
   [{ 'target.yaml': appliance.replace('ssm', 'sms') }, '`twinOf` must be one of: ssm, zstack, expressway'],
   [{ 'target.yaml': appliance, Dockerfile: '' }, '`twinOf` cannot be used with a Dockerfile'],
 ])('a mistake with twinOf is refused: %$', ([files, message]) => {
