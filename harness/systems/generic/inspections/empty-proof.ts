@@ -2,6 +2,7 @@
 import type { TargetNode } from '../../../target/target.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import type { NamedCheck, SyncedItem } from './keys.ts'
+import { missedAsPattern } from './near-misses.ts'
 import { NoEvidence, type Output } from './output.ts'
 import type { Place } from './placeholders.ts'
 import { nodeIn, quoted } from './text.ts'
@@ -24,6 +25,8 @@ export function whyEmptyProof(
   if (loginPage !== undefined && holdsOn(loginPage) && !isMeant(loginPage))
     return 'has a login page that passes too: log in, and set `expect` to a text that appears only after the login'
   if (!needsAll) return undefined
+  const missed = source.absent && missedAsPattern(source, { text, errors }, place)
+  if (missed) return missed
   if (incomplete !== undefined && only === undefined) return incomplete
   if ((expect ?? primary ?? only ?? acceptStatus) !== undefined || exitCode) return undefined
   return isError(text.trim() || errors) ? 'printed an error, but reported success: fix it, and add `expect`' : undefined

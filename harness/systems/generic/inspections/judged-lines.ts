@@ -32,17 +32,18 @@ export function judgedOutput(
   const all = withoutSecrets(whole)
     .split('\n')
     .filter(line => line.trim() !== '')
-  const decisive = new Set(
-    isCompared ? all.filter(isCompared) : decisiveLines(check, all.filter(lineFilter(check, place)), place),
-  )
+  const searched = all.filter(lineFilter(check, place))
+  const decisive = new Set(isCompared ? all.filter(isCompared) : decisiveLines(check, searched, place))
   const lines = all.filter(line => decisive.has(line)).map(line => line.trim())
   const judged = new Set(lines)
+  // That a text is absent rests on every line.
+  const marked = judged.size === 0 && check.absent ? new Set(searched.map(line => line.trim())) : judged
   const absent = (check.absent ?? []).map(words => `no ${quoted(redacted(filledIn(words, place)))}`)
   const shown = [...(judged.size > 0 ? [quotedLines([...judged])] : []), ...absent]
   return {
     said:
       shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${all.length > 0 ? `: ${quoted(all.join(' '))}` : ''}`,
-    isJudged: line => judged.has(line.trim()),
+    isJudged: line => marked.has(line.trim()),
     text() {
       const kept = asEvidence(whole)
       const cut = lines.filter(line => !kept.includes(line)).slice(0, most.rescued)

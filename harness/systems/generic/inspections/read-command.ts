@@ -57,6 +57,12 @@ bash --posix -o pipefail -c ${command}; code=$?; [ $code = 141 ] || exit $code`,
   }
 }
 
+/** Whether its last command is one whose exit code answers a question, as that of `grep` does. */
+export function endsInTest({ command, clientCommand }: Source): boolean {
+  const unquoted = (command ?? clientCommand ?? '').trim().replaceAll(/'[^']*'|"[^"]*"|\$\([^()]*\)/g, '_')
+  return /(?:^|[|;&\n])[\s!]*(?:[efp]?grep|test|\[+|cmp|diff|jq -e)\s[^|;\n]*$/.test(unquoted)
+}
+
 export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,

@@ -4,21 +4,31 @@ import { displayed } from '../../../text/displayed-text.ts'
 
 export { displayed as printable }
 
+/** Of the scripts that put spaces between words. */
+const letter = String.raw`[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}]`
+const [startsWord, endsWord] = [new RegExp(`^${letter}`, 'u'), new RegExp(`${letter}$`, 'u')]
+
 /** Matches whole words only: `node-1` is not in `node-10`, nor `active` in `inactive`. Any whitespace is one space. */
 export function hasWords(text: string, words: string): boolean {
   const wanted = inOneLine(words)
-  const before = /^\w/.test(wanted) ? String.raw`(?<!\w|\w-|\d\.(?=\d))` : ''
-  const after = /\w$/.test(wanted) ? String.raw`(?!\w|-\w|(?<=\d)\.\d)` : ''
-  return new RegExp(before + wanted.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&') + after).test(inOneLine(text))
+  const before = startsWord.test(wanted) ? String.raw`(?<!${letter}-?|\d\.(?=\d))` : ''
+  const after = endsWord.test(wanted) ? String.raw`(?!-?${letter}|(?<=\d)\.\d)` : ''
+  return new RegExp(before + RegExp.escape(wanted) + after, 'u').test(inOneLine(text))
 }
 
-/** Like `hasWords`, but `healthy` is not in `not healthy`. */
+const negation = [
+  String.raw`(?:\bnot|n['’]t|\bno longer)[ \t]+(?:yet[ \t]+)?`,
+  String.raw`\b(?:non(?: è)?|pas|n['’]est plus|nicht) (?:(?:ancora|più|encore|mehr) )?`,
+  '[不未非无無没沒][是再能可有法在]?',
+].join('|')
+
+/** Like `hasWords`, but `healthy` is not in `not healthy`, nor `正常` in `不正常`. */
 export function affirms(text: string, words: string): boolean {
-  const denied = new RegExp(
-    String.raw`(?:\bnot|n't|\bno longer)[ \t]+(?:yet[ \t]+)?(?=${RegExp.escape(inOneLine(words))})`,
-    'gi',
-  )
-  return hasWords(displayed(text).replaceAll(denied, '_'), words)
+  const wanted = inOneLine(words)
+    .split(' ')
+    .map(RegExp.escape)
+    .join(String.raw`\s+`)
+  return hasWords(displayed(text).replaceAll(new RegExp(`(?:${negation})${wanted}`, 'gi'), '_'), words)
 }
 
 type NamedNode = Pick<TargetNode, 'name' | 'addresses'>

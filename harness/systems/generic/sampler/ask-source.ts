@@ -3,10 +3,12 @@ import { AccessError, type Access } from '../../../access.ts'
 import { redactorFor } from '../../../access/secrets.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
-import { readSource, type SourceResult } from '../../../source.ts'
+import { longForm, readSource, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../target/keys/source.ts'
 import { answerIn, roleIn, valueIn } from '../inspections/judge.ts'
+import { hasWords, printable, quoted } from '../inspections/text.ts'
 import type { Ran } from '../on-nodes.ts'
+import type { GenericTarget } from '../target.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
 export type Reads = Map<string, Promise<SourceResult>>
@@ -37,7 +39,11 @@ export async function askSource(access: Access, node: string, source: Source, as
   // Each question decides for itself what an error message means.
   const output = read.complaint === undefined ? read : { ...read, failure: undefined }
   const judging = { place: { node: nodeOf(target, node) }, shown, nodes: target.nodes }
-  const { answer, problem } = judges[about](source, output, judging)
+  const said = judges[about](source, output, judging)
+  const { answer, problem } =
+    about === 'upstream' && said.answer && mayBeError(source, output, target as GenericTarget)
+      ? { answer: null, problem: `showed ${quoted(shown)} (if that means "no upstream", add \`expect\`)` }
+      : said
   const redacted = redactorFor(target)
   if (answer)
     return {
@@ -58,4 +64,12 @@ const judges: Record<Asking['about'], typeof answerIn> = {
   },
   // If `extract` finds nothing in a good answer, the node has no upstream.
   upstream: ({ extract: _, ...source }, output, judging) => answerIn(source, output, judging),
+}
+
+/** Whether a console shows nothing that the target file knows: neither an upstream nor a role. */
+function mayBeError({ expect, extract }: Source, output: SourceResult['output'], { onNodes }: GenericTarget): boolean {
+  const text = printable(output.text)
+  if (!output.lacksExitCode || expect || extract === undefined || text.trim() === '') return false
+  const { expect: primary = [], absent: others = [] } = longForm(onNodes.holds ?? {})
+  return !new RegExp(extract, 'm').test(text) && ![...primary, ...others].some(words => hasWords(text, words))
 }

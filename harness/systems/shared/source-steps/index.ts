@@ -75,7 +75,7 @@ export class Steps implements SourceSteps {
     try {
       for (const place of places) {
         const on = place.node ? [place.node.name] : reader.source.on
-        await this.#expect(options.title ?? titleOn(saySource(reader.source), on), reader, {
+        await this.#expect(options.title ?? titleOn(this.#called(reader), on), reader, {
           acts: true,
           action: { name: runAction, on: String(on ?? '') },
           async look(signal) {
@@ -99,7 +99,7 @@ export class Steps implements SourceSteps {
     const what =
       typeof written === 'string'
         ? message('step.named-check', 'check {name}', { name: written })
-        : saySource(reader.source)
+        : this.#called(reader)
     const title = options.title ?? titleOn(what, reader.source.on)
     const look = (signal: AbortSignal): ReturnType<StepReader['look']> => reader.look(signal)
     if (within !== undefined)
@@ -206,6 +206,12 @@ export class Steps implements SourceSteps {
     return new StepReader(use, placed, { driver, variables, secrets: this.#secrets, reach: () => this.#reach() })
   }
 
+  /** A dry run shows the source on a line of its own. */
+  #called({ source }: StepReader): string {
+    if (!this.#parts.story.dryRun) return saySource(source)
+    return source.page ? 'the page' : source.url ? 'the response' : 'the result'
+  }
+
   #reach(): Reach {
     return this.#parts.reach?.() ?? { intact: this.#driver.cluster.target.nodes, impaired: [] }
   }
@@ -237,7 +243,8 @@ export class Steps implements SourceSteps {
       ...own,
     })
     const limitMs = timeoutOf(source) ?? (own.action ? actionLimitMs : readLimitS * 1000)
-    const where = source.on ? `on ${sayOn(source.on)}: ` : ''
+    const preposition = source.command === undefined ? 'for' : 'on'
+    const where = source.on ? `${preposition} ${sayOn(source.on)}${source.clientCommand ? ',' : ':'} ` : ''
     story.wouldRun(where + saySource(source), own.within ? {} : { timeout: `${limitMs / 1000}s` })
   }
 }

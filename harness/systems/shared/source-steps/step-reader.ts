@@ -10,9 +10,10 @@ import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import { judgedOutput, sayEach, type LineFilter } from '../../generic/inspections/judged-lines.ts'
 import type { Reach } from '../../generic/inspections/named-check.ts'
+import { missedByCase } from '../../generic/inspections/near-misses.ts'
 import { NoEvidence, picturedNow } from '../../generic/inspections/output.ts'
 import { isOnEachNode, refersToPrimary, type Place } from '../../generic/inspections/placeholders.ts'
-import { withPipefail } from '../../generic/inspections/read-command.ts'
+import { endsInTest, withPipefail } from '../../generic/inspections/read-command.ts'
 import { placeName, placesOf, readEach } from '../../generic/inspections/sources.ts'
 import { quoted } from '../../generic/inspections/text.ts'
 import { machineNamed } from './places.ts'
@@ -79,11 +80,7 @@ export class StepReader {
 
   /** Never rejects: a node that cannot be asked gives no answer. */
   async read(place: Place, signal: AbortSignal): Promise<Answer> {
-    const { source, target } = this
-    const isScript = source.command === undefined || (place.node && goesToShell(source, target, place.node))
-    // As in `inSync`, `expect` is about the whole output of which a value is a part.
-    const { only: _only, ignore: _ignore, ...whole } = isScript ? withPipefail(source) : source
-    const result = await readSource(this.#use === 'read' ? whole : source, {
+    const result = await readSource(this.#sentTo(place), {
       ...place,
       access: this.#parts.driver.cluster.access,
       called: 'the step',
@@ -98,12 +95,25 @@ export class StepReader {
         output: { text: '' },
       }
     })
-    return { ...this.#unlessUnverified(result), where: placeName(source, place), place }
+    return { ...this.#unlessUnverified(result, place), where: placeName(this.source, place), place }
+  }
+
+  #sentTo({ node }: Place): ParsedSource {
+    const { source, target } = this
+    const isScript = source.command === undefined || (node && goesToShell(source, target, node))
+    const strict = isScript ? withPipefail(source) : source
+    // As in `inSync`, `expect` is about the whole output of which a value is a part.
+    const { only: _only, ignore: _ignore, ...whole } = strict
+    if (this.#use === 'read') return whole
+    // Nothing else would notice the failure in `status | tail`.
+    return this.#use === 'check' && !expectsText(source) && !endsInTest(source) ? strict : source
   }
 
   /** Any text of a console may be an error message, unless the step expects it. Only an action may be silent. */
-  #unlessUnverified(result: SourceResult): SourceResult {
+  #unlessUnverified(result: SourceResult, place: Place): SourceResult {
     const { answer, output, shown } = result
+    const missed = answer && this.#use === 'check' && missedByCase(this.source, output, place)
+    if (missed) return { ...result, answer: null, problem: missed }
     const isSilent = shown.trim() === ''
     if (!answer || !output.lacksExitCode || expectsText(this.source) || (isSilent && this.#use === 'run')) return result
     const problem = `showed ${isSilent ? 'nothing' : quoted(shown)}, which proves nothing without \`expect\``

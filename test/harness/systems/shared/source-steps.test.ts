@@ -190,3 +190,27 @@ test("a console's unknown error message passes no step", async () => {
   await expect(t.read('licences', onA)).rejects.toThrow('add `expect`')
   expect(a.received).toEqual(['sync', 'sync', 'save'])
 })
+
+test.for([
+  [{ command: 'echo 状态 不正常', expect: '正常' }, 'fail'],
+  [{ command: 'echo 未同步', expect: '同步' }, 'fail'],
+  [{ command: 'echo 告警 无 正常', expect: '正常' }, 'pass'],
+  [{ command: 'echo déconnecté', expect: 'connecté' }, 'fail'],
+  [{ command: 'echo non è attivo', expect: 'attivo' }, 'fail'],
+  [{ command: 'echo "not in  sync"', expect: 'in sync' }, 'fail'],
+  [{ command: 'echo b OFFLINE', absent: 'OFFLINE|Stopped' }, 'unknown'],
+  [{ command: 'echo "b|up"', absent: 'b|down' }, 'pass'],
+  [{ command: 'echo b offline', absent: 'OFFLINE' }, 'unknown'],
+  [{ command: 'echo up; echo 0 offline', absent: 'OFFLINE', ignore: '^0' }, 'pass'],
+  [{ command: 'false | cat' }, 'fail'],
+  [{ command: '(echo inactive; exit 3) | grep -E "inactive|dead"' }, 'pass'],
+] as const)('the check %j gives %s', async ([source, outcome]) => {
+  const { t, ended } = lab()
+  expect(await ended(t.check(source, { on: 'n1' }))).toMatch(new RegExp(`^${outcome}`))
+})
+
+test('the evidence that a text is absent is every line', async () => {
+  const { t, last } = lab()
+  await t.check({ command: 'seq 2', absent: 'OFFLINE' }, { on: 'n1' })
+  expect(last()?.evidence?.[0]?.judgedLines).toHaveLength(2)
+})

@@ -10,7 +10,7 @@ import { readBoot } from '../../../../../harness/leases/boot.ts'
 import { runFor, shellOn } from '../../../../../harness/own-commands.ts'
 import { readSource, runSource, type SourceOptions } from '../../../../../harness/source.ts'
 import { stopNodeKind } from '../../../../../harness/systems/generic/faults/stop-node.ts'
-import { askNode } from '../../../../../harness/systems/generic/on-nodes.ts'
+import { askAbout, askNode } from '../../../../../harness/systems/generic/on-nodes.ts'
 import { SamplerSession } from '../../../../../harness/systems/generic/sampler/session.ts'
 import { NodeWatch } from '../../../../../harness/systems/generic/sampler/watch.ts'
 import { source } from '../../../../../harness/target/keys/source.ts'
@@ -200,4 +200,15 @@ test('Windows gets each command unwrapped, and an unknown one is no "no"', async
   expect(await askNode(access, 'a', untilEnd())).toEqual({ holds: false })
   answer = [1, "'x' is not recognized as an internal or external command,\r\n"]
   expect(await askNode(access, 'a', untilEnd())).toEqual({ holds: null })
+})
+
+test('only silence or a known role means that a node has no upstream', async () => {
+  let shown = ''
+  using a = await startAppliance(() => shown)
+  await using access = accessWith([consoleOf(a)], { onNodes: status })
+  const asking = { about: 'upstream', name: 'replicatesFrom', signal: untilEnd(), timeoutMs: 10_000 } as const
+  const codes: unknown[] = []
+  for (shown of ['from b', 'active', 'passive', '', 'The system is busy'])
+    codes.push((await askAbout(access, 'a', onNodes.replicatesFrom, { ...asking, reads: new Map() })).code)
+  expect(codes).toEqual([0, 0, 0, 0, 125])
 })
