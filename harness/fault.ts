@@ -108,6 +108,11 @@ export interface FaultKind<P = unknown> {
    * effect.
    */
   afterwards?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Fault | undefined>
+  /**
+   * For `--plan`: which setting of the target file it uses.
+   * @deprecated Use `plan`.
+   */
+  by?(parameters: P, node: string): string
   /** For `--plan`: what it would run on this target. It gets the parameters from before `prepare`. */
   plan?(parameters: P, node: string, target: Target): FaultPlan
   /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */

@@ -127,7 +127,7 @@ function detailsOf(step: PreviewStep, scripts: Set<string>): string[] {
   const times = [
     does === 'step' && timed('lasts', forMs),
     timed('each command may take', timeoutMs),
-    deadlineMs !== undefined && `its deadline is ${Number((deadlineMs / 60_000).toFixed(2))}min`,
+    deadlineMs !== undefined && `its deadline is ${inMinutes(deadlineMs)}`,
   ]
   return [
     ...labelled('expected:', does === 'step' && expected),
@@ -144,4 +144,12 @@ function labelled(label: string, ...texts: (string | false | undefined)[]): stri
 
 function timed(words: string, ms: number | undefined): string {
   return ms === undefined ? '' : `${words} ${readable(`${ms}ms`)}`
+}
+
+/** `12min 50s` */
+function inMinutes(ms: number): string {
+  const seconds = Math.ceil(ms / 1000)
+  return [seconds >= 60 && `${Math.floor(seconds / 60)}min`, seconds % 60 > 0 && `${seconds % 60}s`]
+    .filter(Boolean)
+    .join(' ')
 }

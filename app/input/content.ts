@@ -20,6 +20,8 @@ export interface Format<T = unknown> {
   kindOf(path: readonly string[], constrained: boolean): TextKind
   /** The valid keys of each top-level map whose keys the schema does not list. */
   keysOf?: Record<string, string[]>
+  /** What messages call the place of a mistake, if not its path. */
+  placeOf?(path: string[], content: unknown): string | undefined
 }
 
 export interface Content {

@@ -8,9 +8,10 @@ import { quotingAdvice } from './source.ts'
 /** A longer list would hide the first mistake, which often causes the others. */
 const mostShown = 20
 
-export function describeMistakes(mistakes: Mistake[], content: Content): string {
+export function describeMistakes(mistakes: Mistake[], content: Content, format?: Pick<Format, 'placeOf'>): string {
   const lines = mistakes.map(({ path, what, line = content.lineOf(path) }) => {
-    const key = content.typedPath(path).join('.').slice(0, 100) || 'the file'
+    const typed = content.typedPath(path)
+    const key = (format?.placeOf?.(typed, content.value) ?? typed.join('.')).slice(0, 100) || 'the file'
     return `  ${line ? `line ${line}: ` : ''}${key}: ${what}`.replaceAll(/\p{Cc}/gu, ' ')
   })
   // Two rules of a schema may report the same mistake.
@@ -26,10 +27,11 @@ export function mistakesOf(issues: z.core.$ZodIssue[], content: unknown, format:
     const schemas = schemasAt([whole], path, content)
     const value = valueAt(content, path)
     if (issue.code === 'unrecognized_keys')
-      return issue.keys.slice(0, 2 * mostShown).map(key => ({
-        path: [...path, key],
-        what: `unknown key; ${suggestion(key, keysOf(schemas, value), path, format)}`,
-      }))
+      return issue.keys.slice(0, 2 * mostShown).map(key => {
+        const advice =
+          misplaced(key, schemas, value, path, format) ?? suggestion(key, keysOf(schemas, value), path, format)
+        return { path: [...path, key], what: `unknown key; ${advice}` }
+      })
     if (issue.code === 'invalid_key') {
       const rule = issue.issues[0]?.message ?? issue.message
       const known = format.keysOf?.[path.slice(0, -1).join('.')]
@@ -109,6 +111,22 @@ function keysOf(schemas: JsonSchema[], content: unknown): string[] {
 
 function valueAt(content: unknown, path: string[]): unknown {
   return path.reduce<unknown>((part, key) => (part as Record<string, unknown> | null | undefined)?.[key], content)
+}
+
+/** Advice for a key that is indented too little: exactly one of the keys beside it takes it. */
+function misplaced(
+  typed: string,
+  schemas: JsonSchema[],
+  value: unknown,
+  path: string[],
+  { aliases }: Format,
+): string | undefined {
+  const [owner, other] = Object.keys(value ?? {}).filter(beside =>
+    keysOf(schemasAt(schemas, [beside], value), undefined).some(
+      key => currentKey(key, [...path, beside], aliases).toLowerCase() === typed.toLowerCase(),
+    ),
+  )
+  return owner && !other ? `put it inside \`${currentKey(owner, path, aliases)}\`` : undefined
 }
 
 /** A misspelt old name is recognized too, but only current names are suggested. */

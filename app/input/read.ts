@@ -12,8 +12,8 @@ export function readAs<T>(
   complete: (content: unknown) => unknown = content => content,
 ): ParseResult<T> {
   const content = documentContentOf(source, format)
-  if (content.doubts.length > 0) return { mistakes: describeMistakes(content.doubts, content) }
+  if (content.doubts.length > 0) return { mistakes: describeMistakes(content.doubts, content, format) }
   const parsed = format.schema.safeParse(complete(content.value))
   if (parsed.success) return { value: parsed.data }
-  return { mistakes: describeMistakes(mistakesOf(parsed.error.issues, content.value, format), content) }
+  return { mistakes: describeMistakes(mistakesOf(parsed.error.issues, content.value, format), content, format) }
 }

@@ -18,6 +18,7 @@ export interface BegunRun {
 /** What a run of a test plan records so that it can be resumed. */
 export interface Lineage {
   cluster: string[]
+  targetDigests: Record<string, string>
   /** the runs that it continues, oldest first */
   earlier: PlanRun[]
 }
@@ -40,7 +41,7 @@ export function beginRun(
     | 'expectedFailures'
   >,
   plan?: RunPlan,
-  { cluster, earlier = [] }: Partial<Lineage> = {},
+  { cluster, targetDigests, earlier = [] }: Partial<Lineage> = {},
 ): BegunRun {
   const { runDir, target, seed } = run
   const epoch = heldEpoch(target.name)
@@ -89,7 +90,7 @@ export function beginRun(
     seed,
     clock: { monotonicNs: context.startNs, utc: clock.startUtc },
     ...(plan && { plan }),
-    ...(cluster && { cluster }),
+    ...(cluster && { cluster, targetDigests }),
     ...(resumes.length > 0 && { resumes }),
   })
   return { context, contextPath, history }

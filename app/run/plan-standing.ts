@@ -5,6 +5,7 @@ import { oneLine } from '../../reports/redact.ts'
 import { count, inShort } from '../../reports/say.ts'
 import { words } from '../../reports/terminal/end-text.ts'
 import { caseLines } from '../../reports/terminal/plan-lines.ts'
+import { targetDigestsIn, targetEdits } from '../../reports/test-plan/edits.ts'
 import { hasRun, planResultsOf, type CaseResults } from '../../reports/test-plan/results.ts'
 import { sayCases } from '../../reports/test-plan/words.ts'
 import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
@@ -36,7 +37,11 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
   const { cases = [] } = planResultsOf(runs, [], current) ?? {}
   const between = runs.flatMap(({ concluded }) => concluded?.runChecks ?? []).filter(one => one.verdict === 'fail')
   const ending = gravestEnding([...cases.map(({ result }) => endings[result]), between.length > 0 ? 'fail' : 'pass'])
-  const details = [...caseLines({ cases }), ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`)]
+  const details = [
+    ...caseLines({ cases }),
+    ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`),
+    ...targetEdits(runs.map(targetDigestsIn)).map(note => `note: ${note}`),
+  ]
   return {
     left: cases.filter(isLeft).map(({ id }) => id),
     cases: cases.map(({ id, title, result, attested, reasons }) => ({ id, title, result, attested, reasons })),

@@ -2,8 +2,10 @@
 import { dirname } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { oneLine } from '../../reports/redact.ts'
 import { earlierRuns, planRunAt, planRunsIn, type PlanRun } from '../../reports/test-plan/earlier-runs.ts'
+import { digestOf } from '../catalogue/test-plan/chains.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
@@ -40,6 +42,13 @@ export function clusterIdentity(
     ...nodes.toSorted(),
     ...defects.map(defect => `--defect ${defect.name}`),
   ]
+}
+
+/** The digests are too short to confirm a guess at a password in a command. */
+export function targetDigestsOf({ described }: OpenTarget): Record<string, string> {
+  const { bounds, onNodes, checks, inSync, faults, ...rest } = described as GenericTarget
+  const parts = { commands: [onNodes, checks, inSync, faults], limits: bounds, settings: rest }
+  return Object.fromEntries(Object.entries(parts).map(([part, value]) => [part, digestOf(value).slice(0, 4)]))
 }
 
 /** Oldest first. `asked` is a run's folder or name, or true for the latest. Throws ExitError 2 if it does not fit. */

@@ -1,17 +1,19 @@
 // What the cases of a test plan contribute to the acceptance decision.
+import { message } from '../../harness/message.ts'
 import type { CaseResults } from '../test-plan/results.ts'
 import { caseName } from '../test-plan/words.ts'
 import type { DecisionReason } from './decision.ts'
 
 /** Cases that did not run share one reason, so that a long plan does not fill the first page. */
 export function caseFindings(cases: CaseResults[]): DecisionReason[] {
-  const notRun = cases.filter(({ result }) => result === 'not run').map(({ id }) => id)
+  const notRun = cases.filter(({ result }) => result === 'not run').map(caseName)
   return [
     ...cases.flatMap(one => {
       const kind = kindOf(one)
       return kind ? { kind, about: caseName(one), why: one.reasons[0] ?? '' } : []
     }),
-    ...(notRun.length > 0 ? [{ kind: 'cases not run' as const, about: notRun.join(', '), why: '' }] : []),
+    ...(notRun.length > 0 ? [{ kind: 'cases not run' as const, about: notRun.join('; '), why: '' }] : []),
+    ...withoutAnyFault(cases),
     ...cases.flatMap(repeated),
   ]
 }
@@ -26,6 +28,13 @@ function kindOf({ result, decisive }: CaseResults): DecisionReason['kind'] | und
   if (result === 'not run') return ending === 'unfit' ? 'not proven' : undefined
   if (ending === 'unhealed') return 'not healed'
   return result === 'fail' ? 'failed case' : result === 'inconclusive' ? 'not proven' : undefined
+}
+
+/** The other cases say nothing about high availability. */
+function withoutAnyFault(cases: CaseResults[]): DecisionReason[] {
+  const planned = cases.filter(({ injects, result }) => injects && result !== 'not applicable')
+  if (planned.length === 0 || planned.some(({ result }) => result !== 'not run')) return []
+  return [{ kind: 'not proven', about: message('case.no-fault-run', 'No case with a fault was run'), why: '' }]
 }
 
 function repeated(one: CaseResults): DecisionReason[] {

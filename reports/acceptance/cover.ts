@@ -9,7 +9,7 @@ import { lacking } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import type { Decision } from './decision.ts'
 import { findingList } from './findings.ts'
-import { isOnlyGraceful, lostDataIn } from './objectives.ts'
+import { lostDataIn, whyNoFailure } from './objectives.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { cut, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
@@ -49,7 +49,7 @@ export function cover(report: AcceptanceReport): Block[] {
     ...findingList(report),
     ...figures(report),
     paragraph(
-      isOnlyGraceful(countingIn(report.tested)) && { label: t('no-failure-tested'), text: t('only-graceful') },
+      ...whyNoFailure(countingIn(report.tested)).map(why => ({ label: t('no-failure-tested'), text: t(why) })),
       documents.length > 0 &&
         small(t('requirements-those', { documents: documents.map(({ title }) => title).join('; ') })),
     ),

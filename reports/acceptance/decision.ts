@@ -6,6 +6,7 @@ import { oneLine } from '../redact.ts'
 import type { CheckReport, ScenarioReport } from '../model.ts'
 import { inShort, sayFirst } from '../say.ts'
 import { planIn } from '../test-plan/attempts.ts'
+import { targetDigestsIn, targetEdits } from '../test-plan/edits.ts'
 import { planResultsOf, type PlanResults } from '../test-plan/results.ts'
 import { isIn } from '../verdict/replaced.ts'
 import { requirementResults, type RequirementResult } from '../verdict/requirements.ts'
@@ -205,7 +206,10 @@ function runChecksIn(tested: Tested[], runs: AcceptanceRun[]): JudgedRun['runChe
 /** Every attempt that counts contributes, so a run with a limit does not hide one without. */
 function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
   const runChecks = runChecksIn(tested, runs)
-  return combinedScope([...countingIn(tested).map(({ scenario }) => scenario.scope), countedScope(runChecks, [])])
+  return combinedScope([
+    ...countingIn(tested).map(({ scenario }) => scenario.scope),
+    { ...countedScope(runChecks, []), caveats: targetEdits(runs.map(targetDigestsIn)) },
+  ])
 }
 
 /** A check that was disabled with `--without` has a reason of its own. */

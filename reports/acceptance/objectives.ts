@@ -64,10 +64,11 @@ export function leadingRecoveryTime(scenarios: ScenarioReport[]): RecoveryTime |
   )
 }
 
-/** Whether there were faults, but none of them was a failure. */
-export function isOnlyGraceful(attempts: { scenario: ScenarioReport }[]): boolean {
+/** The phrase that says why no failure was tested. Empty if one was. */
+export function whyNoFailure(attempts: { scenario: ScenarioReport }[]): ('no-fault-injected' | 'only-graceful')[] {
   const faults = attempts.flatMap(({ scenario }) => scenario.faults)
-  return faults.length > 0 && faults.every(({ graceful }) => graceful)
+  if (faults.length === 0) return ['no-fault-injected']
+  return faults.every(({ graceful }) => graceful) ? ['only-graceful'] : []
 }
 
 function isGraceful({ id, alsoFaults = [] }: OutageReport, { faults }: ScenarioReport): boolean {

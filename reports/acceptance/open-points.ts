@@ -4,7 +4,7 @@ import { stableTarget } from '../ci/stable-names.ts'
 import { resultWords, type PlanResult } from '../test-plan/words.ts'
 import { lacking, notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
-import { isOnlyGraceful } from './objectives.ts'
+import { whyNoFailure } from './objectives.ts'
 import { severityPhrase } from './phrases.ts'
 import { momentIn, type AcceptanceReport } from './report.ts'
 import { countingIn, type Attempt } from './runs.ts'
@@ -64,15 +64,16 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
     ...byReason(t('cases-not-run'), casesThatAre('not run')),
     ...byReason(translate(resultWords['not applicable']), [...casesThatAre('not applicable'), ...ruledOut]),
     ...byReason(t('requirements-not-run'), untested),
-    ...(isOnlyGraceful(countingIn(tested)) ? [row(t('no-failure-tested'), [], t('only-graceful'))] : []),
+    ...whyNoFailure(countingIn(tested)).map(why => row(t('no-failure-tested'), [], t(why))),
     ...byReason(
       t('not-tested'),
       skipped.map(({ title, decisive }) => ({ name: quoted(title), why: inBrief(decisive.scenario.why, decisive) })),
     ),
     ...byReason(t('not-checked'), notChecked),
-    ...[...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []), ...scope.caveats].map(caveat =>
-      row(t('weaker-evidence'), [], caveat),
-    ),
+    ...[
+      ...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []),
+      ...scope.caveats.map(caveat => caveat.replace(/^less evidence: /, '')),
+    ].map(caveat => row(t('weaker-evidence'), [], caveat)),
     ...byReason(
       t('not-part-of-these-runs'),
       leftOut.map(({ id, why }) => ({ name: id, why })),

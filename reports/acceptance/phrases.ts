@@ -202,6 +202,7 @@ const english = {
   'cannot-be-provoked': 'No test can bring them about, so they cause no reservation.',
   'not-in-test-setup': 'The test setup did not provide for this. The annex has the details.',
   'no-failure-tested': 'No failure was tested.',
+  'no-fault-injected': 'No fault was injected, so all checks, including those of outages, saw only normal operation.',
   'only-graceful': 'The outage and data loss figures come only from graceful stops and planned switchovers.',
   'planned-not-failure': 'planned operation, not a failure',
   'limit-of-target': 'set for this cluster',

@@ -1,5 +1,6 @@
 // Shows a run's progress: one line for each notable step and, on a terminal, the current state of endpoints and nodes.
 import { setTimeout as pause } from 'node:timers/promises'
+import { stepsCheck } from '../../harness/history/vocabulary.ts'
 import { sayMs, saySeconds } from '../../harness/time/duration.ts'
 import { customChecksIn } from '../../harness/check.ts'
 import type { HistoryEvent, PauseEvent, SampleEvent, StepEvent } from '../../harness/history/history.ts'
@@ -41,6 +42,8 @@ interface LiveState {
   since: { t: number; paused: boolean }
   /** whether the scenario has had a fault */
   faulted: boolean
+  /** whether it has taken a step of its own, which needs no fault */
+  acted: boolean
   /** passed assertions of one stage that are not printed yet; they share one line */
   held: { first: string; more: number; stage: string; t: number } | undefined
   plan: PlanProgress
@@ -60,6 +63,7 @@ export function emptyState(): LiveState {
     step: undefined,
     since: { t: 0, paused: false },
     faulted: false,
+    acted: false,
     held: undefined,
     plan: new PlanProgress(),
     faults: new Map(),
@@ -76,6 +80,8 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
   if (['scenario', 'step', 'fault', 'pause'].includes(event.type))
     state.since = { t: event.t, paused: event.type === 'pause' && event.phase === 'begin' }
   if (event.type === 'scenario' || event.type === 'fault') state.faulted = event.type === 'fault'
+  if (event.type === 'scenario') state.acted = false
+  if (event.type === 'step' && (event.planStep || event.check === stepsCheck)) state.acted = true
   const line = (text: string, t = event.t): string[] => [...heldSoFar(state, paint), lineAt(t, text, paint)]
   const numbered = state.plan.take(event)
   if (numbered) return takeNumbered(state, numbered, paint).flatMap(text => line(text))
@@ -216,14 +222,14 @@ function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
   return lineAt(nowT, oneLine([waiting, ...(seen.length > 0 ? [sayFirst(seen)] : [])].join('; ')), paint)
 }
 
-function awaited({ scenario, step, faults, since, faulted, plan }: LiveState): string {
+function awaited({ scenario, step, faults, since, faulted, acted, plan }: LiveState): string {
   if (since.paused) return 'you to continue the run'
   const changing = [...faults.values()].find(({ phase }) => phase === 'requested' || phase === 'healed')
   if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be healed'}`
   if (plan.current) return stepName(plan.current)
   if (step) return `the step "${step.title}"`
   if (!scenario) return 'a healthy cluster before the scenario starts'
-  if (!faulted) return 'the probes and clients to start'
+  if (!faulted) return acted ? 'the readings to finish' : 'the probes and clients to start'
   const [open] = faults.values()
   return open
     ? `the scenario to continue, with "${open.title}" in effect`

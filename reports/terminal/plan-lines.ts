@@ -27,8 +27,9 @@ export function caseLines({ cases }: Pick<PlanResults, 'cases'>): string[] {
     const { result, attested, reasons } = one
     const tone = resultTones[result]
     const line = short(`${signs[tone]} ${caseName(one)}${attested ? ' (attested)' : ''}`)
-    if (tone === 'none') return `${line}: ${short([resultWords[result].toLowerCase(), ...reasons].join('. '))}`
-    return [line, ...findingOf(one).map(text => `    ${text}`)]
+    if (tone === 'none')
+      return `${line}: ${short([resultWords[result].toLowerCase(), ...reasons.map(why => why.charAt(0).toUpperCase() + why.slice(1))].join('. '))}`
+    return [line, ...[...findingOf(one), ...replacedFailures(one)].map(text => `    ${text}`)]
   })
 }
 
@@ -45,6 +46,12 @@ function findingOf({ reasons, steps }: CaseResults): string[] {
     .slice(0, mostReasons)
     .map(short)
     .toSpliced(1, 0, ...compared)
+}
+
+function replacedFailures({ attempts }: CaseResults): string[] {
+  return attempts.flatMap(({ result, reasons: [why = ''], replaced }) =>
+    result === 'fail' && replaced?.reason ? [short(`failed earlier: ${why}`), `  ${short(replaced.reason)}`] : [],
+  )
 }
 
 function short(text: string): string {

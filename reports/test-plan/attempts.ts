@@ -1,9 +1,10 @@
 // Judges the cases of one run. A case passes only if its steps passed, and so did the scenario that ran it.
 import type { PlannedCase, TestPlanEvent } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
+import { sayMs } from '../../harness/time/duration.ts'
 import { endingWords } from '../html/words.ts'
 import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
-import { inShort } from '../say.ts'
+import { inShort, precise } from '../say.ts'
 import type { ReportedRun, ScenarioAttempt } from '../verdict/replaced.ts'
 import { byCause } from '../verdict/topics.ts'
 import { stepResultsOf, type StepResults } from './steps.ts'
@@ -113,7 +114,13 @@ function sayFailedCheck({ title, told, short, assertions }: CheckReport): string
   return message('case.check-failed', 'The check “{check}” failed: {why}', { check: nested(title), why })
 }
 
-function sayStep({ number, result, title }: StepResults): string {
+function sayStep({ number, result, title, tooLong }: StepResults): string {
+  if (tooLong?.boundMs !== undefined)
+    return message('case.step-outage', 'Step {number} failed: the outage lasted {time}, limit {limit}', {
+      number,
+      time: precise(tooLong.ms),
+      limit: sayMs(tooLong.boundMs),
+    })
   const values = { number, title: nested(title) }
   return result === 'fail'
     ? message('case.step-failed', 'Step {number} failed: {title}', values)

@@ -4,6 +4,7 @@ import { message } from '../../harness/message.ts'
 import type { Report, RowReport } from '../model.ts'
 import { canReplace, replacementOf, type Replaced, type ReportedRun, type Retest } from '../verdict/replaced.ts'
 import { attemptsIn, planIn, type CaseAttempt } from './attempts.ts'
+import { sayEdited } from './edits.ts'
 import { withoutAttempt, type StepResults } from './steps.ts'
 import type { PlanResult } from './words.ts'
 
@@ -20,7 +21,10 @@ export interface PlanResults {
   requirements: RowReport[]
 }
 
-export interface CaseResults extends Pick<PlannedCase, 'id' | 'title' | 'expected' | 'covers' | 'notApplicable'> {
+export interface CaseResults extends Pick<
+  PlannedCase,
+  'id' | 'title' | 'expected' | 'covers' | 'notApplicable' | 'injects'
+> {
   result: PlanResult
   /** the result rests on a person's word in at least one step */
   attested: boolean
@@ -74,11 +78,11 @@ function wentWrong({ result, scenario }: CaseAttempt): boolean {
 const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
 
 function caseResultsOf(planned: PlannedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
-  const { id, title, expected, covers, notApplicable } = planned
+  const { id, title, expected, covers, notApplicable, injects } = planned
   const ran = made.filter(hasRun)
   const attempts = made.map(attempt => ({
     ...attempt,
-    replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran),
+    replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran, planned),
   }))
   const [decisive] = fromDecisive.flatMap(
     result => attempts.findLast(one => counts(one) && one.result === result) ?? [],
@@ -91,14 +95,14 @@ function caseResultsOf(planned: PlannedCase, made: CaseAttempt[], retests: Retes
       : message('case.not-chosen', 'It was not selected')
   const reasons = decisive?.reasons ?? [notApplicable ?? whyNot]
   const attested = steps.some(step => step.attested !== undefined)
-  return { id, title, expected, covers, notApplicable, result, attested, reasons, steps, attempts, decisive }
+  return { id, title, expected, covers, notApplicable, injects, result, attested, reasons, steps, attempts, decisive }
 }
 
 /** Repeating a case replaces an attempt without a result. It replaces a failure only if the case was edited. */
-function repetitionOf(attempt: CaseAttempt, ran: CaseAttempt[]): Replaced | undefined {
+function repetitionOf(attempt: CaseAttempt, ran: CaseAttempt[], current: PlannedCase): Replaced | undefined {
   const by = ran.findLast(later => !later.outdated && canReplace(later, attempt.run))?.run.label
   if (by === undefined || attempt.scenario.ending === 'unhealed') return undefined
-  if (attempt.outdated) return { by, reason: message('case.edited', 'the case was edited and run again') }
+  if (attempt.outdated) return { by, reason: sayEdited(attempt.planned, current) }
   if (attempt.result === 'pass' || attempt.result === 'fail') return undefined
   return { by, reason: message('case.repeated', 'this attempt had no result, so the case was run again') }
 }

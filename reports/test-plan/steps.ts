@@ -25,6 +25,8 @@ export interface StepResults {
   /** the faults that it injected, and their outages */
   faults: FaultReport[]
   outages: OutageReport[]
+  /** the outage that fails it */
+  tooLong?: OutageReport | undefined
   /** absent if it never began */
   from?: number
   to?: number
@@ -67,10 +69,11 @@ function resultsOf(
   const shown = deciding ? [deciding] : own
   const waits = deciding ? [] : parts.filter(part => !isOwn(part) && part.outcome === 'pass')
   const attested = [deciding, ...all].find(step => step?.attested)?.attested
+  const tooLong = outages.find(outage => isTooLong(outage, scenario))
   return {
     number: planned.number,
     title: planned.title,
-    result: failed || outages.some(outage => isTooLong(outage, scenario)) ? 'fail' : doubtful ? 'inconclusive' : 'pass',
+    result: failed || tooLong ? 'fail' : doubtful ? 'inconclusive' : 'pass',
     expected: distinct([
       planned.expected ?? (healed.length > 0 ? message('case.expect-healed', 'The fault is healed') : undefined),
       ...outages.map(sayLimit),
@@ -89,6 +92,7 @@ function resultsOf(
     parts,
     faults,
     outages,
+    tooLong,
     from,
     to,
   }
@@ -127,7 +131,8 @@ function sayOutage({ ms }: OutageReport): string {
 
 function observedIn(step: StepReport): string {
   if (step.to === undefined) return message('case.step-never-ended', 'The step never ended')
-  return step.notChecked ?? sayObserved(step)
+  const atOnce = (step.within ?? step.for) === undefined ? step.seenLast : undefined
+  return step.notChecked ?? atOnce ?? sayObserved(step)
 }
 
 /** A longer observation of a wait that passed would bury those of the step itself. */

@@ -125,7 +125,7 @@ export function scopeOf(
     noLimit: outagesWithoutLimit(view).map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
     caveats: [
       ...view.caveats,
-      ...(recoveryMs > 0 ? ['no limit set for the recovery time'] : []),
+      ...(recoveryMs > 0 ? ['no limit set for the time from a heal to a healthy cluster'] : []),
       ...(view.outline.some(event => event.type === 'step' && event.repeated) ? [watchedOnce] : []),
     ],
   }

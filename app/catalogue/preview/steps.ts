@@ -1,5 +1,5 @@
 // Turns the events of a dry run into steps, each with its commands and its times.
-import type { Fault } from '../../../harness/fault.ts'
+import type { Fault, FaultPlan } from '../../../harness/fault.ts'
 import type { InjectOptions } from '../../../harness/leases/lease.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import type { Target } from '../../../harness/target/target.ts'
@@ -81,8 +81,9 @@ function stepOf(
 function faultStepOf({ does, fault }: Extract<PlannedEvent, { fault: Fault }>, target: Target): PreviewStep {
   const { parameters, node, title } = fault
   const kind = faultKinds[fault.kind]
-  const plan = kind?.plan?.(parameters, node, target)
-  const [commands, proof] = (does === 'fault' ? [plan?.do, plan?.proof] : [plan?.undo, plan?.undoProof]).map(actions =>
+  const by = kind?.by?.(parameters, node)
+  const plan: Partial<FaultPlan> = kind?.plan?.(parameters, node, target) ?? (by ? { do: [by] } : {})
+  const [commands, proof] = (does === 'fault' ? [plan.do, plan.proof] : [plan.undo, plan.undoProof]).map(actions =>
     actions?.map(action => (typeof action === 'string' ? action : plannedPower(target, node, action.power))),
   )
   return { does, title, node, commands, proof, timeoutMs: kind?.timeoutMs?.(parameters) || undefined }

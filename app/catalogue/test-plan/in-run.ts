@@ -13,8 +13,9 @@ export interface PlannedCases extends PlanFile {
 
 type Entries = readonly Pick<CatalogueEntry, 'testPlan'>[]
 
+/** Notepad adds `.txt`. */
 export function isPlanFile(name: string): boolean {
-  return /\.ya?ml$/i.test(name)
+  return /\.ya?ml(?:\.txt)?$/i.test(name)
 }
 
 /** The plan, with the cases of all these scenarios as the chosen ones. */

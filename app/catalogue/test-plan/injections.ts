@@ -1,6 +1,8 @@
 // Injects and heals the faults of a test case, with the waits for service that the standard checks need.
 import type { ClusterNode } from '../../../harness/cluster.ts'
 import type { Fault } from '../../../harness/fault.ts'
+import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
+import { shutDownKind } from '../../../harness/faults/node/shut-down.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
 import type { ScenarioContext } from '../../../harness/scenario/context.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
@@ -29,6 +31,7 @@ interface OpenFault {
   step: Step
   impact: Impact
   nodes: ClusterNode[]
+  isOff: boolean
   lease: Pick<Lease, 'hold' | 'heal'>
 }
 
@@ -88,10 +91,11 @@ export class Injections {
     this.#note(impact, faults, kind.needs?.(given))
     this.findings.destroys ||= kind.destroys === true
 
+    const isOff = faults.some(fault => [powerOffKind.name, shutDownKind.name].includes(fault.kind))
     const injected = await Promise.all(
       parts.map(async ({ nodes, made }) => {
         const lease = await (Array.isArray(made) ? t.cluster.injectAll(made) : t.cluster.inject(made))
-        return { step, impact, nodes, lease }
+        return { step, impact, nodes, isOff, lease }
       }),
     )
     this.#open.push(...injected)
@@ -102,6 +106,16 @@ export class Injections {
     if (selfHealing) await t.expectHealthy()
     if (length || selfHealing) await this.#heal(injected)
     if (impact.isBrief) await this.#expectService([], impact, now.primary)
+  }
+
+  /** Throws if a word names a node that is powered off, whichever node is the primary. */
+  requireRunning(on: string[]): void {
+    for (const { step, nodes } of this.#open.filter(({ isOff }) => isOff)) {
+      const named = on.filter(word => spelt(word, [step.as ?? [], step.on ?? []].flat()) !== undefined)
+      const off = named.find(word => this.names.find(word)?.some(node => nodes.includes(node)))
+      if (off !== undefined)
+        throw new PlanMistake(['on'], `${off} is powered off at this step; heal it first, or use \`clientCommand\``)
+    }
   }
 
   /** Each word is a name from `as`, the `fault` or `on` of a step, a node, or `all`. */

@@ -13,7 +13,7 @@ import { compile } from './compile.ts'
 import type { PlannedCases } from './in-run.ts'
 import { PlanMistake, spelt, unknownName } from './mistake.ts'
 import { readTestPlan } from './read.ts'
-import type { Case, TestPlan } from './schema.ts'
+import type { Case, Step, TestPlan } from './schema.ts'
 import { titleOf } from './titles.ts'
 
 /** The scenarios of the cases `asked`, or else of all. The whole file must be valid. Throws ExitError 2. */
@@ -62,17 +62,31 @@ async function unusedLimits(plan: TestPlan, { system }: Target): Promise<Mistake
 function listed(testCase: Case, { limits, faults }: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
   const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
   const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
+  const stated = Object.entries({ ...limits, ...testCase.limits }).toSorted(([a], [b]) => a.localeCompare(b))
+  const digests = steps.map(step => digestOf([decidingPartOf(step), faults?.[step.fault?.toLowerCase() ?? '']]))
   return {
     id,
     title,
     expected,
     covers,
     scenario: scenario?.id,
-    digest: digestOf([testCase, ownCode, limits, steps.map(({ fault = '' }) => faults?.[fault.toLowerCase()])]),
+    digest: digestOf([testCase.scenario, ownCode, stated, digests, notApplicable !== undefined]),
+    ...(stated.length > 0 && { limits: Object.fromEntries(stated) }),
+    ...((testCase.scenario !== undefined || steps.some(({ fault }) => fault)) && { injects: true }),
     chosen: false,
     notApplicable,
-    steps: steps.map((step, index) => ({ number: index + 1, title: titleOf(step), expected: step.expected })),
+    steps: steps.map((step, index) => ({
+      number: index + 1,
+      title: titleOf(step),
+      expected: step.expected,
+      digest: digests[index],
+    })),
   }
+}
+
+/** Rewording a step must not cancel its failure. Only a person judges by `expected`. */
+function decidingPartOf({ title: _, expected, ...action }: Step): Step {
+  return (action.manual ?? action.task) === undefined ? action : { ...action, expected }
 }
 
 /** Commas separate several ids, unless they are part of one. */

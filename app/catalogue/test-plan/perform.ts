@@ -72,6 +72,9 @@ class Steps {
     if (question !== undefined) return t.ask(question, { expected, task: step.task !== undefined })
     if (this.#isRecovering && this.#runsOnPrimary(step)) await t.expectServed(t.cluster.nodes)
     const where = await this.#where(step)
+    const source = typeof check === 'string' ? this.#checks[this.#checkNamed(check)] : (check ?? step.do ?? from)
+    // With `within`, the step may be waiting for fencing to power the node on.
+    if (longForm(source ?? {}).command && !within) this.#injections.requireRunning(step.on ?? [])
     if (step.do) return t.run(step.do, where)
     if (check)
       return t.check(typeof check === 'string' ? this.#checkNamed(check) : check, { ...where, within, for: step.for })
@@ -102,8 +105,12 @@ class Steps {
     return { on: isFollowed ? role : on && (await this.#injections.nodesOf(on, as)), nodes: names.single }
   }
 
+  get #checks(): NonNullable<GenericTarget['checks']> {
+    return (this.#t.cluster.target as GenericTarget).checks ?? {}
+  }
+
   #checkNamed(typed: string): string {
-    const known = Object.keys((this.#t.cluster.target as GenericTarget).checks ?? {})
+    const known = Object.keys(this.#checks)
     const name = spelt(typed, known)
     if (name !== undefined) return name
     const advice = `${unknownName('check of the target', typed, known)} (for a command, write { command: … })`

@@ -12,6 +12,7 @@ const format: Format<TestPlan> = {
   schema: testPlanSchema,
   aliases: aliasesOf([testPlanSchema]),
   kindOf: textKindsOf(testPlanSchema),
+  placeOf,
 }
 
 /** `refusal` gives later mistakes their lines. Throws ExitError 2. */
@@ -23,10 +24,20 @@ export function readTestPlan(path: string): { plan: TestPlan; refusal: (mistakes
   const invalid = (lines: string): ExitError =>
     new ExitError(exitCodes.usage, `${path} is not a valid test plan:\n${lines}`)
   const refusal = (mistakes: Mistake[]): ExitError =>
-    invalid(describeMistakes(mistakes, documentContentOf(source, format)))
+    invalid(describeMistakes(mistakes, documentContentOf(source, format), format))
   const read = readAs(source, format)
   if ('mistakes' in read) throw invalid(read.mistakes)
   const mistakes = mistakesIn(read.value)
   if (mistakes.length > 0) throw refusal(mistakes)
   return { plan: read.value, refusal }
+}
+
+/** `case 5.10, step 2, check.expect`, as the reports number them. */
+function placeOf([top, index, ...inCase]: string[], content: unknown): string | undefined {
+  const id = (content as Partial<TestPlan> | null)?.cases?.[Number(index)]?.id
+  if (top?.toLowerCase() !== 'cases' || typeof id !== 'string') return undefined
+  const [key, step = '', ...inStep] = inCase
+  const isStep = key?.toLowerCase() === 'steps' && /^\d+$/.test(step)
+  const rest = isStep ? [`step ${Number(step) + 1}`, inStep.join('.')] : [inCase.join('.')]
+  return [`case ${id}`, ...rest].filter(Boolean).join(', ')
 }

@@ -1,5 +1,7 @@
 // The rules of a test plan that its schema cannot express.
-import { longForm } from '../../../harness/source.ts'
+import { expectsText, longForm } from '../../../harness/source.ts'
+import { absentIsText, looksLikePattern } from '../../../harness/systems/generic/inspections/near-misses.ts'
+import { endsInTest } from '../../../harness/systems/generic/inspections/read-command.ts'
 import type { Mistake } from '../../input/content.ts'
 import { allNeeds } from '../mistakes.ts'
 import { unknownName } from './mistake.ts'
@@ -70,7 +72,22 @@ function stepMistakes(step: Step): Mistake[] {
     ...mistakeIf(step.remember && !step.from, 'from', 'is missing; say where to read the value'),
     ...mistakeIf(step.as && !step.on && !step.fault, 'as', 'names the nodes of `on`, which is missing'),
     ...mistakeIf(step.selfHealing && step.for, 'for', 'a `selfHealing` fault lasts until the cluster has repaired it'),
+    ...(['check', 'do', 'from'] as const).flatMap(key =>
+      below([key], mistakeIf(longForm(step[key] ?? {}).absent?.some(looksLikePattern), 'absent', absentIsText)),
+    ),
+    ...uncheckedExpectation(step),
   ]
+}
+
+/** The report would show the words of `expected` as passed, whatever the output says. */
+function uncheckedExpectation({ check, expected }: Step): Mistake[] {
+  if (typeof check !== 'object' || check.page || expectsText(check) || endsInTest(check)) return []
+  const explicit = check.url ? 'acceptStatus: [200]' : 'exitCode: 0'
+  return mistakeIf(
+    expected && (check.absent ?? check.exitCode ?? check.acceptStatus) === undefined,
+    'expected',
+    `is only shown, so any output would pass; add \`expect\` inside \`check\`, or \`${explicit}\` if that is enough`,
+  )
 }
 
 function verifies({ do: action, wait, remember, task }: Step): boolean {

@@ -2,6 +2,7 @@
 import type { TestPlanEvent } from '../../../harness/history/history.ts'
 import { oneLine } from '../../../reports/redact.ts'
 import type { PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
+import { targetEdits } from '../../../reports/test-plan/edits.ts'
 import type { CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { isPlanFile, testPlanOf } from '../../catalogue/test-plan/in-run.ts'
@@ -9,7 +10,7 @@ import { ExitError, exitCodes, type ExitCode } from '../../exit.ts'
 import type { Lineage } from '../../run/begin.ts'
 import { standingOf, type PlanStanding } from '../../run/plan-standing.ts'
 import { commandLine, rerunCommand } from '../../run/rerun-command.ts'
-import { clusterIdentity, resumedRuns } from '../../run/resumed-runs.ts'
+import { clusterIdentity, resumedRuns, targetDigestsOf } from '../../run/resumed-runs.ts'
 import type { OpenTarget } from '../../targets/open-target.ts'
 import type { Options } from './options.ts'
 
@@ -33,6 +34,7 @@ export function requirePlanToResume(typed: string[], { resume, defect }: Options
 /** A run of a test plan, with the earlier runs that it continues, if any. */
 export class ResumablePlan implements Lineage {
   readonly cluster: string[]
+  readonly targetDigests: Record<string, string>
   readonly earlier: PlanRun[]
   readonly #asked: Asked
   readonly #plan: TestPlanEvent
@@ -49,6 +51,7 @@ export class ResumablePlan implements Lineage {
     this.#asked = asked
     this.#plan = plan
     this.cluster = clusterIdentity(usual, { variant, defects })
+    this.targetDigests = targetDigestsOf(usual)
     const next = { title: plan.title, cluster: this.cluster, without, strict }
     this.earlier = resume === undefined ? [] : resumedRuns(resume, next)
   }
@@ -64,6 +67,8 @@ export class ResumablePlan implements Lineage {
     say(
       cases ? `resuming ${last.folder} with: ${oneLine(cases)}` : 'Every case has a result. Repeat one with --case ID.',
     )
+    for (const note of targetEdits([...this.earlier.map(({ run }) => run.targetDigests), this.targetDigests]))
+      say(`note: ${note}. Run without --resume to start anew.`)
     return scenarios
   }
 

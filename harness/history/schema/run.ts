@@ -99,6 +99,10 @@ export const runEvent = z
       .array(z.string())
       .optional()
       .describe('Identifies the cluster of a test plan, which resumes only on the same one.'),
+    targetDigests: z
+      .record(z.string(), z.string())
+      .optional()
+      .describe('For a test plan: a digest of each part of the target, which shows edits between its runs.'),
     resumes: z
       .array(
         z.object({

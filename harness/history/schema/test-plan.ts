@@ -6,6 +6,7 @@ const plannedStep = z.strictObject({
   number: z.number().describe('Its place in the case, from 1.'),
   title: z.string(),
   expected: z.string().optional(),
+  digest: z.string().optional().describe('Changes if its action is edited.'),
 })
 export type PlannedStep = ObjectOf<typeof plannedStep>
 
@@ -18,7 +19,9 @@ const plannedCase = z.strictObject({
     .string()
     .optional()
     .describe('The id of the scenario that runs it, shared with the cases that continue it. Absent if not applicable.'),
-  digest: z.string().describe('Changes if the case is edited.'),
+  digest: z.string().describe('Changes if its actions or limits are edited.'),
+  limits: z.record(z.string(), z.number()).optional().describe('The limits that the plan sets for it.'),
+  injects: z.boolean().optional().describe('Whether it has a fault, or names a scenario.'),
   chosen: z.boolean().describe('Whether this run was asked to run it.'),
   notApplicable: z.string().optional().describe('Why the plan says that it does not apply.'),
   steps: z.array(plannedStep).describe('Empty if the case names a scenario.'),

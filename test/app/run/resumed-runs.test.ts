@@ -3,7 +3,7 @@ import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { standingOf } from '../../../app/run/plan-standing.ts'
-import { clusterIdentity, resumedRuns, type NextRun } from '../../../app/run/resumed-runs.ts'
+import { clusterIdentity, resumedRuns, targetDigestsOf, type NextRun } from '../../../app/run/resumed-runs.ts'
 import { openContent, openTarget } from '../../../app/targets/open-target.ts'
 import { planRunAt, type PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
@@ -104,4 +104,32 @@ test('other machines or a planted defect make another cluster; a corrected comma
   expect(lab('x', 'role')).toEqual(lab('x', 'role --short'))
   expect(lab('x', 'role')).not.toEqual(lab('y', 'role'))
   expect(clusterIdentity(openTarget('keepalived'), { defects: [{ name: 'deaf' }] })).toContain('--defect deaf')
+})
+
+test('the summary names a failure that an edit has replaced, and the edit', () => {
+  const first = recordPlanRun([{ id: '1', steps: ['fail', 'unreached'], limits: { outageMs: 3000 } }])
+  const second = recordPlanRun([{ id: '1', digest: 'second', limits: { outageMs: 30_000 } }], { day: 2 })
+  expect(standingOf([first, second], headOf(second).plan).summary).toMatch(
+    /failed earlier: Step 1 failed.*\n.*changed limits: outage 3s → 30s/,
+  )
+})
+
+test.for([
+  [{}, undefined],
+  [{ limits: { outage: '9s' } }, 'limits'],
+  [{ onNodes: { isPrimary: 'role --short' } }, 'commands'],
+] as const)('the summary names an edit of the target: %j', ([edit, part]) => {
+  const nodes = [{ container: 'a' }, { container: 'b' }]
+  const file = {
+    name: 'lab',
+    system: 'generic',
+    nodes,
+    endpoints: { web: 'http://NODE/' },
+    onNodes: { isPrimary: 'role' },
+  }
+  const folders = [file, { ...file, ...edit }].map((content, index) =>
+    recorded(temporaryFolder(), index + 1, [], { targetDigests: targetDigestsOf(openContent(content, 'lab.yaml')) }),
+  )
+  const { summary } = standingOf(folders, headOf(folders[0] ?? '').plan)
+  expect(/the target's (.*) were edited/.exec(summary)?.[1]).toBe(part)
 })

@@ -35,6 +35,11 @@ test.for<[string, LiteralCase[][], string[]]>([
   ['passed or not applicable', [[a, { ...b, notApplicable: 'No SAN' }]], ['accepted']],
   ['not selected', [resumed], [reserved, 'cases not run', 'requirements not run']],
   ['skipped', [[a, { ...b, covers: [], ending: 'skipped' }]], [reserved, 'cases not run']],
+  [
+    'the only one with a fault, and not run',
+    [[a, { ...b, covers: [], injects: true, chosen: false }]],
+    ['refused', 'not proven', 'cases not run'],
+  ],
   ['skipped, then run', [[a, { ...b, ending: 'skipped' }], resumed], ['accepted']],
   ['unable to start', [[a, { ...b, covers: [], ending: 'unfit' }]], ['refused', 'not proven', 'cases not run']],
   ['interrupted', [[a, { ...b, ending: 'interrupted' }]], ['refused', 'not proven']],
@@ -67,6 +72,7 @@ test("every file has the plan's ids and order, the judged line and the attestati
   ]
   await writeReportFiles(out, await reportOn([recordPlanRun(cases)]), options, { print: async () => undefined })
   const read = (name: string): Buffer => readFileSync(join(out, name))
+  expect(String(read('book.html'))).toContain('No fault was injected')
   for (const text of [
     String(read('book.html')),
     String(read('annex.html')),

@@ -36,6 +36,14 @@ test('a run that is silent for 20 s says what it waits for, also among several s
       { t: 59_900, type: 'sample', probe: 'vip-tcp', from: 'harness', error: 'timeout' },
     ),
   ).toBe('60.0 s  waiting for the step "b takes over" (18 s); VIP: no answer')
+  const step = { t: 62_000, type: 'step', step: '#2', title: 'look', check: 'scenario-steps' } as const
+  expect(
+    await after(
+      { t: 61_000, type: 'scenario', scenario: 'no-fault', phase: 'begin' },
+      { ...step, phase: 'begin' },
+      { ...step, phase: 'end', outcome: 'pass' },
+    ),
+  ).toContain('waiting for the readings to finish')
 })
 
 test('a wait outside a scenario reminds until it is over', async () => {

@@ -81,6 +81,8 @@ function plannedCase(one: LiteralCase): PlannedCase {
     covers,
     digest,
     chosen,
+    limits: one.limits,
+    injects: one.injects,
     ...(notApplicable === undefined ? { scenario: scenarioOf(one) } : { notApplicable }),
     steps: steps.map((_, index) => ({ number: index + 1, title: `Action ${index + 1}`, expected: 'b is the master' })),
   }

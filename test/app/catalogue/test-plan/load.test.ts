@@ -3,12 +3,14 @@ import { readFileSync, rmSync } from 'node:fs'
 import { basename, dirname } from 'node:path'
 import { expect, test, vi } from 'vitest'
 import { argumentsOf } from '../../../../app/catalogue/catalogue.ts'
-import { plannedScenarios, testPlanOf, withTestPlan } from '../../../../app/catalogue/test-plan/in-run.ts'
+import { printPlan } from '../../../../app/catalogue/plan.ts'
+import { isPlanFile, plannedScenarios, testPlanOf, withTestPlan } from '../../../../app/catalogue/test-plan/in-run.ts'
 import { loadTestPlan } from '../../../../app/catalogue/test-plan/load.ts'
 import { resolveArguments } from '../../../../app/cli/run.ts'
 import { allSecretsOf } from '../../../../harness/access/secrets.ts'
 import { testPlanEvent } from '../../../../harness/history/schema/test-plan.ts'
 import { limitsFor } from '../../../../harness/scenario/scenario.ts'
+import { faultKinds } from '../../../../harness/systems/index.ts'
 import { caseWith, fileWith, lab, labText, planWith } from './plans.ts'
 
 const checks = 'title: Check, steps: [{ check: status }]'
@@ -64,7 +66,7 @@ test('--case adds the cases that one continues, and the history lists all', asyn
     scenario: 'case/5.10',
     digest: expect.any(String),
     chosen: true,
-    steps: [{ number: 1, title: 'Heal old', expected: 'It rejoins' }],
+    steps: [{ number: 1, title: 'Heal old', expected: 'It rejoins', digest: expect.any(String) }],
   })
   expect(argumentsOf(scenarios).join(' ')).toBe(`${file} --case 5.10 --case 5.1 --case 007`)
 })
@@ -85,6 +87,9 @@ test("a case's digest changes with its content, but not with how the file is sav
     testPlanOf(await loadTestPlan(fileWith(content), lab))?.event.cases[0]?.digest
   const fromWindows = Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n').replace('steps', 'Steps')}`, 'utf16le')
   expect(await digestOf(fromWindows)).toBe(await digestOf(text))
+  const reworded = text.replace('Check', 'Look, covers: R1').replace('status', 'status, title: T, expected: E')
+  expect(await digestOf(reworded)).toBe(await digestOf(text))
+  expect(await digestOf(text.replace('status', 'status, on: a'))).not.toBe(await digestOf(text))
   expect(await digestOf(text.replace('9s', '90s'))).not.toBe(await digestOf(text))
 })
 
@@ -107,6 +112,12 @@ test.for([
   ['heal: a', 'heal: no fault is in effect here'],
   ['fault: stop, on: a; heal: b', 'heal: no fault is in effect on b here'],
   ['fault: stop, on: a, as: first; heal: frist', 'heal: unknown fault in effect "frist"; did you mean first?'],
+  ['check: hostname, expect: web', 'expect: unknown key; put it inside `check`'],
+  ['check: { command: hostname }, expected: web', 'expected: is only shown, so any output would pass'],
+  ["check: { command: ls, absent: 'FAIL|ERROR' }", 'check.absent: is plain text, not a pattern'],
+  ["do: { command: ls, absent: 'node.*down' }", 'do.absent: is plain text, not a pattern'],
+  ['fault: power-off, on: primary, as: old; check: status, on: old', 'on: old is powered off at this step'],
+  ['fault: power-off, on: b; do: ls, on: [a, b]', 'on: b is powered off at this step'],
   ['check: statsu', 'check: unknown check of the target "statsu"; did you mean status?'],
   ['check: { command: ls, expcet: x }', 'check.expcet: unknown key; did you mean expect?'],
   ['check: { command: ls, exitCode: 999x }', 'check.exitCode: must be 0 to 123'],
@@ -114,14 +125,14 @@ test.for([
 ] as const)('the step %s is refused', async ([steps, mistake]) => {
   const index = steps.split('; ').length - 1
   await expect(loadTestPlan(caseWith(steps), lab)).rejects.toThrow(
-    `line ${6 + index}: cases.0.steps.${index}.${mistake}`,
+    `line ${6 + index}: case 1, step ${index + 1}, ${mistake}`,
   )
 })
 
 test.for([
   [`id: tc-1, ${checks}`, 'id: an earlier case has the id tc-1 too'],
   ['id: 2, title: T, steps: [{ do: ls }, { wait: 5s }]', 'steps: the case verifies nothing'],
-  ['id: 2, title: T, steps: [{ do: ls, check: status }]', 'steps.0: has both `do` and `check`'],
+  ['id: 2, title: T, steps: [{ do: ls, check: status }]', 'step 1: has both `do` and `check`'],
   ['id: 2, scenario: any/swichover', 'scenario: unknown scenario "any/swichover"; did you mean any/switchover?'],
   ['id: 2, scenario: ssm/teardown', 'scenario: ssm/teardown does not run on the system generic'],
   ['id: 2, scenario: any/switchover, continues: true', 'continues: needs `steps` in this case'],
@@ -130,7 +141,7 @@ test.for([
   [`id: 2, continues: true, limits: { outage: 5s }, ${checks}`, 'limits: cases that continue each other share their'],
 ] as const)('the case %s is refused', async ([second, mistake]) => {
   await expect(loadTestPlan(planWith(`id: TC-1, limits: { outage: 9s }, ${checks}`, second), lab)).rejects.toThrow(
-    `line 4: cases.1.${mistake}`,
+    `line 4: case ${second.split(/[ ,]/)[1]}, ${mistake}`,
   )
 })
 
@@ -149,4 +160,34 @@ test.for([
 ] as [string, object, string][])('a run of %s with %o is refused', async ([steps, options, why]) => {
   const asked = { target: fileWith(labText, 'lab.yaml'), defect: [], without: [], ...options }
   await expect(resolveArguments([caseWith(steps)], asked)).rejects.toThrow(why)
+})
+
+test.for([
+  'check: { command: ls | grep -q x }, expected: It has x',
+  'check: { command: ./licensed, exitCode: 0 }, expected: It is licensed',
+  'fault: power-off, on: primary; check: status, on: [primary, a]',
+  'fault: stop, on: a; check: status, on: a',
+])('%s is valid', async steps => {
+  expect(await loadTestPlan(caseWith(steps), lab)).toHaveLength(1)
+})
+
+test('a plan that Notepad has saved is a plan', () => {
+  expect(['plan.yaml.txt', 'plan.txt'].map(isPlanFile)).toEqual([true, false])
+})
+
+test("--plan shows a source once, a deadline in whole units, and a released kind's `by`", async ({
+  onTestFinished,
+}) => {
+  const powerOffKind = faultKinds['power-off']
+  const { plan } = powerOffKind
+  Object.assign(powerOffKind, { plan: undefined, by: () => 'the switch' })
+  onTestFinished(() => void Object.assign(powerOffKind, { plan, by: undefined }))
+  const file = caseWith('fault: power-off, on: a; title: T, check: { clientCommand: ./ask $HAYWIRE_NODE }, on: a')
+  const lines: string[] = []
+  await printPlan(lab, await loadTestPlan(file, lab), line => lines.push(line.trim()))
+  expect(lines.filter(line => /ask |the switch|its deadline/.test(line))).toEqual([
+    'by:   the switch',
+    expect.stringMatching(/is \d+min( \d+s)?$/),
+    'by:   for a, on the Haywire host: ./ask $HAYWIRE_NODE',
+  ])
 })
