@@ -45,9 +45,10 @@ export function stopNode(node: NodeLike, parameters: StopNode): Fault<StopNode> 
 
 export const stopNodeKind: FaultKind<StopNode> = {
   name: 'stop-node',
-  what: 'Stops the primary gracefully with `onNodes.stop`.',
+  what: 'Stops a node gracefully with `onNodes.stop`.',
   details:
-    'Proven when the node is no longer primary. Healing runs `onNodes.start` and waits for its services to run again.',
+    'Proven when the node is no longer primary; on a standby, by the result of the stop or by its health check. ' +
+    'Healing runs `onNodes.start` and waits for its services to run again.',
   effect: () => 'stopped',
   needs: ['stop'],
   timeoutMs: stopAndStartMs,
