@@ -9,7 +9,7 @@ import { gunzipSync } from 'node:zlib'
 import { afterAll, expect, test } from 'vitest'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { readTargetFile } from '../../app/targets/target-file.ts'
-import { inTodaysWords } from './reworded.ts'
+import { inTodaysWords, withPlainLabels } from './reworded.ts'
 import { importFromPackage, stepsOf, withoutWatch, withTodaysUndo } from './since.ts'
 import { withPlainIds } from '../../reports/plain-ids.ts'
 
@@ -42,13 +42,14 @@ const plans = new Map(
     .map(plan => [plan.slice(0, plan.indexOf(':')), plan]),
 )
 const files = readdirSync(join(folder, 'scenarios/ssm')).filter(file => file.endsWith('.ts') && file !== 'hand-back.ts')
+const comparable = plan => stepsOf(inTodaysWords(plan)).map(withPlainLabels)
 
 test.each(files)('%s', async file => {
   const { default: scenario } = await import(pathToFileURL(join(folder, 'scenarios/ssm', file)).href)
   const lines = []
   await printPlan(readTargetFile(join(here, 'target.yaml')), [scenario], line => lines.push(line))
   const plan = timeless(withoutWatch(lines).join('\n'))
-  expect(stepsOf(inTodaysWords(plan))).toEqual(stepsOf(inTodaysWords(withPlainIds(plans.get(scenario.id)))))
+  expect(comparable(plan)).toEqual(comparable(withPlainIds(plans.get(scenario.id))))
 })
 
 test('none of them is missing', () => {

@@ -4,13 +4,34 @@
  * Replaces released phrases with today's. Apply it to both plans: a released scenario may contain an old phrase itself.
  */
 export function inTodaysWords(plan: string): string {
-  return [...ssm, ...zstack, ...expressway, ...generic].reduce(
+  return [...haStatus, ...ssm, ...zstack, ...expressway, ...generic].reduce(
     (text, [released, today]) => text.replaceAll(released, today),
     plan,
   )
 }
 
 type Rewording = [released: string | RegExp, today: string]
+
+/** What `ha_status` must show was a list of fields. */
+const haStatus: Rewording[] = [
+  ['cluster not-enabled, replication null', 'HA is not enabled'],
+  [
+    'cluster stopped, replication.role down, replication.peer null, replication.toStandby none',
+    'the database is not running; the cluster is not running on this node',
+  ],
+  [/cluster running(, daemons\..+?)?, (replication\..+?)(, pcsd\..+)?$/gm, '$2; the cluster is running$3$1'],
+  [/, pcsd\.(\S+) (\w+), pcsd\.(\S+) (\w+)/g, '; PCSD status: $1: $2, $3: $4'],
+  [/, daemons\.(\w+) (\S+), daemons\.(\w+) (\S+), daemons\.(\w+) /g, '; daemons: $1: $2, $3: $4, $5: '],
+  ['replication.role master, replication.peer.name', 'replication master, replicating to'],
+  ['replication.role slave, replication.peer.name', 'replication slave, replicating from'],
+  [/, replication\.peer\.address ([\d.]+)/g, ' ($1)'],
+  [/(replication slave, .+), replication\.toStandby none/g, '$1'],
+  [', replication.toStandby none', '; no standby connected'],
+  [/, writeLag (\d+), flushLag (\d+), replayLag (\d+)/g, ' with lags $1, $2, $3'],
+  [/, replication\.toStandby \[clientAddr (\S+), state (.+?)\]/g, '; standby $1 $2'],
+  [String.raw`, replication.replayLocation /^[0-9A-F]+\/[0-9A-F]+$/`, '; a replay location'],
+  ['failedActions none', 'failed actions: none'],
+]
 
 const ssm: Rewording[] = [
   [
@@ -139,3 +160,12 @@ const generic: Rewording[] = [
   ['it hangs for', 'keep the service paused for'],
   ['the others go on without it for', 'keep the node off for'],
 ]
+
+/** Writes the labels of an expectation one way: `active.publicAddress X` is now `active public address: X`. */
+export function withPlainLabels(step: string): string {
+  return step.replace(/(?<=^ {2}expect .*?: ).*/, fields =>
+    fields
+      .replaceAll(/(?<=[a-z)])\.(?=[a-z])|: /gi, ' ')
+      .replaceAll(/\b[a-z]+(?:[A-Z][a-z]+)+\b/g, key => key.replaceAll(/(?=[A-Z])/g, ' ').toLowerCase()),
+  )
+}
