@@ -1,7 +1,7 @@
 // When a cluster that needs a quorum is right to serve no client.
 import type { ScenarioView } from '../../../check.ts'
 import { lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
-import { ended, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { mergeWindows } from '../../../checks/analysis/watch.ts'
@@ -16,10 +16,12 @@ import { usualNoticeMs } from '../limits.ts'
 export function withoutQuorum(view: ScenarioView): TimeWindow[] {
   const { length } = nodesOf(view)
   const needsMajority = !lacks(view, 'majority')
+  // Without a need for quorum, a cluster that fences its last node has caused the outage itself.
+  const isTakenDown = (fault: FaultTimeline): boolean => isDown(fault.effect) && faultsOf(view).includes(fault)
   // A stopped node neither votes nor serves. Some clusters shrink their quorum for it, so it only excuses an outage.
   const withStops = withTooFew(
     view,
-    ({ effect }) => effect === 'stopped' || (needsMajority ? isLoss(effect) : isDown(effect)),
+    fault => fault.effect === 'stopped' || (needsMajority ? isLoss(fault.effect) : isTakenDown(fault)),
     left => length - left > 1 && (needsMajority ? left * 2 <= length : left === 0),
   ).map(({ from, to }) => ({ from, to }))
   return mergeWindows([...(needsMajority ? afterLosses(view) : []), ...withStops])

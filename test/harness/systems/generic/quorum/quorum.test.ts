@@ -5,6 +5,7 @@ import { genericChecks } from '../../../../../harness/systems/generic/checks/ind
 import { noWriteWithoutQuorum as check } from '../../../../../harness/systems/generic/quorum/no-write-without-quorum.ts'
 import { withoutQuorum } from '../../../../../harness/systems/generic/quorum/outages.ts'
 import { fault, heal, sample } from '../../../checks/literal.ts'
+import { poweredOff } from '../fencing/fenced.ts'
 import { record } from '../literal.ts'
 import { off, refused, twoOff, viewOf, write } from './minority.ts'
 
@@ -61,6 +62,11 @@ test('a loss of quorum that is too short for a write is not checked', () => {
 
 const stopped = (...when: Parameters<typeof off>) =>
   off(...when).map(event => ({ ...event, effect: 'stopped' as const }))
+const fenceEachOther = [
+  off('n1', 5, 80).map(event => ({ ...event, effect: 'cut-apart' as const })),
+  poweredOff('n1', 10, 11),
+  poweredOff('n2', 10, 11),
+]
 const allMembers = { quorumReturnsWith: 'all-members' } as const
 
 test.each([
@@ -76,6 +82,7 @@ test.each([
   ['while two of three are stopped', [stopped('n1', 5, 80), stopped('n2', 10, 50)], {}, [{ from: 10_000, to: 50_000 }]],
   ['while no node is left', [twoOff, stopped('n3', 20, 40)], { lacks: ['majority'] }, [{ from: 20_000, to: 40_000 }]],
   ['never, if one of two is stopped', [stopped('n1', 5, 80)], { size: 2 }, []],
+  ['never, if the nodes of a pair fence each other', fenceEachOther, { size: 2, lacks: ['majority'] }, []],
   ['never, if a majority remains', [twoOff], { size: 5 }, []],
   ['never, if the cluster needs no quorum', [twoOff], { lacks: ['majority'] }, []],
 ])('clients may be refused %s', (_, events, options, expected) => {
