@@ -102,9 +102,9 @@ function stepTable({ id, steps, decisive }: CaseResults, words: ReportWording): 
     kind: 'table',
     columns: [
       ['', 4],
-      [`${t('step')} (${id})`, 21],
-      [t('expected'), 22],
-      [t('seen'), 34],
+      [`${t('step')} (${id})`, 18],
+      [t('expected'), 20],
+      [t('seen'), 39],
       [t('result'), 15],
       ['', 4],
     ],

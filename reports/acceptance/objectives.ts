@@ -92,7 +92,7 @@ export function checkOf(outage: OutageReport): string {
 }
 
 /** A run reports only the longer of the outages of reads and writes, but the shorter one may have a lower limit. */
-function withOtherKind(outage: OutageReport, scenario: ScenarioReport): OutageReport[] {
+export function withOtherKind(outage: OutageReport, scenario: ScenarioReport): OutageReport[] {
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
   const [other] = outage.sightings.filter(({ affects }) => affects === kind).toSorted((a, b) => b.ms - a.ms)
   if (!other) return [outage]

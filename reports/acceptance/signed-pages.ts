@@ -55,7 +55,7 @@ function results(report: AcceptanceReport): Block[] {
   const { t } = words
   if (!plan) return [heading(t('test-results')), testTable(report)]
   return [
-    pageHeading(t('test-results')),
+    heading(t('test-results')),
     caseTable(plan, words),
     ...(tested.some(({ isCase }) => !isCase) ? [subheading(t('tests-outside-plan')), testTable(report)] : []),
     ...(plan.requirements.length > 0 ? [subheading(t('matrix-of-documents-statements')), matrixTable(report)] : []),

@@ -3,7 +3,7 @@ import type { Evidence, PlannedCase, PlannedStep, StepEvent } from '../../harnes
 import { stepsCheck } from '../../harness/history/vocabulary.ts'
 import { message, nested } from '../../harness/message.ts'
 import { sayMs } from '../../harness/time/duration.ts'
-import { checkOf } from '../acceptance/objectives.ts'
+import { checkOf, withOtherKind } from '../acceptance/objectives.ts'
 import { sayObserved } from '../assertions.ts'
 import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../model.ts'
 import { precise } from '../say.ts'
@@ -69,23 +69,24 @@ function resultsOf(
   const shown = deciding ? [deciding] : own
   const waits = deciding ? [] : parts.filter(part => !isOwn(part) && part.outcome === 'pass')
   const attested = [deciding, ...all].find(step => step?.attested)?.attested
-  const tooLong = outages.find(outage => isTooLong(outage, scenario))
+  const ofEachKind = outages.flatMap(outage => withOtherKind(outage, scenario))
+  const tooLong = ofEachKind.find(outage => isTooLong(outage, scenario))
   return {
     number: planned.number,
     title: planned.title,
     result: failed || tooLong ? 'fail' : doubtful ? 'inconclusive' : 'pass',
     expected: distinct([
       planned.expected ?? (healed.length > 0 ? message('case.expect-healed', 'The fault is healed') : undefined),
-      ...outages.map(sayLimit),
+      ...ofEachKind.map(sayLimit),
       deciding?.check !== undefined && !isOwn(deciding) ? deciding.title : undefined,
       ...shown.map(({ expected }) => expected),
     ]),
     observed: distinct([
       ...faults.filter(({ phases }) => phases.proven).map(sayInEffect),
       ...healed.map(({ title }) => message('case.healed', 'Healed: {fault}', { fault: nested(title) })),
-      ...outages.map(sayOutage),
+      ...ofEachKind.filter(one => one.ms > 0 || outages.includes(one)).map(sayOutage),
       ...shown.map(observedIn),
-      ...new Map(waits.map(wait => [wait.title, sayWait(wait)])).values(),
+      sayWaits(waits),
     ]),
     ...(attested && { attested }),
     evidence: [...new Map(shown.flatMap(({ evidence }) => evidence).map(one => [one.path, one])).values()],
@@ -113,17 +114,21 @@ function isTooLong(outage: OutageReport, { checks }: ScenarioReport): boolean {
   return ms > boundMs && checks.some(({ name, verdict }) => name === checkOf(outage) && verdict === 'fail')
 }
 
-function sayLimit({ boundMs }: OutageReport): string | undefined {
-  return boundMs === undefined
-    ? undefined
-    : message('case.outage-limit', 'An outage of at most {limit}', { limit: sayMs(boundMs) })
+function sayLimit({ boundMs, limitName = 'outageMs' }: OutageReport): string | undefined {
+  if (boundMs === undefined) return undefined
+  const limit = sayMs(boundMs)
+  return limitName === 'outageMs'
+    ? message('case.outage-limit', 'An outage of at most {limit}', { limit })
+    : message('case.write-limit', 'Writes resume within {limit}', { limit })
 }
 
 function sayInEffect({ title }: FaultReport): string {
   return message('case.in-effect', 'Confirmed: {fault}', { fault: nested(title) })
 }
 
-function sayOutage({ ms }: OutageReport): string {
+function sayOutage({ ms, affects }: OutageReport): string {
+  if (ms > 0 && affects === 'writes')
+    return message('case.write-outage', 'Outage of writes: {time}', { time: precise(ms) })
   return ms === 0
     ? message('case.no-outage', 'No outage')
     : message('case.outage', 'Outage: {time}', { time: precise(ms) })
@@ -132,15 +137,18 @@ function sayOutage({ ms }: OutageReport): string {
 function observedIn(step: StepReport): string {
   if (step.to === undefined) return message('case.step-never-ended', 'The step never ended')
   const atOnce = (step.within ?? step.for) === undefined ? step.seenLast : undefined
-  return step.notChecked ?? atOnce ?? sayObserved(step)
+  return step.notChecked ?? atOnce ?? sayObserved(step).replace(/ \(after \d+ ms\)$/, '')
 }
 
-/** A longer observation of a wait that passed would bury those of the step itself. */
-const longestOfWait = 40
-
-function sayWait({ title, observed = '' }: StepReport): string {
-  const seen = nested(observed.length > longestOfWait ? resultWords.pass : observed)
-  return message('case.wait', '{title}: {seen}', { title: nested(title), seen })
+/** One line, so that they do not bury what the step itself observed. The annex has each of them. */
+function sayWaits(waits: StepReport[]): string | undefined {
+  const [first, ...more] = distinct(waits.map(({ title }) => title))
+  if (first === undefined) return undefined
+  const titles =
+    more.length === 0
+      ? first
+      : message('case.waits', '{first} (and {number} more)', { first: nested(first), number: more.length })
+  return message('case.wait', '{title}: {seen}', { title: nested(resultWords.pass), seen: nested(titles) })
 }
 
 function distinct(texts: (string | undefined)[]): string[] {

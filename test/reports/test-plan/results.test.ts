@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { stepResultsOf } from '../../../reports/test-plan/steps.ts'
 import { withoutLines } from '../verdict/runs.ts'
 import { judgedLine, recordPlanRun, resultsIn, type LiteralCase } from './literal.ts'
 
@@ -104,5 +105,24 @@ test('a requirement is verified only if every case that covers it passed', () =>
     ['REQ-1', undefined],
     ['X', 'pass'],
     ['Y', undefined],
+  ])
+})
+
+test("a fault's step shows each limit with its outage, and Haywire's waits in one line", () => {
+  const { planned, scenario } = resultsIn([recordPlanRun([{ id: '1', steps: ['fault'] }])]).cases[0].attempts[0]
+  const reads = { id: 'f1', fault: 'power-off', errorMs: 0, affects: 'reads', ms: 4000 } as const
+  const writes = { ...reads, affects: 'writes', ms: 9000, boundMs: 45_000, limitName: 'writeGapMs' } as const
+  scenario.limits = [{ name: 'outageMs', limit: 20_000, source: 'the test plan' }]
+  scenario.outages = [{ ...writes, title: '', breakdown: '', sightings: [reads, writes] }]
+  for (const { steps } of scenario.stages)
+    for (const title of ['a serves', 'b follows'])
+      steps.push({ ...steps[0], planStep: undefined, title, outcome: 'pass' })
+  const [{ expected, observed }] = stepResultsOf(planned, scenario)
+  expect([...expected.slice(1), ...observed.slice(2)]).toEqual([
+    'Writes resume within 45 s',
+    'An outage of at most 20 s',
+    'Outage of writes: 9.00 s',
+    'Outage: 4.00 s',
+    'Passed: a serves (and 1 more)',
   ])
 })

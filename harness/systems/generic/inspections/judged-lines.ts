@@ -40,9 +40,10 @@ export function judgedOutput(
   const marked = judged.size === 0 && check.absent ? new Set(searched.map(line => line.trim())) : judged
   const absent = (check.absent ?? []).map(words => `no ${quoted(redacted(filledIn(words, place)))}`)
   const shown = [...(judged.size > 0 ? [quotedLines([...judged])] : []), ...absent]
+  // A page starts with its menus, which say nothing about the step.
+  const printed = all.length > 0 && (!check.page || check.module) ? `: ${quoted(all.join(' '))}` : ''
   return {
-    said:
-      shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${all.length > 0 ? `: ${quoted(all.join(' '))}` : ''}`,
+    said: shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${printed}`,
     isJudged: line => marked.has(line.trim()),
     text() {
       const kept = asEvidence(whole)
