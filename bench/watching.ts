@@ -5,12 +5,14 @@ import { Cluster } from '../harness/cluster.ts'
 import { Leases } from '../harness/leases/lease.ts'
 import { FlightRecorders } from '../harness/probes/flight-record.ts'
 import { Story } from '../harness/scenario/steps/story.ts'
+import { longForm } from '../harness/source.ts'
 import { GenericDriver } from '../harness/systems/generic/expectations.ts'
 import { sharedStatus } from '../harness/systems/generic/sampler/status.ts'
 import { generic } from '../harness/systems/generic/system.ts'
 import type { GenericTarget } from '../harness/systems/generic/target.ts'
 import { accessTo, faultKinds } from '../harness/systems/index.ts'
 import { rehearsedLoad } from '../harness/systems/contract/system.ts'
+import type { SourceLike } from '../harness/target/keys/source.ts'
 import type { Bench } from './bench.ts'
 import { against, type Figure } from './figure.ts'
 import { watched, type Watched } from './watched.ts'
@@ -25,8 +27,8 @@ const tickMs = 10
 export async function watchingCost(say: (line: string) => void, signal: AbortSignal): Promise<Figure> {
   const lab = await knownTwin('keepalived').up({ defects: [], say, signal })
   const plain = lab.target as GenericTarget
-  const { holds, whole: healthCheck } = plain.onNodes
-  const onNodes = { ...plain.onNodes, holds: `${burn}; ${holds}`, whole: `${burn}; ${healthCheck}` }
+  const costly = (source: SourceLike = 'true'): string => `${burn}; ${longForm(source).command}`
+  const onNodes = { ...plain.onNodes, holds: costly(plain.onNodes.holds), whole: costly(plain.onNodes.whole) }
   const target = { ...plain, onNodes }
   const bench = { target, access: accessTo(target), signal }
   try {
