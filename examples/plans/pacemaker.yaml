@@ -64,7 +64,15 @@ cases:
       - { compare: licence }
       - { heal: old }
   - { id: PM-7, title: The primary loses the cluster network, covers: [R-2, R-3], scenario: any/primary-partitioned }
-  - { id: PM-8, title: Two nodes fail and quorum is lost, covers: [R-3], scenario: any/two-node-failure }
+  - id: PM-8
+    title: Both standbys fail at once
+    expected: The last node has no quorum and gives up the VIP, until the others return
+    covers: [R-3]
+    steps:
+      - { fault: power-off, on: standbys }
+      - { check: { command: crm_mon -1, expect: partition WITHOUT quorum }, within: 30s }
+      - { check: { command: crm_resource --locate --resource vip 2>&1, expect: is NOT running }, within: 60s }
+      - { heal: all }
   - id: PM-9
     title: Handover
     expected: The cluster is healthy, and the operators can see that

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 
-const archives = { failover: 'recording.tar.gz', 'data-loss': 'data-loss.tar.gz' }
+const archives = { failover: 'recording.tar.gz', 'data-loss': 'data-loss.tar.gz', plan: 'plan.tar.gz' }
 
 type Recording = keyof typeof archives
 

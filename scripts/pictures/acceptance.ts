@@ -1,0 +1,26 @@
+// Takes a picture of what a customer signs, as PNG.
+import { execFileSync } from 'node:child_process'
+import { pathToFileURL } from 'node:url'
+import type { Page } from 'playwright-core'
+import sharp from 'sharp'
+
+const sections = ['Cases and steps', 'Signatures']
+
+/** Shows only the title, the verdict and `sections`. */
+export async function signedPageStill(page: Page, runDir: string): Promise<Buffer> {
+  const printed = execFileSync(process.execPath, ['app/cli/main.ts', 'acceptance-report', runDir, '--json'])
+  const { html } = JSON.parse(printed.toString()) as { html: string }
+  await page.setViewportSize({ width: 900, height: 400 })
+  await page.goto(pathToFileURL(html).href)
+  let heading = ''
+  for (const block of await page.locator('body > *').elementHandles()) {
+    const is = (selector: string): Promise<boolean> =>
+      block.evaluate((element, wanted) => (element as Element).matches(wanted), selector)
+    if (await is('h2')) heading = await block.innerText()
+    if (!sections.includes(heading) && !(await is('header, .verdict')))
+      await block.evaluate(element => (element as Element).remove())
+  }
+  return sharp(await page.screenshot({ fullPage: true }))
+    .png({ palette: true, dither: 0 })
+    .toBuffer()
+}
