@@ -41,7 +41,7 @@ function tryItem(name: string, item: SyncedItem): Trial {
   }
 }
 
-/** A check that is only for faults need not hold now, but what it shows now helps to write it. */
+/** A check that is only for faults or steps need not hold now, but what it shows now helps to write it. */
 function tryCheck(name: string, check: NamedCheck): Trial {
   return withSources(check, async (sources, signal) => {
     const reach = { intact: sources.target.nodes, impaired: [] }
@@ -54,6 +54,7 @@ function tryCheck(name: string, check: NamedCheck): Trial {
     )
     if (mustHold && !result.satisfied) throw new Error(withOutput(result.observed, output))
     if (mustHold) return withOutput(result.observed, output)
+    if (momentsOf(check).length === 0) return withOutput(`only checked by steps; now: ${result.observed}`, output)
     if (result.satisfied && !momentsOf(check).includes('during'))
       throw new Error(withOutput('it holds on the healthy cluster too, so it cannot show a loss of quorum', output))
     return withOutput(`only checked during faults; now: ${result.observed}`, output)

@@ -101,6 +101,7 @@ test.each([
   [{ command: 'echo Error: no socket >&2', absent: 'OFFLINE' }, printedError('checks', 'Error: no socket')],
   [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE"\n| error: 0'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
+  [{ command: 'echo up', expect: 'up', when: 'step' }, 'only checked by steps; now: n1 and n2 showed "up"\n| up'],
   [
     { command: 'true', when: 'no-quorum' },
     'FAILS it holds on the healthy cluster too, so it cannot show a loss of quorum',
