@@ -6,18 +6,19 @@ import sharp from 'sharp'
 
 const sections = ['Cases and steps', 'Signatures']
 
-/** Shows only the title, the verdict and `sections`. */
+/** Shows only `sections`, up to the digest, which differs each time. The SVG defines the result marks. */
 export async function signedPageStill(page: Page, runDir: string): Promise<Buffer> {
   const printed = execFileSync(process.execPath, ['app/cli/main.ts', 'acceptance-report', runDir, '--json'])
   const { html } = JSON.parse(printed.toString()) as { html: string }
-  await page.setViewportSize({ width: 900, height: 400 })
+  await page.setViewportSize({ width: 720, height: 400 })
   await page.goto(pathToFileURL(html).href)
   let heading = ''
   for (const block of await page.locator('body > *').elementHandles()) {
     const is = (selector: string): Promise<boolean> =>
       block.evaluate((element, wanted) => (element as Element).matches(wanted), selector)
-    if (await is('h2')) heading = await block.innerText()
-    if (!sections.includes(heading) && !(await is('header, .verdict')))
+    const text = (await block.textContent()) ?? ''
+    if (text === 'Digest' || (await is('h2'))) heading = text
+    if (!sections.includes(heading) && !(await is('svg')))
       await block.evaluate(element => (element as Element).remove())
   }
   return sharp(await page.screenshot({ fullPage: true }))

@@ -5,8 +5,8 @@ import sharp from 'sharp'
 import { glossary } from '../../app/run/glossary.ts'
 import { writeReports } from '../../reports/index.ts'
 
-/** The buttons are of no use in a picture. */
-const withoutControls = '.chart .tools { display: none !important }'
+/** The buttons and the cursor's readout are of no use in a picture. */
+const withoutControls = '.chart .tools, .readout { display: none !important }'
 
 export async function timelineStill(page: Page, runDir: string): Promise<Buffer> {
   await open(page, runDir, { width: 1120, height: 1400 })
