@@ -73,8 +73,8 @@ function mistakeIn({ purpose, source }: Use, target: GenericTarget): string | un
   const isPageText = page !== undefined && module === undefined
   if (purpose === 'value') return isPageText && !extract ? needsExtract : undefined
   // A program may read the node from its environment.
-  const namesNode = source.clientCommand ?? module ?? /HAYWIRE_(?:NODE|ADDRESS)/.exec(JSON.stringify(source))
-  if (purpose !== 'health' && !isOnEachNode(source) && !namesNode)
+  const program = source.clientCommand ?? module
+  if (purpose !== 'health' && !isOnEachNode(source) && !program)
     return 'is the same for every node: use NODE as the host, or $HAYWIRE_NODE'
   const passesAnything = purpose !== 'action' && (isPageText || exitCode === 'any') && !expect
   return passesAnything ? 'needs `expect`, or an error would pass' : undefined

@@ -43,14 +43,15 @@ export function urlAt(url: string, place: Place): string {
   return filledIn(url.replace(eachNode, '$1$${HAYWIRE_ADDRESS}'), place, inUrl)
 }
 
-export function isOnEachNode({ command, clientCommand, url, page }: Source): boolean {
-  const where = clientCommand ?? url ?? page ?? ''
-  return command !== undefined || eachNode.test(where) || namesItsNode(where)
+/** A page at one address is also read for each node if its steps or expected texts name the node. */
+export function isOnEachNode(source: Source): boolean {
+  const { command, clientCommand, url, page } = source
+  return command !== undefined || eachNode.test(clientCommand ?? url ?? page ?? '') || namesItsNode(textsOf(source))
 }
 
 /** Whether it has a placeholder for the primary. */
 export function usesPrimary(check: NamedCheck): boolean {
-  return /\bHAYWIRE_PRIMARY/.test(JSON.stringify({ ...check, change: undefined }))
+  return /\bHAYWIRE_PRIMARY/.test(textsOf(check))
 }
 
 export function refersToPrimary(check: NamedCheck): boolean {
@@ -63,4 +64,8 @@ export function momentsOf(check: NamedCheck): Moment[] {
     check.when?.filter(moment => moment !== 'step') ??
     (refersToPrimary(check) ? ['before', 'during', 'after'] : ['before', 'after'])
   )
+}
+
+function textsOf(source: Source): string {
+  return JSON.stringify({ ...source, change: undefined })
 }

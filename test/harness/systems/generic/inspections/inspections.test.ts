@@ -100,6 +100,7 @@ test.each([
   ],
   [{ command: 'echo Error: no socket >&2', absent: 'OFFLINE' }, printedError('checks', 'Error: no socket')],
   [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE"\n| error: 0'],
+  [{ clientCommand: 'echo n2 down', absent: '$HAYWIRE_NODE down' }, 'FAILS n2 showed "n2 down"\n| n2 down'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
   [{ command: 'echo up', expect: 'up', when: 'step' }, 'only checked by steps; now: n1 and n2 showed "up"\n| up'],
   [
