@@ -1,5 +1,6 @@
 // The result of each numbered step of a case: what was expected, what was observed, and the evidence that was judged.
 import type { Evidence, PlannedCase, PlannedStep, StepEvent } from '../../harness/history/history.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 import { stepsCheck } from '../../harness/history/vocabulary.ts'
 import { message, nested } from '../../harness/message.ts'
 import { sayMs } from '../../harness/time/duration.ts'
@@ -8,6 +9,8 @@ import { sayObserved } from '../assertions.ts'
 import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../model.ts'
 import { precise } from '../say.ts'
 import { resultWords, type PlanResult } from './words.ts'
+
+const noOutage = message('case.no-outage', 'No outage')
 
 export interface StepResults {
   number: number
@@ -71,13 +74,14 @@ function resultsOf(
   const attested = [deciding, ...all].find(step => step?.attested)?.attested
   const ofEachKind = outages.flatMap(outage => withOtherKind(outage, scenario))
   const tooLong = ofEachKind.find(outage => isTooLong(outage, scenario))
+  const mustStay = parts.some(({ check }) => check === storedId('check', 'no-needless-failover'))
   return {
     number: planned.number,
     title: planned.title,
     result: failed || tooLong ? 'fail' : doubtful ? 'inconclusive' : 'pass',
     expected: distinct([
       planned.expected ?? (healed.length > 0 ? message('case.expect-healed', 'The fault is healed') : undefined),
-      ...ofEachKind.map(sayLimit),
+      ...ofEachKind.map(outage => sayLimit(outage, mustStay)),
       deciding?.check !== undefined && !isOwn(deciding) ? deciding.title : undefined,
       ...shown.map(({ expected }) => expected),
     ]),
@@ -114,7 +118,8 @@ function isTooLong(outage: OutageReport, { checks }: ScenarioReport): boolean {
   return ms > boundMs && checks.some(({ name, verdict }) => name === checkOf(outage) && verdict === 'fail')
 }
 
-function sayLimit({ boundMs, limitName = 'outageMs' }: OutageReport): string | undefined {
+function sayLimit({ boundMs, limitName = 'outageMs' }: OutageReport, mustStay: boolean): string | undefined {
+  if (mustStay && limitName === 'outageMs') return noOutage
   if (boundMs === undefined) return undefined
   const limit = sayMs(boundMs)
   return limitName === 'outageMs'
@@ -129,9 +134,7 @@ function sayInEffect({ title }: FaultReport): string {
 function sayOutage({ ms, affects }: OutageReport): string {
   if (ms > 0 && affects === 'writes')
     return message('case.write-outage', 'Outage of writes: {time}', { time: precise(ms) })
-  return ms === 0
-    ? message('case.no-outage', 'No outage')
-    : message('case.outage', 'Outage: {time}', { time: precise(ms) })
+  return ms === 0 ? noOutage : message('case.outage', 'Outage: {time}', { time: precise(ms) })
 }
 
 function observedIn(step: StepReport): string {

@@ -126,3 +126,10 @@ test("a fault's step shows each limit with its outage, and Haywire's waits in on
     'Passed: a serves (and 1 more)',
   ])
 })
+
+test("a fault that must not move the primary expects no outage, whatever the plan's limit", () => {
+  const { planned, scenario } = resultsIn([recordPlanRun([{ id: '1', steps: ['fault'] }])]).cases[0].attempts[0]
+  for (const { steps } of scenario.stages)
+    steps.push({ ...steps[0], planStep: undefined, check: 'service-stays', outcome: 'pass' })
+  expect(stepResultsOf(planned, scenario)[0].expected.slice(1)).toEqual(['No outage'])
+})
