@@ -59,7 +59,8 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
     // As with overlapping faults, a takeover may or may not happen.
     return mayReturnFirst && isBrief && service !== 'stays' ? 'overlapping' : failureOf[effect]
   }
-  const isOutvoted = effect === 'cut-apart' && !hit.isPartial && (service === 'moves' || service === 'stays')
+  const isOutvoted =
+    failureOf[effect] === 'partition' && (service === 'moves' || (service === 'stays' && !hit.isPartial))
   const takesAway = !staysOnVictim && !handsOver && (isLost(hit) || isOutvoted)
   const isHarmless = effect === 'unharmed' && !handsOver
   return { victims, hitsPrimary, isHarmless, takesAway, isBrief, service, failure: failure() }

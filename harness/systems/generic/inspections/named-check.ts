@@ -21,6 +21,8 @@ export interface Reach {
   intact: TargetNode[]
   /** a fault affects them, but they run and may still be the primary */
   impaired: TargetNode[]
+  /** those of `impaired` that are cut off from the clients or the majority, and cannot show the cluster's state */
+  sidelined?: string[]
 }
 
 /** The nodes are known only when the check is read. */

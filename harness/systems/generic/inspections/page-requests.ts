@@ -27,6 +27,10 @@ export class PageRequests implements Disposable {
     return failed && `lacks data, because ${pathOf(failed.request)} ${failed.how}`
   }
 
+  get hasServerError(): boolean {
+    return [...this.#failed.values()].some(({ request }) => !request.isNavigationRequest() && !request.failure())
+  }
+
   /** How a visible frame failed, if one did. */
   async brokenFrame(): Promise<string | undefined> {
     for (const { request, how } of this.#failed.values()) {

@@ -189,6 +189,7 @@ export class PageSession {
       // A module may check the page itself.
       loginPage: this.#source.module === undefined ? (shown.loginPage ?? this.#loginPage) : undefined,
       incomplete: isLoading(seen) ? `was still loading after ${this.#stepLimitMs / 1000} s` : requests.missingData,
+      ...(requests.hasServerError && !isLoading(seen) && { serverError: true }),
       ...(problem !== undefined && { failure: problem, timedOut, unanswered: true }),
       picture: () => pictureOf(page),
     }

@@ -1,6 +1,6 @@
 // Finds the nodes that a step's `on` means at this moment.
 import type { ScenarioView } from '../../../check.ts'
-import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { fencingsOf } from '../../../checks/analysis/fencings.ts'
 import { isDown, sparesAny } from '../../../checks/analysis/losses.ts'
 import { nameOf } from '../../../cluster.ts'
@@ -8,7 +8,7 @@ import type { Effect } from '../../../history/history.ts'
 import { message } from '../../../message.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import type { SourceOptions } from '../../../scenario/source-steps.ts'
-import type { Target, TargetNode } from '../../../target/target.ts'
+import { addressOf, type Target, type TargetNode } from '../../../target/target.ts'
 import type { NamedCheck } from '../../generic/inspections/keys.ts'
 import type { Reach } from '../../generic/inspections/named-check.ts'
 
@@ -43,19 +43,33 @@ export function reachIn(view: ScenarioView, { nodes }: Target): Reach {
   const active = faultsOf(view).filter(fault => ended(fault) === Infinity)
   const effectsOn = ({ name }: TargetNode): Effect[] =>
     active.flatMap(({ node, effect }) => (node === name && effect !== 'unharmed' ? effect : []))
+  const isCut = ({ name }: TargetNode, kind: Effect, covers: (drops: FaultTimeline['drops']) => boolean): boolean =>
+    active.some(({ node, effect, drops }) => node === name && effect === kind && covers(drops))
   // A node that has lost only some of its networks may still be the primary.
-  const isIsolated = ({ name, addresses }: TargetNode): boolean =>
-    active.some(
-      ({ node, effect, drops }) =>
-        node === name && effect === 'cut-off' && !sparesAny(drops?.networks, Object.keys(addresses)),
-    )
+  const isIsolated = (node: TargetNode): boolean =>
+    isCut(node, 'cut-off', drops => !sparesAny(drops?.networks, Object.keys(node.addresses)))
   const isAway = (node: TargetNode): boolean =>
     isIsolated(node) ||
     effectsOn(node).some(effect => isDown(effect) || effect === 'stopped') ||
     fencingsOf(view).some(fencing => fencing.node === node.name && active.some(({ began }) => began < fencing.by))
   const present = nodes.filter(node => !isAway(node))
+  const withoutClients = present.filter(node =>
+    isCut(node, 'cut-off', drops => drops?.networks?.some(name => node.addresses[name] === addressOf(node)) ?? false),
+  )
+  const intact = present.filter(node => effectsOn(node).length === 0)
+  const outvoted = present.filter(
+    node =>
+      2 * intact.length > nodes.length &&
+      isCut(
+        node,
+        'cut-apart',
+        drops =>
+          !sparesAny(drops?.peers, intact.map(nameOf)) && !sparesAny(drops?.networks, Object.keys(node.addresses)),
+      ),
+  )
   return {
-    intact: present.filter(node => effectsOn(node).length === 0),
+    intact,
     impaired: present.filter(node => effectsOn(node).length > 0),
+    sidelined: [...withoutClients, ...outvoted].map(nameOf),
   }
 }

@@ -8,6 +8,7 @@ import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
 import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { PollResult } from '../../../time/eventually.ts'
+import { problemIn } from '../../generic/inspections/judge.ts'
 import { judgedOutput, sayEach, type LineFilter } from '../../generic/inspections/judged-lines.ts'
 import type { Reach } from '../../generic/inspections/named-check.ts'
 import { missedByCase } from '../../generic/inspections/near-misses.ts'
@@ -60,12 +61,12 @@ export class StepReader {
   /** Undefined if it needs the primary, and there is not exactly one. */
   async places(signal: AbortSignal): Promise<Place[] | undefined> {
     const { source, target, variables } = this
-    const { intact, impaired } = this.#parts.reach()
+    const { intact, impaired, sidelined = [] } = this.#parts.reach()
     const primary = refersToPrimary(source) ? await this.#primary([intact, impaired], signal) : undefined
     if (refersToPrimary(source) && !primary) return undefined
     const nodes = Array.isArray(source.on)
       ? source.on.map(name => machineNamed(name, target))
-      : [...intact, ...impaired]
+      : [...intact, ...impaired].filter(({ name }) => !sidelined.includes(name) || name === primary?.name)
     const places = placesOf(source, nodes, primary)
     if (places.length === 0) throw new NoEvidence('the faults have left no such node to ask')
     return places.map(place => ({ ...place, variables }))
@@ -95,7 +96,11 @@ export class StepReader {
         output: { text: '' },
       }
     })
-    return { ...this.#unlessUnverified(result, place), where: placeName(this.source, place), place }
+    return {
+      ...(this.#ifServerFailed(result, place) ?? this.#unlessUnverified(result, place)),
+      where: placeName(this.source, place),
+      place,
+    }
   }
 
   #sentTo({ node }: Place): ParsedSource {
@@ -107,6 +112,16 @@ export class StepReader {
     if (this.#use === 'read') return whole
     // Nothing else would notice the failure in `status | tail`.
     return this.#use === 'check' && !expectsText(source) && !endsInTest(source) ? strict : source
+  }
+
+  /** A page that is only slow is missing evidence. One that lacks the result after a server error is wrong. */
+  #ifServerFailed(result: SourceResult, place: Place): SourceResult | undefined {
+    const { answer, output, shown } = result
+    if (answer !== null || !output.serverError || output.unanswered) return undefined
+    const problem = problemIn(this.source, output, { place, shown, nodes: this.target.nodes })
+    return problem === undefined
+      ? undefined
+      : { ...result, answer: false, problem: `${output.incomplete}, and ${problem}` }
   }
 
   /** Any text of a console may be an error message, unless the step expects it. Only an action may be silent. */

@@ -27,7 +27,10 @@ export function withValue(one: Answer, { source, target, redacted }: StepReader,
     return linesOf({ only, ignore, confidential }, { text: picked }, { place, redacted, ...(unmasked && { unmasked }) })
   }
   const [shown, raw] = [read(output), read(output, true)]
-  if ('problem' in shown) return { ...one, answer: output.incomplete ? null : ifEmpty, problem: shown.problem }
+  if ('problem' in shown) {
+    const { incomplete, serverError } = output
+    return { ...one, answer: incomplete && !serverError ? null : ifEmpty, problem: incomplete ?? shown.problem }
+  }
   const holdsOn = (text: string): boolean => source.expect === undefined && 'lines' in read({ text })
   const problem = whyEmptyProof(source, output, { place, nodes: target.nodes, holdsOn, needsAll: true })
   if (problem !== undefined) return { ...one, answer: null, problem }

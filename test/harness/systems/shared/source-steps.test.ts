@@ -15,11 +15,13 @@ import { ItemWatch } from '../../../../harness/systems/generic/inspections/item-
 import { Sources } from '../../../../harness/systems/generic/inspections/sources.ts'
 import { withSources } from '../../../../harness/systems/generic/inspections/with-sources.ts'
 import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
+import { reachIn } from '../../../../harness/systems/shared/source-steps/places.ts'
 import { startClock } from '../../../../harness/time/clock.ts'
 import { localShell } from '../../../local-shell.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { untilEnd } from '../../../until-end.ts'
+import { fault, viewOf } from '../../checks/literal.ts'
 import { accessWith, consoleOf, startAppliance } from '../generic/appliances/appliance.ts'
 import { trioWith } from '../generic/trio.ts'
 
@@ -213,4 +215,28 @@ test('the evidence that a text is absent is every line', async () => {
   const { t, last } = lab()
   await t.check({ command: 'seq 2', absent: 'OFFLINE' }, { on: 'n1' })
   expect(last()?.evidence?.[0]?.judgedLines).toHaveLength(2)
+})
+
+test.for([
+  [{ incomplete: 'was still loading' }, 'unknown'],
+  [{ incomplete: 'lacks data', serverError: true }, 'fail'],
+] as const)('content that is missing from a page with %j is %s', async ([state, outcome]) => {
+  const { t, access, ended } = lab()
+  const page = 'http://127.0.0.1/'
+  const value = await t.read('echo seats 50', { name: 'seats' })
+  const output = { text: 'Menu', ...state }
+  access.readSource = async source => ({ answer: source.expect ? null : true, output, shown: 'Menu', value: 'Menu' })
+  expect(await ended(t.compare(value, { from: { page, only: 'seats' } }))).toMatch(`${outcome}: `)
+  expect(await ended(t.check({ page, expect: 'seats' }))).toMatch(`${outcome}: `)
+})
+
+test.for([
+  ['cut-off', { networks: ['public', 'storage'] }, ['a']],
+  ['cut-off', { networks: ['storage'] }, []],
+  ['cut-apart', { peers: ['b', 'c'] }, ['a']],
+  ['cut-apart', { peers: ['b'] }, []],
+] as const)('with a node %s by %j, a role leaves out %j', ([effect, drops, sidelined]) => {
+  const nodes = ['a', 'b', 'c'].map(name => ({ name, addresses: { public: 'p', storage: 's', data: 'd' } }))
+  const events = fault(1, 'f1', 'isolate', 'a').map(event => ({ ...event, effect, drops }))
+  expect(reachIn(viewOf({}, events), { nodes })).toMatchObject({ impaired: [{ name: 'a' }], sidelined })
 })

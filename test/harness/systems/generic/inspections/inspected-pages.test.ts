@@ -108,7 +108,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     ['Nodes<iframe src=/down></iframe>', { failure: 'has a frame, /down, that answered 503' }],
     [
       'Nodes<script>fetch("/down").then(one => one.text())</script>',
-      { incomplete: 'lacks data, because /down answered 503' },
+      { incomplete: 'lacks data, because /down answered 503', serverError: true },
     ],
   ])('the page %s', async (html, output) => {
     expect(await showing(html)).toMatchObject(output)
