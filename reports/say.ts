@@ -1,6 +1,6 @@
 // Formats times and counts the same way in every report.
 import { sayMs, saySeconds } from '../harness/time/duration.ts'
-import { message } from '../harness/message.ts'
+import { message, nested } from '../harness/message.ts'
 import type { Tally } from '../harness/presentation.ts'
 
 /** An outage with its error bar: `412 ms ± 14 ms`. */
@@ -20,9 +20,19 @@ export function sayCounted({
   endedByHeal?: true
 }): string {
   if (endedByHeal) return '; it ended only with the heal'
+  const start = countedFrom === undefined ? '' : `, counted from when ${countedFrom}`
   if (beforeHealMs !== undefined)
-    return `; it began after the heal, and the fault itself caused ${beforeHealMs > 0 ? precise(beforeHealMs) : 'none'}`
-  return countedFrom === undefined ? '' : `, counted from when ${countedFrom}`
+    return `${start}; it began after the heal, and the fault itself caused ${beforeHealMs > 0 ? precise(beforeHealMs) : 'none'}`
+  return start
+}
+
+/** Adds the event that an outage is counted from, if it has one, to a text about it. The result can be translated. */
+export function withStart(text: string, { countedFrom }: { countedFrom?: string | undefined }): string {
+  if (countedFrom === undefined) return text
+  return message('case.counted-from', '{text}, counted from when {what}', {
+    text: nested(text),
+    what: nested(countedFrom),
+  })
 }
 
 /** Milliseconds below one second, otherwise seconds. */

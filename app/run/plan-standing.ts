@@ -6,7 +6,7 @@ import { count, inShort } from '../../reports/say.ts'
 import { words } from '../../reports/terminal/end-text.ts'
 import { caseLines } from '../../reports/terminal/plan-lines.ts'
 import { targetDigestsIn, targetEdits } from '../../reports/test-plan/edits.ts'
-import { hasRun, planResultsOf, type CaseResults } from '../../reports/test-plan/results.ts'
+import { countingRuns, hasRun, planResultsOf, type CaseResults } from '../../reports/test-plan/results.ts'
 import { sayCases } from '../../reports/test-plan/words.ts'
 import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
 import type { ExitCode } from '../exit.ts'
@@ -40,7 +40,7 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
   const details = [
     ...caseLines({ cases }),
     ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`),
-    ...targetEdits(runs.map(targetDigestsIn)).map(note => `note: ${note}`),
+    ...targetEdits([...countingRuns(cases), ...runs.slice(-1)].map(targetDigestsIn)).map(note => `note: ${note}`),
   ]
   return {
     left: cases.filter(isLeft).map(({ id }) => id),

@@ -39,7 +39,9 @@ function withoutAnyFault(cases: CaseResults[]): DecisionReason[] {
 
 function repeated(one: CaseResults): DecisionReason[] {
   const reasons = one.attempts
-    .filter(({ result }) => result === 'fail' || result === 'inconclusive')
+    .filter(
+      ({ result, scenario }) => result === 'fail' || (result === 'inconclusive' && scenario.ending !== 'interrupted'),
+    )
     .flatMap(({ replaced }) => replaced?.reason ?? [])
   return [...new Set(reasons)].map(why => ({ kind: 'tested again', about: caseName(one), why }))
 }

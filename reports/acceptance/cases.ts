@@ -29,7 +29,8 @@ export function caseTable({ cases }: PlanResults, words: ReportWording): Block {
       [
         resultLine(one.result, words),
         one.attested && small(t('with-attested-steps')),
-        one.attempts.length > 1 && small(t('number-of-attempts', { number: one.attempts.length })),
+        one.attempts.filter(hasRun).length > 1 &&
+          small(t('number-of-attempts', { number: one.attempts.filter(hasRun).length })),
       ],
       box,
     ]),
@@ -114,7 +115,7 @@ function stepTable({ id, steps, decisive }: CaseResults, words: ReportWording): 
 
 function stepRows(step: StepResults, attempt: CaseAttempt | undefined, words: ReportWording): Cell[][] {
   const { translate, translateReason } = words
-  const { number, title, expected, observed, result, attested, from } = step
+  const { number, title, expected, observed, result, attested, at } = step
   const evidence = attempt ? judgedEvidence(step, attempt.run.folder, words) : []
   const row: Cell[] = [
     [{ text: String(number), style: 'strong' }],
@@ -124,7 +125,7 @@ function stepRows(step: StepResults, attempt: CaseAttempt | undefined, words: Re
       ...observed.map(text => cut(translateReason(text), 400)),
       attested && { text: translate(sayAttested(attested)), style: 'strong' },
     ],
-    [resultLine(result, words), attempt && from !== undefined && small(momentIn(attempt.run, from))],
+    [resultLine(result, words), attempt && at !== undefined && small(momentIn(attempt.run, at))],
     box,
   ]
   return evidence.length > 0 ? [row, [[], evidence]] : [row]

@@ -3,12 +3,13 @@ import { sayMs } from '../../harness/time/duration.ts'
 import { stableTarget } from '../ci/stable-names.ts'
 import { clusterKindOf, type ClusterKind } from '../cluster-kind.ts'
 import { sayDate, type Tone } from '../html/words.ts'
-import { precise } from '../say.ts'
+import { precise, withStart } from '../say.ts'
 import type { PlanResults } from '../test-plan/results.ts'
 import { lacking } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import type { Decision } from './decision.ts'
 import { findingList } from './findings.ts'
+import { sayLateStarts } from './late-starts.ts'
 import { lostDataIn, whyNoFailure } from './objectives.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { cut, type AcceptanceReport, type ReportWording } from './report.ts'
@@ -49,6 +50,10 @@ export function cover(report: AcceptanceReport): Block[] {
     ...findingList(report),
     ...figures(report),
     paragraph(
+      ...sayLateStarts(
+        countingIn(report.tested).map(({ scenario }) => scenario),
+        words,
+      ),
       ...whyNoFailure(countingIn(report.tested)).map(why => ({ label: t('no-failure-tested'), text: t(why) })),
       documents.length > 0 &&
         small(t('requirements-those', { documents: documents.map(({ title }) => title).join('; ') })),
@@ -204,7 +209,7 @@ function figures(report: AcceptanceReport): Block[] {
     outage && {
       name: t('longest-time-without-service'),
       value: outage.ms === 0 ? t('none-seen') : precise(outage.ms),
-      more: limit(outage.boundMs),
+      more: report.words.translate(withStart(limit(outage.boundMs), outage)),
     },
     data && {
       name: t('writes-lost'),

@@ -206,9 +206,10 @@ function runChecksIn(tested: Tested[], runs: AcceptanceRun[]): JudgedRun['runChe
 /** Every attempt that counts contributes, so a run with a limit does not hide one without. */
 function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
   const runChecks = runChecksIn(tested, runs)
+  const compared = [...countingIn(tested).map(({ run }) => run), ...runs.slice(-1)]
   return combinedScope([
     ...countingIn(tested).map(({ scenario }) => scenario.scope),
-    { ...countedScope(runChecks, []), caveats: targetEdits(runs.map(targetDigestsIn)) },
+    { ...countedScope(runChecks, []), caveats: targetEdits(compared.map(targetDigestsIn)) },
   ])
 }
 

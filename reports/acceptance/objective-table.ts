@@ -5,6 +5,7 @@ import { html } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'
 import { precise } from '../say.ts'
 import { paragraph, small, type Block, type Cell } from './blocks.ts'
+import { sayLateStarts } from './late-starts.ts'
 import { timeline } from './chart.ts'
 import { isOfWrites, lostDataIn, recoveryTimesIn, type RecoveryTime, type Result } from './objectives.ts'
 import type { AcceptancePhrase } from './phrases.ts'
@@ -67,6 +68,7 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
     },
     paragraph(
       small(t('rto-explained')),
+      ...sayLateStarts(scenarios, words).map(small),
       exceedsLongest && small(t('longest-explained')),
       small(t('rpo-explained')),
       ...builtInLimits(measured, words).map(small),

@@ -151,6 +151,7 @@ const english = {
   'rpo-explained':
     'RPO: how many seconds of writes a fault may lose after the cluster has acknowledged them to a client.',
   'after-fault': 'after the fault: {fault}',
+  'late-start': 'At least one outage counts only from when {what}, so clients waited longer than its figure.',
   'counted-from-when': 'counted from when {what}',
   'for-reads': 'until clients get answers',
   'for-writes': 'until writes succeed',

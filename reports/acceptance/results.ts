@@ -7,6 +7,7 @@ import { precise } from '../say.ts'
 import { byImportance } from '../verdict/topics.ts'
 import { paragraph, small, type Block, type Cell, type Table } from './blocks.ts'
 import { countingChecks, shortfallOf } from './decision.ts'
+import { sayLateStarts } from './late-starts.ts'
 import { checkOf, leadingRecoveryTime, lostDataIn, recoveryTimesIn, type LostData } from './objectives.ts'
 import { sayPrimaries } from './primaries.ts'
 import { sayChecks, sayShortfall, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
@@ -70,6 +71,7 @@ function sentencesOf(scenario: ScenarioReport, words: ReportWording): Sentences[
               time: precise(outage.ms),
             }),
     },
+    ...sayLateStarts([scenario], words).map(observed => ({ observed })),
     data && {
       expected: data.limitMs === 0 ? t('expect-no-loss') : t('expect-loss', { limit: sayMs(data.limitMs) }),
       observed: sayLoss(data, words),

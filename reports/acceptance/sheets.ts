@@ -99,7 +99,7 @@ function caseSteps(plan: PlanResults, words: ReportWording): Sheet {
     ],
     rows: plan.cases.flatMap(one =>
       [...one.attempts, ...(one.decisive ? [] : [undefined])].flatMap(attempt =>
-        (attempt ?? one).steps.map(({ number, title, result, expected, observed, evidence, attested, from }) => [
+        (attempt ?? one).steps.map(({ number, title, result, expected, observed, evidence, attested, at }) => [
           one.id,
           attempt?.run.label,
           number,
@@ -110,7 +110,7 @@ function caseSteps(plan: PlanResults, words: ReportWording): Sheet {
           attempt && quotedEvidence(evidence, attempt.run.folder),
           attested?.by,
           [attested?.note, attempt && remarkOn(attempt, words)].flatMap(text => text || []),
-          attempt && from !== undefined ? startOf(attempt.run, from) : undefined,
+          attempt && at !== undefined ? startOf(attempt.run, at) : undefined,
         ]),
       ),
     ),

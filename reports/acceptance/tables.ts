@@ -2,7 +2,7 @@
 import { sayMs } from '../../harness/time/duration.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { endingWords } from '../html/words.ts'
-import { precise, sayBytes } from '../say.ts'
+import { precise, sayBytes, withStart } from '../say.ts'
 import { spreadsOf } from '../trends/spread.ts'
 import type { PlanResults } from '../test-plan/results.ts'
 import { resultWords } from '../test-plan/words.ts'
@@ -75,7 +75,7 @@ function attempts(report: AcceptanceReport, words: ReportWording): Markup | fals
 <td>${sign(scenario.ending, translate(endingWords[scenario.ending]))}
 ${replaced && html`<small>${sayReplaced(replaced, words)}</small>`}
 ${shortfall && html`<small>${shortfall}</small>`}</td>
-<td>${longest ? html`${longest.ms === 0 ? t('none-seen') : precise(longest.ms)} ± ${precise(longest.errorMs)}${longest.boundMs !== undefined && html`<small>${t('limit-allowed', { limit: sayMs(longest.boundMs) })}</small>`}` : '–'}</td>`
+<td>${longest ? html`${longest.ms === 0 ? t('none-seen') : precise(longest.ms)} ± ${translate(withStart(precise(longest.errorMs), longest))}${longest.boundMs !== undefined && html`<small>${t('limit-allowed', { limit: sayMs(longest.boundMs) })}</small>`}` : '–'}</td>`
   }
   return paperTable(
     'attempts',

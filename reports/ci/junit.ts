@@ -1,5 +1,6 @@
 // Writes junit.xml: a suite for each scenario, or for each case of a test plan. Inconclusive is an error.
 import { plain } from '../redact.ts'
+import { withStart } from '../say.ts'
 import type { RunReport } from '../test-plan/results.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { attemptLines } from './case-entries.ts'
@@ -41,7 +42,7 @@ function suite({ report, scenario, planCase, cases }: Counting & { cases: Case[]
     ...Object.fromEntries(
       scenario.outages.map((outage, number) => [
         `outage.${number + 1}`,
-        `${outage.ms} ms +- ${outage.errorMs} ms after ${outage.title}${outage.breakdown && ` (${outage.breakdown})`}`,
+        `${outage.ms} ms +- ${outage.errorMs} ms after ${withStart(outage.title, outage)}${outage.breakdown && ` (${outage.breakdown})`}`,
       ]),
     ),
   }

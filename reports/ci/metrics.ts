@@ -36,7 +36,7 @@ export function prometheusText(run: JudgedRun, target: string): string {
     ),
     gauge(
       'outage_seconds',
-      'The longest outage after this kind of fault.',
+      'The longest outage after this kind of fault, not counting time in which no node may serve.',
       outages.map(({ labels, ms }) => [labels, seconds(ms)]),
     ),
     gauge(

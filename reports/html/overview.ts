@@ -121,5 +121,6 @@ ${columns.requirements && html`<td class="number" data-label="Requirements verif
 function longestOf(outages: RecordedOutage[]): Markup | undefined {
   const [longest] = outages.toSorted((a, b) => b.ms - a.ms)
   const ofHowMany = outages.length > 1 && html`<small>the longest of ${outages.length}</small>`
-  return longest && html`${sayOutage(longest.ms, longest.errorMs)}${ofHowMany}`
+  const start = longest?.countedFrom && html`<small>counted from when ${longest.countedFrom}</small>`
+  return longest && html`${sayOutage(longest.ms, longest.errorMs)}${start}${ofHowMany}`
 }

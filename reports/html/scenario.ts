@@ -4,7 +4,7 @@ import type { FaultPhase, Outcome } from '../../harness/history/history.ts'
 import { sayOthers, type Assertions } from '../assertions.ts'
 import type { Exhibit } from '../evidence.ts'
 import type { CheckReport, FaultReport, OutageReport, RowReport, ScenarioReport, StepReport } from '../model.ts'
-import { faultStates, precise, sayLimit, sayCounted, sayOutage, sayStage, triedIn } from '../say.ts'
+import { faultStates, precise, sayLimit, sayCounted, sayOutage, sayStage, triedIn, withStart } from '../say.ts'
 import type { ScenarioNights } from '../trends/nightly-runs.ts'
 import { failoverPart } from './failover-part.ts'
 import { failureLink, failurePart } from './failure-part.ts'
@@ -127,7 +127,7 @@ function phaseRow({ phases }: FaultReport, phase: FaultPhase): Markup {
 
 function observerTable({ sightings }: OutageReport): Markup {
   return html`<div class="scroll"><table class="stack"><thead><tr><th>Observer</th><th class="number">Outage</th></tr></thead><tbody>
-${sightings.map(({ seenBy, ms, errorMs }) => html`<tr><td>${seenBy}</td><td class="number">${sayOutage(ms, errorMs)}</td></tr>`)}</tbody></table></div>`
+${sightings.map(({ seenBy = '', ms, errorMs, countedFrom }) => html`<tr><td>${withStart(seenBy, { countedFrom })}</td><td class="number">${sayOutage(ms, errorMs)}</td></tr>`)}</tbody></table></div>`
 }
 
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']

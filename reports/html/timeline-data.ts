@@ -5,7 +5,7 @@ import type { PhaseLine } from '../glossary.ts'
 import type { Row, Stretch } from '../lanes.ts'
 import type { Report, ScenarioReport } from '../model.ts'
 import { oneLine } from '../redact.ts'
-import { precise, sayOutage, sayStage } from '../say.ts'
+import { precise, sayOutage, sayStage, withStart } from '../say.ts'
 import { column, durationColumn, timeColumn, type Column } from './columns.ts'
 import { phaseNames, type Failover } from './failovers.ts'
 import type { FailureMoment } from './failures.ts'
@@ -237,7 +237,7 @@ function eventsOf(
       healed: phases.healed?.t,
       provenHealed: phases['proven-healed']?.t,
     })),
-    outages: outages.flatMap(({ from, to, ms, errorMs, seenBy }) =>
+    outages: outages.flatMap(({ from, to, ms, errorMs, seenBy, countedFrom }) =>
       from === undefined || to === undefined || to <= from
         ? []
         : [
@@ -245,7 +245,7 @@ function eventsOf(
               from,
               to,
               ms,
-              text: sayOutage(ms, errorMs),
+              text: withStart(sayOutage(ms, errorMs), { countedFrom }),
               row: rows.findIndex(({ name, by }) => `${name} ${by}` === seenBy),
             },
           ],

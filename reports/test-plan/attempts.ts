@@ -4,7 +4,7 @@ import { message, nested } from '../../harness/message.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { endingWords } from '../html/words.ts'
 import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
-import { inShort, precise } from '../say.ts'
+import { inShort, precise, withStart } from '../say.ts'
 import type { ReportedRun, ScenarioAttempt } from '../verdict/replaced.ts'
 import { byCause } from '../verdict/topics.ts'
 import { stepResultsOf, type StepResults } from './steps.ts'
@@ -116,11 +116,14 @@ function sayFailedCheck({ title, told, short, assertions }: CheckReport): string
 
 function sayStep({ number, result, title, tooLong }: StepResults): string {
   if (tooLong?.boundMs !== undefined)
-    return message('case.step-outage', 'Step {number} failed: the outage lasted {time}, limit {limit}', {
-      number,
-      time: precise(tooLong.ms),
-      limit: sayMs(tooLong.boundMs),
-    })
+    return withStart(
+      message('case.step-outage', 'Step {number} failed: the outage lasted {time}, limit {limit}', {
+        number,
+        time: precise(tooLong.ms),
+        limit: sayMs(tooLong.boundMs),
+      }),
+      tooLong,
+    )
   const values = { number, title: nested(title) }
   return result === 'fail'
     ? message('case.step-failed', 'Step {number} failed: {title}', values)

@@ -61,6 +61,11 @@ export function counts(attempt: CaseAttempt): boolean {
   return attempt.replaced === undefined && (!attempt.outdated || wentWrong(attempt))
 }
 
+/** The runs in which a case has a result that counts. */
+export function countingRuns(cases: CaseResults[]): ReportedRun[] {
+  return cases.flatMap(({ attempts }) => attempts.filter(one => hasRun(one) && counts(one)).map(({ run }) => run))
+}
+
 /** Whether outputs show cases of the plan in place of that scenario. */
 export function runsCases(scenario: string, plan: PlanResults | undefined): boolean {
   return plan?.cases.some(({ attempts }) => attempts.some(one => one.scenario.id === scenario)) ?? false
@@ -80,7 +85,9 @@ const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
 function caseResultsOf(planned: PlannedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
   const { id, title, expected, covers, notApplicable, injects } = planned
   const ran = made.filter(hasRun)
-  const attempts = made.map(attempt => ({
+  // A case that an interrupted run never reached was not attempted. The last such entry says why it is still open.
+  const listed = made.filter(one => hasRun(one) || one.scenario.ending !== 'interrupted' || one === made.at(-1))
+  const attempts = listed.map(attempt => ({
     ...attempt,
     replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran, planned),
   }))

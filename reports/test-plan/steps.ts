@@ -7,10 +7,12 @@ import { sayMs } from '../../harness/time/duration.ts'
 import { checkOf, withOtherKind } from '../acceptance/objectives.ts'
 import { sayObserved } from '../assertions.ts'
 import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../model.ts'
-import { precise } from '../say.ts'
+import { precise, withStart } from '../say.ts'
 import { resultWords, type PlanResult } from './words.ts'
 
 const noOutage = message('case.no-outage', 'No outage')
+const findPrimary = message('step.which-node-is-primary', 'find the primary')
+const staysCheck = storedId('check', 'no-needless-failover')
 
 export interface StepResults {
   number: number
@@ -33,6 +35,8 @@ export interface StepResults {
   /** absent if it never began */
   from?: number
   to?: number
+  /** when it acted: a heal first waits until its fault has lasted long enough */
+  at?: number
 }
 
 export function stepResultsOf({ id, steps }: PlannedCase, scenario: ScenarioReport): StepResults[] {
@@ -74,7 +78,9 @@ function resultsOf(
   const attested = [deciding, ...all].find(step => step?.attested)?.attested
   const ofEachKind = outages.flatMap(outage => withOtherKind(outage, scenario))
   const tooLong = ofEachKind.find(outage => isTooLong(outage, scenario))
-  const mustStay = parts.some(({ check }) => check === storedId('check', 'no-needless-failover'))
+  const mustStay = parts.some(({ check }) => check === staysCheck)
+  const found = waits.filter(({ title }) => title === findPrimary)
+  const primary = found.find(({ check }) => check === staysCheck) ?? found.at(-1)
   return {
     number: planned.number,
     title: planned.title,
@@ -88,9 +94,10 @@ function resultsOf(
     observed: distinct([
       ...faults.filter(({ phases }) => phases.proven).map(sayInEffect),
       ...healed.map(({ title }) => message('case.healed', 'Healed: {fault}', { fault: nested(title) })),
-      ...ofEachKind.filter(one => one.ms > 0 || outages.includes(one)).map(sayOutage),
+      ...ofEachKind.filter(one => one.ms > 0 || outages.includes(one)).map(one => withStart(sayOutage(one), one)),
       ...shown.map(observedIn),
-      sayWaits(waits),
+      primary && sayPrimary(primary),
+      sayWaits(waits.filter(({ title }) => title !== primary?.title)),
     ]),
     ...(attested && { attested }),
     evidence: [...new Map(shown.flatMap(({ evidence }) => evidence).map(one => [one.path, one])).values()],
@@ -100,6 +107,7 @@ function resultsOf(
     tooLong,
     from,
     to,
+    at: (faults.length === 0 ? healed[0]?.phases.healed?.t : undefined) ?? from,
   }
 }
 
@@ -141,6 +149,13 @@ function observedIn(step: StepReport): string {
   if (step.to === undefined) return message('case.step-never-ended', 'The step never ended')
   const atOnce = (step.within ?? step.for) === undefined ? step.seenLast : undefined
   return step.notChecked ?? atOnce ?? sayObserved(step).replace(/ \(after \d+ ms\)$/, '')
+}
+
+function sayPrimary(step: StepReport): string {
+  const node = observedIn(step)
+  return step.check === staysCheck
+    ? message('case.primary-stayed', 'The primary stayed on {node}', { node })
+    : message('case.primary-now', 'The primary is {node}', { node })
 }
 
 /** One line, so that they do not bury what the step itself observed. The annex has each of them. */

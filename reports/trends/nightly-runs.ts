@@ -1,6 +1,7 @@
 // Collects the trend of one scenario over nightly runs: its results, outages and recovery times.
 import { buildOf, type Ending, type RunFile } from '../run-file.ts'
-import { median, timesIn, type MeasuredTimes } from './spread.ts'
+import { withStart } from '../say.ts'
+import { lateStartIn, median, timesIn, type MeasuredTimes } from './spread.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 
 export interface ScenarioNights {
@@ -93,13 +94,15 @@ function measuredOf(
           [
             `any of ${faults.size} faults, the longest`,
             runs.flatMap(({ times }, run) => {
-              const known = times.flatMap(({ ms, errorMs = 0 }) => (ms === null ? [] : [{ run, ms, errorMs }]))
+              const known = times.flatMap(({ ms, errorMs = 0, countedFrom }) =>
+                ms === null ? [] : [{ run, ms, errorMs, countedFrom }],
+              )
               return known.toSorted((a, b) => b.ms - a.ms).slice(0, 1)
             }),
           ] as const,
         ]
   return shown.map(([fault, times]) => ({
-    title: `${what} ${displayId('fault', fault)}`,
+    title: withStart(`${what} ${displayId('fault', fault)}`, lateStartIn(times)),
     limitMs,
     spreads: nights.map((_, night) => {
       const own = times.filter(({ run }) => runs[run]?.night === night)

@@ -1,8 +1,8 @@
 // Shows how outages, recovery times, memory and disk use developed over the runs of a soak.
 import { oneLine } from '../redact.ts'
 import type { RunFile } from '../run-file.ts'
-import { count, precise } from '../say.ts'
-import { timesIn, type MeasuredTimes } from './spread.ts'
+import { count, precise, withStart } from '../say.ts'
+import { lateStartIn, timesIn, type MeasuredTimes } from './spread.ts'
 import { textTable } from './text-table.ts'
 
 /** One figure, with its value in each run that measured it. */
@@ -45,7 +45,7 @@ export function soakTrends(runs: RunFile[]): string[] {
 
 function timeTrends(what: string, runs: MeasuredTimes[][]): Trend[] {
   return [...timesIn(runs)].map(([title, times]) => ({
-    title: `${what}, ${title}`,
+    title: withStart(`${what}, ${title}`, lateStartIn(times)),
     points: times.map(({ ms, errorMs }) => ({ value: ms, error: errorMs })),
     say: precise,
   }))

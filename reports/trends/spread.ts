@@ -1,5 +1,6 @@
 // Computes the spread of outages and recovery times across runs.
 import type { RunFile } from '../run-file.ts'
+import { withStart } from '../say.ts'
 
 export interface Spread {
   /** the fault, with its scenario or node */
@@ -9,6 +10,7 @@ export interface Spread {
   medianMs: number
   p95Ms: number
   maxMs: number
+  countedFrom?: string
   /** the largest measurement error */
   errorMs: number
 }
@@ -20,6 +22,7 @@ export interface MeasuredTimes {
   /** null: not known */
   ms: number | null
   errorMs?: number
+  countedFrom?: string
 }
 
 /** One run's measurement of an event that every run has. */
@@ -30,6 +33,7 @@ export interface Time {
   run: number
   ms: number
   errorMs: number
+  countedFrom?: string | undefined
 }
 
 export function spreadsOf(runs: RunFile[]): Spread[] {
@@ -44,7 +48,10 @@ export function faultIn({ scenario, fault, node }: MeasuredTimes): string {
 }
 
 export function spreads<T extends MeasuredTimes>(runs: T[][], nameOf: (measured: T) => string): Spread[] {
-  return [...timesIn(runs, nameOf).values()].map(spreadOf)
+  return [...timesIn(runs, nameOf).values()].map(times => ({
+    ...spreadOf(times),
+    title: withStart(times[0].title, lateStartIn(times)),
+  }))
 }
 
 /**
@@ -62,7 +69,8 @@ export function timesIn<T extends MeasuredTimes>(
       const number = (seen.get(name) ?? 0) + 1
       seen.set(name, number)
       const title = number === 1 ? name : `${name} #${number}`
-      return one.ms === null ? [] : [{ title, scenario: one.scenario, run, ms: one.ms, errorMs: one.errorMs ?? 0 }]
+      const { scenario, ms, errorMs = 0, countedFrom } = one
+      return ms === null ? [] : [{ title, scenario, run, ms, errorMs, countedFrom }]
     })
   })
   return Map.groupBy(all, ({ title }) => title) as Map<string, [Time, ...Time[]]>
@@ -72,6 +80,7 @@ export function spreadOf(times: [Time, ...Time[]]): Spread {
   const sorted = times.map(({ ms }) => ms).sort((a, b) => a - b)
   return {
     title: times[0].title,
+    ...lateStartIn(times),
     runs: sorted.length,
     minMs: quantile(sorted, 0),
     medianMs: median(sorted),
@@ -89,4 +98,10 @@ export function quantile(sorted: number[], share: number): number {
 export function median(sorted: number[]): number {
   const upper = sorted[Math.floor(sorted.length / 2)] ?? NaN
   return sorted.length % 2 === 1 ? upper : ((sorted[sorted.length / 2 - 1] ?? NaN) + upper) / 2
+}
+
+/** The event that any of these times is counted from. */
+export function lateStartIn(times: readonly Pick<Time, 'ms' | 'countedFrom'>[]): { countedFrom?: string } {
+  const countedFrom = times.find(one => one.countedFrom)?.countedFrom
+  return countedFrom === undefined ? {} : { countedFrom }
 }

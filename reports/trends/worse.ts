@@ -2,7 +2,7 @@
 import { runsThatTell } from './chance.ts'
 import { oneLine } from '../redact.ts'
 import type { ComparedTime, Comparison, Loss, Side } from './compare.ts'
-import { count, precise, sayOutage } from '../say.ts'
+import { count, precise, sayOutage, withStart } from '../say.ts'
 import { buildOf } from '../run-file.ts'
 import type { Spread } from './spread.ts'
 import { textTable } from './text-table.ts'
@@ -139,7 +139,12 @@ function timeTable(heading: string, times: ComparedTime[]): string[] {
     '',
     ...textTable([
       [heading, 'before', 'after', 'difference', ''],
-      ...times.map(time => [time.title, sayTime(time.before), sayTime(time.after), ...sayDifference(time)]),
+      ...times.map(time => [
+        withStart(time.title, { ...time.before, ...time.after }),
+        sayTime(time.before),
+        sayTime(time.after),
+        ...sayDifference(time),
+      ]),
     ]),
   ]
 }

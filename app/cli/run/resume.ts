@@ -61,13 +61,16 @@ export class ResumablePlan implements Lineage {
     const { all, options } = this.#asked
     const last = this.earlier.at(-1)
     if (!last) return all
-    const wanted = options.case ? this.#chosen : this.#standing().left
+    const standing = this.#standing()
+    const wanted = options.case ? this.#chosen : standing.left
     const scenarios = all.filter(({ testPlan }) => testPlan?.cases.some(id => wanted.includes(id)) ?? wanted.length > 0)
     const cases = testPlanOf(scenarios)?.cases.join(', ')
     say(
       cases ? `resuming ${last.folder} with: ${oneLine(cases)}` : 'Every case has a result. Repeat one with --case ID.',
     )
-    for (const note of targetEdits([...this.earlier.map(({ run }) => run.targetDigests), this.targetDigests]))
+    const hasResults = standing.cases.some(({ result }) => result === 'pass' || result === 'fail')
+    const digests = hasResults ? this.earlier.map(({ run }) => run.targetDigests) : []
+    for (const note of targetEdits([...digests, this.targetDigests]))
       say(`note: ${note}. Run without --resume to start anew.`)
     return scenarios
   }

@@ -43,7 +43,7 @@ test.for<[string, LiteralCase[][], string[]]>([
   ['skipped, then run', [[a, { ...b, ending: 'skipped' }], resumed], ['accepted']],
   ['unable to start', [[a, { ...b, covers: [], ending: 'unfit' }]], ['refused', 'not proven', 'cases not run']],
   ['interrupted', [[a, { ...b, ending: 'interrupted' }]], ['refused', 'not proven']],
-  ['interrupted, then resumed', [[a, { ...b, ending: 'interrupted' }], resumed], ['accepted', 'tested again']],
+  ['interrupted, then resumed', [[a, { ...b, ending: 'interrupted' }], resumed], ['accepted']],
   ['unhealed, then resumed', [[a, { ...b, ending: 'unhealed' }], resumed], ['refused', 'not healed']],
   ['failed, then passed', [[a, { ...b, splitBrain: true }], resumed], ['refused', 'failed case']],
   ['failed, then removed', [[a, { ...b, steps: ['fail'] }], [a]], ['refused', 'failed case']],

@@ -1,4 +1,6 @@
 import { expect, test } from 'vitest'
+import { caseFindings } from '../../../reports/acceptance/case-findings.ts'
+import { countingRuns } from '../../../reports/test-plan/results.ts'
 import { stepResultsOf } from '../../../reports/test-plan/steps.ts'
 import { withoutLines } from '../verdict/runs.ts'
 import { judgedLine, recordPlanRun, resultsIn, type LiteralCase } from './literal.ts'
@@ -132,4 +134,26 @@ test("a fault that must not move the primary expects no outage, whatever the pla
   for (const { steps } of scenario.stages)
     steps.push({ ...steps[0], planStep: undefined, check: 'service-stays', outcome: 'pass' })
   expect(stepResultsOf(planned, scenario)[0].expected.slice(1)).toEqual(['No outage'])
+})
+
+test('a step says from when its outage counts, and where the primary is', () => {
+  const { planned, scenario } = resultsIn([recordPlanRun([{ id: '1', steps: ['fault'] }])]).cases[0].attempts[0]
+  scenario.outages[0].countedFrom = 'quorum was back'
+  const found = { title: 'find the primary', observed: 'b (after 9 ms)', outcome: 'pass' } as const
+  for (const { steps } of scenario.stages) steps.push({ ...steps[0], planStep: undefined, ...found })
+  expect(stepResultsOf(planned, scenario)[0].observed.slice(2)).toEqual([
+    'Outage: 4.31 s, counted from when quorum was back',
+    'The primary is b',
+  ])
+})
+
+test('an interruption is no failed attempt, and no attempt at all at the cases that it did not reach', () => {
+  const first = recordPlanRun([
+    { id: 'a', ending: 'interrupted' },
+    { id: 'b', ending: 'interrupted', steps: ['unreached'] },
+  ])
+  const { cases } = resultsIn([first, recordPlanRun([passed, { id: 'b' }], { day: 2 })])
+  expect(cases.map(({ attempts }) => attempts.length)).toEqual([2, 1])
+  expect(caseFindings(cases)).toEqual([])
+  expect(countingRuns(cases).map(({ label }) => label)).toEqual(['R2', 'R2'])
 })
