@@ -72,7 +72,7 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
     ...byReason(t('not-checked'), notChecked),
     ...[
       ...(scope.noLimit.length > 0 ? [sayNoLimit(scope)] : []),
-      ...scope.caveats.map(caveat => caveat.replace(/^less evidence: /, '')),
+      ...new Set(scope.caveats.map(caveat => plainReason(caveat.replace(/^less evidence: /, '')))),
     ].map(caveat => row(t('weaker-evidence'), [], caveat)),
     ...byReason(
       t('not-part-of-these-runs'),
