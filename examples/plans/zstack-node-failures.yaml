@@ -71,6 +71,7 @@ cases:
         fault: isolate
         with: { networks: [public, storage] }
         on: [primary, standby]
+        service: may-stop
         as: lost
       - { title: Reconnect them, heal: lost }
       - { title: They show the VM and the HA service on all three nodes, check: *services, on: lost, within: 60s }

@@ -49,13 +49,14 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
   // Where the role is unknown or shared, any node counts as a primary.
   const hitsPrimary = primary && hasOnePrimary(t) ? victims.includes(primary) : victims.length > 0
   const staysOnVictim = service === 'stays' && hitsPrimary
+  // Only the plan can tell whether the networks that are cut carry the cluster's votes.
+  const mayKeepQuorum = hit.isPartial && service !== 'moves' && step.service !== 'may-stop'
   const failure = (): Impact['failure'] => {
     if (handsOver) return 'graceful-stop'
     // A product's limits for a graceful stop are those of a switchover, not of a cold start.
     if (effect === 'stopped' && service === 'may-stop' && t.cluster.target.system !== 'described') return 'overlapping'
     if (faults.some(({ kind }) => kind === diskFullKind.name)) return 'disk-full'
-    if (failureOf[effect] === 'partition' && (staysOnVictim || (hit.isPartial && service !== 'moves')))
-      return 'degraded'
+    if (failureOf[effect] === 'partition' && (staysOnVictim || mayKeepQuorum)) return 'degraded'
     // As with overlapping faults, a takeover may or may not happen.
     return mayReturnFirst && isBrief && service !== 'stays' ? 'overlapping' : failureOf[effect]
   }

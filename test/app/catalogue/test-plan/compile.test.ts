@@ -74,6 +74,7 @@ test.for([
   ['fault: stop, on: all', ['graceful-stop all may-move']],
   ['fault: partition, on: primary', ['partition primary may-move']],
   ['fault: isolate, on: primary, with: { networks: sync }, service: stays', ['degraded primary stays']],
+  ['fault: isolate, on: standbys, with: { networks: sync }, service: may-stop', ['partition several may-move']],
   ['fault: stop, on: standby; fault: isolate, on: primary', ['overlapping several may-move']],
   [
     'fault: stop, on: primary; heal: all; fault: isolate, on: standby',
