@@ -114,6 +114,8 @@ export interface Outage {
   affects?: 'reads' | 'writes' | 'kept connections'
   /** the name of the limit that applies, if not `outageMs` */
   limitName?: string
+  /** in a scenario that mixes disruptions: the limit for this kind of fault, if it is stricter than the scenario's */
+  ownLimit?: { limit: number; source: string }
   /** the event that it is counted from, if not the first failed request: `a majority of the nodes was back` */
   countedFrom?: string
   /** present if it began only after the fault had been healed: the longest outage before that, in ms */

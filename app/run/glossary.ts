@@ -2,7 +2,7 @@
 import type { Glossary } from '../../reports/glossary.ts'
 import { nodesOf } from '../../harness/checks/analysis/evidence.ts'
 import { timelineOf } from '../../harness/checks/analysis/phases.ts'
-import { roundsOf } from '../../harness/checks/analysis/rounds.ts'
+import { roundsOf, withOwnLimits } from '../../harness/checks/analysis/rounds.ts'
 import { neverPrimary } from '../../harness/systems/across-scenarios.ts'
 import { convergences, made, scenarioOutages, scenarioOutagesByObserver } from '../../harness/systems/checks.ts'
 import { switchoverName } from '../../harness/systems/generic/operations/faults.ts'
@@ -33,8 +33,8 @@ export function glossary(): Glossary {
         .map(node => ({ node, ...timelineOf(view, node) }))
         .filter(({ episodes }) => episodes.length > 0),
     measure: view => ({
-      outages: scenarioOutages(view),
-      sightings: scenarioOutagesByObserver(view),
+      outages: withOwnLimits(scenarioOutages(view), view),
+      sightings: withOwnLimits(scenarioOutagesByObserver(view), view),
       convergences: convergences(view),
       made: made(view),
     }),

@@ -76,10 +76,11 @@ function isGraceful({ id, alsoFaults = [] }: OutageReport, { faults }: ScenarioR
 }
 
 function limitFor(
-  { limitName = 'outageMs' }: Pick<OutageReport, 'limitName'>,
+  { limitName = 'outageMs', ownLimit }: Pick<OutageReport, 'limitName' | 'ownLimit'>,
   { limits }: ScenarioReport,
 ): ScenarioReport['limits'][number] | undefined {
-  return limits.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
+  const stated = limits.find(({ name, source }) => name === limitName && !source.startsWith(nobodyStates))
+  return stated && { ...stated, ...ownLimit }
 }
 
 export function isOfWrites({ affects }: Pick<OutageReport, 'affects'>): boolean {
@@ -96,10 +97,10 @@ export function withOtherKind(outage: OutageReport, scenario: ScenarioReport): O
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
   const [other] = outage.sightings.filter(({ affects }) => affects === kind).toSorted((a, b) => b.ms - a.ms)
   if (!other) return [outage]
-  const { ms, errorMs, affects, countedFrom, limitName } = other
+  const { ms, errorMs, affects, countedFrom, limitName, ownLimit } = other
   return [
     outage,
-    { ...outage, ms, errorMs, affects, countedFrom, limitName, boundMs: limitFor(other, scenario)?.limit },
+    { ...outage, ms, errorMs, affects, countedFrom, limitName, ownLimit, boundMs: limitFor(other, scenario)?.limit },
   ]
 }
 

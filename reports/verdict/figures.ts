@@ -80,10 +80,10 @@ export function losesTooMuch({ lost, dataLoss }: Tally): boolean {
 }
 
 export function limitOf(
-  { limitName = 'outageMs' }: Outage,
+  { limitName = 'outageMs', ownLimit }: Outage,
   view: ScenarioHead,
 ): Pick<InScenario, 'boundMs' | 'unbounded'> {
-  const boundMs = view.bounds[limitName]
+  const boundMs = ownLimit?.limit ?? view.bounds[limitName]
   if (boundMs === undefined) return {}
   return hasNoLimit(view, limitName) ? { unbounded: true } : { boundMs }
 }

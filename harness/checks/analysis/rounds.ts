@@ -1,8 +1,9 @@
 // Splits a scenario that mixes disruptions into its rounds of faults, each with the checks and limits of its kind.
-import type { ScenarioView } from '../../check.ts'
+import type { Outage, ScenarioView } from '../../check.ts'
 import type { HistoryEvent, OpEvent, ScenarioEvent } from '../../history/history.ts'
 import { failureOf } from '../../scenario/disruption.ts'
 import { evidenceOf, isRecord, memoized, nodesOf } from './evidence.ts'
+import { faultsOf } from './faults.ts'
 import { jointAmong } from './joint-faults.ts'
 import { timelineOf, type Episode } from './phases.ts'
 import { primariesAt } from './primaries-at.ts'
@@ -43,6 +44,18 @@ export const roundsOf = memoized((view): Rounds => {
     unused,
   }
 })
+
+/** Adds the limit by which the round of each outage is judged. */
+export function withOwnLimits(outages: Outage[], view: ScenarioView): Outage[] {
+  const { rounds, whole } = roundsOf(view)
+  return outages.map(outage => {
+    const { limitName = 'outageMs' } = outage
+    const { bounds, begin } = rounds.find(round => faultsOf(round.view).some(({ id }) => id === outage.id))?.view ?? whole
+    const limit = bounds[limitName]
+    if (limit === undefined || limit === view.bounds[limitName]) return outage
+    return { ...outage, ownLimit: { limit, source: begin?.boundSources?.[limitName] ?? '' } }
+  })
+}
 
 function isKind(kind: unknown): boolean {
   return isRecord(kind) && Array.isArray(kind.checks) && isRecord(kind.bounds)

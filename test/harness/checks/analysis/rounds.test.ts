@@ -8,6 +8,7 @@ import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { displayId } from '../../../../harness/history/stored-ids.ts'
 import { judgeScenario } from '../../../../harness/systems/checks.ts'
 import { missingVerdicts } from '../../../../reports/verdict/damage.ts'
+import { figuresOf } from '../../../../reports/verdict/figures.ts'
 import { observe } from '../../../../reports/verdict/observed.ts'
 
 const recorded = gunzipSync(readFileSync(new URL('mixed-faults.jsonl.gz', import.meta.url)))
@@ -53,12 +54,14 @@ test.for([
   ['graceful-stop', 'pass'],
   ['node-loss', 'fail'],
 ])('a limit of 2 s for a %s applies only to those rounds: %s', ([failure, verdict]) => {
-  const verdicts = verdictsWith(event => {
+  const limited = (event: HistoryEvent): HistoryEvent => {
     if (event.type !== 'scenario' || !event.disruptions) return event
     const disruptions = event.disruptions.map(kind =>
       kind.failure === failure ? { ...kind, bounds: { ...kind.bounds, outageMs: 2000 } } : kind,
     )
     return { ...event, disruptions }
-  })
-  expect(verdicts['outage-within-limit']).toBe(verdict)
+  }
+  expect(verdictsWith(limited)['outage-within-limit']).toBe(verdict)
+  const { outages } = figuresOf([observe(scenariosOf(recorded.map(limited))[0], glossary())])
+  expect(outages.find(({ boundMs }) => boundMs === 2000)?.fault).toBe(verdict === 'pass' ? 'stop-node' : 'power-off')
 })
