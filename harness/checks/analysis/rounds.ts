@@ -50,7 +50,8 @@ export function withOwnLimits(outages: Outage[], view: ScenarioView): Outage[] {
   const { rounds, whole } = roundsOf(view)
   return outages.map(outage => {
     const { limitName = 'outageMs' } = outage
-    const { bounds, begin } = rounds.find(round => faultsOf(round.view).some(({ id }) => id === outage.id))?.view ?? whole
+    const { bounds, begin } =
+      rounds.find(round => faultsOf(round.view).some(({ id }) => id === outage.id))?.view ?? whole
     const limit = bounds[limitName]
     if (limit === undefined || limit === view.bounds[limitName]) return outage
     return { ...outage, ownLimit: { limit, source: begin?.boundSources?.[limitName] ?? '' } }

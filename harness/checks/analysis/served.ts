@@ -1,5 +1,6 @@
 // Tells a running scenario whether it has seen enough of its clients to go on.
 import type { ScenarioView } from '../../check.ts'
+import { commandOperation } from '../../history/console-commands.ts'
 import { settlesMs } from '../tolerances/outages.ts'
 import { normalAfter, shareOf } from './disturbances.ts'
 import { evidenceOf } from './evidence.ts'
@@ -44,7 +45,7 @@ export function isServedNormally(view: ScenarioView): boolean {
 
 /** The workload's writes, if it has any: the kind of operation that names a record most often. */
 function writesOf(view: ScenarioView): Attempt[][] {
-  const named = operationsOf(view).filter(({ value }) => typeof value === 'string')
+  const named = operationsOf(view).filter(({ f, value }) => typeof value === 'string' && f !== commandOperation.f)
   return [...Map.groupBy(named, ({ f }) => f).values()]
     .sort((a, b) => b.length - a.length)
     .slice(0, 1)

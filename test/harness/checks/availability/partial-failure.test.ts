@@ -154,3 +154,10 @@ test('a running scenario waits for a baseline, and for normal service', () => {
   expect(at([25, 42], { requests: [third(10, 30)] }).map(isServedNormally)).toEqual([false, true])
   expect(at([14, 25], { ...partly, eachNode: true }).map(isServedNormally)).toEqual([false, true])
 })
+
+test('without a workload, a console command is not taken for a write to wait for', () => {
+  const view = viewOf({})
+  const command = { t: 1000, type: 'op', id: 1, client: 'console', f: 'command', value: 'stop', phase: 'invoke' }
+  const idle = { ...view, events: [command, ...view.events.filter(({ type }) => type !== 'op')] }
+  expect([hasBaseline(idle), isServedNormally(idle)]).toEqual([true, true])
+})
