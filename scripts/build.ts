@@ -5,7 +5,7 @@ import { cp, rm, symlink } from 'node:fs/promises'
 import { $ } from 'zx/core'
 import { writeForwarding } from './write-forwarding.ts'
 
-const folders = ['app', 'harness', 'scenarios', 'containers', 'clusters', 'reports']
+const folders = ['app', 'harness', 'scenarios', 'containers', 'clusters', 'presets', 'reports']
 
 await rm('dist', { recursive: true, force: true })
 await $`node_modules/.bin/tsc --project tsconfig.package.json`

@@ -20,6 +20,8 @@ export interface Format<T = unknown> {
   kindOf(path: readonly string[], constrained: boolean): TextKind
   /** The valid keys of each top-level map whose keys the schema does not list. */
   keysOf?: Record<string, string[]>
+  /** A key that is written as `null` is read as `undefined`, which removes an inherited key. */
+  nullRemoves?: boolean
   /** What messages call the place of a mistake, if not its path. */
   placeOf?(path: string[], content: unknown): string | undefined
 }
@@ -32,12 +34,16 @@ export interface Content {
   lineOf(path: readonly string[]): number | undefined
   /** The path with each key as the file has it, or with its current name if the file lacks it. */
   typedPath(path: readonly string[]): string[]
+  /** The file that this key is inherited from, if any. */
+  fileOf?(path: readonly string[]): string | undefined
 }
 
 export interface Mistake {
   path: readonly string[]
   what: string
   line?: number | undefined
+  /** empty for the file that is being read */
+  file?: string | undefined
 }
 
 export function documentContentOf(source: YamlSource, format: Format): Content {
@@ -148,6 +154,11 @@ class Reader {
       if (entries.has(key)) this.#doubt(pair.key, at, duplicate(this.#typedKeys.get(at.join('\n')), typed, alias))
       this.#typedKeys.set(at.join('\n'), typed)
       this.#noteLine(pair.key, at)
+      // A key with nothing after it is more likely unfinished than meant to remove anything.
+      if (this.#format.nullRemoves && isScalar(pair.value) && pair.value.value === null && pair.value.source) {
+        entries.set(key, undefined)
+        continue
+      }
       const own = known.flatMap(([name, schema]) => (name === key ? schemasIn(schema) : []))
       if (alias?.unit !== undefined && matching(typed, [alias.name]) !== undefined) {
         entries.set(key, this.#amount(pair, at, alias.unit))

@@ -9,10 +9,11 @@ import { quotingAdvice } from './source.ts'
 const mostShown = 20
 
 export function describeMistakes(mistakes: Mistake[], content: Content, format?: Pick<Format, 'placeOf'>): string {
-  const lines = mistakes.map(({ path, what, line = content.lineOf(path) }) => {
+  const lines = mistakes.map(({ path, what, line = content.lineOf(path), file = content.fileOf?.(path) }) => {
     const typed = content.typedPath(path)
     const key = (format?.placeOf?.(typed, content.value) ?? typed.join('.')).slice(0, 100) || 'the file'
-    return `  ${line ? `line ${line}: ` : ''}${key}: ${what}`.replaceAll(/\p{Cc}/gu, ' ')
+    const place = [file, line && `line ${line}`].filter(Boolean).join(', ')
+    return `  ${place && `${place}: `}${key}: ${what}`.replaceAll(/\p{Cc}/gu, ' ')
   })
   // Two rules of a schema may report the same mistake.
   const distinct = [...new Set(lines)]
@@ -109,7 +110,7 @@ function keysOf(schemas: JsonSchema[], content: unknown): string[] {
   )
 }
 
-function valueAt(content: unknown, path: string[]): unknown {
+export function valueAt(content: unknown, path: readonly string[]): unknown {
   return path.reduce<unknown>((part, key) => (part as Record<string, unknown> | null | undefined)?.[key], content)
 }
 

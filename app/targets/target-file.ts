@@ -12,11 +12,13 @@ import { hasConsole, type Target } from '../../harness/target/target.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import type { FileAliases, KeyAlias } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { documentContentOf, type Format } from '../input/content.ts'
-import { readAs, type ParseResult } from '../input/read.ts'
+import type { Format } from '../input/content.ts'
+import { validated, type ParseResult } from '../input/read.ts'
 import { withCurrentNames } from '../input/renamed.ts'
-import { parseSource, readLimited, type YamlSource } from '../input/source.ts'
+import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
+import { chainOf, type Chain } from './presets/chain.ts'
+import { mergedContentOf } from './presets/merge.ts'
 import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
 import { hideSecretsOf } from './console-secrets.ts'
 import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
@@ -48,7 +50,7 @@ export function readTargetFile(path: string): Target {
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
-  const read = readAs(source, formatFor(source), completed)
+  const read = readChain(chainOf({ path, source }), completed)
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
   return withModuleFound(withComposeFound(read.value, path), path)
@@ -72,8 +74,20 @@ function withModuleFound(target: Target & Partial<Pick<GenericTarget, 'workload'
 
 /** Validates the content of a target file that is not written yet. */
 export function readTargetContent(content: unknown): ParseResult<Target> {
-  const source = parseSource(Buffer.from(stringify(content)), 'the target file')
-  return readAs(source, formatFor(source))
+  const path = 'the target file'
+  return readChain(chainOf({ path, source: parseSource(Buffer.from(stringify(content)), path) }))
+}
+
+function readChain(chain: Chain, completed?: (content: unknown) => unknown): ParseResult<Target> {
+  const format = formatFor(chain)
+  return validated(mergedContentOf(chain, format), format, completed)
+}
+
+/** The keys of a target file and its presets, with their current names. They are not validated. */
+export function mergedKeysOf(bytes: Uint8Array, path: string): Record<string, unknown> {
+  const chain = chainOf({ path, source: parseSource(bytes, path) })
+  const format = formatFor(chain)
+  return Object(withCurrentNames(mergedContentOf(chain, format).value, format.aliases))
 }
 
 /** Omits what each run detects on the nodes: the file has no keys for that. */
@@ -96,7 +110,7 @@ export function targetFileText({
 
 /** Only requires a known `system`, which decides the schema of the other keys. */
 const outlineFormat = {
-  schema: z.looseObject({ system: z.enum(Object.keys(systems)) }),
+  schema: z.looseObject({ system: z.enum(Object.keys(systems)), compose: z.unknown().optional() }),
   aliases: { keys: [], values: targetAliases.values },
   kindOf: () => 'name',
 } satisfies Format
@@ -108,8 +122,8 @@ function aliasesFor(target: Pick<Target, 'system'>): FileAliases {
   return { ...targetAliases, keys: [...targetAliases.keys, ...checks] }
 }
 
-function formatFor(source: YamlSource): Format<Target> {
-  const { value: content } = documentContentOf(source, outlineFormat)
+function formatFor(chain: Chain): Format<Target> {
+  const { value: content } = mergedContentOf(chain, outlineFormat)
   const outline = outlineFormat.schema.safeParse(content)
   if (!outline.success) return outlineFormat as unknown as Format<Target>
   const { name, targetSchema, checks, words } = systemOf(outline.data)

@@ -1,7 +1,7 @@
 // Resolves the relative paths in a cluster folder's target file.
 import { resolve } from 'node:path'
 
-const filesAt = ['secret', 'password', 'ca', 'certificate', 'privateKey', 'passphrase']
+export const filesAt = ['secret', 'password', 'ca', 'certificate', 'privateKey', 'passphrase']
 
 /** `folders` are where the relative paths of secrets and of modules start. */
 export function withPathsIn<T>(written: T, folders: { secrets: string; modules: string }): T {

@@ -65,6 +65,11 @@ export const workload = z.strictObject({
 /** What the cluster is. A stored target begins with these. */
 export const identityKeys = {
   name: name.describe("The cluster's name. You confirm each run with `--yes NAME`."),
+  // The file reader merges the preset in, so a stored target never has this key.
+  extends: z.string().optional().meta({
+    textKind: 'name',
+    description: 'The preset that supplies the keys of the software: its name, or a path relative to this file.',
+  }),
   twin: z
     .boolean()
     .default(false)

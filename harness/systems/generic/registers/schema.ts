@@ -6,7 +6,7 @@ import type { GenericTarget } from '../target.ts'
 import { sharedEndpointsOf } from './places.ts'
 
 /** The client commands that a module replaces, as the target stores them and as its file names them. */
-const replaced = Object.entries({
+export const replacedByModule = Object.entries({
   once: 'setup',
   write: 'write',
   refused: 'isRefused',
@@ -28,7 +28,7 @@ export const validate: NonNullable<Feature['validate']> = (target, wrong) => {
   if (stranger !== undefined)
     wrong(['workload', 'readAt'], `${stranger} is not an endpoint whose URL has an address of its own`)
   if (workload?.module !== undefined) {
-    for (const [key, instead] of replaced)
+    for (const [key, instead] of replacedByModule)
       if (key in onThisHost)
         wrong(['onThisHost', key], `is not used with \`workload.module\`; define \`${instead}\` there`)
     return

@@ -1,0 +1,69 @@
+// Follows `extends` from a target file to its presets.
+import { existsSync, realpathSync, statSync } from 'node:fs'
+import { dirname, resolve } from 'node:path'
+import { isMap } from 'yaml'
+import { z } from 'zod'
+import { fileOf } from '../../../harness/host/read-secret.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import { documentContentOf, type Format } from '../../input/content.ts'
+import { describeMistakes } from '../../input/mistakes.ts'
+import { nearName } from '../../input/near.ts'
+import { parseSource, readLimited, type YamlSource } from '../../input/source.ts'
+import { shippedPresets } from './shipped.ts'
+
+export interface Layer {
+  path: string
+  source: YamlSource
+}
+
+/** A file, then the preset that it extends, and so on. */
+export type Chain = [Layer, ...Layer[]]
+
+const mostPresets = 8
+
+const extendsFormat: Format = {
+  schema: z.looseObject({ extends: z.string() }),
+  aliases: { keys: [], values: [] },
+  kindOf: () => 'name',
+}
+
+/** `above` are the files that led to this one. Throws ExitError 2. */
+export function chainOf(layer: Layer, above: string[] = []): Chain {
+  const content = documentContentOf(layer.source, extendsFormat)
+  const refuse = (what: string, key = 'extends'): never => {
+    const mistake = describeMistakes([{ path: [key], what }], content)
+    const kind = above.length > 0 ? 'preset' : 'target file'
+    throw new ExitError(exitCodes.usage, `${layer.path} is not a valid ${kind}:\n${mistake}`)
+  }
+  const keys = Object(content.value) as { extends?: unknown }
+  if (keys.extends === undefined) {
+    // Otherwise the only message would be that `system` is missing.
+    const typo = Object.keys(keys).find(key => !key.startsWith('x-') && nearName(key.slice(0, 100), ['extends']))
+    return typo === undefined ? [layer] : refuse('unknown key; did you mean extends?', typo)
+  }
+  const path = presetPath(keys.extends, dirname(layer.path), refuse)
+  const files = [...above, layer.path]
+  if (files.some(file => existsSync(file) && realpathSync(file) === realpathSync(path)))
+    refuse(`the files extend each other in a cycle: ${[...files, path].join(' → ')}`)
+  if (files.length > mostPresets) refuse(`a chain may have at most ${mostPresets} presets`)
+  const source = parseSource(readLimited(path), path)
+  if (!isMap(source.document.contents)) refuse(`${path} has no keys`)
+  return [layer, ...chainOf({ path, source }, files)]
+}
+
+function presetPath(written: unknown, folder: string, refuse: (what: string) => never): string {
+  if (typeof written !== 'string' || written === '' || written.includes('://'))
+    return refuse('must be the name of one preset, or the path of one file: ./product.yaml')
+  if (/[/\\]|\.(?:ya?ml|json)$/i.test(written)) {
+    const path = resolve(folder, fileOf(written.replaceAll('\\', '/')))
+    return existsSync(path) && statSync(path).isFile() ? path : refuse(`${path} is not a file`)
+  }
+  const shipped = shippedPresets()
+  const preset = shipped.find(({ name }) => name === written.toLowerCase())
+  if (preset) return preset.path
+  const names = shipped.map(({ name }) => name)
+  const own = `./${written}.yaml`
+  const near = nearName(written.slice(0, 100), names) ?? (existsSync(resolve(folder, own)) ? own : undefined)
+  const advice = near ? `did you mean ${near}?` : `give the path of a file, or one of: ${names.join(', ')}`
+  return refuse(`there is no such preset; ${advice}`)
+}

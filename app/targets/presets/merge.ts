@@ -1,0 +1,79 @@
+// Merges a target file with its presets.
+import { dirname, resolve } from 'node:path'
+import { filesAt } from '../../../containers/generic/paths.ts'
+import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
+import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
+import { registerChecks } from '../../../harness/workload/register-ops.ts'
+import { documentContentOf, type Content, type Format } from '../../input/content.ts'
+import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
+import { valueAt } from '../../input/mistakes.ts'
+import type { Chain, Layer } from './chain.ts'
+import { grantsIn } from './permissions.ts'
+
+/** The maps whose keys the user names, and whose values may refer to secrets. */
+const namedValues = ['env', 'headers', 'answers']
+
+/** The result has no `extends`, so whatever stores it needs no preset later. */
+export function mergedContentOf([file, ...presets]: Chain, format: Format): Content {
+  if (presets.length === 0) return documentContentOf(file.source, format)
+  const own = documentContentOf(file.source, { ...format, nullRemoves: true })
+  const merged = [
+    { ...own, doubts: own.doubts.map(doubt => locatedIn(own, doubt)) },
+    ...presets.map((preset, index) => presetContentOf(preset, { ...format, nullRemoves: index < presets.length - 1 })),
+  ].reduceRight((base, over) => layered(base, over, isSource))
+  if (isKeys(merged.value)) {
+    delete merged.value.extends
+    dropUnusable(merged.value, own.value)
+  }
+  return merged
+}
+
+function presetContentOf({ path, source }: Layer, format: Format): Content {
+  const content = { ...documentContentOf(source, format), fileOf: () => path }
+  return {
+    ...content,
+    value: withPathsFrom(dirname(path), content.value),
+    doubts: [...content.doubts, ...grantsIn(content.value, format)].map(doubt => locatedIn(content, doubt)),
+  }
+}
+
+/** What a preset expects of its command or URL says nothing about another one. */
+function isSource(path: string[], map: Keys): boolean {
+  const mayBe = path.length > 1 ? !hasNamedValues(path) : path[0] === 'versionCommand'
+  return mayBe && ['command', 'clientCommand', 'url', 'page', 'manual'].some(key => map[key] !== undefined)
+}
+
+/** An endpoint or a check may also be called `env`. */
+function hasNamedValues(path: string[]): boolean {
+  const isEntry = path.length === 2 && ['doors', 'checks', 'inSync'].includes(path[0] ?? '')
+  return !isEntry && namedValues.includes(path.at(-1) ?? '')
+}
+
+function withPathsFrom(folder: string, value: unknown, path: string[] = []): unknown {
+  const below = (part: unknown, key: string | number): unknown => withPathsFrom(folder, part, [...path, `${key}`])
+  if (Array.isArray(value)) return value.map(below)
+  if (isKeys(value)) return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, below(part, key)]))
+  if (typeof value !== 'string') return value
+  const key = path.at(-1) ?? ''
+  if (hasNamedValues(path.slice(0, -1)) || [...filesAt, 'body', 'with'].includes(key))
+    return value.replace(/(?<=^file:)(?!~\/).+/, file => resolve(folder, file))
+  const isPath = path.join('.') === 'onThisHost.folder' || (key === 'module' && path[0] !== 'doors')
+  return isPath ? resolve(folder, value) : value
+}
+
+/** Removes the inherited keys that the target file, `own`, does not permit or cannot use. */
+function dropUnusable(merged: Keys, own: unknown): void {
+  const drop = (parent: string[], key: string): void => {
+    const map = valueAt(merged, parent)
+    if (isKeys(map) && valueAt(own, [...parent, key]) === undefined) delete map[key]
+  }
+  if (namesContainers(own)) drop(['onNodes', 'logs'], 'units')
+  if (valueAt(own, ['workload', 'module']) !== undefined)
+    for (const [key] of replacedByModule) drop(['onThisHost'], key)
+  if (valueAt(own, ['workload']) !== undefined) return
+  drop([], 'workload')
+  for (const key of ['read', 'readContent']) drop(['onNodes'], key)
+  for (const item of Object.keys(merged.inSync ?? {})) drop(['inSync', item], 'change')
+  if (Array.isArray(merged.promises) && valueAt(own, ['promises']) === undefined)
+    merged.promises = merged.promises.filter(name => !Object.values<unknown>(registerChecks).includes(name))
+}
