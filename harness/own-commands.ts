@@ -5,7 +5,6 @@ import {
   addressOf,
   dataNodesOf,
   deviceOf,
-  hasContainers,
   hasShell,
   machinesOf,
   type OwnCommand,
@@ -82,11 +81,12 @@ export type NodeEnv = Record<string, string | { secret: SecretRef }>
 
 /** The values of `onNodes.env`. Throws an AccessError if a secret cannot be read. */
 export function nodeEnvOf({ onNodes }: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
+  return valuesOf(onNodes?.env)
+}
+
+function valuesOf(env: NodeEnv = {}): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(onNodes?.env ?? {}).map(([name, value]) => [
-      name,
-      typeof value === 'string' ? value : readSecret(value.secret),
-    ]),
+    Object.entries(env).map(([name, value]) => [name, typeof value === 'string' ? value : readSecret(value.secret)]),
   )
 }
 
@@ -107,9 +107,12 @@ export function introduction(node: Pick<TargetNode, 'name' | 'addresses'>): Reco
   return { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) }
 }
 
-/** The variable that tells a client command where the nodes are, if they are containers: the file cannot say it. */
-export function clientVariables({ nodes }: Pick<Target, 'nodes'>): Record<string, string> {
-  return hasContainers({ nodes }) ? { HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') } : {}
+/** What every client command gets: `clientCommands.env`, and the addresses of the nodes that have data. */
+export function clientVariables({
+  nodes,
+  onThisHost,
+}: Pick<Target, 'nodes'> & { onThisHost?: { env?: NodeEnv } }): Record<string, string> {
+  return { ...valuesOf(onThisHost?.env), HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') }
 }
 
 /** The node or device with this name. */

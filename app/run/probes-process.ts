@@ -13,12 +13,14 @@ import { watchCrowd } from '../../harness/probes/cpu-wait.ts'
 import { watchNodeStalls } from '../../harness/engine/node-stalls.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { watchFromHere } from '../../harness/probes/from-here.ts'
+import { resolveNames } from '../../harness/host/host-names.ts'
 
 /** Closing the browser and the connections takes under a second. After this time the process exits anyway. */
 const endLimitMs = 5000
 
 const contextPath = process.argv[2] ?? ''
 const context = readRunContext(contextPath)
+resolveNames(context.target.hostNames ?? {})
 const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
 

@@ -130,8 +130,12 @@ function clientsMachine(files: LabFile[]): SmallMachine {
 /** The target with the addresses and logins of this running twin. */
 function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget {
   const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as GenericTarget
+  // SSH passes only the variables that begin with HAYWIRE_.
+  const variables = Object.keys(there.onThisHost.env ?? {})
+  const sent = variables.map((name, index) => `HAYWIRE_ENV_${index}="$${name}" `).join('')
+  const received = variables.map((name, index) => `export ${name}="$HAYWIRE_ENV_${index}"; `).join('')
   const byClients = (command: string): string =>
-    `ssh -nF ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(command)}`
+    `${sent}ssh -nF ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(received + command)}`
   return {
     ...there,
     ...placedInspections(there, folder, byClients),

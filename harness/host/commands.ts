@@ -1,4 +1,5 @@
 // Runs a user's command on the test host. If it hangs or prints too much, it is killed with all its children.
+import type { Readable } from 'node:stream'
 import { gistOf } from '../text/gist.ts'
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
@@ -16,28 +17,44 @@ export interface CommandExit {
 /** The default output limit. A command that lists records needs a higher one. */
 const usualCharacters = 64 * 1024
 
+export interface CommandLimits {
+  limitMs: number
+  characters?: number
+  signal?: AbortSignal
+}
+
+interface RunningCommand {
+  /** emits `error`, or `close` with the exit code, which is undefined if the connection to the command broke */
+  events: NodeJS.EventEmitter
+  stdout: Readable
+  stderr: Readable
+  kill(): void
+}
+
 /** Runs `command` with `sh`. Pass data in `env`, never in the command's text. */
-export function runHere(
+export async function runHere(
   command: string,
-  {
-    env,
-    folder,
-    limitMs,
-    characters = usualCharacters,
-    signal,
-  }: { env: NodeJS.ProcessEnv; folder: string; limitMs: number; characters?: number; signal?: AbortSignal },
+  { env, folder, ...limits }: CommandLimits & { env: NodeJS.ProcessEnv; folder: string },
+): Promise<CommandExit> {
+  const group = startGroup(['sh', '-c', command], { env, folder })
+  const { child } = group
+  return untilExit({ events: child, stdout: child.stdout, stderr: child.stderr, kill: () => group.end() }, limits)
+}
+
+/** Collects a command's output, and kills it at a limit. */
+export function untilExit(
+  running: RunningCommand,
+  { limitMs, characters = usualCharacters, signal }: CommandLimits,
 ): Promise<CommandExit> {
   return new Promise((resolve, reject) => {
-    const group = startGroup(['sh', '-c', command], { env, folder })
-    const { child } = group
     let cutShort: string | undefined
     const end = (why: string): void => {
       cutShort ??= why
-      group.end()
+      running.kill()
     }
     const printed = { stdout: '', stderr: '' }
     for (const name of ['stdout', 'stderr'] as const)
-      child[name].setEncoding('utf8').on('data', (text: string) => {
+      running[name].setEncoding('utf8').on('data', (text: string) => {
         printed[name] += text
         if (printed[name].length > characters) end(`it printed more than ${characters / 1024} KiB`)
       })
@@ -45,15 +62,16 @@ export function runHere(
     const abort = (): void => end(limit.expired ? 'timeout' : 'it was aborted')
     limit.signal.addEventListener('abort', abort, { once: true })
     if (limit.signal.aborted) abort()
-    child.once('error', error => {
+    running.events.once('error', (error: Error) => {
       limit[Symbol.dispose]()
       reject(error)
     })
-    child.once('close', code => {
+    running.events.once('close', (code?: number | null) => {
+      if (code === undefined) cutShort ??= 'the connection to it broke'
       limit[Symbol.dispose]()
       const { stdout, stderr } = printed
       resolve({
-        code: cutShort === undefined ? code : null,
+        code: cutShort === undefined ? (code ?? null) : null,
         stdout,
         printed: `${stdout}\n${stderr}`.trim(),
         ...(cutShort === undefined ? {} : { cutShort }),

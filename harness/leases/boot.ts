@@ -6,7 +6,7 @@ import { lacksShell, requireAnswer, shellOn } from '../own-commands.ts'
 export const bootProbe = 'boot'
 /** Its samples draw a fenced node on the timeline and the dashboard. No check reads them. */
 export const powerProbe = 'power'
-export type PowerSample = { state: 'off' | 'booting' | 'rebooted' }
+export type PowerSample = { state: 'off' | 'booting' | 'rebooted'; exited?: true }
 
 export interface Boot {
   /** changes at each boot */

@@ -12,6 +12,7 @@ import { awaitBoot, powerOn, sayNotBack, type FencedNodes } from './fenced-nodes
 import { noted, type PowerPhase } from './journal.ts'
 import { inspectionTimeoutMs, lateFencingMs, powerEveryMs } from './limits.ts'
 import { lacksShell } from '../own-commands.ts'
+import { hasContainers } from '../target/target.ts'
 
 const bootEveryMs = 1000
 /** A node that answers has power, so its power driver is asked only after this much silence. */
@@ -221,7 +222,9 @@ export class PowerWatch implements Disposable {
     if (held) return this.#wentOn(node, { after: held.provenAt ?? after, t }, held)
     if (this.#isOwnDoing(node, after, t)) return
     Object.assign(node, { state: 'booting', since: t, downAt: t })
-    const detail = message('state.was-rebooted', '{node} rebooted, not by Haywire', { node: node.name })
+    const detail = hasContainers(this.#parts.access.target)
+      ? message('state.container-restarted', 'the container of {node} exited and restarted', { node: node.name })
+      : message('state.was-rebooted', '{node} rebooted, not by Haywire', { node: node.name })
     this.#record(node, { action: 'reboot', after, t, detail })
     for (let then = after; then < t; then += bootEveryMs) this.#draw(node, 'off', then)
   }
@@ -347,7 +350,9 @@ export class PowerWatch implements Disposable {
   }
 
   #draw({ name }: WatchedNode, state: PowerSample['state'], t = this.#now): void {
-    noted(() => this.#parts.history.append({ type: 'sample', t, probe: powerProbe, node: name, value: { state } }))
+    const exited = state === 'off' && hasContainers(this.#parts.access.target)
+    const value: PowerSample = { state, ...(exited && { exited }) }
+    noted(() => this.#parts.history.append({ type: 'sample', t, probe: powerProbe, node: name, value }))
   }
 
   #journal({ name }: WatchedNode, phase: PowerPhase): void {

@@ -2,6 +2,7 @@
 import { execFile } from 'node:child_process'
 import { gistOf } from '../text/gist.ts'
 import { answerMs, replied, type Ask } from './client.ts'
+import { knownAddressOf } from '../host/host-names.ts'
 
 export const noPingProgram = 'ping is not installed'
 
@@ -12,7 +13,7 @@ export function ping(host: string): Ask {
   const options = { env: { PATH: process.env.PATH, LC_ALL: 'C' }, timeout: answerMs }
   return () =>
     new Promise(resolve => {
-      execFile('ping', [...pingOptions, '--', host], options, (error, stdout, stderr) => {
+      execFile('ping', [...pingOptions, '--', knownAddressOf(host)], options, (error, stdout, stderr) => {
         if (!error) resolve(replied)
         else if (error.code === 'ENOENT') resolve({ error: noPingProgram })
         // A ping that could not start, or that was killed, says nothing about the endpoint.

@@ -3,6 +3,7 @@
 import type { LimitValues } from '../history/history.ts'
 import type { CommonKeys } from './keys/common.ts'
 import type { Answers } from './keys/source.ts'
+import type { HostNames } from '../host/host-names.ts'
 
 /** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
@@ -170,6 +171,9 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   compose?: string
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }
+  /** once Haywire has attached to containers: their names, and where `clientCommands.inImage` runs commands */
+  hostNames?: HostNames
+  clientContainer?: ContainerAccess
   power?: PowerDriver
   /** the nodes that the file's `power` does not cover; if there are any, `power` is dropped */
   unswitched?: string[]

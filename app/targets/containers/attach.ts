@@ -11,6 +11,7 @@ import { findTestedEngine, openOwnEngine } from '../../../harness/engine/open.ts
 import { EngineUnfit } from '../../../harness/engine/unfit.ts'
 import { codeEnding } from '../../../harness/host/code-ending.ts'
 import { startHelper } from '../../../harness/host/helper-process.ts'
+import { resolveNames } from '../../../harness/host/host-names.ts'
 import { identityOf } from '../../../harness/host/process-identity.ts'
 import { openHealth } from '../../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../../harness/systems/index.ts'
@@ -18,6 +19,7 @@ import type { ContainerDisk, Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { withClients } from './clients.ts'
 import {
   attachmentOf,
   attachmentsFolder,
@@ -59,6 +61,7 @@ export async function attach<T extends Target>(target: T, options: AttachOptions
   const attachment = beginAttachment(target.name, engine.socket)
   let endKeeper: (() => void) | undefined
   const detach = async (): Promise<void> => {
+    resolveNames({})
     const isReleased = await release(attachmentOf(target.name) ?? attachment).catch((cause: unknown) => {
       const why = `what Haywire added for ${target.name} could not be removed: ${messageOf(cause)}`
       throw new ExitError(exitCodes.unhealed, `${why}. Run \`haywire heal\`.`, { cause })
@@ -139,7 +142,11 @@ async function withContainers<T extends Target>(
   const services = file === undefined ? [] : await containersOf(docker, project)
   const nodes = await attachNodes(target.nodes, services, shared, disks)
   const containers = Object.fromEntries(nodes.map(({ name, container }) => [name, container.id]))
-  const attached = { ...target, nodes, power: { ...target.power, driver: 'engine', socket, containers } }
+  const attached = await withClients({
+    ...target,
+    nodes,
+    power: { ...target.power, driver: 'engine', socket, containers },
+  })
   if (starts)
     await untilFormed(attached, { withinMs: Math.max(formsWithinMs, target.bounds.convergenceMs ?? 0), signal })
   return attached

@@ -7,6 +7,7 @@ import { AccessError } from '../../access.ts'
 import { lowerBrowserShare } from '../../engine/share.ts'
 import { membersOfGroup } from '../../host/process-group.ts'
 import { makeBrowserFolder } from './browser-folder.ts'
+import { knownAddressOf, knownNames } from '../../host/host-names.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -108,6 +109,7 @@ async function launchIn(folder: string, options: LaunchOptions): Promise<Browser
 }
 
 function optionsFor(executablePath: string): LaunchOptions {
+  const rules = knownNames().map(name => `MAP ${name} ${knownAddressOf(name)}`)
   return {
     executablePath,
     // Keep the browser alive on Ctrl-C, as Haywire still reads pages while it heals.
@@ -117,6 +119,7 @@ function optionsFor(executablePath: string): LaunchOptions {
     args: [
       '--disable-gpu',
       '--disable-background-networking',
+      ...(rules.length > 0 ? [`--host-resolver-rules=${rules.join(',')}`] : []),
       // Chromium's sandbox refuses to run as root.
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
     ],

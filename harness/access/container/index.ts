@@ -7,6 +7,8 @@ import type { Transport } from '../transport.ts'
 import { containerControl } from '../../engine/attached/control.ts'
 import { containerPower } from './power.ts'
 import { ContainerTransport } from './transport.ts'
+import { disconnectClient } from './client.ts'
+import { resolveNames } from '../../host/host-names.ts'
 
 interface OpenNode {
   transport: Transport
@@ -15,8 +17,10 @@ interface OpenNode {
   control: Container
 }
 
-/** Replaces the parts of `access` that need SSH or a power driver. */
+/** Replaces the parts of `access` that need SSH or a power driver, and makes the containers' names resolve. */
 export function throughContainers<A extends Access>(access: A): A {
+  const { hostNames, clientContainer } = access.target
+  if (hostNames) resolveNames(hostNames)
   const nodes = new Map<string, OpenNode>()
   const open = (name: string): OpenNode => {
     const kept = nodes.get(name) ?? openNode(name, access.target)
@@ -45,6 +49,7 @@ export function throughContainers<A extends Access>(access: A): A {
     },
     close() {
       for (const { transport } of nodes.values()) transport.close()
+      if (clientContainer) disconnectClient(clientContainer)
       return access.close()
     },
   }

@@ -54,13 +54,13 @@ export async function detachNodes({
       const container = docker.getContainer(Id)
       // A sidecar that is stopped ends its processes in order, so that the node does not inherit them.
       await container.stop().catch(ignoring(304, 404))
-      await container.remove({ force: true }).catch(ignoring(404, 409))
+      await container.remove({ force: true, v: true }).catch(ignoring(404, 409))
     }),
   )
 }
 
 /** The running containers that Haywire has not added. */
-async function usersContainers(docker: Docker): Promise<Docker.ContainerInspectInfo[]> {
+export async function usersContainers(docker: Docker): Promise<Docker.ContainerInspectInfo[]> {
   const listed = (await docker.listContainers()).filter(({ Labels }) => !(attachmentLabel in Object(Labels)))
   const inspected = await Promise.all(listed.map(({ Id }) => docker.getContainer(Id).inspect().catch(ignoring(404))))
   return inspected.filter(container => container !== undefined)

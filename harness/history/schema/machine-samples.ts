@@ -17,9 +17,12 @@ const power = z
     ...sample,
     probe: z.literal('power'),
     node: z.string(),
-    value: z.object({ state: z.enum(['off', 'booting', 'rebooted']) }),
+    value: z.object({
+      state: z.enum(['off', 'booting', 'rebooted']),
+      exited: z.literal(true).optional().describe("With off: the node is a user's container, which exited."),
+    }),
   })
-  .describe('The state of a fenced node, for the timeline and the dashboard. Checks read the power events.')
+  .describe('The state of a fenced or crashed node, for the timeline and the dashboard. Checks read the power events.')
 
 const residue = z
   .strictObject({

@@ -1,5 +1,5 @@
-// Endpoints that are a command: the user's own client runs on this host once a second.
-import { runHere, sayEnded } from '../../host/commands.ts'
+// Endpoints that are a command: the user's own client runs once a second.
+import { sayEnded } from '../../host/commands.ts'
 import {
   answerMs,
   samplerFor,
@@ -17,6 +17,7 @@ import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
 import { displayed } from '../../text/displayed-text.ts'
+import { runAsClient, type ClientSettings } from './client-command.ts'
 
 /** Each run starts processes on this host. */
 const everyMs = 1000
@@ -45,6 +46,7 @@ export function measuredEndpoints(target: GenericTarget): RepeatedCommand[] {
   return commandsOf(target).map(({ name, command, expect = '', env }) => ({
     key: `endpoints.${name}`,
     node: undefined,
+    inImage: true,
     command,
     env,
     answerIn: ({ code, stdout }) => String(code === 0 && shows(stdout, expect)),
@@ -64,11 +66,11 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
 
 export function commandSampler(
   { name, node, command, expect = '', env }: EndpointCommand,
-  { onThisHost: { folder } }: Pick<GenericTarget, 'onThisHost'>,
+  target: ClientSettings,
   { signal, ...recording }: Recording & { signal?: AbortSignal },
 ): Sampler {
   const run = async (): Promise<RequestOutcome | undefined> => {
-    const ended = await runHere(command, { env, folder, limitMs: answerMs, ...(signal ? { signal } : {}) })
+    const ended = await runAsClient(target, command, { env, limitMs: answerMs, ...(signal ? { signal } : {}) })
     if (signal?.aborted) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
     return shows(ended.stdout, expect) ? replied : wrongReply('without the expected text')

@@ -80,6 +80,14 @@ export const onNodesKeys = {
 }
 
 export const clientCommandKeys = {
+  env: env.optional().meta({
+    textKind: 'pattern',
+    description: 'Variables for every client command. Each is a text, or a reference to a secret.',
+  }),
+  inImage: z
+    .boolean()
+    .optional()
+    .describe("If the nodes are containers, runs these commands and those of endpoints in a node's image."),
   once: command.optional().meta({
     writtenAs: 'setup',
     description: 'Runs before the first write of each scenario, for example to create a table.',

@@ -1,20 +1,20 @@
 // A client's login, by the commands of the target file.
 import type { Held } from '../../workload/held.ts'
 import { heldLogin } from '../../workload/held-login.ts'
-import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
+import { sayEnded, type CommandExit } from '../../host/commands.ts'
 import { required } from './records.ts'
-import type { GenericTarget } from './target.ts'
+import { runAsClient, type ClientSettings } from './client-command.ts'
 import { displayed } from '../../text/displayed-text.ts'
 
 const limitMs = 10_000
 
 /** None if the file has no `logIn`. */
-export function heldLogins({ onThisHost }: Pick<GenericTarget, 'onThisHost'>): Held[] {
-  const { logIn, useLogin = '', loginEnded, logOut, folder } = onThisHost
+export function heldLogins(target: ClientSettings): Held[] {
+  const { logIn, useLogin = '', loginEnded, logOut } = target.onThisHost
   if (logIn === undefined) return []
   let token: string | undefined
   const run = (command: string, signal?: AbortSignal): Promise<CommandExit> =>
-    runHere(command, { env: { HAYWIRE_LOGIN: token ?? '' }, folder, limitMs, ...(signal && { signal }) })
+    runAsClient(target, command, { env: { HAYWIRE_LOGIN: token ?? '' }, limitMs, ...(signal && { signal }) })
   // What the commands print may hold the token, which must stay out of the history.
   const said = (ended: CommandExit): string =>
     sayEnded({ ...ended, printed: token ? ended.printed.replaceAll(token, '$HAYWIRE_LOGIN') : ended.printed })

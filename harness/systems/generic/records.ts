@@ -11,13 +11,14 @@ import {
   type StoredRecord,
   type Writer,
 } from '../../workload/workload.ts'
-import { runHere, sayEnded, type CommandExit } from '../../host/commands.ts'
-import { clientVariables, userShellOn } from '../../own-commands.ts'
+import { sayEnded, type CommandExit, type CommandLimits } from '../../host/commands.ts'
+import { userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target/target.ts'
 import { BaselineTimeout } from './baseline-timeout.ts'
 import { removesOne, type GenericTarget } from './target.ts'
 import { records } from './writes.ts'
 import { displayed } from '../../text/displayed-text.ts'
+import { runAsClient, type ClientSettings } from './client-command.ts'
 
 /** The sources of record lists, by their names in a history. */
 export const readBackBy = 'clients'
@@ -36,17 +37,14 @@ export class CommandWriter implements Writer {
   readonly field: ContentField | undefined
   readonly #commands: GenericTarget['onThisHost']
   readonly #onNodes: GenericTarget['onNodes']
-  readonly #addresses: Record<string, string>
+  readonly #client: ClientSettings
   readonly #writeTimeout = new BaselineTimeout(writeMs)
   /** by prefix: records that `read` does not list. They exist if `read` is the faulty command. */
   readonly #unlisted = new Map<string, string[]>()
 
-  constructor({
-    onThisHost,
-    onNodes,
-    nodes = [],
-  }: Pick<GenericTarget, 'onThisHost'> & Partial<Pick<GenericTarget, 'onNodes' | 'nodes'>>) {
-    this.#addresses = clientVariables({ nodes })
+  constructor(target: ClientSettings & Partial<Pick<GenericTarget, 'onNodes'>>) {
+    const { onThisHost, onNodes } = target
+    this.#client = target
     const { readContent, longestContent = usualLongestContent } = onThisHost
     this.field = readContent === undefined ? undefined : { longest: longestContent }
     this.#onNodes = onNodes ?? {}
@@ -152,12 +150,8 @@ export class CommandWriter implements Writer {
     return required(key, await this.#run(command, { HAYWIRE_PREFIX: prefix }, limits)).stdout
   }
 
-  #run(
-    command: string,
-    env: NodeJS.ProcessEnv,
-    limits: { limitMs: number; characters?: number; signal?: AbortSignal },
-  ): Promise<CommandExit> {
-    return runHere(command, { env: { ...this.#addresses, ...env }, folder: this.#commands.folder, ...limits })
+  #run(command: string, env: Record<string, string>, limits: CommandLimits): Promise<CommandExit> {
+    return runAsClient(this.#client, command, { env, ...limits })
   }
 }
 

@@ -23,7 +23,7 @@ interface BasicKeys extends Target {
   doors: Record<string, GenericEndpoint>
   /** commands that run on each node, as root if possible, with the node's HAYWIRE_NODE and HAYWIRE_ADDRESS */
   onNodes: ValuesOf<typeof onNodesKeys> & { logs?: GenericLogs }
-  /** `clientCommands`: they run on this host. HAYWIRE_NAME names a record; all names start with HAYWIRE_PREFIX */
+  /** `clientCommands`. HAYWIRE_NAME names a record; all names start with HAYWIRE_PREFIX */
   onThisHost: ValuesOf<typeof clientCommandKeys>
   /** `guarantees`: the ids of the optional checks that this cluster should pass */
   promises: Guarantee[]

@@ -35,9 +35,9 @@ async function tryNoticing(access: Access, signal: AbortSignal): Promise<string>
 }
 
 function present({ node = '', value }: SampleEvent): Lane {
-  const { state } = value as PowerSample
+  const { state, exited } = value as PowerSample
   const text = {
-    off: message('state.fenced', 'fenced'),
+    off: exited ? message('state.exited', 'exited') : message('state.fenced', 'fenced'),
     booting: message('state.booting', 'booting'),
     rebooted: message('state.rebooted', 'rebooted'),
   }[state]

@@ -7,8 +7,10 @@ import { conclude, finding, violation, type Finding } from '../../../checks/anal
 import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { unknownBoots } from './boots.ts'
 
+/** A crash on one side is no fencing. Crashes on both sides do the same harm as a race. */
 const sawFencing = (view: ScenarioView): boolean =>
-  fencingsOf(view).length > 0 && faultsOf(view).some(fault => peersCutBy(view, fault).length > 0)
+  (fencingsOf(view).some(({ crashed }) => !crashed) || racesIn(view).length > 0) &&
+  faultsOf(view).some(fault => peersCutBy(view, fault).length > 0)
 
 export const noMutualFencing: ReactiveCheck = {
   name: 'no-mutual-fencing',

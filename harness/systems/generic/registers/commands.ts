@@ -1,20 +1,23 @@
 // Writes and reads registers with the user's commands.
-import { runHere, sayEnded, type CommandExit } from '../../../host/commands.ts'
+import { sayEnded, type CommandExit } from '../../../host/commands.ts'
 import { answerWith, type Place, type RegisterStore } from '../../../workload/register-store.ts'
 import { BaselineTimeout } from '../baseline-timeout.ts'
 import { namesItsNode } from '../endpoint.ts'
 import { writeAnswerOf, writeMs } from '../records.ts'
 import type { GenericTarget } from '../target.ts'
 import { endpointPlaces, nodePlaces } from './places.ts'
+import { runAsClient } from '../client-command.ts'
 
 /** Undefined if the target has no such commands. */
 export function commandRegisters(target: GenericTarget): RegisterStore | undefined {
-  const { set, get, refused, folder } = target.onThisHost
+  const { set, get, refused } = target.onThisHost
   if (set === undefined || get === undefined) return undefined
   const commands = { set, get }
   const timeouts = { set: new BaselineTimeout(writeMs), get: new BaselineTimeout(writeMs) }
-  const run = (key: 'set' | 'get', place: Place, env: NodeJS.ProcessEnv): Promise<CommandExit> =>
-    timeouts[key].run(limitMs => runHere(commands[key], { env: { ...env, ...variablesOf(place) }, folder, limitMs }))
+  const run = (key: 'set' | 'get', place: Place, env: Record<string, string>): Promise<CommandExit> =>
+    timeouts[key].run(limitMs =>
+      runAsClient(target, commands[key], { env: { ...env, ...variablesOf(place) }, limitMs }),
+    )
   return {
     setAt: placesOf(set, target),
     getAt: placesOf(get, target),
@@ -33,7 +36,7 @@ function placesOf(command: string, target: GenericTarget): Place[] {
   return [...nodePlaces(target), ...(/\bHAYWIRE_NODE\b/.test(command) ? [] : endpointPlaces(target))]
 }
 
-function variablesOf(place: Place): NodeJS.ProcessEnv {
+function variablesOf(place: Place): Record<string, string> {
   if (!place) return {}
   const { name, address, endpoint } = place
   return { HAYWIRE_ADDRESS: address, ...(endpoint ? { HAYWIRE_PORT: String(endpoint.port) } : { HAYWIRE_NODE: name }) }

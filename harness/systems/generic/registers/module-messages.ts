@@ -1,11 +1,13 @@
 // The messages between Haywire and the thread that runs a workload module.
 import type { WorkloadNode } from '../../../workload/module-definition.ts'
 import type { Place } from '../../../workload/register-store.ts'
+import type { HostNames } from '../../../host/host-names.ts'
 
 export interface ThreadData {
   /** the module's absolute path */
   path: string
   nodes: WorkloadNode[]
+  hostNames?: HostNames | undefined
 }
 
 /** What a loaded module offers. */

@@ -5,8 +5,10 @@ import { milliseconds } from '../../../time/duration.ts'
 import { Connections } from './module-connections.ts'
 import { loadModule, type Definition } from './module-loader.ts'
 import type { Call, FromThread, ThreadData, ToThread } from './module-messages.ts'
+import { resolveNames } from '../../../host/host-names.ts'
 
-const { path, nodes } = workerData as ThreadData
+const { path, nodes, hostNames = {} } = workerData as ThreadData
+resolveNames(hostNames)
 const running = new Map<number, AbortController>()
 
 // Drivers emit an error when an idle connection breaks. The next call on that connection reports it.

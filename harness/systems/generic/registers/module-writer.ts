@@ -22,7 +22,7 @@ export class ModuleWriter implements Writer {
   constructor(target: GenericTarget, path: string) {
     this.#target = target
     this.clients = target.workload?.connections
-    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target) })
+    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target), hostNames: target.hostNames })
   }
 
   get field(): ContentField {

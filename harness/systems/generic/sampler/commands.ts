@@ -14,6 +14,8 @@ export interface RepeatedCommand {
   key: string
   /** undefined for the test host */
   node: string | undefined
+  /** it runs in the client container instead, if there is one */
+  inImage?: true
   command: string
   env?: Record<string, string>
   /** the part of a run that verdicts rest on; by default, whether it exits 0 */

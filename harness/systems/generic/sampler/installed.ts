@@ -6,6 +6,7 @@ import { dataNodesOf } from '../../../target/target.ts'
 import type { GenericTarget } from '../target.ts'
 import { mostTimeoutMs } from './pace.ts'
 import { goesToShell, longForm } from '../../../source.ts'
+import { runAsClient } from '../client-command.ts'
 
 /** One problem for each command that cannot be tried, because it changes the cluster or needs `setup`. */
 export async function notInstalled(access: Access<GenericTarget>, signal: AbortSignal): Promise<string[]> {
@@ -28,7 +29,8 @@ export async function notInstalled(access: Access<GenericTarget>, signal: AbortS
   for (const key of workload ? (['write', 'read', 'readContent', 'remove', 'set', 'get'] as const) : []) {
     // `setup` may build a client.
     const programs = programsIn(onThisHost[key] ?? '').filter(name => !onThisHost.once || !name.includes('/'))
-    found(`clientCommands.${key}`, 'this host', await absentAmong(programs, script => runHere(script, here)))
+    const absent = await absentAmong(programs, script => runAsClient(access.target, script, here))
+    found(`clientCommands.${key}`, access.target.clientContainer ? "the node's image" : 'this host', absent)
   }
   return [...problems.values()]
 }

@@ -1,6 +1,5 @@
 // Runs one of the user's commands repeatedly on the healthy cluster, to learn its cost and whether it can be trusted.
 import { quote, type Access, type Shell } from '../../../access.ts'
-import { runHere } from '../../../host/commands.ts'
 import { userShellOn } from '../../../own-commands.ts'
 import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { sayMs } from '../../../time/duration.ts'
@@ -10,6 +9,7 @@ import type { GenericTarget } from '../target.ts'
 import type { RepeatedCommand } from './commands.ts'
 import { absentIn, sayAbsent } from './installed.ts'
 import { mostTimeoutMs, type Cost } from './pace.ts'
+import { runAsClient } from '../client-command.ts'
 
 export interface Measurement extends RepeatedCommand, Cost {
   runs: number
@@ -56,15 +56,21 @@ export async function measureCommand(
   }
 }
 
-function shellFor(access: Access<GenericTarget>, { node, env = {} }: RepeatedCommand): Pick<Shell, 'run'> {
+function shellFor(access: Access<GenericTarget>, { node, env = {}, inImage }: RepeatedCommand): Pick<Shell, 'run'> {
   const exports = Object.entries(env).map(([name, value]) => `export ${name}=${quote(value)}\n`)
   if (node !== undefined)
     return { run: (script, options) => userShellOn(access, node).run(exports.join('') + script, options) }
-  const here = { env, folder: access.target.onThisHost.folder, characters: mostCharacters }
+  const { onThisHost, nodes } = access.target
+  const client = inImage ? access.target : { onThisHost, nodes }
+  const here = { env, characters: mostCharacters }
   return {
     async run(script, { signal, timeoutMs: limitMs = mostTimeoutMs } = {}) {
       const started = performance.now()
-      const { code, stdout, printed } = await runHere(script, { ...here, limitMs, ...(signal && { signal }) })
+      const { code, stdout, printed } = await runAsClient(client, script, {
+        ...here,
+        limitMs,
+        ...(signal && { signal }),
+      })
       return { code, stdout, stderr: printed.slice(stdout.trim().length), tookMs: performance.now() - started }
     },
   }

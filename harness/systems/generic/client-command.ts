@@ -1,0 +1,24 @@
+// Runs a command that acts as the cluster's client: in the client container if there is one, or else on this host.
+import { runInClient } from '../../access/container/client.ts'
+import { runHere, type CommandExit, type CommandLimits } from '../../host/commands.ts'
+import { clientVariables } from '../../own-commands.ts'
+import { hasContainers } from '../../target/target.ts'
+import type { GenericTarget } from './target.ts'
+
+export type ClientSettings = Pick<GenericTarget, 'onThisHost'> &
+  Partial<Pick<GenericTarget, 'nodes' | 'clientContainer'>>
+
+export async function runAsClient(
+  { onThisHost, nodes = [], clientContainer }: ClientSettings,
+  command: string,
+  options: CommandLimits & { env?: Record<string, string> },
+): Promise<CommandExit> {
+  const env = { ...clientVariables({ nodes, onThisHost }), ...options.env }
+  return clientContainer
+    ? runInClient(clientContainer, command, { ...options, env })
+    : runHere(command, { ...options, env, folder: onThisHost.folder })
+}
+
+export function needsClientContainer({ nodes = [], onThisHost }: Partial<GenericTarget>): boolean {
+  return onThisHost?.inImage === true && hasContainers({ nodes })
+}
