@@ -16,7 +16,7 @@ export function targetJsonSchema(): JsonSchema {
     ...Object.fromEntries(
       Object.values(systems).map(one => [displayId('system', one.name), jsonSchemaOf(one.targetSchema)]),
     ),
-    containers: jsonSchemaOf(containerTargetSchema),
+    containers: { ...jsonSchemaOf(containerTargetSchema), optionalKeys: ['nodes'] },
     clusterFolder: inClusterFolder(generic),
   }
   const system = {

@@ -17,6 +17,7 @@ import { workers, workersFor } from '../run/worker-count.ts'
 import { earlierTimes, shard, shareOf } from '../run/shard.ts'
 import type { Part } from '../run/run-parts.ts'
 import { variantFor, partsFor } from '../targets/variant.ts'
+import { requireServices } from '../targets/compose/require-services.ts'
 import { openTarget, type OpenTarget } from '../targets/open-target.ts'
 import { findTwin, startable, systemMeant, twinOf, twins } from '../targets/twins.ts'
 import { withDashboardOptions } from './dashboard-server.ts'
@@ -215,6 +216,7 @@ export async function resolveArguments<T extends Choosing>(
     )
   // The system's own name stands for all of its scenarios.
   const names = typed.length === 1 && storedId('system', typed[0] ?? '') === usual.system ? [] : typed
+  await requireServices(usual.described)
   await requireKnownLimits(Object.keys(usual.described.bounds), usual.system)
   const chosen = await chooseFor(
     names,

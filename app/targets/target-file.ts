@@ -20,6 +20,7 @@ import { exampleClusters } from './example-clusters.ts'
 import { chainOf, type Chain } from './presets/chain.ts'
 import { mergedContentOf } from './presets/merge.ts'
 import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
+import { chosenNodes, composeFileOf, type Chosen } from './compose/nodes.ts'
 import { hideSecretsOf } from './console-secrets.ts'
 import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
 
@@ -50,18 +51,20 @@ export function readTargetFile(path: string): Target {
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
-  const read = readChain(chainOf({ path, source }), completed)
+  let chosen: Chosen | undefined
+  const read = readChain(chainOf({ path, source }), written => {
+    const content = completed?.(written) ?? written
+    chosen = chosenNodes(content, path)
+    return chosen ? { ...Object(content), nodes: chosen.nodes } : content
+  })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
-  return withModuleFound(withComposeFound(read.value, path), path)
+  return withModuleFound(withComposeFound(read.value, path, chosen), path)
 }
 
-/** The path of a compose file is relative to the target file. */
-function withComposeFound(target: Target, path: string): Target {
+function withComposeFound(target: Target, path: string, chosen: Chosen | undefined): Target {
   if (target.compose === undefined) return target
-  const compose = resolve(dirname(path), target.compose)
-  if (statSync(compose, { throwIfNoEntry: false })?.isFile()) return { ...target, compose }
-  throw new ExitError(exitCodes.usage, `${path}: \`compose\` is ${compose}, which is not a file`)
+  return { ...target, compose: composeFileOf(target.compose, path), ...(chosen && { nodesChosenFrom: chosen.from }) }
 }
 
 /** A workload module's path is relative to the target file. Other processes of a run may start elsewhere. */

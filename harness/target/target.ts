@@ -92,7 +92,7 @@ export interface TargetNode {
   /** the login; absent for a container, and for a node without SSH */
   ssh?: SshAccess
   /** as the target file names it, until Haywire has attached to it. Its sidecar is its console and its root shell */
-  container?: { name: string } | { service: string } | ContainerAccess
+  container?: { name: string } | ComposeService | ContainerAccess
   /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */
   console: NodeConsole
   /** its login runs commands, but not those of a Unix shell, as on Windows */
@@ -150,6 +150,12 @@ export interface SoftwarePackage {
   version: string
 }
 
+/** A container of a compose project. `replica` counts from 1, in a service that has several. */
+export interface ComposeService {
+  service: string
+  replica?: number
+}
+
 /** Commands that skew one service's wall clock. Each runs as root on the service's node. */
 export type ServiceClock = NonNullable<CommonKeys['clocks']>[string]
 
@@ -169,6 +175,8 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   devices?: Device[]
   /** the absolute path of the compose file whose services are the nodes */
   compose?: string
+  /** all services of the compose file, if the target file lists no nodes */
+  nodesChosenFrom?: string[]
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }
   /** once Haywire has attached to containers: their names, and where `clientCommands.inImage` runs commands */

@@ -7,6 +7,7 @@ import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { currentPath } from '../../input/renamed.ts'
+import { requireServices } from '../../targets/compose/require-services.ts'
 import { attach } from '../../targets/containers/attach.ts'
 import { inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
 import { locatedIfReachable } from '../../targets/reachable.ts'
@@ -44,6 +45,7 @@ async function check(
   { json = false, accept = false }: { json?: boolean; accept?: boolean },
 ): Promise<void> {
   const written = await locatedIfReachable(readTargetFile(file))
+  await requireServices(written)
   await requireKnownLimits(Object.keys(written.bounds), written.system)
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const confirm = process.stdin.isTTY && process.stderr.isTTY && !json ? confirmAtTerminal : undefined

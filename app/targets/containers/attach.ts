@@ -20,6 +20,7 @@ import { messageOf } from '../../../harness/text/error-text.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { withClients } from './clients.ts'
+import { requireNoOtherMember } from '../compose/require-services.ts'
 import {
   attachmentOf,
   attachmentsFolder,
@@ -140,6 +141,7 @@ async function withContainers<T extends Target>(
   }
 
   const services = file === undefined ? [] : await containersOf(docker, project)
+  requireNoOtherMember(target, services)
   const nodes = await attachNodes(target.nodes, services, shared, disks)
   const containers = Object.fromEntries(nodes.map(({ name, container }) => [name, container.id]))
   const attached = await withClients({
@@ -159,6 +161,10 @@ async function disksFor(
   say: AttachOptions['say'],
 ): Promise<Map<string, ContainerDisk[]> | undefined> {
   if (!dataDirectories) return undefined
+  if (nodes.some(({ container = {} }) => 'replica' in container)) {
+    say('no disk could be made: the replicas of a service would share it')
+    return undefined
+  }
   const services = nodes.flatMap(({ container = {} }) => ('service' in container ? [String(container.service)] : []))
   return makeDisks(services, dataDirectories, shared).catch((error: unknown) => {
     say(`no disk could be made: ${messageOf(error)}`)

@@ -1,10 +1,9 @@
 // Finds the containers of a compose file, starts the file as a project of Haywire's own, and removes such a project.
-import { execFile, spawn, type ChildProcess } from 'node:child_process'
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { existsSync, realpathSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join } from 'node:path'
-import { promisify } from 'node:util'
 import type Docker from 'dockerode'
 import { ignoring } from './docker.ts'
 import { existingData, lastingMounts, withBoundFolders } from './existing-data.ts'
@@ -15,6 +14,7 @@ export const composeLabels = {
   service: 'com.docker.compose.service',
   files: 'com.docker.compose.project.config_files',
   folder: 'com.docker.compose.project.working_dir',
+  number: 'com.docker.compose.container-number',
   oneOff: 'com.docker.compose.oneoff',
 } as const
 
@@ -51,6 +51,10 @@ export function isMadeFrom(file: string, labels: Record<string, string>): boolea
 export async function containersOf(docker: Docker, project: string): Promise<Docker.ContainerInfo[]> {
   const all = await docker.listContainers({ all: true, filters: { label: [`${composeLabels.project}=${project}`] } })
   return all.filter(({ Labels }) => Labels[composeLabels.oneOff] !== 'True')
+}
+
+export function serviceOf({ Labels }: Docker.ContainerInfo): string {
+  return Labels[composeLabels.service] ?? ''
 }
 
 interface Start {
@@ -134,21 +138,29 @@ async function volumesOf(docker: Docker, project: string): Promise<string[]> {
   return (Volumes ?? []).map(({ Name }) => Name)
 }
 
-/** The plugin if there is one, or else the separate program. Rejects if neither is installed. */
-export async function composeCommand(): Promise<[string, ...string[]]> {
+export const installCompose =
+  "Install docker-compose on Debian, docker-compose-v2 on Ubuntu, or docker-compose-plugin with Docker's packages"
+
+/** The plugin if there is one, or else the separate program. */
+export function findCompose(): [string, ...string[]] | undefined {
   const docker = findProgram('docker')
-  const hasPlugin = docker && (await promisify(execFile)(docker, ['compose', 'version']).catch(() => undefined))
-  if (hasPlugin) return [docker, 'compose']
+  if (docker && spawnSync(docker, ['compose', 'version']).status === 0) return [docker, 'compose']
   const standalone = findProgram('docker-compose')
-  if (standalone) return [standalone]
+  return standalone ? [standalone] : undefined
+}
+
+/** Rejects if Compose is not installed. */
+export async function composeCommand(): Promise<[string, ...string[]]> {
+  const command = findCompose()
+  if (command) return command
   throw new Error(
     'the compose project is not running, and neither `docker compose` nor `docker-compose` is installed to start it. ' +
-      "Install docker-compose on Debian, docker-compose-v2 on Ubuntu, or docker-compose-plugin with Docker's packages",
+      installCompose,
   )
 }
 
 /** Compose adds the override file to a file with the usual name, but not if that is given with --file. */
-function withOverride(file: string): string[] {
+export function withOverride(file: string): string[] {
   const stem = /^(.*\/(?:docker-)?compose)\.ya?ml$/.exec(file)?.[1]
   const overrides = stem === undefined ? [] : ['yml', 'yaml'].map(ending => `${stem}.override.${ending}`)
   return [file, ...overrides.filter(path => existsSync(path)).slice(0, 1)]

@@ -1,9 +1,9 @@
 // Makes nodes of a user's containers: finds each one, and adds its sidecar. Removes those again.
 import type Docker from 'dockerode'
-import type { ContainerAccess, ContainerDisk, TargetNode } from '../../target/target.ts'
+import type { ComposeService, ContainerAccess, ContainerDisk, TargetNode } from '../../target/target.ts'
 import { exitOf } from '../output.ts'
 import { holdAddresses, refuseLanAddresses, untilAddressesHeld } from './addresses.ts'
-import { composeLabels } from './compose.ts'
+import { composeLabels, serviceOf } from './compose.ts'
 import { requireNoVolumeInside } from './disks.ts'
 import { attachmentLabel, dockerAt, ignoring } from './docker.ts'
 import { addressesOf, networksOf, sharedNetwork, whyNoNode } from './inspect-container.ts'
@@ -59,6 +59,16 @@ export async function detachNodes({
   )
 }
 
+/** Why a node does not mean exactly one container. `services` names the service of each container in the project. */
+export function whyNoContainer({ service, replica }: ComposeService, services: string[]): string | undefined {
+  const count = services.filter(name => name === service).length
+  if (count === 0)
+    return `the compose project has no service ${service}; it has: ${[...new Set(services)].sort().join(', ')}`
+  if (replica === undefined && count > 1)
+    return `the service ${service} has ${count} containers. List each as a node: { service: ${service}, replica: 1 }`
+  return (replica ?? 1) > count ? `the service ${service} has no replica ${replica}; it has ${count}` : undefined
+}
+
 /** The running containers that Haywire has not added. */
 export async function usersContainers(docker: Docker): Promise<Docker.ContainerInspectInfo[]> {
   const listed = (await docker.listContainers()).filter(({ Labels }) => !(attachmentLabel in Object(Labels)))
@@ -72,15 +82,11 @@ async function containerOf(
   docker: Docker,
 ): Promise<Docker.ContainerInspectInfo> {
   if (container && 'service' in container) {
-    const serviceOf = ({ Labels }: Docker.ContainerInfo): string => Labels[composeLabels.service] ?? ''
-    const [only, ...more] = services.filter(each => serviceOf(each) === container.service)
-    if (only && more.length === 0) return docker.getContainer(only.Id).inspect()
-    throw new Error(
-      only
-        ? `the service ${container.service} has ${more.length + 1} containers. Name each node with \`container\``
-        : `the compose project has no container for the service ${container.service}; ` +
-            `it has: ${[...new Set(services.map(serviceOf))].sort().join(', ')}`,
-    )
+    const numberOf = ({ Labels }: Docker.ContainerInfo): number => Number(Labels[composeLabels.number])
+    const own = services.filter(each => serviceOf(each) === container.service).sort((a, b) => numberOf(a) - numberOf(b))
+    const why = whyNoContainer(container, services.map(serviceOf))
+    if (why !== undefined) throw new Error(why)
+    return docker.getContainer(own[(container.replica ?? 1) - 1]?.Id ?? '').inspect()
   }
   const name = container && 'name' in container ? container.name : ''
   const found = await docker.getContainer(name).inspect().catch(ignoring(404))

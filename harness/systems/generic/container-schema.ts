@@ -20,6 +20,7 @@ export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape
         .optional()
         .describe('The name that the cluster uses for the node. Default: that of its service or container.'),
       service: name.optional().describe('The service of the compose file that is this node.'),
+      replica: z.int().min(1).optional().describe('Which container of a service with several replicas, from 1.'),
       container: name.optional().describe('The name of the running container that is this node.'),
       addresses: notForContainers,
       ssh: notForContainers,
@@ -29,6 +30,7 @@ export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape
     .refine(({ service, container }) => (service === undefined) !== (container === undefined), {
       error: 'needs either a `service` or a `container`',
     })
+    .refine(({ service, replica }) => replica === undefined || service !== undefined, '`replica` needs a `service`')
   return {
     compose: z
       .string()
@@ -42,7 +44,7 @@ export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape
       // A transform is skipped after a mistake, and the rules of the whole file would then see half-made nodes.
       .overwrite(all => all.map(nodeFrom) as never)
       .refine(all => new Set(all.map(each => each.name)).size === all.length, 'two nodes have the same name')
-      .describe('The containers of the cluster.'),
+      .describe('The containers of the cluster. With `compose`, Haywire finds them if you leave this out.'),
     power: notForContainers,
     network: notForContainers,
     databaseDisk: z.never('is not supported for containers; use `dataDirectories`').optional(),
@@ -76,16 +78,17 @@ export function requireComposeForServices({ compose, nodes }: Target, context: z
 interface WrittenNode {
   name?: string | undefined
   service?: string | undefined
+  replica?: number | undefined
   container?: string | undefined
 }
 
 /** The address stands in until Haywire attaches. It is from a range for documentation (RFC 5737). */
-function nodeFrom({ name: called, service, container = '', ...rest }: WrittenNode, index: number): TargetNode {
+function nodeFrom({ name: called, service, replica, container = '', ...rest }: WrittenNode, index: number): TargetNode {
   return {
     ...rest,
-    name: called ?? service ?? container,
+    name: called ?? (replica ? `${service}-${replica}` : service) ?? container,
     addresses: { public: `192.0.2.${index + 1}` },
     console: { prompt: '$' },
-    container: service === undefined ? { name: container } : { service },
+    container: service === undefined ? { name: container } : { service, ...(replica && { replica }) },
   }
 }

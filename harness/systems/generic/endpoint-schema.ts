@@ -43,6 +43,10 @@ const keys = z.strictObject(
       .min(1, 'needs at least one node')
       .optional()
       .describe('The nodes that have an endpoint with `NODE`. Default: all except the witnesses.'),
+    ports: z
+      .record(z.string(), z.int().min(1).max(65_535))
+      .optional()
+      .describe("With `NODE`, the nodes whose port differs from the URL's: `{ db-2: 7002 }`."),
     expect: payload.optional().meta({
       textKind: 'pattern',
       description: 'Text that every good answer contains. For TCP and UDP also `{ hex: "00 1f" }`.',
@@ -94,13 +98,13 @@ export const endpointsSchema = z
   .refine(endpoints => Object.keys(endpoints).length > 0, needsEndpoint)
 
 const httpKeys = ['method', 'body', 'headers', 'login', 'serverName', 'keepAlive', 'clientTimeoutMs']
-/** Older target files may have these on any URL. */
-const urlKeys = ['url', 'via', 'expect', 'serves', 'answeredBy', 'ca']
+/** Older target files may have most of these on any URL. */
+const urlKeys = ['url', 'ports', 'via', 'expect', 'serves', 'answeredBy', 'ca']
 const keysByKind: Record<string, string[]> = {
   http: [...urlKeys, ...httpKeys],
   https: [...urlKeys, ...httpKeys, 'clientCertificate'],
   tcp: [...urlKeys, 'send', 'keepAlive', 'clientTimeoutMs'],
-  udp: ['url', 'via', 'expect', 'send', 'lookup'],
+  udp: ['url', 'ports', 'via', 'expect', 'send', 'lookup'],
   ping: ['url', 'via'],
   command: ['command', 'expect'],
 }

@@ -45,7 +45,7 @@ export function probedEndpointsOf({
     return nodesWith(endpoint, nodes).map(node => ({
       ...endpointAt(name, {
         ...endpoint,
-        url: endpoint.url.replace(eachNode, `$1${inUrl(addressOf(node))}`),
+        url: urlOn(node, endpoint),
         ...(endpoint.serverName ? { serverName: endpoint.serverName.replace(/\bNODE\b/, node.name) } : {}),
       }),
       ...routeTo([node]),
@@ -69,6 +69,12 @@ export function hostAndPortOf(url: URL): { host: string; port: number } {
     host: url.hostname.replace(/^\[(.*)\]$/, '$1'),
     port: Number(url.port || (url.protocol === 'https:' ? 443 : 80)),
   }
+}
+
+function urlOn(node: TargetNode, { url, ports }: NetworkEndpoint): string {
+  const port = ports?.[node.name]
+  const withPort = port === undefined ? url : url.replace(/NODE(?::\d+)?/, `NODE:${port}`)
+  return withPort.replace(eachNode, `$1${inUrl(addressOf(node))}`)
 }
 
 function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs: number }): Endpoint {

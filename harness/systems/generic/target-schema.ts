@@ -1,6 +1,6 @@
 // The schema of a generic cluster's target file. Of its own keys, only `endpoints` is required.
 import { z } from 'zod'
-import { name } from '../../target/keys/fields.ts'
+import { name, pattern } from '../../target/keys/fields.ts'
 import { nodes, targetSchema } from '../../target/schema/common.ts'
 import { containerKeys, requireComposeForServices } from './container-schema.ts'
 import { jumpHostOf } from './endpoint-route.ts'
@@ -59,6 +59,9 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
       description: '`generic` is any cluster that you describe with endpoints and commands.',
     }),
     ...machines,
+    recognize: pattern
+      .optional()
+      .describe('A regular expression that marks the nodes in a compose file, by program, variable name or image.'),
     doors: endpointsSchema.meta({
       writtenAs: 'endpoints',
       description: 'Where clients connect, by name. Each is a URL, or has a `url` or a `command`.',

@@ -5,7 +5,7 @@ import { createServer } from 'node:http'
 import { release, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest'
-import { listenersIn, replicasIn } from '../../../app/cli/target/from-compose.ts'
+import { listenersIn, portsIn } from '../../../app/cli/target/what-runs.ts'
 import { attach } from '../../../app/targets/containers/attach.ts'
 import { withProvenDisks } from '../../../app/targets/data-disks.ts'
 import { requireNoVolumeInside } from '../../../harness/engine/attached/disks.ts'
@@ -43,6 +43,8 @@ test.each([
   ['nodes: [{ service: db }]', 'names a `service`, so the file needs `compose`'],
   ['compose: compose.yml\nnodes: [{ container: db }]', 'needs a `service`, because the file has `compose`'],
   ['nodes: [{ container: db }, { name: other }]', 'needs either a `service` or a `container`'],
+  ['nodes: [{ container: db, replica: 1 }]', '`replica` needs a `service`'],
+  ['compose: other.yml', 'other.yml, which is not a file'],
   ['nodes: [{ container: my db }]', 'must be a name'],
   ['nodes: [{ container: db }, { container: db }]', 'two nodes have the same name'],
   ['nodes: [{ container: db, addresses: { public: 192.0.2.1 } }]', 'must be left out'],
@@ -155,10 +157,15 @@ test.each([
   expect(freeUpTo(numberOf(last), { IPAM, Containers } as never, '10.0.0.1')).toBe(free)
 })
 
-test('the nodes are the largest group of services with one image, if there is one', () => {
-  const services = { a: { image: 'db' }, lb: { image: 'proxy' }, b: { image: 'db' } }
-  expect(replicasIn({ services }, 'c.yml')).toEqual(['a', 'b'])
-  expect(() => replicasIn({ services: { ...services, lb2: services.lb } }, 'c.yml')).toThrow('--node: a, lb, b, lb2')
+test("a proxy's ports are those on which it listens to the network", () => {
+  expect(
+    portsIn(`  sl  local_address rem_address   st tx_queue
+   0: 0B00007F:9C40 00000000:0000 0A 00000000:00000000
+   1: 00000000:1B58 00000000:0000 0A 00000000:00000000
+   2: 020012AC:D431 030012AC:1538 01 00000000:00000000
+   0: 00000000000000000000000001000000:0063 00000000000000000000000000000000:0000 0A 00000000:00000000
+   1: 00000000000000000000000000000000:1388 00000000000000000000000000000000:0000 0A 00000000:00000000`),
+  ).toEqual([5000, 7000])
 })
 
 test('ports on loopback addresses are no endpoints', () => {

@@ -21,11 +21,15 @@ function validateNodes({ nodes, onWitnesses }: GenericTarget, wrong: Wrong): voi
 function validateEndpoints({ nodes, doors: endpoints }: GenericTarget, wrong: Wrong): void {
   const names = dataNodesOf(nodes).map(({ name }) => name)
   for (const [name, endpoint] of Object.entries(endpoints)) {
-    if (!endpoint.nodes) continue
-    const path = ['doors', name, 'nodes']
-    if (!isOnEachNode(endpoint)) wrong(path, 'needs NODE as the host of the URL, or HAYWIRE_ADDRESS in the command')
-    for (const [index, node] of endpoint.nodes.entries())
-      if (!names.includes(node)) wrong([...path, index], `must be one of the nodes that serve: ${names.join(', ')}`)
+    const ports = 'url' in endpoint ? endpoint.ports : undefined
+    for (const [key, named] of Object.entries({ nodes: endpoint.nodes, ports: ports && Object.keys(ports) })) {
+      if (!named) continue
+      const path = ['doors', name, key]
+      if (!isOnEachNode(endpoint)) wrong(path, 'needs NODE as the host of the URL, or HAYWIRE_ADDRESS in the command')
+      for (const [index, node] of named.entries())
+        if (!names.includes(node))
+          wrong([...path, key === 'nodes' ? index : node], `must be one of the nodes that serve: ${names.join(', ')}`)
+    }
   }
 }
 
