@@ -72,17 +72,18 @@ test('the client container only idles, belongs to no project, and can write to n
   })
 })
 
-test('a client command gets `env` and the addresses of the data nodes', async () => {
+test('a client command gets `env` and the addresses of the data nodes and shared endpoints', async () => {
   vi.stubEnv('LAB_LOGIN', "it's $secret")
   onTestFinished(() => void vi.unstubAllEnvs())
   const at = (address: string) => ({ name: address, addresses: { public: address }, console: { prompt: '$' } })
   const { stdout } = await runAsClient(
     {
       nodes: [at('a'), at('b'), { ...at('c'), role: 'witness' }],
+      doors: { sql: { url: 'tcp://vip:5000' }, each: { url: 'tcp://NODE:1' }, web: { url: 'http://vip/' } } as never,
       onThisHost: { folder: '/', inImage: true, env: { LOGIN: { secret: 'env:LAB_LOGIN' } } },
     },
-    'echo "$LOGIN, $HAYWIRE_ADDRESSES"',
+    'echo "$LOGIN, $HAYWIRE_ADDRESSES, $HAYWIRE_ENDPOINTS"',
     { limitMs: 60_000 },
   )
-  expect(stdout).toBe("it's $secret, a b\n")
+  expect(stdout).toBe("it's $secret, a b, vip:5000\n")
 })
