@@ -12,13 +12,12 @@ import { endOwners, endProcesses, healRun, tasksForPerson, type HealReport } fro
 import { Journal, noted, openLeases } from '../../harness/leases/journal.ts'
 import { healingLimitMs } from '../../harness/leases/limits.ts'
 import { isAlive } from '../../harness/host/process-identity.ts'
-import type { Target } from '../../harness/target/target.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { healingOf } from '../run/healing.ts'
 import { holdLab } from '../run/hold-lab.ts'
-import { readTargetFile } from '../targets/target-file.ts'
+import { readTargetFile, readTargetName } from '../targets/target-file.ts'
 import { labDir } from '../targets/twins.ts'
 import { readyForHealing } from '../targets/containers/heal-containers.ts'
 import { dropOriginals, healingFilesOf, redactRun } from '../targets/redaction.ts'
@@ -40,7 +39,7 @@ export function healCommand(): Command {
       // Also heal what a run on another machine left. If the lab is in use, report the local results first.
       const refused =
         target !== undefined && isPath(target)
-          ? await healShared(readTargetFile(target), say).catch((error: unknown) => error)
+          ? await healShared(target, say).catch((error: unknown) => error)
           : undefined
       if (json) toStdout(JSON.stringify(report, null, 2))
       requireHealed(report)
@@ -54,9 +53,9 @@ function isPath(target: string): boolean {
 }
 
 /** Acquiring a lab heals it. */
-async function healShared(real: Target, say: (line: string) => void): Promise<void> {
+async function healShared(path: string, say: (line: string) => void): Promise<void> {
   const { signal } = new AbortController()
-  await using _held = await holdLab(real, { doing: 'heal', say, signal })
+  await using _held = await holdLab(readTargetFile(path), { doing: 'heal', say, signal })
 }
 
 /** Throws ExitError 5 with a list of what could not be healed. */
@@ -71,7 +70,7 @@ export function requireHealed({ left }: HealReport): void {
 
 /** Heals every registered run whose processes are gone. */
 export async function healRuns(target: string | undefined, say: (line: string) => void): Promise<HealReport> {
-  const name = target !== undefined && isPath(target) ? readTargetFile(target).name : target
+  const name = target !== undefined && isPath(target) ? readTargetName(target) : target
   const runs = registeredRuns().filter(run => name === undefined || run.target === name)
   const reports: HealReport[] = []
   // If the private engine was killed, its twins can only be found and healed once it runs again. If it cannot start,

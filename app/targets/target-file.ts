@@ -47,6 +47,12 @@ export function readTargetFile(path: string): Target {
   return readTargetText(readLimited(path), path)
 }
 
+/** Does not ask Compose, so that a cluster can be healed from a shell that lacks the compose file's variables. */
+export function readTargetName(path: string): string {
+  const { name, compose } = statSync(path).isFile() ? mergedKeysOf(readLimited(path), path) : {}
+  return compose !== undefined && typeof name === 'string' ? name : readTargetFile(path).name
+}
+
 /** Reads the text of a target file. `path` names it in errors; `completed` adds the keys that the text may omit. */
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)

@@ -26,10 +26,10 @@ function start(
   name: string,
   compose: { services: object; networks?: object; volumes?: object },
   confirm?: AttachOptions['confirm'],
+  keys: object = { nodes: Object.keys(compose.services).map(service => ({ service })) },
 ) {
   const folder = newFolder()
-  const nodes = Object.keys(compose.services).map(service => ({ service }))
-  const target = { name, system: 'described', compose: 'c.yml', nodes, endpoints: { none: { command: 'true' } } }
+  const target = { name, system: 'described', compose: 'c.yml', ...keys, endpoints: { none: { command: 'true' } } }
   writeFileSync(join(folder, 'c.yml'), JSON.stringify(compose))
   writeFileSync(join(folder, 'target.yaml'), JSON.stringify(target))
   return attach(readTargetFile(join(folder, 'target.yaml')), { say: () => undefined, signal: untilEnd(), confirm })
@@ -52,6 +52,20 @@ test('existing data is used only with consent, by one server, which is stopped g
     await expect(start('second-server', byVolume)).rejects.toThrow(`uses ${data}, and a second server`)
   }
   expect(readFileSync(join(data, 'log'), 'utf8')).toBe('started\nstopped\n')
+})
+
+test('without `nodes`, each replica is a node, and jobs and inactive profiles are not', async () => {
+  const services = {
+    primary: { ...idle, command: ['perl', '-e', 'sleep'], working_dir: '/usr/share', environment: { DB_PORT: '1' } },
+    standby: { extends: { service: 'primary' }, deploy: { replicas: 2 } },
+    spare: { extends: { service: 'primary' }, profiles: ['more'] },
+    init: { image, command: ['true'] },
+  }
+  await using attached = await start('chosen', { services }, undefined, { recognize: '^DB_' })
+  const access = accessTo(attached.target)
+  onTestFinished(() => access.close())
+  expect(attached.target.nodes.map(({ name }) => name)).toEqual(['primary', 'standby-1', 'standby-2'])
+  expect((await output(access.root('standby-2'), 'in-container pwd')).trim()).toBe('/usr/share')
 })
 
 test('on an internal network, a node can be partitioned, and is silent once it is off', async () => {
