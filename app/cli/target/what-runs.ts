@@ -1,8 +1,6 @@
 // Finds the endpoints, the process and the health check of a new target in its running compose project.
-import type Docker from 'dockerode'
 import { quote, type Access } from '../../../harness/access.ts'
-import { composeLabels, containersOf, serviceOf } from '../../../harness/engine/attached/compose.ts'
-import { dockerAt } from '../../../harness/engine/attached/docker.ts'
+import { overviewBeside, overviewOf, type Overview } from '../../../harness/engine/attached/overview.ts'
 import { readIfThere } from '../../../harness/host/read-file.ts'
 import { attachedContainerOf, type TargetNode } from '../../../harness/target/target.ts'
 import type { Duration } from '../../../harness/time/duration.ts'
@@ -18,7 +16,7 @@ interface Listener {
 
 interface Member {
   node: TargetNode
-  container: Docker.ContainerInspectInfo
+  container: Overview
   /** the likeliest port for clients comes first */
   listeners: Listener[]
 }
@@ -39,7 +37,7 @@ const servesWithin = '15s'
 export async function addWhatRuns(answers: Answers, project: Project): Promise<string[]> {
   const members = await membersOf(project)
   const notes = answers.get('endpoints') === undefined ? await addEndpoints(answers, members, project) : []
-  const unchecked = members.filter(({ container }) => !container.Config.Healthcheck?.Test?.[0]?.startsWith('CMD'))
+  const unchecked = members.filter(({ container }) => !container.hasHealthCheck)
   const [program = '', ...others] = new Set(members.map(({ listeners }) => listeners[0]?.program))
   const found = {
     // Not a copy, because each node has its own, and Compose has filled in its variables, which may be passwords.
@@ -76,11 +74,12 @@ async function membersOf({ access, signal }: Project): Promise<Member[]> {
       const listeners = await whenSeen(listensWithin, signal, async () =>
         listenersIn((await access.root(node.name).run('ss -Hltnp', { signal })).stdout),
       )
-      return { node, listeners, container: await dockerAt(socket).getContainer(id).inspect() }
+      return { node, listeners, container: await overviewOf(socket, id) }
     }),
   )
   // Clients use a published port, which often only one node has. Otherwise it is usually the lowest.
-  const rank = ({ port }: Listener): number => Number(members.some(({ container }) => publishes(container, port)))
+  const rank = ({ port }: Listener): number =>
+    Number(members.some(({ container }) => container.published.includes(port)))
   return members.map(member => ({ ...member, listeners: member.listeners.toSorted((a, b) => rank(b) - rank(a)) }))
 }
 
@@ -116,21 +115,14 @@ async function addProxy(answers: Answers, member: Member, project: Project): Pro
 }
 
 /** First the ports that the nodes have too, then published ones. A proxy has no sidecar that could run `ss`. */
-async function proxyPorts(
-  proxy: string,
-  { node, container, listeners }: Member,
-  { signal }: Project,
-): Promise<number[]> {
-  const docker = dockerAt(attachedContainerOf(node)?.socket ?? '')
-  const all = await containersOf(docker, container.Config.Labels[composeLabels.project] ?? '')
-  const running = all.find(each => serviceOf(each) === proxy && each.State === 'running')
+async function proxyPorts(proxy: string, { container, listeners }: Member, { signal }: Project): Promise<number[]> {
+  const running = await overviewBeside(container, proxy)
   if (!running) return []
-  const inspected = await docker.getContainer(running.Id).inspect()
   const ports = await whenSeen(servesWithin, signal, async () =>
-    portsIn(['tcp', 'tcp6'].map(table => readIfThere(`/proc/${inspected.State.Pid}/net/${table}`)).join('\n')),
+    portsIn(['tcp', 'tcp6'].map(table => readIfThere(`/proc/${running.pid}/net/${table}`)).join('\n')),
   )
   const shared = ports.filter(port => listeners.some(listener => listener.port === port))
-  return [...new Set([...shared, ...ports.filter(port => publishes(inspected, port)), ...ports])]
+  return [...new Set([...shared, ...ports.filter(port => running.published.includes(port)), ...ports])]
 }
 
 /** A health page if the port has one, as the first node sees it. */
@@ -150,10 +142,6 @@ async function urlOf(host: string, port: number, { access, signal }: Project): P
 function otherPorts(owner: string, ports: number[]): string[] {
   if (ports.length === 0) return []
   return [`Other ports of ${owner}: ${[...new Set(ports)].join(', ')}. If clients use one, add it to \`endpoints\`.`]
-}
-
-function publishes({ HostConfig }: Docker.ContainerInspectInfo, port: number): boolean {
-  return `${port}/tcp` in Object(HostConfig.PortBindings)
 }
 
 /** The first list that is not empty, or an empty one after the time limit. */

@@ -1,5 +1,4 @@
 // Refuses nodes that do not match the compose project.
-import type Docker from 'dockerode'
 import { containersOf, findProject, serviceOf } from '../../../harness/engine/attached/compose.ts'
 import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { whyNoContainer } from '../../../harness/engine/attached/nodes.ts'
@@ -24,7 +23,10 @@ export async function requireServices(target: Target): Promise<void> {
 }
 
 /** Chosen nodes come from the file. A member that was started besides those could become primary unobserved. */
-export function requireNoOtherMember(target: Target, containers: Docker.ContainerInfo[]): void {
+export function requireNoOtherMember(
+  target: Target,
+  containers: { State: string; Labels: Record<string, string> }[],
+): void {
   const { nodesChosenFrom: declared } = target
   if (!declared) return
   const nodes = listedIn(target).map(({ service }) => service)

@@ -53,7 +53,7 @@ export async function containersOf(docker: Docker, project: string): Promise<Doc
   return all.filter(({ Labels }) => Labels[composeLabels.oneOff] !== 'True')
 }
 
-export function serviceOf({ Labels }: Docker.ContainerInfo): string {
+export function serviceOf({ Labels }: Pick<Docker.ContainerInfo, 'Labels'>): string {
   return Labels[composeLabels.service] ?? ''
 }
 

@@ -62,7 +62,7 @@ test("`heal` gets the cluster's name without Compose", () => {
 
 test.for(['db', 'web'])('a running container of %s that the file does not start may be a node', extra => {
   const running = (...services: string[]) =>
-    services.map(service => ({ State: 'running', Labels: { 'com.docker.compose.service': service } })) as never
+    services.map(service => ({ State: 'running', Labels: { 'com.docker.compose.service': service } }))
   expect(() => requireNoOtherMember(read(), running('db', 'db', 'lb', 'lb'))).not.toThrow()
   expect(() => requireNoOtherMember(read(), running('db', 'db', extra))).toThrow(`runs a container of ${extra}`)
 })
