@@ -65,7 +65,7 @@ const groups: Record<string, Record<string, Entry>> = {
   },
   'Set up clusters and this machine:': {
     target: {
-      summary: 'create or check the target file that describes your cluster',
+      summary: 'create, check or show the target file that describes your cluster',
       load: async () => (await import('./target.ts')).targetCommand(),
     },
     lab: {

@@ -1,7 +1,8 @@
-// `haywire target`: creates and checks the target file of an existing cluster.
+// `haywire target`: creates, checks and shows the target file of an existing cluster.
 import { Command } from 'commander'
 import { checkCommand } from './target/check.ts'
 import { newCommand } from './target/new.ts'
+import { showCommand } from './target/show.ts'
 import { examples } from './help.ts'
 
 export function targetCommand(): Command {
@@ -9,4 +10,5 @@ export function targetCommand(): Command {
     .addHelpText('after', examples('target new', 'target check my-cluster.yaml'))
     .addCommand(newCommand())
     .addCommand(checkCommand())
+    .addCommand(showCommand())
 }

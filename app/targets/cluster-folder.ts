@@ -1,6 +1,6 @@
 // Loads a cluster folder, which describes a cluster for a lab: an example cluster by name, any other by path.
 import { existsSync, readdirSync } from 'node:fs'
-import { basename, join, resolve } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { clusterTwin } from '../../containers/generic/twin.ts'
 import { beginningOf } from '../../containers/generic/networks.ts'
 import type { Twin } from '../../containers/twin.ts'
@@ -18,8 +18,8 @@ import { vmSettingsOf } from './vm-settings.ts'
  * machines if the caller asks for that or the folder requires it.
  */
 export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | undefined {
-  const folder = exampleClusters.includes(nameOrPath) ? join(clustersFolder, nameOrPath) : resolve(nameOrPath)
-  const file = join(folder, 'target.yaml')
+  const file = targetFileIn(nameOrPath)
+  const folder = dirname(file)
   if (!existsSync(file)) return undefined
   let labKeys: { fenceDevices?: unknown; vm?: unknown; twinOf?: unknown } = {}
   const target = readTargetText(readLimited(file), file, content => {
@@ -47,6 +47,10 @@ export function clusterIn(nameOrPath: string, { asVms = false } = {}): Twin | un
     devices: fenceDevicesOf(labKeys.fenceDevices, target, file),
     vm: asVms || vm.required ? vm : undefined,
   })
+}
+
+export function targetFileIn(nameOrPath: string): string {
+  return resolve(exampleClusters.includes(nameOrPath) ? clustersFolder : '.', nameOrPath, 'target.yaml')
 }
 
 /** The lab provides the SSH keys and the power driver, so the file needs neither. */

@@ -89,7 +89,10 @@ export function readTargetContent(content: unknown): ParseResult<Target> {
 
 function readChain(chain: Chain, completed?: (content: unknown) => unknown): ParseResult<Target> {
   const format = formatFor(chain)
-  return validated(mergedContentOf(chain, format), format, completed)
+  const content = mergedContentOf(chain, format)
+  // Until `system` is known, no key can be matched with that of a preset.
+  const isOutline = chain.length > 1 && Object.is(format, outlineFormat)
+  return validated(isOutline ? { ...content, doubts: [] } : content, format, completed)
 }
 
 /** The keys of a target file and its presets, with their current names. They are not validated. */

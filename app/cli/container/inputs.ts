@@ -1,8 +1,11 @@
 // Decides what goes into Haywire's container: the command's words, the variables and the files.
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
-import { isAbsolute, join, relative, resolve } from 'node:path'
+import { dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { decoded } from '../../../harness/text/saved-text.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { parseSource, readLimited } from '../../input/source.ts'
+import { chainOf } from '../../targets/presets/chain.ts'
+import { shippedPresets } from '../../targets/presets/shipped.ts'
 import { typedValue } from '../typed-value.ts'
 
 export interface Inputs {
@@ -45,7 +48,15 @@ export function inputsOf(typed: string[], { env, copy }: { env: string[]; copy: 
   if (below(folder, typedValue(words, 'out') ?? 'runs') === '.')
     refuse("--out must not be the current folder, because the nodes' data would be copied back with the results")
   const named = words.map(word => resolve(folder, valueOf(word))).filter(path => existsSync(path))
-  const variables = new Set([...alwaysPassed, ...env, ...named.flatMap(variablesOf)])
+  const files = named.flatMap(targetFilesAt)
+  const presets = files.flatMap(ownPresetsOf)
+  for (const preset of presets) {
+    if (below(folder, preset) === undefined)
+      refuse(`the preset ${preset} is outside ${folder}, the folder that the container gets`)
+    // It may be in node_modules, with the files that it refers to.
+    named.push(dirname(preset), preset)
+  }
+  const variables = new Set([...alwaysPassed, ...env, ...[...files, ...presets].flatMap(variablesOf)])
   const project = new Map<string, string>()
   const outside = new Map<string, string>()
   for (const path of [folder, ...named, ...copy.map(path => resolve(folder, path))]) {
@@ -89,10 +100,24 @@ function withRelativePath(word: string, folder: string): string {
   return isAbsolute(value) ? `${word.slice(0, -value.length)}./${inside}` : word
 }
 
-/** The variables that a target file, or that of a cluster folder, names as `env:NAME`. */
-function variablesOf(path: string): string[] {
-  const file = statSync(path).isDirectory() ? join(path, 'target.yaml') : path
-  if (!existsSync(file)) return []
+/** The file itself, or the target file of a cluster folder. */
+function targetFilesAt(path: string): string[] {
+  return [statSync(path).isDirectory() ? join(path, 'target.yaml') : path].filter(file => existsSync(file))
+}
+
+/** The image has the shipped presets. If the file is invalid, the command in the container says why. */
+function ownPresetsOf(path: string): string[] {
+  try {
+    const [, ...presets] = chainOf({ path, source: parseSource(readLimited(path), path) }).map(layer => layer.path)
+    return presets.filter(preset => !shippedPresets().some(shipped => shipped.path === preset))
+  } catch (error) {
+    if (error instanceof ExitError) return []
+    throw error
+  }
+}
+
+/** The variables that a file names as `env:NAME`. */
+function variablesOf(file: string): string[] {
   return decoded(readFileSync(file))[0].match(/(?<=\benv:)\w+/g) ?? []
 }
 

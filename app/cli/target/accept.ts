@@ -1,11 +1,11 @@
 // Turns the differences that `haywire target check` found into `labels` and `notChecked` entries of the target file.
 import { writeFileSync } from 'node:fs'
-import { isMap } from 'yaml'
+import { isMap, isScalar } from 'yaml'
 import { uncheckedBy, type ReadingFound } from '../../scenario/readings.ts'
 import { currentKey } from '../../input/renamed.ts'
 import { parseSource, readLimited } from '../../input/source.ts'
 import type { Target } from '../../../harness/target/target.ts'
-import { targetAliases } from '../../targets/target-file.ts'
+import { mergedKeysOf, targetAliases } from '../../targets/target-file.ts'
 
 export type Accepted = Required<Pick<Target, 'words' | 'unwatched'>>
 
@@ -37,6 +37,12 @@ export function writeAccepted(file: string, accepted: Accepted): void {
   for (const [old, entries] of Object.entries(accepted)) {
     const name = currentKey(old, [], targetAliases)
     const part = present.find(key => [old.toLowerCase(), name.toLowerCase()].includes(key.toLowerCase())) ?? name
+    if (isScalar(document.get(part, true)) && Object.keys(entries).length > 0) {
+      // It is `null`, so the preset's entries must stay removed.
+      document.delete(part)
+      const inherited = mergedKeysOf(Buffer.from(document.toString()), file)[name] ?? {}
+      for (const key of Object.keys(inherited)) document.setIn([part, key], null)
+    }
     for (const [key, value] of Object.entries(entries)) document.setIn([part, key], value)
   }
   writeFileSync(file, document.toString({ lineWidth: 0 }))

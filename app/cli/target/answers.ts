@@ -1,5 +1,6 @@
 // Collects the content of a new target file from flags, prompts and defaults.
 import { withCurrentNames } from '../../input/renamed.ts'
+import { valueAt } from '../../input/mistakes.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { listed } from '../../../harness/target/keys/fields.ts'
 import type { SetupQuestion } from '../../../harness/systems/contract/setup.ts'
@@ -14,6 +15,8 @@ const listKeys = ['guarantees', 'dataDirectories']
 export class Answers {
   /** the file's content so far, with the current names of keys */
   readonly content: Content = {}
+  /** the keys of the preset, which the file does not repeat */
+  inherited: Content = {}
   /** the flags that a non-interactive run still needs */
   readonly missing: string[] = []
   /** the environment variables to set before each run */
@@ -29,7 +32,17 @@ export class Answers {
   }
 
   get(key: string): unknown {
-    return key.split('.').reduce<unknown>((part, name) => (part as Content | undefined)?.[name], this.content)
+    return valueAt(this.content, key.split('.'))
+  }
+
+  /** The answer, or else the preset's value. */
+  effective(key: string): unknown {
+    return this.get(key) ?? valueAt(this.inherited, key.split('.'))
+  }
+
+  /** Whether --set has this key. */
+  isGiven(key: string): boolean {
+    return this.#given.has(key)
   }
 
   set(key: string, value: unknown): void {
@@ -48,8 +61,8 @@ export class Answers {
 
   /** An empty answer leaves the key out. */
   async ask({ key, asks, usual, secret, unless = [] }: SetupQuestion, told?: string): Promise<void> {
-    if (this.#given.has(key)) return
-    if (unless.some(other => this.get(other) !== undefined)) return
+    if (this.isGiven(key) || valueAt(this.inherited, key.split('.')) !== undefined) return
+    if (unless.some(other => this.effective(other) !== undefined)) return
     if (secret) return this.set(key, await this.secret(asks, key))
     const likely = told ?? usual?.(key => String(this.get(key)))
     const answer = await this.text(asks, `--set ${key}=…`, likely)

@@ -1,18 +1,22 @@
 // `haywire target new --compose`: writes a target file from what the services of a compose file run and listen on.
 import { writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { Document, isSeq } from 'yaml'
+import { Document, isCollection } from 'yaml'
 import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
+import { pattern } from '../../../harness/target/keys/fields.ts'
 import { attachedContainerOf, type Target, type TargetNode } from '../../../harness/target/target.ts'
-import { isProxy } from '../../targets/compose/choose-nodes.ts'
+import { chooseNodes, isProxy, recognized } from '../../targets/compose/choose-nodes.ts'
 import { nodesOf } from '../../targets/compose/nodes.ts'
 import { servicesOf } from '../../targets/compose/project.ts'
 import { attach, untilFormed } from '../../targets/containers/attach.ts'
+import { withClients } from '../../targets/containers/clients.ts'
 import { inspectTarget } from '../../targets/inspect.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 import { askServices } from './ask-services.ts'
+import { offerPreset, softwareKeys } from './preset.ts'
+import { askWorkload } from './workload.ts'
 import { addWhatRuns } from './what-runs.ts'
 import { describeFinding } from './check.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
@@ -24,18 +28,24 @@ interface FromCompose {
   name: string
   /** the target file to write */
   path: string
+  /** the value of --workload */
+  workload?: boolean | undefined
 }
 
 export async function newFromCompose(
-  { file, services, name, path }: FromCompose,
+  { file, services, name, path, workload }: FromCompose,
   answers: Answers,
   say: (line: string) => void,
 ): Promise<void> {
   const { signal } = new AbortController()
   const all = servicesOf(file)
+  const named = all.filter(service => services.length === 0 || services.includes(service.name))
+  const runs = (marks: string): boolean => recognized(all, marks).some(service => named.includes(service))
+  await offerPreset(answers, runs, say)
+  const recognize = answers.effective('recognize')
   const chosen = await askServices(all, {
     named: services,
-    recognize: answers.get('recognize'),
+    recognize,
     asker: answers.asker,
     say,
   })
@@ -44,7 +54,9 @@ export async function newFromCompose(
   say(`nodes: ${nodes.map(({ service, replica }) => (replica ? `${service}-${replica}` : service)).join(', ')}`)
   const head = { name, system: 'generic', compose: relative(dirname(path), file), nodes }
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
-  const dataDirectories = answers.get('dataDirectories')
+  const hasPreset = answers.get('extends') !== undefined
+  if (hasPreset) await askWorkload(answers, { allowed: workload, thing: 'record', head })
+  const dataDirectories = answers.effective('dataDirectories')
   const bare = { ...head, dataDirectories, endpoints: { none: { command: ':' } } }
   const confirm = answers.asker?.confirm.bind(answers.asker)
   await using attached = await attach(read(textOf(bare)), { say, signal, confirm })
@@ -53,21 +65,27 @@ export async function newFromCompose(
   const notes = await addWhatRuns(answers, { access, proxies, signal })
 
   const advice =
-    answers.get('onNodes.isPrimary') === undefined
+    answers.effective('onNodes.isPrimary') === undefined
       ? '# Add `onNodes.isPrimary`, a command that exits 0 only on the primary, or `activeActive: true`.\n'
       : ''
   const offer = dataDirectories === undefined ? await offerDisks(attached.target) : ''
-  const keys = textOf({ ...head, ...answers.content })
+  const isEvident = hasPreset && services.length === 0 && 'nodes' in chooseNodes(all, pattern.safeParse(recognize).data)
+  const { extends: _, ...own } = answers.content
+  const place = { compose: head.compose, ...(!isEvident && { nodes }) }
+  const keys = textOf({ name, ...softwareKeys(answers, head.system, path), ...place, ...own })
   const comments = notes.map(note => `# ${note}\n`).join('')
   const text = `# Each key is explained in docs/clusters/containers.md.\n${advice}${comments}${keys}${offer}`
-  const target = { ...read(text), nodes: attached.target.nodes, power: attached.target.power }
+  const target = await withClients({ ...read(text), nodes: attached.target.nodes, power: attached.target.power })
   say('\nTesting the new target file:')
-  await untilFormed(target, { withinMs: 15_000, signal })
+  // A preset's health check waits for the whole cluster, which may have just started.
+  await untilFormed(target, { withinMs: hasPreset ? 60_000 : 15_000, signal })
   await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal })
   writeFileSync(path, schemaComment(path) + text)
   say(`\nwritten  ${resolve(path)}`)
   for (const note of notes) say(`note     ${note}`)
   if (advice) say('add      `onNodes.isPrimary`: most scenarios need to know the primary')
+  if (hasPreset && !answers.get('workload'))
+    say('add      `workload: { prefix: hw }`: without it, data loss is not tested')
   if (offer) say('add      `dataDirectories`, as the file suggests: without it, durability is not tested')
   say(`then     npx haywire target check ${path}\n         npx haywire run --target ${path} --plan`)
 }
@@ -83,9 +101,10 @@ async function offerDisks({ nodes: [node = {}] }: { nodes: Pick<TargetNode, 'con
   )
 }
 
-/** Lists are written on one line. */
+/** Lists, and the little that a preset leaves to say, are written on one line. */
 function textOf(content: object): string {
   const document = new Document(content)
-  for (const list of [document.get('nodes'), document.getIn(['onNodes', 'services'])]) if (isSeq(list)) list.flow = true
+  const short = ['nodes', 'onNodes.services', ...('extends' in content ? ['endpoints', 'workload'] : [])]
+  for (const part of short.map(key => document.getIn(key.split('.')))) if (isCollection(part)) part.flow = true
   return document.toString({ lineWidth: 0 })
 }

@@ -6,9 +6,8 @@ import { stringify } from 'yaml'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { readAmount } from '../../input/amounts.ts'
 import { inspectTarget } from '../../targets/inspect.ts'
-import { readTargetContent, readTargetText } from '../../targets/target-file.ts'
+import { readTargetText } from '../../targets/target-file.ts'
 import { systems } from '../../../harness/systems/index.ts'
-import { usualWorkload } from '../../../harness/systems/contract/setup.ts'
 import type { System } from '../../../harness/systems/contract/system.ts'
 import { collect } from '../options.ts'
 import { Answers } from './answers.ts'
@@ -18,6 +17,8 @@ import { newFromCompose } from './from-compose.ts'
 import { meetInventory, type InventoryOptions } from './inventory.ts'
 import { meetNodes, type NodeOptions } from './nodes.ts'
 import { askPower } from './power.ts'
+import { inheritPreset, offerPresetOverSsh, softwareKeys } from './preset.ts'
+import { askWorkload } from './workload.ts'
 import { findRoot } from './root.ts'
 import { chooseTopics } from './topics.ts'
 import { trustPages } from './trust.ts'
@@ -90,7 +91,9 @@ export async function newTarget(
       exitCodes.usage,
       '--group needs --inventory, which replaces --node, --host-key, --login and --console',
     )
-  const system = await askSystem(answers, options.system ?? ((inventory ?? options.compose) && 'generic'))
+  inheritPreset(answers)
+  const implied = (answers.inherited.system as string | undefined) ?? ((inventory ?? options.compose) && 'generic')
+  const system = await askSystem(answers, options.system ?? implied)
   const systemId = displayId('system', system.name)
   const usual = file === undefined ? `my-${systemId}` : basename(file, extname(file))
   const name = options.name ?? (await answers.text('Cluster name (you confirm each run with it)', '--name', usual))
@@ -98,7 +101,11 @@ export async function newTarget(
   await requireRoom(path, options, asker)
   if (options.compose !== undefined) {
     if (systemId !== 'generic') throw new ExitError(exitCodes.usage, '--compose needs --system generic')
-    return newFromCompose({ file: options.compose, services: options.node, name, path }, answers, say)
+    return newFromCompose(
+      { file: options.compose, services: options.node, name, path, workload: options.workload },
+      answers,
+      say,
+    )
   }
   for (const [key, value] of Object.entries({ name, system: systemId, blastRadius: 'single-node' }))
     if (answers.get(key) === undefined) answers.set(key, value)
@@ -117,6 +124,7 @@ export async function newTarget(
   if (!asker) await askOwn()
   if (inventory !== undefined) await meetInventory(inventory, answers, options, say)
   const told = inventory === undefined ? await meetNodes(system, answers, options, say) : {}
+  if (systemId === 'generic') await offerPresetOverSsh(answers, say)
   const askTopics = await chooseTopics(system.setup, answers, say)
   if (asker) await askOwn(told, askTopics)
   if (inventory === undefined) await findRoot(answers, options.root, say)
@@ -124,24 +132,12 @@ export async function newTarget(
   await askPower(answers)
   await askLimit(answers, say)
   const { thing = 'thing' } = system.allWrites[0] ?? {}
-  const workload = { ...usualWorkload, ...(answers.get('workload') as object) }
-  const mayAsk =
-    asker &&
-    answers.get('workload.cleanUp') === undefined &&
-    'value' in readTargetContent({ ...answers.content, workload })
-  if (
-    options.workload ??
-    (mayAsk &&
-      (await asker.confirm(
-        `May Haywire create ${thing}s named hw-… during each scenario? It deletes them afterwards.`,
-      )))
-  )
-    answers.set('workload', workload)
+  await askWorkload(answers, { allowed: options.workload, thing })
   await askTopics()
   answers.requireAll()
 
-  const { nodes, ...rest } = answers.content
-  const content = { name, system: systemId, blastRadius: 'single-node', nodes, ...rest }
+  const { nodes, system: _system, extends: _preset, ...rest } = answers.content
+  const content = { name, ...softwareKeys(answers, systemId, path), blastRadius: 'single-node', nodes, ...rest }
   const yaml = stringify(content, { lineWidth: 0 })
   const variables = new Set([...answers.variables, ...yaml.matchAll(/: env:(\w+)$/gm).map(([, name]) => name)])
   const secrets = variables.size === 0 ? '' : ` Set these environment variables: ${[...variables].join(' ')}`
@@ -162,7 +158,7 @@ export async function newTarget(
 
 /** Vendors rarely state an outage limit, but the user's contract may. */
 async function askLimit(answers: Answers, say: (line: string) => void): Promise<void> {
-  if (!answers.asker || answers.get('limits.outage') !== undefined) return
+  if (!answers.asker || answers.effective('limits.outage') !== undefined) return
   const noLimit = 'no limit'
   for (;;) {
     const answer = await answers.asker.ask('Longest acceptable outage after a failure (30s, 5min)', noLimit)

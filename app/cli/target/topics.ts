@@ -79,14 +79,14 @@ async function tryNew(
 
 function dialogueWith(asker: Asker, answers: Answers, say: Say): Dialogue {
   return {
-    get: key => answers.get(key),
+    get: key => answers.effective(key),
     set: (key, value) => answers.set(key, value),
     text: (question, usual = '') => asker.ask(question, usual),
     confirm: question => asker.confirm(question),
     secret: (question, key) => answers.secret(question, key),
     async ask(key, asks, usual = '') {
       await answers.ask({ key, asks, usual: () => usual })
-      return answers.get(key) !== undefined
+      return answers.effective(key) !== undefined
     },
     async choose(heading, offered) {
       const names = Object.keys(offered)

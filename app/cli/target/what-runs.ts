@@ -33,7 +33,7 @@ const listensWithin = '60s'
 /** A cluster that has just started may answer its health page with an error for a while. */
 const servesWithin = '15s'
 
-/** Fills in the keys that --set has not given. Resolves with notes on what the user should review. */
+/** Fills in the keys that neither --set nor a preset has given. Resolves with notes on what the user should review. */
 export async function addWhatRuns(answers: Answers, project: Project): Promise<string[]> {
   const members = await membersOf(project)
   const notes = answers.get('endpoints') === undefined ? await addEndpoints(answers, members, project) : []
@@ -45,8 +45,8 @@ export async function addWhatRuns(answers: Answers, project: Project): Promise<s
     services: others.length === 0 && /^[\w@:.-]+$/.test(program) && [program],
   }
   for (const [key, value] of Object.entries(found))
-    if (value && answers.get(`onNodes.${key}`) === undefined) answers.set(`onNodes.${key}`, value)
-  if (answers.get('onNodes.healthCheck') === undefined && unchecked.length < members.length)
+    if (value && answers.effective(`onNodes.${key}`) === undefined) answers.set(`onNodes.${key}`, value)
+  if (answers.effective('onNodes.healthCheck') === undefined && unchecked.length < members.length)
     notes.push(`No health check on ${unchecked.map(({ node }) => node.name).join(', ')}: add \`onNodes.healthCheck\`.`)
   return notes
 }
@@ -85,6 +85,8 @@ async function membersOf({ access, signal }: Project): Promise<Member[]> {
 
 async function addEndpoints(answers: Answers, members: Member[], project: Project): Promise<string[]> {
   const [first] = members as [Member]
+  // A preset knows the nodes' ports, but not what is in front of them.
+  if (answers.inherited.endpoints !== undefined) return addProxy(answers, first, project)
   const port = portOf(first)
   const url = (await urlOf(first.node.addresses.public ?? '', port, project)).replace(/\/\/[^:]+/, '//NODE')
   const own = members.filter(member => portOf(member) !== port).map(member => [member.node.name, portOf(member)])
@@ -111,7 +113,7 @@ async function addProxy(answers: Answers, member: Member, project: Project): Pro
   const url = await urlOf(proxy, port, project)
   answers.set('endpoints.main', url)
   const weak = `${proxy} may accept connections while no node serves: add \`send\` and \`expect\`, or a \`workload\`.`
-  return [...otherPorts(proxy, others), ...(url.startsWith('tcp') ? [weak] : [])]
+  return [...otherPorts(proxy, others), ...(url.startsWith('tcp') && !answers.get('workload') ? [weak] : [])]
 }
 
 /** First the ports that the nodes have too, then published ones. A proxy has no sidecar that could run `ss`. */

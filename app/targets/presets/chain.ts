@@ -51,10 +51,15 @@ export function chainOf(layer: Layer, above: string[] = []): Chain {
   return [layer, ...chainOf({ path, source }, files)]
 }
 
+/** Whether a value of `extends` is a path, and not the name of a shipped preset. */
+export function isPresetFile(written: string): boolean {
+  return /[/\\]|\.(?:ya?ml|json)$/i.test(written)
+}
+
 function presetPath(written: unknown, folder: string, refuse: (what: string) => never): string {
   if (typeof written !== 'string' || written === '' || written.includes('://'))
     return refuse('must be the name of one preset, or the path of one file: ./product.yaml')
-  if (/[/\\]|\.(?:ya?ml|json)$/i.test(written)) {
+  if (isPresetFile(written)) {
     const path = resolve(folder, fileOf(written.replaceAll('\\', '/')))
     return existsSync(path) && statSync(path).isFile() ? path : refuse(`${path} is not a file`)
   }

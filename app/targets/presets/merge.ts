@@ -68,7 +68,7 @@ function dropUnusable(merged: Keys, own: unknown): void {
     if (isKeys(map) && valueAt(own, [...parent, key]) === undefined) delete map[key]
   }
   if (namesContainers(own)) drop(['onNodes', 'logs'], 'units')
-  if (valueAt(own, ['workload', 'module']) !== undefined)
+  if (valueAt(merged, ['workload', 'module']) !== undefined)
     for (const [key] of replacedByModule) drop(['onThisHost'], key)
   if (valueAt(own, ['workload']) !== undefined) return
   drop([], 'workload')

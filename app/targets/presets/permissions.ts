@@ -4,9 +4,29 @@ import { valueAt } from '../../input/mistakes.ts'
 
 /** The stored names of the keys that describe software. A new key stays out of presets until it is listed here. */
 const presetKeys = [
-  ...['extends', 'system', 'recognize', 'doors', 'onNodes', 'onWitnesses', 'onThisHost', 'promises', 'services'],
-  ...['activeActive', 'quorumReturnsWith', 'inSync', 'checks', 'faults', 'workload', 'dataDirectories', 'clocks'],
-  ...['versionCommand', 'ignoreFirewallRules', 'bounds', 'words', 'unwatched', 'notApplicable'],
+  'extends',
+  'system',
+  'recognize',
+  'doors',
+  'onNodes',
+  'onWitnesses',
+  'onThisHost',
+  'promises',
+  'services',
+  'activeActive',
+  'quorumReturnsWith',
+  'inSync',
+  'checks',
+  'faults',
+  'workload',
+  'dataDirectories',
+  'clocks',
+  'versionCommand',
+  'ignoreFirewallRules',
+  'bounds',
+  'words',
+  'unwatched',
+  'notApplicable',
 ]
 
 /** Keys of some target files that the schema at hand may not list. */

@@ -1,0 +1,31 @@
+// `haywire target show`: prints a target file merged with its presets, without secrets.
+import { Command } from 'commander'
+import { stringify } from 'yaml'
+import { textsIn } from '../../../harness/access/secrets.ts'
+import { passwordsIn, withoutSecrets } from '../../../harness/text/secrets-in-text.ts'
+import { redactor } from '../../../reports/redact.ts'
+import { readLimited } from '../../input/source.ts'
+import { clusterIn, targetFileIn } from '../../targets/cluster-folder.ts'
+import { mergedKeysOf, readTargetFile } from '../../targets/target-file.ts'
+
+export function showCommand(): Command {
+  return new Command('show')
+    .description('print a target file merged with the presets that it extends; does not contact the cluster')
+    .argument('<target>', 'a target file, a cluster folder, or the name of an example cluster')
+    .option('--json', 'print it as JSON')
+    .action(show)
+}
+
+function show(target: string, { json = false }: { json?: boolean }): void {
+  const isFolder = clusterIn(target) !== undefined
+  const read = isFolder ? undefined : readTargetFile(target)
+  const file = isFolder ? targetFileIn(target) : target
+  const { name, system, compose, nodes, ...rest } = mergedKeysOf(readLimited(file), file)
+  const keys = { name, system, compose, nodes: nodes ?? read?.nodes.map(({ container }) => container), ...rest }
+  const redact = redactor(textsIn(keys).flatMap(passwordsIn))
+  const shown = (key: unknown, value: unknown): unknown => {
+    if (typeof value !== 'string') return value
+    return redact(key === 'body' || key === 'send' ? withoutSecrets(value) : value)
+  }
+  process.stdout.write(json ? `${JSON.stringify(keys, shown, 2)}\n` : stringify(keys, shown, { lineWidth: 0 }))
+}

@@ -1,0 +1,153 @@
+// A target file is merged with its presets, which permit nothing, and each mistake names its own file and line.
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { afterAll, expect, test } from 'vitest'
+import { inputsOf } from '../../../app/cli/container/inputs.ts'
+import { writeAccepted } from '../../../app/cli/target/accept.ts'
+import { Answers } from '../../../app/cli/target/answers.ts'
+import { inheritPreset, offerPreset, programsIn, softwareKeys } from '../../../app/cli/target/preset.ts'
+import { showCommand } from '../../../app/cli/target/show.ts'
+import { askWorkload } from '../../../app/cli/target/workload.ts'
+import { readTargetFile, readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
+import { ran } from '../../reports/verdict/commands.ts'
+
+const folder = mkdtempSync(join(tmpdir(), 'haywire-presets-'))
+afterAll(() => rmSync(folder, { recursive: true }))
+const vendor = join(folder, 'node_modules')
+const [file, preset] = [join(folder, 'lab.yaml'), join(vendor, 'product.yaml')]
+mkdirSync(vendor)
+writeFileSync(join(vendor, 'client.mjs'), '')
+const base = `\ufeffSystem: generic
+doors: { web: { url: 'https://NODE/', expect: Welcome, ca: 'file:ca.pem' } }
+onNodes:
+  holds: { command: role, expect: primary }
+  healthCheck: health
+  logs: { units: [db], failOn: PANIC }
+  env: { TOKEN: 'env:PRODUCT', KEY: 'file:~/key' }
+clientCommands: { write: put, read: list, remove: clear, set: set, get: get }
+inSync: { settings: { command: show, change: { do: up, undo: down } } }
+guarantees: [no-automatic-failback, reads-are-durable]
+workload: { perSecond: 2, cleanUp: remove }
+notChecked: { old: gone }
+bounds: { outageMs: 9000, writeStallMs: 5000 }`
+writeFileSync(join(vendor, 'base.yaml'), base.replaceAll('\n', '\r\n'), 'utf16le')
+
+const login = host => `{ host: ${host}, user: root, hostKey: ssh-rsa AAAA, agent: true }`
+const machines = `[{ name: a, ssh: ${login('192.0.2.1')} }, { name: b, ssh: ${login('192.0.2.2')} }]`
+
+function write(own = '', inherited = '', nodes = machines) {
+  writeFileSync(preset, `extends: base.yaml\n${inherited}`)
+  writeFileSync(file, `name: lab\nExtends: ./node_modules/product.yaml\nnodes: ${nodes}\n${own}`)
+  return file
+}
+const read = (...texts) => readTargetFile(write(...texts))
+
+test('maps merge under any spelling, lists and sources replace, and null removes', () => {
+  const target = read(
+    `ONNODES: { isPrimary: { url: 'http://NODE/primary' }, whole: null }
+endpoints: { web: { expect: Hello } }
+limits: { outage: 3s }`,
+    'limits: { writeStall: null }\npromises: [last-node-serves]',
+  )
+  expect(target.onNodes.holds).toEqual({ url: 'http://NODE/primary' })
+  expect(target.onNodes).not.toHaveProperty('whole')
+  expect(target.onNodes.env.KEY).toEqual({ secret: 'file:~/key' })
+  expect(target.doors.web).toMatchObject({ url: 'https://NODE/', expect: 'Hello', ca: `file:${vendor}/ca.pem` })
+  expect([target.bounds, target.promises]).toEqual([{ outageMs: 3000 }, ['last-node-serves']])
+  expect(targetFileText(target)).not.toMatch(/^extends/m)
+})
+
+test('a preset writes only if the target file has a workload', () => {
+  const writing = ({ workload, inSync, promises }) => [workload, inSync.settings.change, promises.length]
+  expect(writing(read())).toEqual([undefined, undefined, 1])
+  expect(writing(read('workload: { prefix: hw }'))).toEqual([
+    { prefix: 'hw', perSecond: 2, cleanUp: 'remove' },
+    { do: 'up', undo: 'down' },
+    2,
+  ])
+})
+
+test('a module replaces inherited client commands, and containers have no units', () => {
+  const target = read(
+    'workload: { prefix: hw }',
+    'workload: { module: client.mjs }',
+    '[{ container: a }, { container: b }]',
+  )
+  expect(target.workload.module).toBe(join(vendor, 'client.mjs'))
+  expect([target.onThisHost.write, target.onNodes.logs.units]).toEqual([undefined, []])
+})
+
+test('a preset grants nothing, even if the target file overrides the key', () => {
+  const grants = 'twin: true\nblastRadius: full-outage\nworkload: { prefix: x, cleanUp: keep }\nonNodes: { wipe: rm }'
+  const places = ['2: twin', '3: blastRadius', '4: workload.prefix', '5: onNodes.wipe', '4: workload.cleanUp']
+  expect(() => read('twin: false', grants)).toThrow(
+    new RegExp(places.map(place => `product.yaml, line ${place}: belongs in the target file`).join('.*'), 's'),
+  )
+})
+
+test.for([
+  ['onNodes: { stop: halt }', 'onNodes:\n  strat: go', `${preset}, line 3: onNodes.strat: unknown key; did you mean`],
+  ['limits: { outage: 3s }', 'limits: { outage: 3 }', `${preset}, line 2: limits.outage: `],
+  ['limits: { outage: 3 }', '', '\n  line 4: limits.outage: '],
+  ['workload: {}', '', '\n  line 4: workload.prefix: is missing'],
+  ['onNodes:', '', '\n  line 4: onNodes: must be'],
+  ['onNodes: { isPrimery: null }', '', '\n  line 4: onNodes.isPrimery: is null, but the preset has no such key'],
+  ['system: genric\nonNodes: { isPrimary: null }', '', 'did you mean generic?'],
+])('%j over %j is refused', ([own, inherited, message]) => {
+  expect(() => read(own, inherited)).toThrow(message)
+})
+
+test.for([
+  ['extends: partoni', 'line 1: extends: there is no such preset; did you mean patroni?'],
+  ['extend: patroni', 'did you mean extends?'],
+  ['extends: [a, b]', 'must be the name of one preset'],
+  ['extends: ./node_modules', 'is not a file'],
+  ['extends: ./node_modules/client.mjs', 'has no keys'],
+  ['extends: ./lab.yaml', 'in a cycle'],
+  ['extends: ./0.yaml', 'at most 8 presets'],
+])('%s is refused', ([text, message]) => {
+  for (let at = 0; at < 9; at++) writeFileSync(join(folder, `${at}.yaml`), `extends: ${at + 1}.yaml`)
+  expect(() => readTargetText(Buffer.from(text), write())).toThrow(message)
+})
+
+test('`target show` prints a valid target file with current names and no passwords', async () => {
+  const { stdout } = await ran(showCommand(), write('', 'onNodes: { stop: PGPASSWORD=abc halt }'))
+  expect(stdout).toMatch(/isPrimary:.*env:PRODUCT.*outage: 9s/s)
+  expect(stdout).not.toContain('=abc')
+  expect(readTargetText(Buffer.from(stdout), 'shown.yaml').onNodes.whole).toBe('health')
+})
+
+test('`target check --accept` keeps removed entries removed', () => {
+  writeAccepted(write('notChecked: null'), { words: {}, unwatched: { page: 'absent' } })
+  expect(readTargetFile(file).unwatched).toEqual({ page: 'absent' })
+})
+
+test('`haywire container` gets the presets and their variables', () => {
+  const caller = { folder, home: '/home/user', environment: { PRODUCT: 'x' } }
+  const { variables, project } = inputsOf(['run', '--target', write()], { env: [], copy: [] }, caller)
+  expect(variables).toEqual(['PRODUCT'])
+  expect([...project.keys()]).toContain('node_modules/client.mjs')
+})
+
+test.for([
+  [[], undefined, '/usr/bin/python3 -u /usr/bin/patroni /etc/pg.yml', { extends: 'patroni' }],
+  [[], undefined, 'journalctl -u patroni', { system: 'generic' }],
+  [[], { confirm: async () => false }, 'patroni', { system: 'generic' }],
+  [['extends=none'], undefined, 'patroni', { system: 'generic' }],
+  [['onNodes.isPrimary=role'], undefined, 'patroni', { system: 'generic' }],
+])('`target new` with %j and %j finds %s', async ([flags, asker, processes, keys]) => {
+  const answers = new Answers(flags, asker)
+  inheritPreset(answers)
+  const runs = marks => programsIn(processes).some(program => new RegExp(marks).test(program))
+  await offerPreset(answers, runs, () => {})
+  expect(softwareKeys(answers, 'generic', file)).toEqual(keys)
+})
+
+test('`target new` neither asks for nor repeats what the preset has', async () => {
+  const answers = new Answers([`extends=${vendor}/base.yaml`], undefined)
+  inheritPreset(answers)
+  await answers.ask({ key: 'onNodes.isPrimary', asks: 'Primary' })
+  await askWorkload(answers, { allowed: true, thing: 'record' })
+  expect([answers.missing, answers.get('workload')]).toEqual([[], { prefix: 'hw' }])
+})
