@@ -47,10 +47,12 @@ export function readTargetFile(path: string): Target {
   return readTargetText(readLimited(path), path)
 }
 
-/** Does not ask Compose, so that a cluster can be healed from a shell that lacks the compose file's variables. */
+/** Needs neither the compose file nor the preset, which may have changed or gone since the run that is being healed. */
 export function readTargetName(path: string): string {
-  const { name, compose } = statSync(path).isFile() ? mergedKeysOf(readLimited(path), path) : {}
-  return compose !== undefined && typeof name === 'string' ? name : readTargetFile(path).name
+  const source = statSync(path).isFile() ? parseSource(readLimited(path), path) : undefined
+  const format = { ...outlineFormat, schema: z.object({ name: z.string(), compose: z.string(), extends: z.string() }) }
+  const own: Record<string, unknown> = Object(source && mergedContentOf([{ path, source }], format).value)
+  return (own.compose ?? own.extends) && typeof own.name === 'string' ? own.name : readTargetFile(path).name
 }
 
 /** Reads the text of a target file. `path` names it in errors; `completed` adds the keys that the text may omit. */

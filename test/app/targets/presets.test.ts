@@ -9,7 +9,7 @@ import { Answers } from '../../../app/cli/target/answers.ts'
 import { inheritPreset, offerPreset, programsIn, softwareKeys } from '../../../app/cli/target/preset.ts'
 import { showCommand } from '../../../app/cli/target/show.ts'
 import { askWorkload } from '../../../app/cli/target/workload.ts'
-import { readTargetFile, readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
+import { readTargetFile, readTargetName, readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
 import { ran } from '../../reports/verdict/commands.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-presets-'))
@@ -121,6 +121,12 @@ test('`target show` prints a valid target file with current names and no passwor
 test('`target check --accept` keeps removed entries removed', () => {
   writeAccepted(write('notChecked: null'), { words: {}, unwatched: { page: 'absent' } })
   expect(readTargetFile(file).unwatched).toEqual({ page: 'absent' })
+})
+
+test('`haywire heal` finds the name without the preset', () => {
+  write()
+  rmSync(preset)
+  expect(readTargetName(file)).toBe('lab')
 })
 
 test('`haywire container` gets the presets and their variables', () => {
