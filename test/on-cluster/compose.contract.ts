@@ -8,6 +8,8 @@ import { readTargetFile } from '../../app/targets/target-file.ts'
 import { untilAddressesHeld } from '../../harness/engine/attached/addresses.ts'
 import { attachmentLabel, dockerAt } from '../../harness/engine/attached/docker.ts'
 import { isolate, isolateKind } from '../../harness/faults/network/isolate.ts'
+import { runAsClient } from '../../harness/systems/generic/client-command.ts'
+import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { attachedContainerOf } from '../../harness/target/target.ts'
 import { inject, output } from '../harness/faults/sandbox.ts'
@@ -121,4 +123,27 @@ test('no placeholder is left if Haywire detaches right after a power-off', async
   const { socket, attachment } = attachedContainerOf(attached.target.nodes[0]!)!
   const filters = { label: [`${attachmentLabel}=${attachment}`] }
   expect(await dockerAt(socket).listContainers({ all: true, filters })).toEqual([])
+})
+
+test("client commands run in a node's image while that node is off, and end at their timeout", async () => {
+  const node = { ...idle, user: 'nobody', read_only: true, environment: { OWN: 'own' }, volumes: ['data:/data'] }
+  await using attached = await start('clients', { services: { node, peer: idle }, volumes: { data: {} } }, undefined, {
+    nodes: [{ service: 'node' }, { service: 'peer' }],
+    clientCommands: { inImage: true, env: { GIVEN: "it's\ngiven" } },
+  })
+  const access = accessTo(attached.target)
+  onTestFinished(() => access.close())
+  const run = (command: string, limitMs = 30_000) => runAsClient(attached.target as GenericTarget, command, { limitMs })
+
+  await access.power('node').off(untilEnd())
+  expect(await run('echo "$OWN $GIVEN"; in-container id -un; getent hosts node | cut -d" " -f1; exit 7')).toMatchObject(
+    {
+      code: 7,
+      printed: `own it's\ngiven\nnobody\n${attached.target.nodes[0]?.addresses.public}`,
+    },
+  )
+  expect((await run('touch /data/file')).printed).toContain('Read-only file system')
+  expect(await run('in-container sleep 600; :', 1000)).toMatchObject({ code: null, cutShort: 'timeout' })
+  await expect.poll(async () => (await run('pgrep -cx sleep')).printed, { timeout: 30_000 }).toBe('0')
+  await access.power('node').on(untilEnd())
 })

@@ -7,6 +7,7 @@ import { bondDownKind, bondLinkDownKind } from '../../../../../harness/faults/ne
 import type { HistoryEvent } from '../../../../../harness/history/history.ts'
 import { judgeScenario } from '../../../../../harness/systems/checks.ts'
 import { fencedBeforeTakeover } from '../../../../../harness/systems/generic/fencing/fenced-before-takeover.ts'
+import { noMutualFencing } from '../../../../../harness/systems/generic/fencing/no-mutual-fencing.ts'
 import { phase } from '../../../checks/literal.ts'
 import {
   boots,
@@ -192,6 +193,16 @@ test('a target that says nothing about fencing is judged on it only if a node we
     )
   expect(verdicts()).toEqual([])
   expect(verdicts(rebooted('n3', 6, 8))).toEqual(['no-healthy-node-fenced fail'])
+})
+
+test('containers that exit in a partition are judged as a race only if both sides do', () => {
+  const isJudged = (...exits: Events): boolean => {
+    const view = cluster({ size: 2, lacks: ['fencing'] }, isolated, boots, ...exits)
+    Object.assign(view.run!.target!, { power: 'engine' })
+    return noMutualFencing.applies(view)
+  }
+  expect(isJudged(poweredOff('n1', 6, 8))).toBe(false)
+  expect(isJudged(poweredOff('n1', 6, 8), poweredOff('n2', 6, 8))).toBe(true)
 })
 
 test('a partition ends with the reboot of its node, unless every peer drops its packets too', () => {
