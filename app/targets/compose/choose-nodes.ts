@@ -10,43 +10,54 @@ const proxyName = /proxy|balancer|bouncer|nginx|traefik|envoy|(?:^|[-_. ])lb(?:$
 /** What the names of one cluster's members differ in. */
 const memberMark = /primary|secondary|master|slave|replica|standby|leader|follower|\d+$|[-_.][a-z]$/gi
 
+/** The texts that may name a service's software, the most specific first. */
+const evidence: ((service: Service) => string[])[] = [
+  service => [programOf(service)],
+  ({ environment }) => Object.keys(environment),
+  ({ image }) => [image],
+]
+
 /** The nodes are the only group of similar containers, among the services that `recognize` marks if it marks any. */
 export function chooseNodes(services: Service[], recognize?: string): Choice {
   const servers = services.filter(isServer)
   const marked = recognize === undefined ? [] : recognized(services, recognize)
   const [nodes = [], ...rest] = groupsOf(marked.length > 0 ? marked : servers)
-  const mayBeMember = (other: Service): boolean =>
-    !nodes.includes(other) &&
-    !isProxy(other) &&
-    nodes.some(node => familyOf(node) === familyOf(other) || (rest.flat().includes(other) && isSameImage(node, other)))
+  const mayBeMember = (other: Service, node: Service): boolean => {
+    // The member that founds a cluster may be named like a job.
+    if (!isServer(other)) return !other.isAwaited && roleOf(other) === roleOf(node)
+    if (familyOf(node) === familyOf(other) || (rest.flat().includes(other) && isSameImage(node, other))) return true
+    // If nothing is marked, any server may be the one that runs the software.
+    return recognize !== undefined && (marked.length === 0 || sharesMark(other, node, recognize))
+  }
+  const others = services.filter(service => !nodes.includes(service) && !isProxy(service))
+  const isComplete = !others.some(other => nodes.some(node => mayBeMember(other, node)))
   const standsOut = sizeOf(nodes) > 1 ? rest.every(group => sizeOf(group) === 1) : servers.length === 1
-  return standsOut && !servers.some(mayBeMember) ? { nodes } : { candidates: groupsOf(services) }
+  return standsOut && isComplete ? { nodes } : { candidates: groupsOf(services) }
 }
 
 /**
- * The services that run the software, by the most specific evidence that marks several containers. One image may have
- * several roles, and a proxy often shares the nodes' variables.
+ * The services that run the software, by the most specific evidence that marks any. One image may have several roles,
+ * and a proxy often shares the nodes' variables.
  */
 export function recognized(services: Service[], recognize: string): Service[] {
   const pattern = new RegExp(recognize, 'i')
-  const evidence: ((service: Service) => string[])[] = [
-    service => [programOf(service)],
-    ({ environment }) => Object.keys(environment),
-    ({ image }) => [image],
-  ]
   const servers = services.filter(isServer)
   const marked = [servers.filter(service => !isProxy(service)), servers].flatMap(among =>
     evidence.map(textsOf => among.filter(service => textsOf(service).some(text => pattern.test(text)))),
   )
-  const [best = []] = marked.filter(group => group.length > 0)
-  // A single service with stronger evidence stays marked, because it may be one more node.
-  return [...new Set([...best, ...(marked.find(group => sizeOf(group) > 1) ?? [])])]
+  return marked.find(group => group.length > 0) ?? []
 }
 
 /** Whether its name, program or image is that of a load balancer. */
 export function isProxy(service: Service): boolean {
   const program = programOf(service)
   return isServer(service) && [service.name, program || service.image].some(text => proxyName.test(text))
+}
+
+/** Whether `recognize` matches the same text in both, and `other` names no different program. */
+function sharesMark(other: Service, node: Service, recognize: string): boolean {
+  const shared = evidence.flatMap(textsOf => textsOf(other).filter(text => textsOf(node).includes(text)))
+  return ['', programOf(node)].includes(programOf(other)) && shared.some(text => new RegExp(recognize, 'i').test(text))
 }
 
 function isServer(service: Service): boolean {

@@ -10,6 +10,8 @@ const series = (stem: string, service: object, count = 3) =>
   Object.fromEntries(Array.from({ length: count }, (_, index) => [`${stem}${index + 1}`, service]))
 
 const db = { image: 'db' }
+const member = { ...db, command: 'patroni', environment: { PATRONI_NAME: 'pg' } }
+const pair = series('pg', member, 2)
 const patroni = {
   ...series('etcd', { image: 'patroni', command: 'etcd --initial-cluster-token patroni' }),
   haproxy: { image: 'patroni', command: 'haproxy', environment: { PATRONI_SCOPE: 'lab' } },
@@ -78,6 +80,13 @@ test.for<[string, object, string | string[], string?]>([
     ['db1 db2', 'seed'],
   ],
   ['an unmarked member', { ...series('db', { ...db, command: 'serve' }, 2), db3: db }, ['db1 db2', 'db3'], 'serve'],
+  ['a founder named like a job', { ...pair, 'pg-init': member }, ['pg1 pg2', 'pg-init'], 'patroni'],
+  ["a member with its image's command", { ...pair, dr: { ...member, command: null } }, ['pg1 pg2', 'dr'], 'patroni'],
+  ['a member with its own image', { ...pair, dr: { ...member, image: 'new' } }, ['pg1 pg2', 'dr'], 'patroni'],
+  ["another program with the nodes' variables", { ...pair, dcs: { ...member, command: 'etcd' } }, 'pg1 pg2', 'patroni'],
+  ['nothing marked, two kinds', { db, ...series('dcs', { image: 'etcd' }, 2) }, ['dcs1 dcs2', 'db'], 'patroni'],
+  ['nothing marked, one kind', { ...series('db', db, 2), lb: { image: 'haproxy' } }, 'db1 db2', 'patroni'],
+  ['a weakly marked group', { member, ...series('e', { image: 'patroni-etcd' }, 2) }, ['e1 e2', 'member'], 'patroni'],
 ])('%s', ([, services, expected, recognize]) => {
   const choice = chooseNodes(project(services), recognize)
   expect('nodes' in choice ? names(choice.nodes) : choice.candidates.map(names)).toEqual(expected)
