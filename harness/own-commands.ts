@@ -109,9 +109,9 @@ export function introduction(node: Pick<TargetNode, 'name' | 'addresses'>): Reco
 
 /** What every client command gets: `clientCommands.env`, and the addresses of the nodes that have data. */
 export function clientVariables({
-  nodes,
+  nodes = [],
   onThisHost,
-}: Pick<Target, 'nodes'> & { onThisHost?: { env?: NodeEnv } }): Record<string, string> {
+}: Partial<Pick<Target, 'nodes'>> & { onThisHost?: { env?: NodeEnv } }): Record<string, string> {
   return { ...valuesOf(onThisHost?.env), HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') }
 }
 
