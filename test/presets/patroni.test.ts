@@ -1,0 +1,50 @@
+// Runs the commands of the Patroni preset with shell functions in place of curl and psql.
+import { spawnSync, type SpawnSyncReturns } from 'node:child_process'
+import { readFileSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { parse } from 'yaml'
+
+type Variables = Record<string, string>
+
+const { onNodes, clientCommands } = parse(
+  readFileSync(new URL('../../presets/patroni.yaml', import.meta.url), 'utf8'),
+) as { onNodes: { env: Variables; healthCheck: string }; clientCommands: { write: string; refused: string } }
+
+function run(script: string, variables: Variables): SpawnSyncReturns<string> {
+  const env = { PATH: process.env.PATH, ...onNodes.env, ...variables }
+  return spawnSync('sh', ['-c', script], { env, encoding: 'utf8' })
+}
+
+const member = (role: string, state = 'running', timeline = 2): string =>
+  `{"name": "pg", "role": "${role}", "state": "${state}", "timeline": ${timeline}}`
+const leader = member('leader')
+
+test.for([
+  { members: [leader, member('replica', 'streaming')], mode: 'false', problem: '' },
+  { members: [leader, member('replica'), member('sync_standby')], mode: 'true', problem: '' },
+  { members: [leader, member('quorum_standby')], mode: '"quorum"', problem: '' },
+  { members: [leader, member('replica')], mode: 'true', problem: 'there is no synchronous standby' },
+  { members: [leader, member('replica', 'starting')], mode: 'false', problem: 'a member is not running' },
+  { members: [leader, member('replica', 'running', 1)], mode: 'false', problem: 'the timelines differ' },
+  { members: [member('replica')], mode: 'false', problem: 'there is no leader' },
+])('health with synchronous_mode $mode: $problem', ({ members, mode, problem }) => {
+  const withoutTls = 'curl() { case $* in *https:*) return 35 ;; esac; echo "$ANSWER"; }'
+  const ANSWER = `{"state": "running"}{"members": [${members.join(', ')}]}{"synchronous_mode": ${mode}}`
+  const { status, stdout } = run(`${withoutTls}\n${onNodes.healthCheck}`, { ANSWER })
+  expect([status, stdout.trim()]).toEqual([problem === '' ? 0 : 1, problem])
+})
+
+test.for<[Variables, string]>([
+  [{}, '192.0.2.1:5432,[2001:db8::2]:5432'],
+  [{ PATRONI_POSTGRESQL_LISTEN: '0.0.0.0:6432' }, '192.0.2.1:6432,[2001:db8::2]:6432'],
+  [{ HAYWIRE_ENDPOINTS: 'haproxy:5000' }, 'haproxy:5000'],
+])('with %o the client connects to %s', ([variables, hosts]) => {
+  const given = { HAYWIRE_ADDRESSES: '192.0.2.1 2001:db8::2', ...variables }
+  expect(run(`psql() { echo "$@"; }\n${clientCommands.write}`, given).stdout).toContain(`postgresql://${hosts}?`)
+})
+
+test('a write whose connection was lost does not count as refused', () => {
+  const refused = new RegExp(clientCommands.refused)
+  expect('psql: error: connection to server at "pg", port 5432 failed: timeout expired').toMatch(refused)
+  expect('psql: error: connection to server was lost').not.toMatch(refused)
+})
