@@ -2,6 +2,7 @@
 import type { Access, Shell } from '../../harness/access.ts'
 import { closedEndpoints, health } from '../../harness/systems/generic/health.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
+import { accessTo } from '../../harness/systems/index.ts'
 import type { Forming, Lab, Progress } from '../twin.ts'
 import { withSources } from '../../harness/systems/generic/inspections/with-sources.ts'
 
@@ -24,7 +25,8 @@ export function forming(lab: Lab, target: GenericTarget, limitMs: number): Formi
         }
         return { state: 'forming', seen: `${closed}${failed}` }
       }
-      const access = fromInside(lab, target)
+      // Only SSH keeps the values of `onNodes.env` off a command line.
+      const access = target.onNodes.env ? (accessTo(target) as Access<GenericTarget>) : fromInside(lab, target)
       try {
         const { satisfied, observed } = await health(access, lab.signal)
         return { state: satisfied ? 'formed' : 'serves', seen: observed }
