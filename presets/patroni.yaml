@@ -40,7 +40,8 @@ onNodes:
         case $HAYWIRE_ADDRESS in *:*) host="[$HAYWIRE_ADDRESS]" ;; *) host=$HAYWIRE_ADDRESS ;; esac
         for scheme in https http; do
           api_login | curl -sfk -K - --noproxy '*' ${PATRONI_CTL_CERTFILE:+--cert "$PATRONI_CTL_CERTFILE"} \
-            ${PATRONI_CTL_KEYFILE:+--key "$PATRONI_CTL_KEYFILE"} "$@" "$scheme://$host:${listen##*:}/$path"
+            ${PATRONI_CTL_KEYFILE:+--key "$PATRONI_CTL_KEYFILE"} "$@" "$scheme://$host:${listen##*:}/$path" &&
+            return
           code=$?
           [ $code = 35 ] || break
         done
@@ -52,7 +53,7 @@ onNodes:
           sed 's/[\\"]/\\&/g; s/.*/user = "&"/'
       }
       members() { tr '{' '\n' | grep '^"name": .*"role": '; }
-      fail() { echo "$1"; exit 1; }
+      fail() { echo "$1" >&2; exit 1; }
   # Ask PostgreSQL itself, because Patroni may hang while the database keeps running.
   isPrimary: eval "$SQL_FUNCTIONS"; [ "$(echo 'select pg_is_in_recovery()' | on_node)" = f ]
   # In synchronous mode, Patroni fails over only to a synchronous standby.

@@ -70,13 +70,15 @@ export const testStages: TestStage[] = [
     needs: ['containers', 'browser'],
     image: 'ssm-twin',
   },
-  ...Object.entries({ compose: 'compose-etcd', 'patroni-compose': 'compose-patroni' }).map(([folder, name]): TestStage => ({
-    ...scenarios(`examples/${folder}/target.yaml`, 'any/primary-power-loss', '--yes', name),
-    tier: 'nightly',
-    needs: ['containers', 'compose'],
-    // Compose builds it.
-    image: undefined,
-  })),
+  ...Object.entries({ compose: 'compose-etcd', 'patroni-compose': 'compose-patroni' }).map(
+    ([folder, name]): TestStage => ({
+      ...scenarios(`examples/${folder}/target.yaml`, 'any/primary-power-loss', '--yes', name),
+      tier: 'nightly',
+      needs: ['containers', 'compose'],
+      // Compose builds it.
+      image: undefined,
+    }),
+  ),
   {
     name: 'all generated mutations',
     tier: 'nightly',

@@ -6,9 +6,13 @@ import { parse } from 'yaml'
 
 type Variables = Record<string, string>
 
-const { onNodes, clientCommands } = parse(
+const { onNodes, clientCommands, faults } = parse(
   readFileSync(new URL('../../presets/patroni.yaml', import.meta.url), 'utf8'),
-) as { onNodes: { env: Variables; healthCheck: string }; clientCommands: { write: string; refused: string } }
+) as {
+  onNodes: { env: Variables; healthCheck: string }
+  clientCommands: { write: string; refused: string }
+  faults: { switchover: { do: string } }
+}
 
 function run(script: string, variables: Variables): SpawnSyncReturns<string> {
   const env = { PATH: process.env.PATH, ...onNodes.env, ...variables }
@@ -30,8 +34,8 @@ test.for([
 ])('health with synchronous_mode $mode: $problem', ({ members, mode, problem }) => {
   const withoutTls = 'curl() { case $* in *https:*) return 35 ;; esac; echo "$ANSWER"; }'
   const ANSWER = `{"state": "running"}{"members": [${members.join(', ')}]}{"synchronous_mode": ${mode}}`
-  const { status, stdout } = run(`${withoutTls}\n${onNodes.healthCheck}`, { ANSWER })
-  expect([status, stdout.trim()]).toEqual([problem === '' ? 0 : 1, problem])
+  const { status, stderr } = run(`${withoutTls}\n${onNodes.healthCheck}`, { ANSWER })
+  expect([status, stderr.trim()]).toEqual([problem === '' ? 0 : 1, problem])
 })
 
 test.for<[Variables, string]>([
@@ -41,6 +45,14 @@ test.for<[Variables, string]>([
 ])('with %o the client connects to %s', ([variables, hosts]) => {
   const given = { HAYWIRE_ADDRESSES: '192.0.2.1 2001:db8::2', ...variables }
   expect(run(`psql() { echo "$@"; }\n${clientCommands.write}`, given).stdout).toContain(`postgresql://${hosts}?`)
+})
+
+test('a switchover without TLS lets Patroni choose if it refuses the candidate', () => {
+  const curl = `curl() {
+    case $* in *https:*) return 35 ;; */cluster) echo '${leader}' ;;
+      *candidate*) echo 412; return 22 ;; *) echo 200 ;; esac
+  }`
+  expect(run(`set -e\n${curl}\n${faults.switchover.do}`, { HAYWIRE_CANDIDATE: 'pg' }).status).toBe(0)
 })
 
 test('a write whose connection was lost does not count as refused', () => {
