@@ -13,5 +13,6 @@ test.for(globSync('examples/plans/*.yaml'))('every case of %s is planned, and no
   const { code, stdout, stderr } = await ran(runCommand(), ...words, '--plan')
   expect(code, stderr).toBe(0)
   expect(stdout.match(/^skipped:.*/gm)).toBeNull()
-  for (const { id } of (parse(text) as { cases: { id: string }[] }).cases) expect(stdout).toContain(`${id}: `)
+  for (const { id, notApplicable } of parse(text).cases)
+    expect(stdout).toContain(notApplicable ? `not run: case ${id}, ` : `${id}: `)
 })
