@@ -44,6 +44,7 @@ const library = [
   'harness core',
   'harness/access',
   'harness/engine',
+  'harness/kubernetes',
   'harness/faults',
   'harness/probes',
   'harness/checks',
@@ -56,10 +57,11 @@ const underApp = ['app', ...library, 'reports', 'containers', 'scenarios']
 /** What each part may import, besides itself. Only the program knows everything. */
 const mayImport: Record<string, string[]> = {
   'harness core': [],
-  'harness/access': ['harness core', 'harness/engine'],
+  'harness/access': ['harness core', 'harness/engine', 'harness/kubernetes'],
+  'harness/kubernetes': ['harness core', 'harness/engine'],
   'harness/engine': ['harness core'],
-  'harness/faults': ['harness core'],
-  'harness/probes': ['harness core', 'harness/access'],
+  'harness/faults': ['harness core', 'harness/kubernetes'],
+  'harness/probes': ['harness core', 'harness/access', 'harness/kubernetes'],
   'harness/checks': ['harness core'],
   'harness/target/schema': ['harness core', 'harness/access'],
   'harness/systems': [
@@ -68,6 +70,7 @@ const mayImport: Record<string, string[]> = {
     'harness/access',
     'harness/checks',
     'harness/faults',
+    'harness/kubernetes',
     'harness/probes',
   ],
   // The entry points still export the deprecated builders.

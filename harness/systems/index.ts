@@ -1,6 +1,7 @@
 // The registry of systems, and of every kind of fault that may have to be healed from a journal.
 import { throughContainers } from '../access/container/index.ts'
 import { openAccess } from '../access/index.ts'
+import { throughPods } from '../access/kubernetes/index.ts'
 import type { Access } from '../access.ts'
 import { KeptBrowser } from '../access/browser/browser.ts'
 import type { FaultContext, FaultKind } from '../fault.ts'
@@ -53,6 +54,7 @@ export async function writerFor(target: Target, access: Access): Promise<Writer>
 export function accessTo(target: Target, browser?: KeptBrowser): Access {
   const { machines, answersEnd, unixLogin } = systemOf(target)
   const access = openAccess(target, { machines: machines(target), answersEnd, unixLogin })
+  if (target.kubernetes) return withSources(throughPods(access), browser)
   return withSources(hasContainers(target) ? throughContainers(access) : access, browser)
 }
 

@@ -79,6 +79,37 @@ export interface ContainerNetwork {
   fixed: boolean
 }
 
+/** Where the pods are. The fields from `kubeconfig` on are found when a run starts. */
+export interface KubernetesAccess {
+  context: string
+  namespace: string
+  selector: string
+  container?: string
+  /** the image of the sidecars; default: that of the member */
+  image?: string
+  /** the only workers that may be drained or powered off */
+  workers?: string[]
+  /** the value for KUBECONFIG, with absolute paths, so that a run can be healed from any shell */
+  kubeconfig?: string
+  /** tells this namespace from one of the same name in another cluster */
+  namespaceUid?: string
+  /** what Haywire cannot do here, each with the reason */
+  lacks?: Partial<Record<KubernetesAbility, string>>
+  /** the id that labels everything Haywire creates; absent until it has attached */
+  attachment?: string
+}
+
+export type KubernetesAbility = 'sidecar' | 'delete' | 'evict' | 'drain'
+
+/** A node's pod when the run started. `membersOf` knows its current one. */
+export interface PodAccess {
+  name: string
+  container: string
+  worker: string
+  /** its replacement gets another name, as in a Deployment */
+  generatedName?: true
+}
+
 export interface TargetNode {
   name: string
   /** a witness votes, but never serves and has no data */
@@ -93,6 +124,7 @@ export interface TargetNode {
   ssh?: SshAccess
   /** as the target file names it, until Haywire has attached to it. Its sidecar is its console and its root shell */
   container?: { name: string } | ComposeService | ContainerAccess
+  pod?: PodAccess
   /** `entry` opens the console from the login shell; it is absent if the login opens the console directly */
   console: NodeConsole
   /** its login runs commands, but not those of a Unix shell, as on Windows */
@@ -111,7 +143,7 @@ export interface NodeConsole {
 }
 
 /** A machine that can run commands and be faulted, but is no member of the cluster: a switch, storage or a server. */
-export interface Device extends Omit<TargetNode, 'role' | 'site' | 'container'> {
+export interface Device extends Omit<TargetNode, 'role' | 'site' | 'container' | 'pod'> {
   /** the target's `power` never switches a device */
   power?: PowerDriver
   /** the nodes that cannot work without it */
@@ -175,6 +207,7 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   devices?: Device[]
   /** the absolute path of the compose file whose services are the nodes */
   compose?: string
+  kubernetes?: KubernetesAccess
   /** all services of the compose file, if the target file lists no nodes */
   nodesChosenFrom?: string[]
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
@@ -248,6 +281,12 @@ export function hasShell(node: TargetNode): boolean {
 /** Whether the nodes are a user's containers, which have sidecars instead of SSH. */
 export function hasContainers({ nodes }: Pick<Target, 'nodes'>): boolean {
   return nodes.some(({ container }) => container !== undefined)
+}
+
+/** Throws if the nodes are not pods. */
+export function kubernetesOf({ kubernetes }: Pick<Target, 'kubernetes'>): KubernetesAccess {
+  if (!kubernetes) throw new Error('the target has no `kubernetes`')
+  return kubernetes
 }
 
 export function attachedContainerOf({ container }: Pick<TargetNode, 'container'>): ContainerAccess | undefined {

@@ -1,0 +1,13 @@
+// Adds Haywire's helpers to the namespace of a target whose members have been found.
+import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
+
+/** Resolves with the target as the run stores it. */
+export async function withPods<T extends Target>(
+  found: T,
+  attachment: string,
+  options: { say: (text: string) => void; signal: AbortSignal },
+): Promise<T> {
+  const target: T = { ...found, kubernetes: { ...kubernetesOf(found), attachment } }
+  options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
+  return target
+}

@@ -1,0 +1,12 @@
+// The `Access` to nodes that are pods.
+import type { Access } from '../../access.ts'
+
+/** Replaces the parts of `access` that need SSH or a machine. Devices keep theirs. */
+export function throughPods<A extends Access>(access: A): A {
+  const replaced: Partial<Access> = {
+    close() {
+      return access.close()
+    },
+  }
+  return { ...access, ...replaced }
+}

@@ -1,0 +1,105 @@
+// Runs the user's kubectl, always with the target's context and namespace, never with the current ones.
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process'
+import { once } from 'node:events'
+import { text } from 'node:stream/consumers'
+import { AccessError } from '../access.ts'
+import type { KubernetesAccess } from '../target/target.ts'
+import { aborted, limited } from '../time/deadline.ts'
+import { sayMs } from '../time/duration.ts'
+
+export type KubectlAccess = Pick<KubernetesAccess, 'context' | 'namespace' | 'kubeconfig'>
+
+export interface KubectlOptions {
+  input?: string | Uint8Array
+  signal?: AbortSignal | undefined
+  /** default: 30 s */
+  timeoutMs?: number
+}
+
+/** kubectl exits 1 on every error, so only its text tells them apart. The first match counts. */
+const failures = [
+  ['forbidden', /\(Forbidden\)| is forbidden: |admission webhook .* denied/],
+  ['not-found', /\(NotFound\)/],
+  ['conflict', /\((Conflict|AlreadyExists)\)/],
+  ['too-many-requests', /\(TooManyRequests\)/],
+  ['unknown-context', /context was not found|context ".*" does not exist|no context exists/],
+  ['login', /\(Unauthorized\)|must be logged in|provide credentials|getting credentials|tls: expired certificate/],
+  ['unreachable', /Unable to connect to the server|connection to the server .* refused|\(ServiceUnavailable\)/],
+] as const
+
+export type KubectlFailure = (typeof failures)[number][0] | 'no-kubectl' | 'other'
+
+/** A request to the API server failed. That says nothing about the state of a member. */
+export class KubectlError extends AccessError {
+  readonly reason: KubectlFailure
+
+  constructor(reason: KubectlFailure, message: string, options?: ErrorOptions) {
+    super('missing', message, options)
+    this.reason = reason
+  }
+}
+
+export function failedAs(error: unknown, ...reasons: KubectlFailure[]): error is KubectlError {
+  return error instanceof KubectlError && reasons.includes(error.reason)
+}
+
+/** Resolves with its output. Rejects with a KubectlError, or with the signal's reason. */
+export async function kubectl(
+  access: KubectlAccess,
+  words: readonly string[],
+  { input, signal, timeoutMs = 30_000 }: KubectlOptions = {},
+): Promise<string> {
+  signal?.throwIfAborted()
+  using limit = limited(timeoutMs, signal)
+  const child = spawnKubectl(access, words)
+  child.stdin.end(input)
+  const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
+  const [stdout, stderr] = await Promise.race([ended, aborted(limit.signal)]).catch((cause: unknown) => {
+    if (child.pid === undefined)
+      throw new KubectlError('no-kubectl', 'kubectl cannot be started. Install it, or add it to the PATH', { cause })
+    child.kill('SIGKILL')
+    if (!limit.expired) throw cause
+    const server = `the API server of the context ${access.context}`
+    throw new KubectlError('unreachable', `${server} did not answer within ${sayMs(timeoutMs)}`)
+  })
+  if (child.exitCode !== 0) throw kubectlError(access, stderr)
+  return stdout
+}
+
+/** Adds `--output=json`, unless the request is `--raw`. */
+export async function kubectlJson<T>(
+  access: KubectlAccess,
+  words: readonly string[],
+  options?: KubectlOptions,
+): Promise<T> {
+  const isRaw = words.some(word => word.startsWith('--raw'))
+  return JSON.parse(await kubectl(access, isRaw ? words : [...words, '--output=json'], options)) as T
+}
+
+/** The caller handles the child's `error` event. It has its own process group, so Ctrl-C does not break a heal. */
+export function spawnKubectl(
+  { context, namespace, kubeconfig }: KubectlAccess,
+  words: readonly string[],
+): ChildProcessWithoutNullStreams {
+  // kubectl takes an empty value to mean the current one.
+  if (!context || !namespace) throw new Error('kubectl needs a context and a namespace')
+  const child = spawn('kubectl', [`--context=${context}`, `--namespace=${namespace}`, ...words], {
+    // A kuberc file can change the defaults of any command.
+    env: { ...process.env, KUBERC: 'off', ...(kubeconfig !== undefined && { KUBECONFIG: kubeconfig }) },
+    detached: true,
+  })
+  child.stdin.on('error', () => undefined)
+  return child
+}
+
+/** The error for what a failed kubectl has printed. */
+export function kubectlError({ context }: KubectlAccess, stderr: string): KubectlError {
+  const said = stderr.replaceAll(/^(?:[EWI]\d{4} |Warning: ).*/gm, '').trim() || 'it printed no reason'
+  const [reason = 'other'] = failures.find(([, pattern]) => pattern.test(said)) ?? []
+  const messages: Partial<Record<KubectlFailure, string>> = {
+    'unknown-context': `your kubeconfig has no context ${context}. \`kubectl config get-contexts\` lists them`,
+    login: `the login of the context ${context} was refused or has expired. Log in again (${said})`,
+    unreachable: `the API server of the context ${context} cannot be reached (${said})`,
+  }
+  return new KubectlError(reason, messages[reason] ?? `kubectl: ${said}`)
+}

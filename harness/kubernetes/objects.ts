@@ -1,0 +1,91 @@
+// The parts of Kubernetes' objects that Haywire reads.
+
+/** Everything that Haywire creates has this label, with the attachment's id as its value. */
+export const attachmentLabel = 'io.haywire.attachment'
+
+export interface Metadata {
+  name: string
+  uid: string
+  namespace?: string
+  resourceVersion?: string
+  generateName?: string
+  creationTimestamp?: string
+  deletionTimestamp?: string
+  labels?: Record<string, string>
+  annotations?: Record<string, string>
+  ownerReferences?: { kind: string; name: string; uid: string; controller?: boolean }[]
+}
+
+export interface List<Item> {
+  metadata?: { resourceVersion?: string }
+  items: Item[]
+}
+
+export interface Pod {
+  metadata: Metadata
+  spec: {
+    nodeName?: string
+    hostname?: string
+    subdomain?: string
+    hostNetwork?: boolean
+    hostPID?: boolean
+    shareProcessNamespace?: boolean
+    terminationGracePeriodSeconds?: number
+    imagePullSecrets?: { name: string }[]
+    securityContext?: SecurityContext
+    containers: PodContainer[]
+    ephemeralContainers?: (PodContainer & { targetContainerName?: string })[]
+  }
+  status: {
+    phase?: 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Unknown'
+    podIP?: string
+    hostIP?: string
+    conditions?: { type: string; status: string; reason?: string; message?: string }[]
+    containerStatuses?: ContainerStatus[]
+    ephemeralContainerStatuses?: ContainerStatus[]
+  }
+}
+
+export interface PodContainer {
+  name: string
+  image: string
+  imagePullPolicy?: string
+  command?: string[]
+  args?: string[]
+  env?: { name: string; value?: string }[]
+  ports?: { name?: string; containerPort: number; protocol?: string }[]
+  securityContext?: SecurityContext
+}
+
+export interface SecurityContext {
+  runAsUser?: number
+  runAsGroup?: number
+  runAsNonRoot?: boolean
+  privileged?: boolean
+  capabilities?: { add?: string[]; drop?: string[] }
+}
+
+export interface ContainerStatus {
+  name: string
+  containerID?: string
+  ready: boolean
+  restartCount: number
+  state?: ContainerState
+  lastState?: ContainerState
+}
+
+export interface ContainerState {
+  running?: { startedAt?: string }
+  waiting?: { reason?: string; message?: string }
+  terminated?: { exitCode: number; reason?: string; message?: string; finishedAt?: string }
+}
+
+export interface Service {
+  metadata: Metadata
+  spec: {
+    type?: string
+    clusterIP?: string
+    selector?: Record<string, string>
+    ports?: { name?: string; port: number; targetPort?: number | string; protocol?: string }[]
+  }
+}
