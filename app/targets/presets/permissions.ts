@@ -15,6 +15,7 @@ const presetKeys = [
   'services',
   'activeActive',
   'quorumReturnsWith',
+  'lockServicePorts',
   'inSync',
   'checks',
   'faults',

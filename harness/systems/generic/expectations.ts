@@ -1,7 +1,6 @@
 // The assertions of a scenario on a generic cluster, based on the user's commands, the endpoints and the workload.
 import type { Cluster, ClusterNode } from '../../cluster.ts'
 import type { Fault } from '../../fault.ts'
-import { isolate } from '../../faults/network/isolate.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/process/pause-process.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { message } from '../../message.ts'
@@ -17,7 +16,7 @@ import { timeoutsFor } from './limits.ts'
 import { closedEverywhere, health } from './health.ts'
 import { killService } from './faults/kill-service.ts'
 import { stopNode, thoseThatRun } from './faults/stop-node.ts'
-import { dropFromPeer } from './faults/drop-from-peer.ts'
+import { partitionFromPeers } from './quorum/partition-from-peers.ts'
 import { withFailures } from './on-nodes.ts'
 import { expectReplication } from './replication/expectation.ts'
 import { mustServe } from './quorum/must-serve.ts'
@@ -139,14 +138,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
     const side = nodes instanceof Array ? smallerSide(nodes, this.cluster) : [nodes]
     return side.flatMap(node => {
       const others = othersThan(node, this.cluster).filter(other => !side.some(({ name }) => name === other.name))
-      const title = message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
-        node: node.name,
-        lost: others.join(', '),
-      })
-      return [
-        { ...isolate(node, { peers: others, direction: 'in' }), title },
-        ...others.map(other => dropFromPeer(node, other)),
-      ]
+      return partitionFromPeers(node, others, this.cluster.target)
     })
   }
 

@@ -3,7 +3,7 @@ import { addressOf, type Target } from '../../../target/target.ts'
 import { firstPriority, type Link, type PartitionScope, type Plan } from './survey.ts'
 
 /** The survey before the fault also finds unlisted links, and the peers' MAC addresses and virtual IPs. */
-export function assumedLinks({ from, peers }: PartitionScope, node: string, { nodes }: Target): Plan {
+export function assumedLinks({ from, peers, serverPorts }: PartitionScope, node: string, { nodes }: Target): Plan {
   const own = nodes.find(({ name }) => name === node)
   const others = nodes.filter(({ name }) => name !== node && (peers?.includes(name) ?? true))
   const listed = Object.entries(own?.addresses ?? {})
@@ -20,7 +20,9 @@ export function assumedLinks({ from, peers }: PartitionScope, node: string, { no
     priority: firstPriority,
     links: links.length > 0 ? links : [{ device: 'DEVICE', ours: true }],
     ssh: { harness: 'TEST_HOST', own: session || 'ADDRESS', ports, nextHop: 'NEXT_HOP' },
-    ...(peers && { peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'] } }),
+    ...(peers && {
+      peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'], serverPorts },
+    }),
     answering: [],
   }
 }

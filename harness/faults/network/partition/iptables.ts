@@ -163,6 +163,7 @@ function rulesOf(cut: Cut, way: 'in' | 'out', family: Family, card: Card): strin
     ...(cut.manner === 'reject' && way === 'out' ? [`${unreachable[family]} -j RETURN`] : []),
     ...(family === 'ip6' && (cut.manner === 'reject' || sshPasses) ? discovery : []),
     ...proofs,
+    ...(peers?.serverPorts ?? []).map(port => `-p tcp ${way === 'in' ? '--sport' : '--dport'} ${port} ${lost}`),
     ...(peers ? peerMatches(peers, way, family).map(match => `${match} ${lost}`) : [lost]),
   ].map(rule => `${way === 'in' ? '-i' : '-o'} ${device} ${rule}`)
 }

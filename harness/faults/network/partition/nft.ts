@@ -50,7 +50,8 @@ export function ruleset(cut: Cut): string {
 
 /** The expressions that match the IP packets from the peers, or those to them. */
 export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
-  return (['ip', 'ip6'] as const).flatMap(ip => {
+  const byPort = (peers.serverPorts ?? []).map(port => `tcp ${way === 'in' ? 'sport' : 'dport'} ${port}`)
+  const byAddress = (['ip', 'ip6'] as const).flatMap(ip => {
     const there = `${ip} ${way === 'in' ? 'saddr' : 'daddr'}`
     const fixed = byFamily(peers.addresses)[ip]
     const floating = floatingOf(peers, ip)
@@ -61,6 +62,7 @@ export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
         : []),
     ]
   })
+  return [...byAddress, ...byPort]
 }
 
 function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: number): string {

@@ -33,6 +33,8 @@ export interface PeerSelection {
   floating?: { addresses: string[]; own: string[] }
   /** Possible virtual IPs that no rule names, because they could move to a node that must stay reachable. */
   spared?: string[]
+  /** TCP ports of servers that count as peers, whatever their address */
+  serverPorts?: number[]
 }
 
 /** What the node has too, such as the address of docker0 or VRRP's MAC address, does not identify a peer. */

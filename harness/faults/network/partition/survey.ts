@@ -20,6 +20,7 @@ export type Direction = 'both' | 'in' | 'out'
 export interface PartitionScope {
   from?: string[]
   peers?: string[]
+  serverPorts?: PeerSelection['serverPorts']
 }
 
 export interface Plan {
@@ -63,7 +64,7 @@ export interface Link {
  * peer answers may be unplugged, so it is `known` only with `keepSilent`.
  */
 export async function survey(
-  { from, peers }: PartitionScope,
+  { from, peers, serverPorts }: PartitionScope,
   node: string,
   context: FaultContext,
   { keepSilent = false }: { keepSilent?: boolean } = {},
@@ -139,7 +140,10 @@ export async function survey(
     ...(risksTunnel ? { tunnelAtRisk: tunnel } : {}),
     ...(diskAtRisk === undefined ? {} : { diskAtRisk }),
     ...(peers && {
-      peers: selectPeers(inspected, addresses, { areAll: others.length === access.target.nodes.length - 1 }),
+      peers: {
+        ...selectPeers(inspected, addresses, { areAll: others.length === access.target.nodes.length - 1 }),
+        serverPorts,
+      },
     }),
     answering: candidates.filter(({ address }) => answered.includes(address)),
   }

@@ -1,4 +1,4 @@
-// The keys of a target file for the return of quorum, and for testing a node that has lost its data.
+// The keys of a target file for quorum, and for testing a node that has lost its data.
 import { z } from 'zod'
 import { command, type ValuesOf } from '../../../target/keys/fields.ts'
 
@@ -8,6 +8,13 @@ export const quorumKeys = {
       .enum(['majority', 'all-members'])
       .optional()
       .describe('Which nodes must be back before a cluster that has lost quorum serves again. Default: `majority`.'),
+    lockServicePorts: z
+      .array(z.int().min(1).max(32_767, 'must be below 32768, because clients connect from the ports above'))
+      .optional()
+      .describe(
+        'The TCP ports of a service outside the nodes that elects the primary, such as etcd. A node that is ' +
+          'partitioned from its peers loses it too, and a pod also loses the API server.',
+      ),
   },
   onNodes: {
     wipe: command.optional().describe('Deletes the data of a stopped standby, and prepares it to rejoin.'),

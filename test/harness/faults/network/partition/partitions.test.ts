@@ -4,6 +4,7 @@ import { afterAll, describe, expect, test } from 'vitest'
 import { isolate, isolateKind } from '../../../../../harness/faults/network/isolate.ts'
 import { linkDown, linkDownKind } from '../../../../../harness/faults/network/link-down.ts'
 import { Leases } from '../../../../../harness/leases/lease.ts'
+import { partitionFromPeers } from '../../../../../harness/systems/generic/quorum/partition-from-peers.ts'
 import type { MemoryCluster } from '../../../../memory-cluster.ts'
 import { runFiles } from '../../../../run-files.ts'
 import { faultContract } from '../../contract.ts'
@@ -43,6 +44,21 @@ for (const tool of ['nft', 'iptables'] as const) {
       expect(files.phases()).toEqual(
         ['requested', 'proven', 'healed', 'proven-healed'].map(phase => `${phase} isolate`),
       )
+    })
+
+    test('a node loses its lock service with its peers, but neither its clients nor other servers', async () => {
+      const cluster = access()
+      const knock = async (from: string, to: string) =>
+        (await cluster.root(from).run(`timeout 1 bash --norc -c 'echo > /dev/tcp/${to}'`)).code
+      const observe = () =>
+        Promise.all([knock(node, '10.10.1.1/2379'), knock(node, '10.10.1.1/443'), knock('harness', '10.10.1.5/2379')])
+      const [refused, silent] = [1, 124]
+      const [fault] = partitionFromPeers(node, [peer], { lockServicePorts: [2379] })
+      {
+        await using _cut = await new Leases({ access: cluster, ...runFiles(), kinds }).inject(fault!)
+        expect(await observe()).toEqual([silent, refused, refused])
+      }
+      expect(await observe()).toEqual([refused, refused, refused])
     })
 
     // Whatever cuts elsewhere.
