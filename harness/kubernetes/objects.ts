@@ -33,6 +33,7 @@ export interface Pod {
     terminationGracePeriodSeconds?: number
     imagePullSecrets?: { name: string }[]
     securityContext?: SecurityContext
+    resources?: PodContainer['resources']
     containers: PodContainer[]
     ephemeralContainers?: (PodContainer & { targetContainerName?: string })[]
   }
@@ -52,7 +53,20 @@ export interface PodContainer {
   imagePullPolicy?: string
   command?: string[]
   args?: string[]
-  env?: { name: string; value?: string }[]
+  env?: { name: string; value?: string; valueFrom?: { resourceFieldRef?: object; secretKeyRef?: object } }[]
+  envFrom?: object[]
+  workingDir?: string
+  resources?: { limits?: Record<string, string> }
+  readinessProbe?: {
+    exec?: { command: string[] }
+    httpGet?: {
+      scheme?: string
+      host?: string
+      port: number | string
+      path?: string
+      httpHeaders?: { name: string; value: string }[]
+    }
+  }
   ports?: { name?: string; containerPort: number; protocol?: string }[]
   securityContext?: SecurityContext
 }
@@ -62,6 +76,8 @@ export interface SecurityContext {
   runAsGroup?: number
   runAsNonRoot?: boolean
   privileged?: boolean
+  seLinuxOptions?: object
+  appArmorProfile?: object
   capabilities?: { add?: string[]; drop?: string[] }
 }
 

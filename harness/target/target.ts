@@ -93,10 +93,20 @@ export interface KubernetesAccess {
   kubeconfig?: string
   /** tells this namespace from one of the same name in another cluster */
   namespaceUid?: string
+  tools?: PodTools
   /** what Haywire cannot do here, each with the reason */
   lacks?: Partial<Record<KubernetesAbility, string>>
   /** the id that labels everything Haywire creates; absent until it has attached */
   attachment?: string
+}
+
+/** The file on this host that is uploaded to each sidecar. */
+export interface PodTools {
+  file: string
+  /** where the archive starts in it, in bytes */
+  offset: number
+  /** the architecture, as `uname -m` prints it */
+  machine: string
 }
 
 export type KubernetesAbility = 'sidecar' | 'delete' | 'evict' | 'drain'

@@ -10,7 +10,8 @@ export const sidecarImageFolder = join(import.meta.dirname, 'sidecar')
 
 const usualPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 /** These variables describe the image's own files, and would break the sidecar's tools. */
-const ofImage = /^(?:PATH|HOME|TMPDIR|ENV|BASH_ENV|LD_\w+|PYTHON\w*|\w+_CA_BUNDLE|SSL_CERT_\w+|(?:https?|all)_proxy)$/i
+export const ofImage =
+  /^(?:PATH|HOME|TMPDIR|ENV|BASH_ENV|LD_\w+|PYTHON\w*|\w+_CA_BUNDLE|SSL_CERT_\w+|(?:https?|all)_proxy)$/i
 
 /** The name is unique for each container, so that two runs cannot attach to the same one. */
 export function sidecarName({ id }: Pick<ContainerAccess, 'id'>): string {

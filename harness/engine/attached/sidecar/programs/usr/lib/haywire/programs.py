@@ -10,7 +10,11 @@ import os
 import shlex
 from pathlib import Path
 
-NODE_ROOT = Path('/proc/1/root')
+# The root directory, or in a pod the folder in which the tools were unpacked.
+TOOLS = Path(__file__).parents[3]
+TOOL_PATH = f'{TOOLS / "usr/sbin"}:{TOOLS / "usr/bin"}'
+# A link to the root directory of the node's main process.
+NODE_ROOT = Path('/run/image/root')
 SIDECAR_ROOT = f'/proc/{os.getpid()}/root'
 # The image's programs, for Haywire's root shell, which has the sidecar's files.
 IMAGE_PROGRAMS = Path('/run/image/bin')
@@ -24,20 +28,27 @@ LOADERS = Path('/run/image/loader')
 HIDDEN = ('systemctl', 'journalctl', 'iptables', 'ip6tables', 'tcpdump', 'modinfo')
 # These load modules from the root directory, so only the image's own work there.
 WITH_MODULES = ('su', 'runuser', 'perl')
-LOADER = Path('/usr/bin/ld.so').resolve()
-BUSYBOX = Path('/bin/busybox').resolve()
+LOADER = (TOOLS / 'usr/bin/ld.so').resolve()
+BUSYBOX = (TOOLS / 'usr/bin/busybox').resolve()
 CERTIFICATES = 'etc/ssl/certs/ca-certificates.crt'
 
 
-def link_programs(user: str, environment: dict[str, str], directory: str) -> None:
+def link_programs(
+    user: str,
+    environment: dict[str, str],
+    directory: str,
+    process: Path = Path('/proc/1'),
+    groups: list[str] | None = None,
+) -> None:
     for folder in (IMAGE_PROGRAMS, SHELLS, INSIDE, LOADERS):
         folder.mkdir(parents=True)
+    NODE_ROOT.symlink_to(process / 'root')
     of_image = programs_in(NODE_ROOT, environment['PATH'])
-    for name, path in programs_in(Path('/'), '/usr/sbin:/usr/bin').items():
+    for name, path in programs_in(Path('/'), TOOL_PATH).items():
         if name not in WITH_MODULES or name not in of_image:
             with contextlib.suppress(OSError):
                 link_tool(name, path.resolve())
-    write_runners(user, environment, directory)
+    write_runners(*account(user, groups), environment, directory)
     for name in of_image:
         for folder in (INSIDE,) if name.startswith(HIDDEN) else (INSIDE, IMAGE_PROGRAMS):
             if not os.path.lexists(folder / name):
@@ -68,30 +79,31 @@ def link_tool(name: str, path: Path) -> None:
     write_script(INSIDE / name, f'exec {shlex.join(words)} "$@"')
 
 
-def write_runners(user: str, environment: dict[str, str], directory: str) -> None:
+def write_runners(identity: str, home: str, environment: dict[str, str], directory: str) -> None:
     """`in-container` runs a program of the image with the node's user and environment, and without extra rights."""
-    identity, home = account(user)
     exported = shlex.join(f'{name}={value}' for name, value in {'HOME': home, **environment}.items())
     by_link = '[ "${0##*/}" = in-container ] || set -- "${0##*/}" "$@"'
     as_user = f'{inside("setpriv")} --bounding-set=-net_admin,-sys_ptrace {identity}'
     write_script(INSIDE / 'in-container', f'{by_link}\nunset CURL_CA_BUNDLE\nexport {exported}\nexec {as_user} "$@"')
 
     variables = [f'PATH={inside("")}']
-    if Path('/', CERTIFICATES).exists() and not os.path.lexists(NODE_ROOT / CERTIFICATES):
-        variables.append(f'CURL_CA_BUNDLE="${{CURL_CA_BUNDLE:-{SIDECAR_ROOT}/{CERTIFICATES}}}"')
-    enter = f'cd {NODE_ROOT} || exit 125\nexec /usr/sbin/chroot . {inside("env")} -C {shlex.quote(directory or "/")}'
+    if (TOOLS / CERTIFICATES).exists() and not os.path.lexists(NODE_ROOT / CERTIFICATES):
+        variables.append(f'CURL_CA_BUNDLE="${{CURL_CA_BUNDLE:-{SIDECAR_ROOT}{TOOLS / CERTIFICATES}}}"')
+    chroot = TOOLS / 'usr/sbin/chroot'
+    enter = f'cd {NODE_ROOT} || exit 125\nexec {chroot} . {inside("env")} -C {shlex.quote(directory or "/")}'
     write_script(IMAGE_PROGRAMS / 'in-container', f'{by_link}\n{enter} {inside("in-container")} "$@"')
     for shell in ('sh', 'bash'):
         write_script(SHELLS / shell, f'{enter} {" ".join(variables)} {shell} "$@"')
 
 
-def account(user: str) -> tuple[str, str]:
+def account(user: str, groups: list[str] | None) -> tuple[str, str]:
     """The options of setpriv and the home folder for a container's `user`, as the engine resolves them."""
     name, _, group = (user or '0').partition(':')
     known = (entry for entry in accounts() if len(entry) > 5 and name in (entry[0], entry[2]))
     login, _, uid, gid, _, home, *_ = next(known, ['', '', name, '0', '', '/'])
-    groups = '--init-groups' if login else '--clear-groups'
-    return shlex.join([f'--reuid={uid}', f'--regid={group or gid}', groups]), home
+    usual = '--init-groups' if login and groups is None else '--clear-groups'
+    further = f'--groups={",".join(groups)}' if groups else usual
+    return shlex.join([f'--reuid={uid}', f'--regid={group or gid}', further]), home
 
 
 def accounts() -> list[list[str]]:

@@ -1,8 +1,10 @@
-"""Runs the commands of one connection. It exchanges JSON lines with transport.ts on stdin and stdout.
+"""Runs the commands of one connection. It exchanges JSON lines with session-transport.ts on stdin and stdout.
 
 The sidecar shares the node's PID namespace, where an orphan would become a child of the product's main process. That
 may never reap it, or, like PostgreSQL, take its death for a crash. So this process adopts the orphans of its commands,
 and stays until the last of them has ended.
+
+With `--alone` it runs outside a sidecar. With `--environment FILE`, commands get the variables in that JSON file.
 """
 
 import binascii
@@ -95,6 +97,12 @@ def serve() -> None:
 
 
 def obey(message: dict[str, Any]) -> None:
+    if 'ping' in message:
+        # This tells a pod's sidecar that Haywire is still there.
+        with contextlib.suppress(OSError):
+            os.utime(READY)
+        send(ready=True)
+        return
     channel = message['channel']
     with changed:
         if 'command' in message:
@@ -145,8 +153,12 @@ def main() -> None:
     signal.signal(signal.SIGTERM, end)
     libc.prctl(PR_SET_NAME, b'haywire-session', 0, 0, 0)
     libc.prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-    while not os.path.exists(READY):
+    while '--alone' not in sys.argv and not os.path.exists(READY):
         time.sleep(0.005)
+    if '--environment' in sys.argv:
+        os.environ.clear()
+        with open(sys.argv[-1]) as file:
+            os.environ.update(json.load(file))
     send(ready=True)
     in_thread(serve)
     reap()
