@@ -189,6 +189,8 @@ export interface Access<T extends Target = Target> {
   power(node: string): Power
   /** Undefined unless the node is one of the user's containers. */
   container?(node: string): Container | undefined
+  /** A root shell in a pod's network, which outlives the member's container. Undefined unless the node is a pod. */
+  podNetwork?(node: string): Shell | undefined
   /** The node's switch ports. Throws an AccessError of kind `missing` if the target has none. */
   ports(node: string): Ports
   /** A shell on a machine outside the cluster. Throws an AccessError of kind `missing` for an unknown name. */

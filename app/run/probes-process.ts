@@ -14,6 +14,7 @@ import { watchNodeStalls } from '../../harness/engine/node-stalls.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { watchFromHere } from '../../harness/probes/from-here.ts'
 import { resolveNames } from '../../harness/host/host-names.ts'
+import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
 /** Closing the browser and the connections takes under a second. After this time the process exits anyway. */
 const endLimitMs = 5000
@@ -21,6 +22,7 @@ const endLimitMs = 5000
 const contextPath = process.argv[2] ?? ''
 const context = readRunContext(contextPath)
 resolveNames(context.target.hostNames ?? {})
+await followAddresses(context.target)
 const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
 

@@ -7,9 +7,11 @@ import type { Sampling } from '../../harness/probes/sampling.ts'
 import { SampleWriter } from '../../harness/probes/samples.ts'
 import { clockOf, readRunContext } from '../../harness/run-context.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
+import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
 const context = readRunContext(String(workerData))
 const { target } = context
+await followAddresses(target)
 const system = systemOf(target)
 const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)

@@ -35,6 +35,7 @@ import { afterFailover, afterLoss, readRecords, unreadFaults } from './survivors
 import { Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { runsCommands } from '../catalogue/dry-run.ts'
+import { recordAddresses } from '../../harness/probes/addresses.ts'
 
 /** Timeout for reading the table after recovery, and then repeating the entries that differ. */
 const readingLimitMs = 360_000
@@ -75,6 +76,7 @@ export function participantsIn(around: Around): Participant[] {
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
   const compares = isWanted('output-before-and-after', around)
   return [
+    ...(target.kubernetes ? [podAddresses(session)] : []),
     ...(compares ? [snapshotsAfter(snapshots, { testData: false })] : []),
     configuration(around),
     ...(around.writer ? [madeThings(around, around.writer)] : []),
@@ -263,6 +265,16 @@ function serviceClocks({ system, history, context }: Session): Participant {
         signal: over.signal,
       }),
     stop: async () => over.abort(),
+  }
+}
+
+function podAddresses({ history, context }: Session): Participant {
+  const recording = new DisposableStack()
+  return {
+    begins: "the pods' addresses",
+    ends: '',
+    start: async () => recording.use(await recordAddresses(context.target, history)),
+    stop: async () => recording.dispose(),
   }
 }
 

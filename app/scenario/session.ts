@@ -11,6 +11,7 @@ import type { Calibrated, System } from '../../harness/systems/contract/system.t
 import type { WatchedReturns } from '../catalogue/waits.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
+import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
 export interface Session {
   context: RunContext
@@ -36,6 +37,7 @@ export interface Session {
 }
 
 export async function openSession(context: RunContext): Promise<Session> {
+  await followAddresses(context.target)
   const history = new HistoryWriter(context.historyPath, clockOf(context))
   const interrupt = new AbortController()
   const channel = new BroadcastChannel(interruptChannel)

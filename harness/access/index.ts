@@ -151,7 +151,8 @@ export function openAccess<T extends Target>(
       )
     },
     async sendPacket(address) {
-      // Behind a jump host, the same address may belong to another machine on this host's network.
+      // The address of a pod, or one behind a jump host, may belong to another machine on this host's network.
+      if (target.kubernetes) return
       const owner = target.nodes.find(({ addresses }) => Object.values(addresses).includes(address))
       if (!isIndirect(owner?.ssh?.openSsh)) await sendPacket(address)
     },

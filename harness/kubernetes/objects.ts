@@ -101,6 +101,7 @@ export interface Service {
   spec: {
     type?: string
     clusterIP?: string
+    clusterIPs?: string[]
     selector?: Record<string, string>
     ports?: { name?: string; port: number; targetPort?: number | string; protocol?: string }[]
   }

@@ -14,8 +14,7 @@ interface Rule {
  */
 export function readFirewall(ruleset: string, ignored?: string): { nft: string; firewall: string[] } {
   const pattern = ignored === undefined ? undefined : new RegExp(ignored)
-  // The ports of Docker's DNS rules change whenever a container starts.
-  const kept = rulesIn(ruleset).filter(rule => !rule.text.includes('127.0.0.11') && !pattern?.test(lineOf(rule)))
+  const kept = rulesIn(ruleset).filter(rule => !followsContainers(rule) && !pattern?.test(lineOf(rule)))
   const rules = [...Map.groupBy(kept, ({ place }) => place)]
     .sort(([one], [other]) => (one < other ? -1 : 1))
     // iptables creates base chains such as FORWARD when the first rule is added, and leaves them behind.
@@ -38,6 +37,11 @@ function rulesIn(ruleset: string): Rule[] {
     else if (!/^(?:#.*|\}|)$/.test(text)) rules.push({ table, place, text })
   }
   return rules
+}
+
+/** The ports of Docker's DNS rules change whenever a container starts, and kube-proxy's chains whenever a pod does. */
+function followsContainers({ place, text }: Rule): boolean {
+  return text.includes('127.0.0.11') || /^ip6? kube-proxy\b| chain KUBE-/.test(place)
 }
 
 function lineOf({ place, text }: Rule): string {

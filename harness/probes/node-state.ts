@@ -5,11 +5,14 @@ import { now } from '../time/clock.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { listDumps } from '../host/crash-dumps.ts'
 import { readRoutes } from '../host/routes.ts'
-import { databaseDiskOf, type Target } from '../target/target.ts'
+import { databaseDiskOf, type Target, type TargetNode } from '../target/target.ts'
 import { isInSubnet } from '../text/ip-address.ts'
 import { readFirewall } from './firewall-rules.ts'
 import { shortly } from './sampling.ts'
 import { rounded } from './samples.ts'
+import { readAddresses } from '../faults/network/partition/addresses.ts'
+import { showTopology } from '../faults/network/partition/topology.ts'
+import { membersOf, type MemberPod } from '../kubernetes/members.ts'
 
 /** The product's folders on each node. A failure must not permanently add or remove an entry in them. */
 export interface Folders {
@@ -50,6 +53,7 @@ export interface NodeState {
   power: string
   /** the names of processes in state T */
   stoppedProcesses: string[]
+  pod?: Pick<MemberPod, 'uid' | 'address' | 'worker'>
   /** the system's own fields */
   [field: string]: unknown
 }
@@ -99,6 +103,7 @@ section ours; ls -d /run/haywire-* /var/lib/haywire-flight-*${ownIn.map(folder =
 section nft; command -v nft >/dev/null && { nft -s list ruleset 2>/dev/null && echo ok; }
 section addresses; ip -o addr show scope global && echo ok
 section routes; ip route show table all && { ip -6 route show table all 2>/dev/null; echo ok; }
+section links; ${showTopology}
 section room; ${room(target)}
 section units; if command -v systemctl >/dev/null; then units=$(systemctl list-unit-files --plain --no-legend --state=enabled -- $(${linkedUnits}) 2>/dev/null) && { echo "$units" | cut -d' ' -f1; echo ok; }; else echo none; fi
 section files; failed=; for folder in ${paths.join(' ')}; do if [ -d $folder ]; then find $folder -mindepth 1 -maxdepth 1 || failed=yes; else echo "$folder ${notThere}"; fi; done; [ -n "$failed" ] || echo ok
@@ -142,12 +147,22 @@ export async function recordNodeState({
     )
     const clock = await timeOfDay(shell, signal)
     const power = target.power ? await access.power(node).status(signal) : 'on'
+    const own = target.nodes.find(({ name }) => name === node)
+    const pod = own?.pod && (await membersOf(target).podOf(node, signal))
     const seen = readSurvey(stdout, lines => productState.read(lines, target), {
       ignoredRules: target.ignoreFirewallRules,
-      networks: target.nodes.find(({ name, container }) => name === node && container)?.addresses,
+      networks: own?.container && own.addresses,
+      node: own,
     })
     const files = seen.files.filter(path => !productState.folders.mayChange.includes(basename(path)))
-    return { at, ...seen, files, ...clock, power }
+    return {
+      at,
+      ...seen,
+      files,
+      ...clock,
+      power,
+      ...(pod && { pod: { uid: pod.uid, address: pod.address, worker: pod.worker } }),
+    }
   }
 }
 
@@ -158,13 +173,15 @@ interface SurveyOptions {
    * numbers the devices anew at each start.
    */
   networks?: Record<string, string> | undefined
+  /** Its addresses tell its own links from those of its guests, whose addresses and routes are left out. */
+  node?: TargetNode | undefined
 }
 
 /** Throws if a section is missing, so that a failed command is not mistaken for an empty result. */
 export function readSurvey(
   text: string,
   readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
-  { ignoredRules, networks = {} }: SurveyOptions = {},
+  { ignoredRules, networks = {}, node }: SurveyOptions = {},
 ): Pick<
   NodeState,
   'ours' | 'nft' | 'firewall' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'
@@ -186,7 +203,9 @@ export function readSurvey(
     if (found.pop() !== 'ok') throw new Error(`${name} could not be read`)
     return found
   }
-  const addresses = lines('addresses')
+  const topology = node && readAddresses(text, node).topology
+  const isOwn = (line: string): boolean => !topology?.leadsToGuest(/(?<=^\d+: | dev )[^\s@]+/.exec(line)?.[0] ?? '')
+  const addresses = lines('addresses').filter(isOwn)
   const ruleset = sections.get('nft')?.at(-1) === 'ok' ? lines('nft').join('\n') : undefined
   return {
     ours: [
@@ -198,7 +217,11 @@ export function readSurvey(
     ],
     ...(ruleset === undefined ? { nft: null } : readFirewall(ruleset, ignoredRules)),
     addresses: addresses.flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? []).sort(),
-    routes: routesOf(lines('routes').map(route => withNetworkNames(route, addresses, networks))),
+    routes: routesOf(
+      lines('routes')
+        .filter(isOwn)
+        .map(route => withNetworkNames(route, addresses, networks)),
+    ),
     usedMb: roomOf(lines('room')),
     enabledUnits: sections.get('units')?.at(-1) === 'none' ? null : lines('units').sort(),
     files: lines('files').sort(),

@@ -118,6 +118,12 @@ export interface PodAccess {
   worker: string
   /** its replacement gets another name, as in a Deployment */
   generatedName?: true
+  /** with `generatedName`: that of its latest pod */
+  currentName?: string
+  /** what always leads to this member: its DNS name in the namespace, and the names and addresses of its own Services */
+  aliases?: string[]
+  /** the addresses of the Services that may lead to this member or to another */
+  sharedAddresses?: string[]
 }
 
 export interface TargetNode {
@@ -248,9 +254,17 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   bounds: LimitValues
 }
 
-/** A node's main address: the one on the public network, or else its first. */
+/** Stands in while a member has no pod, whose address may now be a stranger's. A connection to it fails at once. */
+export const noAddress = '255.255.255.255'
+
+/** A node's main address: the one on the public network, or else its first. That of a pod changes during a run. */
 export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string {
   return addresses.public ?? Object.values(addresses)[0] ?? ''
+}
+
+/** The names and addresses by which the cluster's software may refer to a node. */
+export function namesOf({ name, addresses, pod }: Pick<TargetNode, 'name' | 'addresses' | 'pod'>): string[] {
+  return [name, pod?.currentName ?? [], pod?.aliases ?? [], Object.values(addresses)].flat()
 }
 
 /** The nodes, and then the devices. */

@@ -1,5 +1,6 @@
 // Adds Haywire's helpers to the namespace of a target whose members have been found.
 import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
+import { withMemberNames } from '../../../harness/kubernetes/member-names.ts'
 
 /** Resolves with the target as the run stores it. */
 export async function withPods<T extends Target>(
@@ -9,5 +10,5 @@ export async function withPods<T extends Target>(
 ): Promise<T> {
   const target: T = { ...found, kubernetes: { ...kubernetesOf(found), attachment } }
   options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
-  return target
+  return withMemberNames(target, options)
 }

@@ -1,8 +1,10 @@
 // The `Access` to nodes that are pods.
 import type { Access } from '../../access.ts'
+import { followAddresses } from '../../kubernetes/addresses.ts'
 
 /** Replaces the parts of `access` that need SSH or a machine. Devices keep theirs. */
 export function throughPods<A extends Access>(access: A): A {
+  void followAddresses(access.target)
   const replaced: Partial<Access> = {
     close() {
       return access.close()

@@ -9,6 +9,8 @@ import { conclude, finding, violation, type Finding } from '../analysis/findings
 import { isDown, lossesOf } from '../analysis/losses.ts'
 import { atTime } from '../analysis/say.ts'
 import { hasSurvivors } from '../rules.ts'
+import { nodesAt } from '../analysis/addresses.ts'
+import { namesOf } from '../../target/target.ts'
 
 export const unlistedProbe = 'unlisted'
 
@@ -73,10 +75,10 @@ const connectionError = /no route to host|unreachable|conn(?:ection )?refused|ti
  * balancer, it is the cluster that sent the client there.
  */
 function lostNodeAskedBy(view: ScenarioView, { t, error = '' }: ProbeReading<unknown[]>): string | undefined {
-  const { nodes = [], doors: endpoints = [] } = view.run?.target ?? {}
+  const { doors: endpoints = [] } = view.run?.target ?? {}
   if (!connectionError.test(error) || endpoints.some(({ node }) => node === undefined)) return undefined
   const hosts = new Set(error.match(/(?<=\[)[\da-f:]+(?=\])|\w(?:[\w.-]*\w)?/gi))
-  const named = nodes.filter(({ name, addresses }) => [name, ...Object.values(addresses)].some(one => hosts.has(one)))
+  const named = nodesAt(view, t).filter(node => namesOf(node).some(one => hosts.has(one)))
   return lossesAt(view, t).find(({ node }) => named.length === 1 && node === named[0]?.name)?.node
 }
 

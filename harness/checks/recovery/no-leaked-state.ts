@@ -80,7 +80,7 @@ export function noLeakedState(facts: LeakedStateFacts): Check {
         ),
         seen: () =>
           finding(
-            `no leaked state on ${listed(audits.map(({ node }) => node))}`,
+            `no leaked state on ${listed(audits.map(sayCompared))}`,
             ...audits.flatMap(({ after }) => after?.t ?? []),
           ),
       })
@@ -172,7 +172,9 @@ function compare(
   const missing: Finding[] = []
   const { node, before, after } = audit
   if (!before || !after) return { broken, missing: missingSnapshots(view, audit) }
+  const renewed = renewedFields(audit)
   const compareSection = <T>(field: string, { read, problem }: Section<T>): void => {
+    if (renewed.includes(field)) return
     const was = read(before.fields[field])
     const is = read(after.fields[field])
     if (was === undefined || is === undefined) {
@@ -216,11 +218,26 @@ function compare(
   for (const [field, section] of Object.entries(sections)) compareSection(field, section)
   compareSection('enabledUnits', units)
   compareSection('files', sameList('files of the product'))
-  if (isClockUnclear(view, audit)) missing.push(finding(`the clock of ${node} was read too slowly to tell if it moved`))
+  if (isClockUnclear(view, audit) && !renewed.includes('clockOffsetMs'))
+    missing.push(finding(`the clock of ${node} was read too slowly to tell if it moved`))
   else compareSection('clockOffsetMs', clock(view, audit))
   compareSection('power', sameWord('power'))
   compareSection('stoppedProcesses', sameList('stopped processes'))
   return { broken, missing }
+}
+
+/** Kubernetes gives a pod a new network when it or its worker starts, and each worker has its own clock and disks. */
+function renewedFields({ before, after }: Audit): string[] {
+  const [was, is] = [before?.fields.pod, after?.fields.pod]
+  if (!isRecord(was) || !isRecord(is)) return []
+  return [
+    ...(was.uid === is.uid && was.address === is.address ? [] : ['addresses', 'routes']),
+    ...(was.worker === is.worker ? [] : ['clockOffsetMs', 'usedMb']),
+  ]
+}
+
+function sayCompared(audit: Audit): string {
+  return renewedFields(audit).length > 0 ? `${audit.node} (apart from what is new with its pod)` : audit.node
 }
 
 function missingSnapshots({ end }: ScenarioView, audit: Audit): Finding[] {

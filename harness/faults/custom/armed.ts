@@ -7,7 +7,7 @@ import { hasRootShell, type Target } from '../../target/target.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, whetherArmed } from '../armed-undo.ts'
 import { environmentFile, savedEnvironment } from '../saved-environment.ts'
 import { machineFor, variablesFor, type Aimed, type CustomFault, type FaultStep } from './parameters.ts'
-import { inShell, observe, succeed } from './run.ts'
+import { currentEnv, inShell, observe, succeed } from './run.ts'
 
 export interface RootCommands {
   machine: string
@@ -50,10 +50,11 @@ export async function injectArmed(commands: RootCommands, { fault, context }: Ai
 export async function healArmed(commands: RootCommands, aimed: Aimed<FaultContext>): Promise<void> {
   const { lease } = aimed.context
   const there = { ...aimed, node: commands.machine }
+  const env = { ...commands.env, ...currentEnv(aimed) }
   // Not armed: the fault never began, the node or a person undid it, or the node rebooted and may still have it.
   if (!(await isArmed(commands, aimed)) && (await observe('proveUndone', aimed).catch(() => undefined))?.satisfied)
     await succeed('undo', `rm -f ${environmentFile(lease)}`, there)
-  else await succeed('undo', `${undoScript(commands, lease)} || exit\n${disarm(lease)}`, there)
+  else await succeed('undo', `${undoScript({ ...commands, env }, lease)} || exit\n${disarm(lease)}`, there)
 }
 
 export async function isArmed({ machine }: RootCommands, aimed: Aimed<FaultContext>): Promise<boolean> {

@@ -1,7 +1,7 @@
 // Runs one part of a user's fault: an action once, or a proof that answers yes, no or nothing.
 import { quote } from '../../access.ts'
 import type { Proof } from '../../fault.ts'
-import { nodeOf, userEnvOn } from '../../own-commands.ts'
+import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
 import { goesToShell, readSource, runSource } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
@@ -16,10 +16,16 @@ export function inShell(command: string, env: CustomFault['env'] = {}): string {
   return `${variables.join('')}sh -ec ${quote(command.trim())}`
 }
 
+/** The fault's variables, with the address that its victim has now: the fault may have replaced a pod. */
+export function currentEnv({ fault: { env }, context }: Aimed): CustomFault['env'] {
+  const victim = nodeOf(context.access.target, env?.HAYWIRE_NODE ?? '')
+  return victim?.pod ? { ...env, ...introduction(victim) } : env
+}
+
 /** Rejects unless it succeeds. */
 export async function act(field: 'inject' | 'undo', aimed: Aimed): Promise<void> {
   const step = aimed.fault.commands[field]
-  if (typeof step === 'string') await succeed(field, inShell(step, aimed.fault.env), aimed)
+  if (typeof step === 'string') await succeed(field, inShell(step, currentEnv(aimed)), aimed)
   else if (step) await runSource(...asSource(field, step, aimed))
 }
 
@@ -28,7 +34,7 @@ export async function observe(field: ProofField, aimed: Aimed): Promise<PollResu
   const step = aimed.fault.commands[field]
   if (step === undefined) return { value: null, satisfied: false, observed: `it has no \`${field}\`` }
   if (typeof step === 'string') {
-    const result = await runAsRoot(field, inShell(step, aimed.fault.env), aimed)
+    const result = await runAsRoot(field, inShell(step, currentEnv(aimed)), aimed)
     return { ...result, value: result.satisfied }
   }
   const isAbsence = field === 'proveUndone' && step.negated
@@ -93,6 +99,6 @@ function asSource(called: Field, step: FaultSource, { fault, node, context }: Ai
   const isInShell = machine && !source.answers && goesToShell(source, access.target, machine)
   return [
     isInShell ? { ...source, command: inShell(source.command ?? '') } : source,
-    { access, signal, called, node, runsOn, variables: fault.env, limitMs: fault.timeoutMs },
+    { access, signal, called, node, runsOn, variables: currentEnv({ fault, node, context }), limitMs: fault.timeoutMs },
   ]
 }

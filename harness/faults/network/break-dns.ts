@@ -14,6 +14,7 @@ import { asRoot, goneWithPower, proofOf, unlessOff } from '../on-node.ts'
 import { endProgram, endProgramByHand, proveProgramEnded, startProgram } from '../own-program.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { anyLease, rootRuns, armedRuns } from '../planned.ts'
+import { orInPod } from './in-pod.ts'
 
 /** How DNS fails: queries time out (`gone`), resolve to a wrong address, or return NXDOMAIN (`no such name`). */
 export type DnsFailure = 'gone' | 'wrong address' | 'no such name'
@@ -52,7 +53,7 @@ export function breakDns(node: NodeLike, failure: DnsFailure = 'gone'): Fault<Br
   }
 }
 
-export const breakDnsKind: FaultKind<BrokenDns> = {
+const onNode: FaultKind<BrokenDns> = {
   name: storedId('fault', 'break-dns'),
   what: "DNS failure: a node's queries time out or get wrong answers.",
   details:
@@ -141,6 +142,8 @@ export const breakDnsKind: FaultKind<BrokenDns> = {
   undo: (_parameters, node, lease) =>
     `as root on ${node}: nft delete table ${table(lease)}; ${endProgramByHand(lease)}; ${disarmByHand(lease)}`,
 }
+
+export const breakDnsKind = orInPod(onNode)
 
 const table = (lease: string): string => `inet haywire_${lease}`
 

@@ -13,6 +13,7 @@ import { goneAndPassing, takeAway, plannedRules } from './partition/undoing.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 import { anyLease } from '../planned.ts'
 import { assumedLinks } from './partition/assumed.ts'
+import { orInPod } from './in-pod.ts'
 
 /** An overloaded node takes seconds to send a packet and to count it. */
 const countedWithin = '20s'
@@ -42,7 +43,7 @@ export function closePorts(node: NodeLike, ports: Port[]): Fault<ClosedPorts> {
   }
 }
 
-export const closePortsKind: FaultKind<ClosedPorts> = {
+const onNode: FaultKind<ClosedPorts> = {
   name: 'close-ports',
   what: 'Blocks some ports between a node and its peers, like a firewall that drops packets.',
   details: 'Established connections on those ports stall. All other traffic passes, and clients reach every port.',
@@ -127,6 +128,8 @@ export const closePortsKind: FaultKind<ClosedPorts> = {
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${nft.undo(lease, 'drop')}; ${disarmByHand(lease)}`,
 }
+
+export const closePortsKind = orInPod(onNode)
 
 function othersThan(node: string, { access }: FaultContext): string[] {
   return access.target.nodes.flatMap(({ name }) => (name === node ? [] : [name]))

@@ -14,6 +14,7 @@ import { hasFirewall } from './partition/ports.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { anyLease } from '../planned.ts'
 import { assumedLinks } from './partition/assumed.ts'
+import { orInPod } from './in-pod.ts'
 
 /** A flap that overruns by more than this is not proven, in ms: the host was too busy to end it. */
 const slackMs = 250
@@ -49,7 +50,7 @@ export function flapLinks(
   }
 }
 
-export const flapLinksKind: FaultKind<LinkFlaps> = {
+const onNode: FaultKind<LinkFlaps> = {
   name: storedId('fault', 'flap-links'),
   what: 'Link flaps: cuts all network links of a node several times, for some milliseconds each.',
   details: 'Each flap is timed on the node. The minimum is about 5 ms, which nft needs to load and remove a table.',
@@ -59,7 +60,7 @@ export const flapLinksKind: FaultKind<LinkFlaps> = {
     parameters: { down: takes.listOf(takes.milliseconds), pause: optional(takes.milliseconds) },
     make: (node, { down, pause }) => flapLinks(node, down, { pauseMs: pause }),
   }),
-  hazards: target => (hasFirewall(target) ? [whyNotIsolate] : []),
+  hazards: target => (hasFirewall(target) && !target.kubernetes ? [whyNotIsolate] : []),
   examples: [
     {
       name: 'blips',
@@ -159,3 +160,5 @@ export const flapLinksKind: FaultKind<LinkFlaps> = {
 
   undo: (_parameters, node, lease) => `as root on ${node}: ${nft.undo(lease, 'drop')}; ${disarmByHand(lease)}`,
 }
+
+export const flapLinksKind = orInPod(onNode)

@@ -15,6 +15,7 @@ import { relay } from './impair/relay.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 import { anyLease } from '../planned.ts'
 import { assumedLinks } from './partition/assumed.ts'
+import { orInPod } from './in-pod.ts'
 
 /** An overloaded node takes seconds to send a packet and to count it. */
 const seenWithin = '20s'
@@ -74,7 +75,7 @@ export function impairLinks(
   }
 }
 
-export const impairLinksKind: FaultKind<ImpairedLinks> = {
+const onNode: FaultKind<ImpairedLinks> = {
   name: 'impair-links',
   what: 'Adds latency, packet loss, reordering or a bandwidth limit to the packets that a node sends.',
   details:
@@ -194,6 +195,8 @@ export const impairLinksKind: FaultKind<ImpairedLinks> = {
     return `as root on ${node}: ${impairers[tool].undo(lease, cards)}; ${disarmByHand(lease)}`
   },
 }
+
+export const impairLinksKind = orInPod(onNode)
 
 function known({ plan, tool = 'netem', impairment }: ImpairedLinks): {
   plan: Plan

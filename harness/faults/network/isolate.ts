@@ -23,6 +23,7 @@ import { asRoot, unlessOff } from '../on-node.ts'
 import { anyLease } from '../planned.ts'
 import { assumedLinks } from './partition/assumed.ts'
 import type { Target } from '../../target/target.ts'
+import { orInPod } from './in-pod.ts'
 
 const nftAdvice =
   ' (nft needs the egress hook for it; to use iptables instead, ' +
@@ -111,7 +112,7 @@ const onNode: LastingKind<Isolation> = {
       peers || direction !== 'both' || manner === 'reject' ? ['packet-filter'] : [],
   }),
   // Without a firewall, partitions are made at the switch, and are healed from there.
-  hazards: target => (hasFirewall(target) ? [whyNotIsolate] : []),
+  hazards: target => (hasFirewall(target) && !target.kubernetes ? [whyNotIsolate] : []),
   // A partition from single peers lets all other traffic pass.
   avoidsHazards: parameters => 'peers' in parameters,
   examples: [
@@ -198,7 +199,7 @@ const onNode: LastingKind<Isolation> = {
   },
 }
 
-export const isolateKind = orByPorts(onNode, {
+export const isolateKind = orByPorts(orInPod(onNode), {
   able: hasFirewall,
   networks({ from, peers, direction, manner }, all) {
     if (peers || direction !== 'both' || manner === 'reject')

@@ -24,6 +24,15 @@ const power = z
   })
   .describe('The state of a fenced or crashed node, for the timeline and the dashboard. Checks read the power events.')
 
+const podAddress = z
+  .strictObject({
+    ...sample,
+    probe: z.literal('pod-address'),
+    node: z.string(),
+    value: z.object({ address: z.string().nullable().describe('Null while the member has none.') }),
+  })
+  .describe("The address of a member's pod, when a scenario began and after each change.")
+
 const residue = z
   .strictObject({
     ...timedSample,
@@ -46,6 +55,10 @@ const residue = z
       clockOffsetMs: z.number(),
       power: z.string(),
       stoppedProcesses: z.array(z.string()),
+      pod: z
+        .object({ uid: z.string(), address: z.string().optional(), worker: z.string().optional() })
+        .optional()
+        .describe("The member's pod, on Kubernetes."),
     }),
     from,
   })
@@ -127,4 +140,4 @@ const host = z
   })
   .describe('The load on the test host, once a second.')
 
-export const machineSamples = [boot, power, residue, logs, wear, host]
+export const machineSamples = [boot, power, podAddress, residue, logs, wear, host]

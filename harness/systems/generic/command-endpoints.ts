@@ -37,7 +37,12 @@ export function commandsOf({ doors: endpoints, nodes }: Pick<GenericTarget, 'doo
       ...endpoint,
       name,
       node: node.name,
-      env: { HAYWIRE_NODE: node.name, HAYWIRE_ADDRESS: addressOf(node) },
+      env: {
+        HAYWIRE_NODE: node.name,
+        get HAYWIRE_ADDRESS() {
+          return addressOf(node)
+        },
+      },
     }))
   })
 }

@@ -15,7 +15,7 @@ export function assumedLinks({ from, peers, serverPorts }: PartitionScope, node:
       return { device: deviceOn(network), ours: address === session, known: { network, own: address, peers: there } }
     })
   const addresses = links.flatMap(({ known }) => known?.peers.map(({ address }) => address) ?? [])
-  const ports = own?.container ? [] : [own?.ssh?.port ?? 22]
+  const ports = own?.container || own?.pod ? [] : [own?.ssh?.port ?? 22]
   return {
     priority: firstPriority,
     links: links.length > 0 ? links : [{ device: 'DEVICE', ours: true }],

@@ -5,6 +5,7 @@ import { eventually } from '../../../time/eventually.ts'
 import type { FaultContext, Proof } from '../../../fault.ts'
 import { proofOf } from '../../on-node.ts'
 import type { Plan } from './survey.ts'
+import { addressOf, noAddress } from '../../../target/target.ts'
 
 /**
  * After a partition, peers look up each other's addresses once a second, and a switch with spanning tree blocks a port
@@ -43,10 +44,13 @@ export async function passing(
 }
 
 async function passes(
-  { node: peer, address }: { node: string; address: string },
+  { node: peer, address: before }: { node: string; address: string },
   node: string,
   context: FaultContext,
 ): Promise<{ satisfied: boolean; observed: string }> {
+  const member = context.access.target.nodes.find(({ name, pod }) => name === peer && pod)
+  const address = member ? addressOf(member) : before
+  if (address === noAddress) return { satisfied: true, observed: `${peer} has no address` }
   const { code } = await context.access
     .root(node)
     .run(`ping -n -q -c1 -W1 ${quote(address)}`, { signal: context.signal, timeoutMs: askLimitMs })

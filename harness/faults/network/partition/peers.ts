@@ -1,4 +1,5 @@
 // Asks a node's peers for their addresses, because a target file seldom lists the heartbeat or replication network.
+import { isIP } from 'node:net'
 import { normalized } from '../../../text/ip-address.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import { asRoot, type NodeAccess } from '../../on-node.ts'
@@ -51,14 +52,15 @@ export async function inspectPeer(peer: TargetNode, own: NodeAddresses, context:
     besides(one, own.main).length >= besides(one, found.main).length
   const fixed = [
     ...Object.values(peer.addresses).map(normalized),
+    // The worker translates a Service's address, so the pod sees that one in its packets.
+    ...(peer.pod?.aliases ?? []).filter(alias => isIP(alias)),
     ...main.filter(stays).map(({ address }) => address),
     ...found.linkLocal.filter(identifies),
   ]
+  const added = [...found.added, ...(peer.pod?.sharedAddresses ?? [])].filter(identifies)
   return {
     fixed,
-    floating: [...main.map(({ address }) => address), ...found.added.filter(identifies)].filter(
-      address => !fixed.includes(address),
-    ),
+    floating: [...main.map(({ address }) => address), ...added].filter(address => !fixed.includes(address)),
     macs: found.macs.filter(mac => !own.topology.hasMac(mac)),
     paths,
   }

@@ -2,7 +2,7 @@
 import { normalized } from '../../../text/ip-address.ts'
 import type { Access } from '../../../access.ts'
 import type { FaultContext } from '../../../fault.ts'
-import type { TargetNode } from '../../../target/target.ts'
+import { noAddress, type TargetNode } from '../../../target/target.ts'
 import { limited } from '../../../time/deadline.ts'
 import { asRoot, type NodeAccess } from '../../on-node.ts'
 import { isLinkLocal, parseAddresses, readAddresses, type NodeAddresses } from './addresses.ts'
@@ -98,7 +98,7 @@ export async function survey(
     const device = facts.deviceOf.get(normalized(address))
     if (!device) throw new Error(`no link of ${node} has the address ${address} (${network})`)
     const there = others.flatMap(({ name, addresses }) =>
-      addresses[network] ? [{ node: name, address: addresses[network] }] : [],
+      addresses[network] && addresses[network] !== noAddress ? [{ node: name, address: addresses[network] }] : [],
     )
     const link = linkAt(device)
     // A peer that is not on that network cannot prove anything there.
@@ -130,7 +130,7 @@ export async function survey(
   )
   const provable = [...known, ...unlisted]
   const links = [...provable, ...devices.filter(device => !provable.some(link => link.device === device)).map(linkAt)]
-  const diskAtRisk = peers ? undefined : describeNetworkDisk(seen, node)
+  const diskAtRisk = peers || own.pod ? undefined : describeNetworkDisk(seen, node)
   const risksTunnel = tunnel !== undefined && !peers && links.some(({ device }) => !sessionDevices.includes(device))
   const ports = own.ssh ? [...new Set([facts.ssh.port, own.ssh.port, ...(own.root ? [own.root.port] : [])])] : []
   return {

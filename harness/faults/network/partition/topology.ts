@@ -94,6 +94,13 @@ export class Topology {
     )
   }
 
+  /** A veth to one of the node's own containers or pods, which comes and goes with that guest. */
+  leadsToGuest(name: string): boolean {
+    const device = this.#named(name)
+    if (!device?.peerNamespace || this.sessionPath.length === 0) return false
+    return !this.#leadsOut(device) && !this.#withGateway.has(name) && !this.carriesSession(name)
+  }
+
   /** The bond that this device is or lies on, and the device itself if it is a bridge. */
   bondUnder(name: string): { device: string; bridge?: string } | undefined {
     const bond = this.#downFrom(name).find(({ kind }) => kind === 'bond')

@@ -6,7 +6,6 @@ import {
   isRecord,
   memoized,
   readingsOf,
-  targetNodes,
   type ProbeReading,
 } from '../../../checks/analysis/evidence.ts'
 import { ended } from '../../../checks/analysis/faults.ts'
@@ -32,6 +31,7 @@ import { momentsOf, usesPrimary } from './placeholders.ts'
 import { placesOf, Sources } from './sources.ts'
 import { nodeIn, primaryIn } from './text.ts'
 import { doubtsAbout, type Status } from './status-stays-right.ts'
+import { nodesAt } from '../../../checks/analysis/addresses.ts'
 
 export const shownPrimaryProbe = 'shown-primary'
 
@@ -142,12 +142,13 @@ function viewsOfChecks(view: ScenarioView): View[] {
 }
 
 const viewsOfNetwork = memoized((view): View[] => {
-  const answers = answerers(firstServiceView(view)).map(({ t, end, who }): ProbeReading<string> => ({
+  const answers = answerers(firstServiceView(view)).map(({ t, end, who }): ProbeReading<string | null> => ({
     t,
     end,
     node: undefined,
     from: undefined,
-    value: who,
+    // `instancePattern` may find something that is not a node, such as a process id.
+    value: nodeIn(who, nodesAt(view, t)) ?? null,
   }))
   return [
     ...wordsOf(view)
@@ -158,10 +159,9 @@ const viewsOfNetwork = memoized((view): View[] => {
           viewOf(`\`isPrimary\` on ${node}`, readings, gapMs, ({ holds }) => (holds ? node : null)),
         ),
       ),
-    // `instancePattern` may find something that is not a node, such as a process id.
     within(
       informed(view, undefined),
-      viewOf('the endpoint', answers, gapMs, who => nodeIn(who, targetNodes(view)) ?? null),
+      viewOf('the endpoint', answers, gapMs, node => node),
     ),
   ]
 })

@@ -1,5 +1,5 @@
 // Finds words and nodes in what a command or page shows, and prepares that text for messages and evidence.
-import type { TargetNode } from '../../../target/target.ts'
+import { namesOf, type TargetNode } from '../../../target/target.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 
 export { displayed as printable }
@@ -31,7 +31,7 @@ export function affirms(text: string, words: string): boolean {
   return hasWords(displayed(text).replaceAll(new RegExp(`(?:${negation})${wanted}`, 'gi'), '_'), words)
 }
 
-type NamedNode = Pick<TargetNode, 'name' | 'addresses'>
+type NamedNode = Pick<TargetNode, 'name' | 'addresses' | 'pod'>
 
 /** Replaces `db-1` with `db-1.example.com`, if that is the only node with this short name. */
 export function withFullNames(text: string, nodes: readonly NamedNode[]): string {
@@ -45,9 +45,7 @@ export function withFullNames(text: string, nodes: readonly NamedNode[]): string
 /** The node whose name, short name or address is in the text, such as `rabbit@node-1`, if there is exactly one. */
 export function nodeIn(text: string, nodes: readonly NamedNode[]): string | undefined {
   const full = withFullNames(text, nodes)
-  const [node, other] = nodes.filter(({ name, addresses }) =>
-    [name, ...Object.values(addresses)].some(words => hasWords(full, words)),
-  )
+  const [node, other] = nodes.filter(one => namesOf(one).some(words => hasWords(full, words)))
   return other ? undefined : node?.name
 }
 

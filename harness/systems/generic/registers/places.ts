@@ -7,7 +7,12 @@ import { hostAndPortOf } from '../probed-endpoints.ts'
 import type { GenericTarget } from '../target.ts'
 
 export function nodePlaces({ nodes }: GenericTarget): NamedPlace[] {
-  return dataNodesOf(nodes).map(node => ({ name: node.name, address: addressOf(node) }))
+  return dataNodesOf(nodes).map(node => ({
+    name: node.name,
+    get address() {
+      return addressOf(node)
+    },
+  }))
 }
 
 export function endpointPlaces(target: GenericTarget): NamedPlace[] {

@@ -9,6 +9,8 @@ import type { GenericTarget } from '../target.ts'
 import type { Upstream } from './direction.ts'
 import type { Reads } from '../sampler/ask-source.ts'
 import { lacksShell } from '../../../own-commands.ts'
+import { withoutNamespace } from '../../../kubernetes/member-names.ts'
+import { namesOf } from '../../../target/target.ts'
 
 const keptCharacters = 120
 
@@ -73,11 +75,11 @@ function hostIn(printed: string): string {
 }
 
 /** An address that several nodes share identifies none of them. */
-function find(hosts: string[], { nodes, doors: endpoints, services = {} }: GenericTarget): Upstream | undefined {
-  const isMeant = (host: string): boolean => hosts.includes(hostIn(host))
-  const [node, ...others] = nodes.filter(({ name, addresses, ssh }) =>
-    [name, ssh?.host ?? name, ...Object.values(addresses)].some(isMeant),
-  )
+function find(hosts: string[], target: GenericTarget): Upstream | undefined {
+  const { nodes, doors: endpoints, services = {} } = target
+  const forms = (host: string): string[] => [host, withoutNamespace(host, target)]
+  const isMeant = (host: string): boolean => forms(hostIn(host)).some(form => hosts.flatMap(forms).includes(form))
+  const [node, ...others] = nodes.filter(one => [...namesOf(one), one.ssh?.host ?? one.name].some(isMeant))
   if (node) return others.length === 0 ? { kind: 'node', name: node.name } : undefined
   // The primary is that of the first service, which also has the endpoints that no service lists.
   const [own = [], ...foreign] = Object.values(services).map(service => service.endpoints)

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Access, StreamHandle } from '../../../access.ts'
+import { AccessError, type Access, type StreamHandle } from '../../../access.ts'
 import { introduced, nodeEnvOf, nodeOf, shellOn } from '../../../own-commands.ts'
 import { best, offsetFrom, sharedClock, type ClockOffset } from '../../../probes/clock-offset.ts'
 import { longestLifeS } from '../../../probes/flight-record.ts'
@@ -13,6 +13,7 @@ import type { Ran } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { statusCommandsOn } from './commands.ts'
 import { cpuShare, leastTimeoutMs, paces, type StatusProbe } from './pace.ts'
+import { either } from '../../../time/deadline.ts'
 
 export interface Request {
   /** a transition is under way */
@@ -61,10 +62,12 @@ export class SamplerSession {
   async open(replied: (samples: NodeSample[]) => void, signal: AbortSignal): Promise<boolean> {
     const { target } = this.#access
     const script = withOptions(readFileSync(join(import.meta.dirname, '../on-node/sampler.py'), 'utf8'), this.#options)
-    const [command, { stdin = '' }] = withEnvAsInput(
-      `${introduced(nodeOf(target, this.#node))}\n${runFromStdin(script, 'sampler.py', {})}`,
-      { userEnv: nodeEnvOf(target), stdin: script },
-    )
+    const node = nodeOf(target, this.#node)
+    const introduction = introduced(node)
+    const [command, { stdin = '' }] = withEnvAsInput(`${introduction}\n${runFromStdin(script, 'sampler.py', {})}`, {
+      userEnv: nodeEnvOf(target),
+      stdin: script,
+    })
     const lines: SampleLine[] = []
     const onLine = (text: string): void => {
       const line = lineIn(text)
@@ -79,8 +82,14 @@ export class SamplerSession {
     // This listener comes before the one that closes the stream.
     const end = (): void => this.#stream?.write('{"end":true}\n')
     signal.addEventListener('abort', end)
+    const moved = new AbortController()
+    using open = either(signal, moved.signal)
     try {
-      this.#stream = await shellOn(this.#access, this.#node).stream(command, { onLine, signal })
+      this.#stream = await shellOn(this.#access, this.#node).stream(command, { onLine, signal: open.signal })
+      if (introduced(node) !== introduction) {
+        moved.abort()
+        throw new AccessError('unreachable', `${this.#node} got a new address while Haywire connected to it`)
+      }
       this.#stream.write(stdin)
       const { error } = await this.#stream.ended
       if (error) throw error
