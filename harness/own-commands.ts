@@ -79,9 +79,10 @@ export function userShellOn(access: Access, name: string): Pick<Shell, 'run'> {
 /** `onNodes.env`: each variable has a value, or refers to a secret. */
 export type NodeEnv = Record<string, string | { secret: SecretRef }>
 
-/** The values of `onNodes.env`. Throws an AccessError if a secret cannot be read. */
-export function nodeEnvOf({ onNodes }: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
-  return valuesOf(onNodes?.env)
+/** `onNodes.env`, and HAYWIRE_NODES if `onNodes` uses it. Throws an AccessError if a secret cannot be read. */
+export function nodeEnvOf({ nodes, onNodes = {} }: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
+  const usesNodes = JSON.stringify(onNodes).includes('HAYWIRE_NODES')
+  return { ...valuesOf(onNodes.env), ...(usesNodes && { HAYWIRE_NODES: nodes.map(({ name }) => name).join(' ') }) }
 }
 
 function valuesOf(env: NodeEnv = {}): Record<string, string> {

@@ -228,7 +228,8 @@ export function inapplicableOn(target: Target, scenario: Scenario): { check: str
 /** Leaves out the `optIn` checks that the target has not opted in to, and those that it rules out. */
 function concerning(target: Target, checkNames: string[], meets: (need: string) => boolean): string[] {
   const left = systemOf(target).checks.filter(
-    ({ optIn, unless }) => (optIn && !meets(optIn)) || (unless && meets(unless)),
+    ({ optIn, unless }) =>
+      (optIn && !meets(optIn) && target.unwatched?.[optIn] === undefined) || (unless && meets(unless)),
   )
   return checkNames.filter(check => !left.some(({ name }) => name === check))
 }

@@ -1,5 +1,5 @@
 // Tests each part of a target without injecting a fault: logins, root, power, web UI, client, commands and health.
-import { textOf } from '../../harness/text/error-text.ts'
+import { messageOf, textOf } from '../../harness/text/error-text.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
 import { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { inspectDisks } from '../../harness/faults/disk/data-disks.ts'
@@ -97,7 +97,7 @@ export async function inspectTarget(
     const { upgrade, nodes, versionCommand } = target
     const ofCommands = await Promise.all([
       ...(inspections?.(target) ?? []).map(({ key, see }) => inspect({ what: key }, signal => see(access, signal))),
-      ...(target.dataDirectories ? [inspect({ what: 'dataDirectories' }, () => inspectDisks(access))] : []),
+      ...(target.dataDirectories ? [inspect({ what: 'dataDirectories' }, () => inspectDataDisks(access))] : []),
       ...(versionCommand === undefined
         ? []
         : dataNodesOf(nodes).map(({ name: node }) =>
@@ -161,4 +161,12 @@ async function healthOf(access: Access, browser: KeptBrowser, signal: AbortSigna
   const { satisfied, observed } = await opened.health(signal)
   if (!satisfied) throw new Error(observed)
   return observed
+}
+
+/** Directories that only a preset suggested are no mistake of the target file. */
+function inspectDataDisks(access: Access): Promise<string> {
+  return inspectDisks(access).catch((error: unknown) => {
+    if (!('usualDataDirectories' in access.target)) throw error
+    return `warning: durability will not be tested: ${messageOf(error)}`
+  })
 }

@@ -19,6 +19,8 @@ import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { chainOf, type Chain } from './presets/chain.ts'
 import { mergedContentOf } from './presets/merge.ts'
+import { withUsualDirectories } from './presets/data-directories.ts'
+import { fittedToNodes } from './presets/unusable.ts'
 import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
 import { chosenNodes, composeFileOf, type Chosen } from './compose/nodes.ts'
 import { hideSecretsOf } from './console-secrets.ts'
@@ -67,12 +69,13 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
-  return withModuleFound(withComposeFound(read.value, path, chosen), path)
+  return withModuleFound(withUsualDirectories(withComposeFound(read.value, path, chosen), chosen?.from), path)
 }
 
 function withComposeFound(target: Target, path: string, chosen: Chosen | undefined): Target {
   if (target.compose === undefined) return target
-  return { ...target, compose: composeFileOf(target.compose, path), ...(chosen && { nodesChosenFrom: chosen.from }) }
+  const compose = composeFileOf(target.compose, path)
+  return { ...target, compose, ...(chosen && { nodesChosenFrom: chosen.from.map(({ name }) => name) }) }
 }
 
 /** A workload module's path is relative to the target file. Other processes of a run may start elsewhere. */
@@ -94,7 +97,9 @@ function readChain(chain: Chain, completed?: (content: unknown) => unknown): Par
   const content = mergedContentOf(chain, format)
   // Until `system` is known, no key can be matched with that of a preset.
   const isOutline = chain.length > 1 && Object.is(format, outlineFormat)
-  return validated(isOutline ? { ...content, doubts: [] } : content, format, completed)
+  return validated(isOutline ? { ...content, doubts: [] } : content, format, written =>
+    fittedToNodes(completed?.(written) ?? written, content),
+  )
 }
 
 /** The keys of a target file and its presets, with their current names. They are not validated. */

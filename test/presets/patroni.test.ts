@@ -1,23 +1,8 @@
 // Runs the commands of the Patroni preset with shell functions in place of curl and psql.
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { parse } from 'yaml'
+import { presetCalled, type Variables } from './commands.ts'
 
-type Variables = Record<string, string>
-
-const { onNodes, clientCommands, faults } = parse(
-  readFileSync(new URL('../../presets/patroni.yaml', import.meta.url), 'utf8'),
-) as {
-  onNodes: { env: Variables; healthCheck: string }
-  clientCommands: { write: string; refused: string }
-  faults: { switchover: { do: string } }
-}
-
-function run(script: string, variables: Variables): SpawnSyncReturns<string> {
-  const env = { PATH: process.env.PATH, ...onNodes.env, ...variables }
-  return spawnSync('sh', ['-c', script], { env, encoding: 'utf8' })
-}
+const { onNodes, clientCommands, faults, run } = presetCalled('patroni')
 
 const member = (role: string, state = 'running', timeline = 2): string =>
   `{"name": "pg", "role": "${role}", "state": "${state}", "timeline": ${timeline}}`

@@ -6,7 +6,7 @@ import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import { pattern } from '../../../harness/target/keys/fields.ts'
 import { attachedContainerOf, type Target, type TargetNode } from '../../../harness/target/target.ts'
-import { chooseNodes, isProxy, recognized } from '../../targets/compose/choose-nodes.ts'
+import { chooseNodes, isProxy, mayBeCluster, recognized } from '../../targets/compose/choose-nodes.ts'
 import { nodesOf } from '../../targets/compose/nodes.ts'
 import { servicesOf } from '../../targets/compose/project.ts'
 import { attach, untilFormed } from '../../targets/containers/attach.ts'
@@ -39,8 +39,10 @@ export async function newFromCompose(
 ): Promise<void> {
   const { signal } = new AbortController()
   const all = servicesOf(file)
-  const named = all.filter(service => services.length === 0 || services.includes(service.name))
-  const runs = (marks: string): boolean => recognized(all, marks).some(service => named.includes(service))
+  const runs = (marks: string): boolean =>
+    services.length > 0
+      ? recognized(all, marks).some(service => services.includes(service.name))
+      : mayBeCluster(all, marks)
   await offerPreset(answers, runs, say)
   const recognize = answers.effective('recognize')
   const chosen = await askServices(all, {
@@ -57,7 +59,8 @@ export async function newFromCompose(
   const hasPreset = answers.get('extends') !== undefined
   if (hasPreset) await askWorkload(answers, { allowed: workload, thing: 'record', head })
   const dataDirectories = answers.effective('dataDirectories')
-  const bare = { ...head, dataDirectories, endpoints: { none: { command: ':' } } }
+  const usualDataDirectories = answers.effective('usualDataDirectories')
+  const bare = { ...head, dataDirectories, usualDataDirectories, endpoints: { none: { command: ':' } } }
   const confirm = answers.asker?.confirm.bind(answers.asker)
   await using attached = await attach(read(textOf(bare)), { say, signal, confirm })
   const access = accessTo(attached.target)
@@ -68,7 +71,7 @@ export async function newFromCompose(
     answers.effective('onNodes.isPrimary') === undefined
       ? '# Add `onNodes.isPrimary`, a command that exits 0 only on the primary, or `activeActive: true`.\n'
       : ''
-  const offer = dataDirectories === undefined ? await offerDisks(attached.target) : ''
+  const offer = attached.target.dataDirectories === undefined ? await offerDisks(attached.target) : ''
   const isEvident = hasPreset && services.length === 0 && 'nodes' in chooseNodes(all, pattern.safeParse(recognize).data)
   const { extends: _, ...own } = answers.content
   const place = { compose: head.compose, ...(!isEvident && { nodes }) }

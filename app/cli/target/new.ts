@@ -91,7 +91,7 @@ export async function newTarget(
       exitCodes.usage,
       '--group needs --inventory, which replaces --node, --host-key, --login and --console',
     )
-  inheritPreset(answers)
+  await inheritPreset(answers)
   const implied = (answers.inherited.system as string | undefined) ?? ((inventory ?? options.compose) && 'generic')
   const system = await askSystem(answers, options.system ?? implied)
   const systemId = displayId('system', system.name)

@@ -5,6 +5,7 @@ import { lacksShell, shellOn } from '../../../harness/own-commands.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { isPresetFile } from '../../targets/presets/chain.ts'
+import { requiredVariables } from '../../targets/presets/required.ts'
 import { shippedPresets } from '../../targets/presets/shipped.ts'
 import { mergedKeysOf, readTargetContent } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
@@ -12,15 +13,27 @@ import { trialLimitMs } from './try-out.ts'
 
 type Say = (line: string) => void
 
-/** Loads the preset that the answers name, so that its keys are not asked for. Throws ExitError 2. */
-export function inheritPreset(answers: Answers): void {
+/** Loads the preset that the answers name, and asks for the variables that it requires. Throws ExitError 2. */
+export async function inheritPreset(answers: Answers): Promise<void> {
   const preset = answers.get('extends')
   if (preset === 'none') delete answers.content.extends
-  else if (preset !== undefined)
-    answers.inherited = mergedKeysOf(Buffer.from(stringify({ extends: preset, workload: {} })), '--set extends')
+  else if (preset !== undefined) answers.inherited = keysOf(preset)
+  for (const { name, meaning } of requiredVariables(answers.inherited)) {
+    const key = `onNodes.env.${name}`
+    if (!answers.isGiven(key))
+      answers.set(key, await answers.text(`${name} (${meaning})`, `--set ${key}=… (${meaning})`))
+  }
+  answers.requireAll()
 }
 
-/** Without prompts, the only preset that fits is taken, unless flags already describe the software. */
+function keysOf(preset: unknown): Record<string, unknown> {
+  return mergedKeysOf(Buffer.from(stringify({ extends: preset, workload: {} })), '--set extends')
+}
+
+/**
+ * A preset that builds on another is the more specific, and comes first. Without prompts, the only most specific one is
+ * taken, unless it needs answers or flags already describe the software.
+ */
 export async function offerPreset(
   answers: Answers,
   fits: (recognize: string, name: string) => boolean,
@@ -29,9 +42,12 @@ export async function offerPreset(
   if (answers.isGiven('extends')) return
   const fitting = shippedPresets().filter(({ recognize, name }) => recognize !== undefined && fits(recognize, name))
   const isDescribed = ['endpoints', 'onNodes', 'clientCommands', 'services'].some(key => answers.get(key) !== undefined)
-  for (const { name } of fitting) {
+  const specific = fitting.filter(({ base }) => base !== undefined)
+  const best = specific.length > 0 ? specific : fitting
+  for (const { name } of new Set([...best, ...fitting])) {
+    const isEvident = best.every(preset => preset.name === name) && requiredVariables(keysOf(name)).length === 0
     const confirmed = await answers.asker?.confirm(`This looks like ${name}. Use its preset?`)
-    if (confirmed ?? (fitting.length === 1 && !isDescribed)) {
+    if (confirmed ?? (isEvident && !isDescribed)) {
       say(`preset: ${name}`)
       answers.set('extends', name)
       return inheritPreset(answers)
@@ -56,9 +72,11 @@ export async function offerPresetOverSsh(answers: Answers, say: Say): Promise<vo
   await access.close()
   const programs = lists.flatMap(list => (list.status === 'fulfilled' ? programsIn(list.value.stdout) : []))
   // A preset that needs more nodes would make the file invalid after the last question.
-  const fits = (recognize: string, preset: string): boolean =>
-    programs.some(program => new RegExp(recognize, 'i').test(program)) &&
-    'value' in readTargetContent({ ...bare, extends: preset })
+  const fits = (recognize: string, preset: string): boolean => {
+    if (!programs.some(program => new RegExp(recognize, 'i').test(program))) return false
+    const env = Object.fromEntries(requiredVariables(keysOf(preset)).map(variable => [variable.name, 'unknown']))
+    return 'value' in readTargetContent({ ...bare, extends: preset, onNodes: { env } })
+  }
   await offerPreset(answers, fits, say)
 }
 

@@ -48,6 +48,13 @@ export function recognized(services: Service[], recognize: string): Service[] {
   return marked.find(group => group.length > 0) ?? []
 }
 
+/** Whether the software is more than a single container that other servers use, such as their cache. */
+export function mayBeCluster(services: Service[], recognize: string): boolean {
+  const marked = recognized(services, recognize)
+  const alike = services.filter(other => isServer(other) && marked.some(one => sharesMark(other, one, recognize)))
+  return sizeOf(alike) > 1 || (marked.length > 0 && services.filter(isServer).length === 1)
+}
+
 /** Whether its name, program or image is that of a load balancer. */
 export function isProxy(service: Service): boolean {
   const program = programOf(service)

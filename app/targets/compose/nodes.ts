@@ -9,8 +9,8 @@ import { servicesOf, type Service } from './project.ts'
 
 export interface Chosen {
   nodes: ComposeService[]
-  /** the names of all services */
-  from: string[]
+  /** all services */
+  from: Service[]
 }
 
 /** The nodes for the content of the target file at `path`, if it lists none. Throws ExitError 2 if they are unclear. */
@@ -20,7 +20,7 @@ export function chosenNodes(content: unknown, path: string): Chosen | undefined 
   if (typeof compose !== 'string' || nodes !== undefined || !marks.success) return undefined
   const services = servicesOf(composeFileOf(compose, path))
   const choice = chooseNodes(services, marks.data)
-  if ('nodes' in choice) return { nodes: nodesOf(choice.nodes), from: services.map(({ name }) => name) }
+  if ('nodes' in choice) return { nodes: nodesOf(choice.nodes), from: services }
   const lines = choice.candidates.map(group => `  nodes: [${nodesOf(group).map(asYaml).join(', ')}]`)
   throw new ExitError(
     exitCodes.usage,

@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { findCompose, installCompose, withOverride } from '../../../harness/engine/attached/compose.ts'
 import { readIfThere } from '../../../harness/host/read-file.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { newVolumesOf, type Mounting } from './volumes.ts'
 
 /** A service that `compose up` starts. Its command and environment may contain secrets. */
 export interface Service {
@@ -18,9 +19,11 @@ export interface Service {
   replicas: number
   /** another service waits until it has exited */
   isAwaited: boolean
+  /** where it has volumes of its own that start empty */
+  newVolumes: string[]
 }
 
-interface Printed {
+interface Printed extends Mounting {
   image?: string
   build?: { context?: string; dockerfile?: string; target?: string }
   entrypoint?: string | string[] | null
@@ -73,6 +76,7 @@ export function servicesIn(config: string, folder: string): Service[] {
       command: [entrypoint ?? [], command ?? []].flat().join(' '),
       environment,
       replicas: deploy?.replicas ?? scale ?? 1,
+      newVolumes: newVolumesOf(name, project),
       isAwaited: started.some(([, other]) => other.depends_on?.[name]?.condition === 'service_completed_successfully'),
     }))
     .filter(({ replicas }) => replicas > 0)

@@ -1,14 +1,12 @@
 // Merges a target file with its presets.
 import { dirname, resolve } from 'node:path'
 import { filesAt } from '../../../containers/generic/paths.ts'
-import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
-import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
-import { registerChecks } from '../../../harness/workload/register-ops.ts'
 import { documentContentOf, type Content, type Format } from '../../input/content.ts'
 import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
-import { valueAt } from '../../input/mistakes.ts'
 import type { Chain, Layer } from './chain.ts'
 import { grantsIn } from './permissions.ts'
+import { dropUnusedVariables, missingVariables } from './required.ts'
+import { dropUnusable, noteRemovedUpstream } from './unusable.ts'
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
 const namedValues = ['env', 'headers', 'answers']
@@ -17,15 +15,18 @@ const namedValues = ['env', 'headers', 'answers']
 export function mergedContentOf([file, ...presets]: Chain, format: Format): Content {
   if (presets.length === 0) return documentContentOf(file.source, format)
   const own = documentContentOf(file.source, { ...format, nullRemoves: true })
-  const merged = [
+  const layers = [
     { ...own, doubts: own.doubts.map(doubt => locatedIn(own, doubt)) },
     ...presets.map((preset, index) => presetContentOf(preset, { ...format, nullRemoves: index < presets.length - 1 })),
-  ].reduceRight((base, over) => layered(base, over, isSource))
+  ]
+  const merged = layers.reduceRight((base, over) => layered(base, over, isSource))
   if (isKeys(merged.value)) {
     delete merged.value.extends
     dropUnusable(merged.value, own.value)
+    dropUnusedVariables(merged.value)
+    noteRemovedUpstream(merged.value, layers)
   }
-  return merged
+  return { ...merged, doubts: [...merged.doubts, ...missingVariables(merged.value)] }
 }
 
 function presetContentOf({ path, source }: Layer, format: Format): Content {
@@ -59,21 +60,4 @@ function withPathsFrom(folder: string, value: unknown, path: string[] = []): unk
     return value.replace(/(?<=^file:)(?!~\/).+/, file => resolve(folder, file))
   const isPath = path.join('.') === 'onThisHost.folder' || (key === 'module' && path[0] !== 'doors')
   return isPath ? resolve(folder, value) : value
-}
-
-/** Removes the inherited keys that the target file, `own`, does not permit or cannot use. */
-function dropUnusable(merged: Keys, own: unknown): void {
-  const drop = (parent: string[], key: string): void => {
-    const map = valueAt(merged, parent)
-    if (isKeys(map) && valueAt(own, [...parent, key]) === undefined) delete map[key]
-  }
-  if (namesContainers(own)) drop(['onNodes', 'logs'], 'units')
-  if (valueAt(merged, ['workload', 'module']) !== undefined)
-    for (const [key] of replacedByModule) drop(['onThisHost'], key)
-  if (valueAt(own, ['workload']) !== undefined) return
-  drop([], 'workload')
-  for (const key of ['read', 'readContent']) drop(['onNodes'], key)
-  for (const item of Object.keys(merged.inSync ?? {})) drop(['inSync', item], 'change')
-  if (Array.isArray(merged.promises) && valueAt(own, ['promises']) === undefined)
-    merged.promises = merged.promises.filter(name => !Object.values<unknown>(registerChecks).includes(name))
 }

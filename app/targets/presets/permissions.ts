@@ -20,14 +20,13 @@ const presetKeys = [
   'checks',
   'faults',
   'workload',
-  'dataDirectories',
+  'usualDataDirectories',
   'clocks',
   'versionCommand',
   'ignoreFirewallRules',
   'bounds',
   'words',
   'unwatched',
-  'notApplicable',
 ]
 
 /** Keys of some target files that the schema at hand may not list. */

@@ -9,15 +9,19 @@ export interface ShippedPreset {
   path: string
   /** the regular expression that marks its software */
   recognize: string | undefined
+  /** the name of the preset that it extends */
+  base: string | undefined
+}
+
+/** Their paths, by name. */
+export function shippedPaths(): Map<string, string> {
+  const paths = globSync('presets/*.yaml', { cwd: projectRoot }).toSorted()
+  return new Map(paths.map(path => [basename(path, '.yaml'), join(projectRoot, path)]))
 }
 
 export function shippedPresets(): ShippedPreset[] {
-  const folder = join(projectRoot, 'presets')
-  return globSync('*.yaml', { cwd: folder })
-    .toSorted()
-    .map(file => {
-      const path = join(folder, file)
-      const { recognize } = parse(readFileSync(path, 'utf8')) as { recognize?: string }
-      return { name: basename(file, '.yaml'), path, recognize }
-    })
+  return [...shippedPaths()].map(([name, path]) => {
+    const keys = parse(readFileSync(path, 'utf8')) as { recognize?: string; extends?: string }
+    return { name, path, recognize: keys.recognize, base: keys.extends }
+  })
 }

@@ -30,7 +30,10 @@ const services = z
   .array(
     z
       .string()
-      .regex(/^(?:[\w@:.-]+|(?:\/[\w@:.+-]+)+)$/, 'must be a systemd unit, a process name, or the path of a program'),
+      .regex(
+        /^(?:[\w@:.-]+(?:\|[\w@:.-]+)*|(?:\/[\w@:.+-]+)+)$/,
+        'must be a systemd unit, a process name, or the path of a program',
+      ),
   )
   .min(1, 'needs at least one name')
 

@@ -11,8 +11,13 @@ export const serviceClock = z.strictObject({
   show: shellCommand.describe("Prints the service's time in seconds since 1970, or nothing if it is not running."),
 })
 
+export const dataDirectory = absolutePath.regex(
+  /^(?:\/(?!\.\.?(?:\/|$))[^/]+)+$/,
+  'must be a directory below /, without a final slash',
+)
+
 const dataDirectories = z
-  .array(absolutePath.regex(/^(?:\/(?!\.\.?(?:\/|$))[^/]+)+$/, 'must be a directory below /, without a final slash'))
+  .array(dataDirectory)
   .min(1, 'needs at least one directory')
   .max(4, 'may have at most 4 directories')
   .refine(
@@ -66,10 +71,14 @@ export const workload = z.strictObject({
 export const identityKeys = {
   name: name.describe("The cluster's name. You confirm each run with `--yes NAME`."),
   // The file reader merges the preset in, so a stored target never has this key.
-  extends: z.string().optional().meta({
-    textKind: 'name',
-    description: 'The preset that supplies the keys of the software: its name, or a path relative to this file.',
-  }),
+  extends: z
+    .union([z.string(), z.array(z.string())])
+    .optional()
+    .meta({
+      textKind: 'name',
+      description:
+        'The preset that describes the software: its name, a path relative to this file, or a list of these.',
+    }),
   twin: z
     .boolean()
     .default(false)

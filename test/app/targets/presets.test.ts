@@ -101,7 +101,8 @@ test.for([
 test.for([
   ['extends: partoni', 'line 1: extends: there is no such preset; did you mean patroni?'],
   ['extend: patroni', 'did you mean extends?'],
-  ['extends: [a, b]', 'must be the name of one preset'],
+  ['extends: { a: b }', 'must be the name of a preset'],
+  ['extends: []', 'needs at least one preset'],
   ['extends: ./node_modules', 'is not a file'],
   ['extends: ./node_modules/client.mjs', 'has no keys'],
   ['extends: ./lab.yaml', 'in a cycle'],
@@ -144,7 +145,7 @@ test.for([
   [['onNodes.isPrimary=role'], undefined, 'patroni', { system: 'generic' }],
 ])('`target new` with %j and %j finds %s', async ([flags, asker, processes, keys]) => {
   const answers = new Answers(flags, asker)
-  inheritPreset(answers)
+  await inheritPreset(answers)
   const runs = marks => programsIn(processes).some(program => new RegExp(marks).test(program))
   await offerPreset(answers, runs, () => {})
   expect(softwareKeys(answers, 'generic', file)).toEqual(keys)
@@ -152,7 +153,7 @@ test.for([
 
 test('`target new` neither asks for nor repeats what the preset has', async () => {
   const answers = new Answers([`extends=${vendor}/base.yaml`], undefined)
-  inheritPreset(answers)
+  await inheritPreset(answers)
   await answers.ask({ key: 'onNodes.isPrimary', asks: 'Primary' })
   await askWorkload(answers, { allowed: true, thing: 'record' })
   expect([answers.missing, answers.get('workload')]).toEqual([[], { prefix: 'hw' }])

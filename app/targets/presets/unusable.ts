@@ -1,0 +1,58 @@
+// Leaves out the keys of a preset that do not fit the target.
+import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
+import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
+import { registerChecks } from '../../../harness/workload/register-ops.ts'
+import type { Content } from '../../input/content.ts'
+import { isKeys, type Keys } from '../../input/layers.ts'
+import { valueAt } from '../../input/mistakes.ts'
+
+const upstreamKey = ['onNodes', 'replicatesFrom']
+
+/** Removes the inherited keys that the target file, `own`, does not permit or cannot use. */
+export function dropUnusable(merged: Keys, own: unknown): void {
+  const drop = (parent: string[], key: string): void => {
+    const map = valueAt(merged, parent)
+    if (isKeys(map) && valueAt(own, [...parent, key]) === undefined) delete map[key]
+  }
+  const onNodes = (...path: string[]): unknown => valueAt(merged, ['onNodes', ...path])
+  if (namesContainers(own)) {
+    drop(['onNodes', 'logs'], 'units')
+    for (const key of ['stop', 'start']) if (String(onNodes(key)).startsWith('systemctl ')) drop(['onNodes'], key)
+  } else if (!onNodes('logs', 'units') && !onNodes('logs', 'files')) drop(['onNodes'], 'logs')
+  if (merged.services !== undefined) drop(['onNodes'], 'holds')
+  if (valueAt(merged, ['workload', 'module']) !== undefined)
+    for (const [key] of replacedByModule) drop(['onThisHost'], key)
+  if (valueAt(own, ['workload']) !== undefined) return
+  drop([], 'workload')
+  for (const key of ['read', 'readContent']) drop(['onNodes'], key)
+  for (const item of Object.keys(merged.inSync ?? {})) drop(['inSync', item], 'change')
+  if (Array.isArray(merged.promises) && valueAt(own, ['promises']) === undefined)
+    merged.promises = merged.promises.filter(name => !Object.values<unknown>(registerChecks).includes(name))
+}
+
+/** The same for keys that need certain nodes, which a compose file supplies only after the merge. */
+export function fittedToNodes(target: unknown, merged: Content): unknown {
+  if (!isKeys(target)) return target
+  const nodes: unknown[] = Array.isArray(target.nodes) ? target.nodes : []
+  const witnesses = nodes.filter(node => valueAt(node, ['role']) === 'witness').length
+  const fitted = { ...target }
+  if (witnesses === 0 && merged.fileOf?.(['onWitnesses'])) delete fitted.onWitnesses
+  if (nodes.length - witnesses === 1 && merged.fileOf?.(upstreamKey) && isKeys(target.onNodes)) {
+    const { replicatesFrom: _, ...onNodes } = target.onNodes
+    fitted.onNodes = onNodes
+  }
+  return fitted
+}
+
+/** A preset with `replicatesFrom` shows that the software replicates, so a result must say what it did not check. */
+export function noteRemovedUpstream(merged: Keys, layers: Content[]): void {
+  const isRemoved = !valueAt(merged, upstreamKey) && layers.some(({ value }) => valueAt(value, upstreamKey))
+  if (!isRemoved || merged.activeActive === true) return
+  const why = '`onNodes.replicatesFrom` is null'
+  const endsComparison = valueAt(merged, ['onNodes', 'readContent']) && !valueAt(merged, ['onNodes', 'read'])
+  merged.unwatched = {
+    upstream: why,
+    ...(endsComparison ? { 'replica-records': why } : {}),
+    ...Object(merged.unwatched),
+  }
+}
