@@ -1,5 +1,5 @@
 name: keepalived-two-vips
-system: generic
+extends: keepalived
 nodes:
   - { name: web-1, addresses: { public: 192.0.2.11 } }
   - { name: web-2, addresses: { public: 192.0.2.12 } }
@@ -9,9 +9,7 @@ services:
   two: { isPrimary: ip -o addr show | grep -qw 192.0.2.9, endpoints: [two] }
 onNodes:
   healthCheck: pidof keepalived && curl -sf http://127.0.0.1/
-  stop: systemctl stop keepalived
   start: systemctl start nginx keepalived
   services: [keepalived, nginx]
-  logs: { units: [keepalived.service], failOn: exited on signal 11 }
 capabilities: { nft: true, recorder: true }
 limits: { outage: 10s, convergence: 60s, recoveryWatch: 20s }

@@ -1,16 +1,15 @@
 name: keepalived
-system: generic
+extends: keepalived
 nodes:
   - { name: web-1, addresses: { public: 192.0.2.11 } }
   - { name: web-2, addresses: { public: 192.0.2.12 } }
 endpoints: { web: http://192.0.2.10/ }
 onNodes:
-  isPrimary: ip -o addr show | grep -qw 192.0.2.10
+  env: { VIP: 192.0.2.10 }
   healthCheck: pidof keepalived && curl -sf http://127.0.0.1/
-  stop: systemctl stop keepalived
   start: systemctl start nginx keepalived
   services: [keepalived, nginx]
-  logs: { units: [keepalived.service], files: [/var/log/nginx/error.log], failOn: exited on signal 11 }
+  logs: { files: [/var/log/nginx/error.log], failOn: exited on signal 11|segmentation fault }
 inSync:
   licence: { command: cat /etc/shop/licence, ignore: '^Installed on' }
 checks:

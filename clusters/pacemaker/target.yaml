@@ -1,37 +1,25 @@
 name: pacemaker
-system: generic
+extends: [pacemaker, postgres]
 nodes:
   - { name: db-1, addresses: { public: 192.0.2.11 } }
   - { name: db-2, addresses: { public: 192.0.2.12 } }
   - { name: db-3, addresses: { public: 192.0.2.13 } }
 fenceDevices: { db-1: 192.0.2.21, db-2: 192.0.2.22, db-3: 192.0.2.23 }
-endpoints: { vip: http://192.0.2.10/ping }
+endpoints: { vip: http://192.0.2.10/ping, sql: 'tcp://192.0.2.10:5432', query: null }
 onNodes:
+  env: { RESOURCE: db-clone }
   # PostgreSQL runs, and not as a standby. This starts no process, and does not rely on what Pacemaker believes.
   isPrimary: |
     read -r pid < /run/postgresql/15-main.pid && test -d /proc/$pid &&
       test ! -e /var/lib/postgresql/15/main/standby.signal
   healthCheck: | # Pacemaker could promote any of the three nodes, and both standbys are streaming
-    crm_mon -1 --include=none,attributes | grep -cE 'master-db\s*: [1-9]' | grep -qx 3 &&
+    eval "$PACEMAKER_FUNCTIONS"; require_health
+    echo "$status" | grep -c 'name="master-db" value="[1-9]' | grep -qx 3 &&
       psql service=demo -Atc "select count(*) from pg_stat_replication where sync_state = 'quorum'" | grep -qx 2
-  stop: systemctl stop pacemaker corosync
-  start: systemctl start corosync pacemaker
   services: [postgres, pacemaker, corosync]
   wipe: find /var/lib/postgresql/15/main -mindepth 1 -delete
   isEmpty: test ! -e /var/lib/postgresql/15/main/PG_VERSION
-  logs: { units: [pacemaker.service], failOn: PANIC|invalid page|could not read block }
-  replicatesFrom: psql -U postgres -Atqc "select sender_host from pg_stat_wal_receiver where status = 'streaming'"
-  readContent: list-records -U postgres
-clientCommands:
-  setup: psql service=demo -qc 'create table if not exists haywire (number bigserial, name text, content text)'
-  write: | # psql quotes its variables for SQL
-    echo "insert into haywire (name, content) values (:'name', :'content')" |
-      psql service=demo -q -v ON_ERROR_STOP=1 -v name="$HAYWIRE_NAME" -v content="$HAYWIRE_CONTENT"
-  refused: 'ERROR:|psql: error: connection to server'
-  read: psql service=demo -Atqc "select name from haywire where name like '$HAYWIRE_PREFIX%'"
-  readContent: list-records service=demo
-  remove: | # after a failed scenario, there may be no standby to wait for
-    psql service=demo -qc "set synchronous_commit = local; delete from haywire where name like '$HAYWIRE_PREFIX%'"
+clientCommands: { env: { PGSERVICE: demo }, set: null, get: null }
 inSync:
   licence: { command: cat /etc/demo/licence }
   licence-page:
@@ -40,7 +28,7 @@ inSync:
     only: '(Licensee|Edition|Nodes|Key):'
   configuration:
     command: cibadmin --query --scope resources && cibadmin --query --scope constraints
-    ignore: cli-prefer-db-clone # a switchover adds it; the check no-move-left sees that it is removed
+    ignore: haywire-switchover # a switchover adds it; the check no-move-left sees that it is removed
 checks:
   # crm_mon prints `Promoted: [ db-1 ]`, but `Promoted db-1 (unmanaged)` in maintenance mode.
   crm-mon: { command: crm_mon -1, expect: partition with quorum, primary: 'Promoted\W+(db-\d)' }
@@ -57,16 +45,13 @@ checks:
     expect: streaming $HAYWIRE_PRIMARY
   quorum-loss: { command: crm_mon -1, expect: partition WITHOUT quorum, when: no-quorum }
   quorum-loss-page: { page: http://NODE/, login: *status-login, expect: partition WITHOUT quorum, when: no-quorum }
-  no-move-left: { command: cibadmin --query --scope constraints, absent: cli-prefer-db-clone }
+  no-move-left: { command: cibadmin --query --scope constraints, absent: haywire-switchover }
 guarantees:
   [always-fences, no-primary-without-quorum, no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
-workload: { prefix: hw, perSecond: 3, cleanUp: remove }
+workload: { prefix: hw, perSecond: 3 }
 limits: { convergence: 2min }
 faults:
-  switchover:
-    do: pcs resource move-with-constraint db-clone "$HAYWIRE_CANDIDATE" --promoted
-    undo: pcs resource clear db-clone
   maintenance-mode:
     do: pcs property set maintenance-mode=true
     prove: crm_attribute --name maintenance-mode --query --quiet | grep -qx true
