@@ -1,5 +1,6 @@
 // The error that ends a command with an exit code and a message.
-import type { ExitCode } from '../harness/exit-codes.ts'
+import { exitCodes, type ExitCode } from '../harness/exit-codes.ts'
+import { messageOf } from '../harness/text/error-text.ts'
 
 export { exitCodes, gravest, type ExitCode } from '../harness/exit-codes.ts'
 
@@ -12,4 +13,9 @@ export class ExitError extends Error {
     super(message, options)
     this.code = code
   }
+}
+
+/** Throws an ExitError as it is, and any other error as a failed precondition. */
+export function asUnfit(cause: unknown): never {
+  throw cause instanceof ExitError ? cause : new ExitError(exitCodes.unfit, messageOf(cause), { cause })
 }

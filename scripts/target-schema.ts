@@ -4,7 +4,11 @@ import { fenceDevicesSchema } from '../app/targets/fence-devices.ts'
 import { twinOfSchema } from '../app/targets/twin-of.ts'
 import { vmSchema } from '../app/targets/vm-settings.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
-import { containerTargetSchema, genericTargetSchema } from '../harness/systems/generic/target-schema.ts'
+import {
+  containerTargetSchema,
+  genericTargetSchema,
+  podTargetSchema,
+} from '../harness/systems/generic/target-schema.ts'
 import { systems } from '../harness/systems/index.ts'
 import { asWritten } from './editor-schema.ts'
 
@@ -17,6 +21,7 @@ export function targetJsonSchema(): JsonSchema {
       Object.values(systems).map(one => [displayId('system', one.name), jsonSchemaOf(one.targetSchema)]),
     ),
     containers: { ...jsonSchemaOf(containerTargetSchema), optionalKeys: ['nodes'] },
+    pods: { ...jsonSchemaOf(podTargetSchema), optionalKeys: ['nodes'] },
     clusterFolder: inClusterFolder(generic),
   }
   const system = {
@@ -99,7 +104,7 @@ function genericKind(): JsonSchema {
   return when(
     { anyOf: [{ required: ['compose'] }, nodeWith('service'), nodeWith('container')] },
     kind('containers'),
-    when(nodeWith('ssh'), kind('generic'), kind('clusterFolder')),
+    when({ required: ['kubernetes'] }, kind('pods'), when(nodeWith('ssh'), kind('generic'), kind('clusterFolder'))),
   )
 }
 

@@ -104,6 +104,17 @@ const general: Record<string, Capability> = {
   },
 }
 
+const ofSidecars = ['root-shell', 'nft', 'basic-nft', 'firewall', 'packet-filter', 'impaired-links', 'recorder']
+const ofMachines = ['quotas', 'own-memory', 'own-kernel', 'clocks', 'database-disk', 'data-disks']
+
+/** The usual advice names keys that do not help a pod. */
+function calledOnPods(need: string, { kubernetes }: Target): string | undefined {
+  if (!kubernetes) return undefined
+  if (ofMachines.includes(need)) return 'machines (a pod shares its kernel, clock, CPU, memory and disks with a worker)'
+  const why = kubernetes.lacks?.sidecar
+  return why !== undefined && ofSidecars.includes(need) ? `sidecars (${why})` : undefined
+}
+
 function hasPython({ python }: Target): boolean {
   return python !== false
 }
@@ -128,7 +139,7 @@ export function lackingFor(target: Target, { needs }: { needs: readonly string[]
     needs.flatMap(need => {
       const { has, called = need } = known[need] ?? {}
       if (read.has(need) || has?.(target)) return []
-      return typeof called === 'string' ? called : called(target)
+      return calledOnPods(need, target) ?? (typeof called === 'string' ? called : called(target))
     }),
   )
   const unread = needs.flatMap(need => {

@@ -75,7 +75,7 @@ export async function refusedBy(target: Target, scenario: Scenario): Promise<str
   return (
     lackingFor(target, scenario) ??
     (target.mayLose === 'one node' ? await tooMuchOf(target, scenario) : undefined) ??
-    (target.hazards?.length || target.devices || scenario.needs.includes('target-faults')
+    (target.hazards?.length || target.devices || target.kubernetes || scenario.needs.includes('target-faults')
       ? await hazardIn(target, scenario)
       : undefined)
   )

@@ -39,7 +39,8 @@ export function readable(duration: Duration): Duration {
 
 const indent = ' '.repeat(10)
 
-function openingOf({ target: { name, description, nodes, workload, commands }, testPlan }: Preview): string[] {
+function openingOf({ target, footprint = [], testPlan }: Preview): string[] {
+  const { name, description, nodes, workload, commands } = target
   return [
     ...labelled('test plan:', testPlan?.title),
     ...(testPlan?.cases ?? []).flatMap(({ id, title, chosen, notApplicable }) =>
@@ -47,6 +48,7 @@ function openingOf({ target: { name, description, nodes, workload, commands }, t
     ),
     `target: ${name}, ${description}`,
     `nodes: ${nodes.join(', ')}`,
+    ...footprint,
     `workload: ${workload}`,
     ...[...Map.groupBy(commands, ({ when }) => when)].flatMap(([when, all]) => [
       `${when}, Haywire runs:`,

@@ -76,7 +76,7 @@ const commands = { driver: 'commands', status: '', on: '', off: '' }
 const general: Thing[] = [
   {
     name: 'a root shell (`root` on each node)',
-    lacks: target => !hasRoot(target),
+    lacks: target => !hasRoot(target) && !target.kubernetes,
     apply: target => ({
       ...target,
       nodes: target.nodes.map(node => ({ ...node, root: node.root ?? node.ssh })),
@@ -136,7 +136,7 @@ const general: Thing[] = [
   },
   {
     name: 'commands that disable the switch ports of nodes (`network`)',
-    lacks: target => !hasFirewall(target) && target.network === undefined,
+    lacks: target => !hasFirewall(target) && target.network === undefined && !target.kubernetes,
     apply: target => ({ ...target, network: { driver: 'commands', status: '', cut: '', mend: '' } }),
   },
   {
@@ -151,7 +151,7 @@ const general: Thing[] = [
   },
   {
     name: "a machine on the clients' network (`client`)",
-    lacks: ({ client }) => client === undefined,
+    lacks: ({ client, kubernetes }) => client === undefined && !kubernetes,
     apply: target => ({ ...target, client: { ssh: target.nodes[0]?.ssh as SshAccess, address: '' } }),
   },
   {

@@ -24,6 +24,7 @@ import { dropOriginals, healingFilesOf, redactRun } from '../targets/redaction.t
 import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { removeAbandoned } from '../targets/abandoned.ts'
 import { extraTimeOf } from '../../harness/fault.ts'
+import { fleetUrl } from '../fleet/database.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
@@ -54,6 +55,7 @@ function isPath(target: string): boolean {
 
 /** Acquiring a lab heals it. */
 async function healShared(path: string, say: (line: string) => void): Promise<void> {
+  if (fleetUrl() === undefined) return
   const { signal } = new AbortController()
   await using _held = await holdLab(readTargetFile(path), { doing: 'heal', say, signal })
 }

@@ -31,6 +31,8 @@ import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 import { displayId, storedId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
 import { previewOf } from '../catalogue/preview/preview.ts'
+import { footprintOf } from '../catalogue/preview/footprint.ts'
+import { surveyed } from '../targets/kubernetes/survey.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
@@ -132,16 +134,23 @@ async function run(typed: string[], asked: Options): Promise<void> {
   // This calls the user's code for a dry run, so it comes after the confirmation.
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
   if (options.plan && options.json) {
-    const previews = parts.map(part => previewOf(part.target.described, part.scenarios, { ...options, without }))
+    const previews = parts.map(async part =>
+      previewOf(await surveyed(part.target.described), part.scenarios, { ...options, without }),
+    )
     process.stdout.write(`${JSON.stringify({ clusters: await Promise.all(previews) }, undefined, 2)}\n`)
     return
   }
   if (options.plan) {
     for (const part of parts)
-      await printPlan(part.target.described, part.scenarios, line => process.stdout.write(`${line}\n`), {
-        ...options,
-        without,
-      })
+      await printPlan(
+        await surveyed(part.target.described),
+        part.scenarios,
+        line => process.stdout.write(`${line}\n`),
+        {
+          ...options,
+          without,
+        },
+      )
     return
   }
   const attended = await isAttended(parts, options)
@@ -238,8 +247,10 @@ export function requireYes({ real }: OpenTarget, { yes }: Pick<Options, 'yes'>):
     throw new ExitError(
       exitCodes.usage,
       `${real.name} is a real cluster. ` +
-        'Haywire will power off its nodes, partition its network and stop its services. ' +
-        `Confirm with --yes ${real.name}, or preview the run with --plan.`,
+        `Haywire will ${real.kubernetes ? 'delete its pods' : 'power off its nodes'}, ` +
+        'partition its network and stop its services. ' +
+        `Confirm with --yes ${real.name}, or preview the run with --plan.` +
+        ['', ...footprintOf(real)].join('\n'),
     )
 }
 

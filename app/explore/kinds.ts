@@ -4,8 +4,9 @@ import { faultKinds, systemOf } from '../../harness/systems/index.ts'
 import type { Need } from '../../harness/target/needs.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
+import { kindsForPods } from '../../harness/target/pod-faults.ts'
 
-type Example = FaultExample & { needs: Need[] }
+type Example = FaultExample & { needs: Need[]; kind: string }
 
 /** An example's name, such as `freeze`; or with one of the target's services, `kill nginx`. */
 export type KindName = string
@@ -34,7 +35,8 @@ export function kindsFor(target: Target, faultSet = latestFaultSet): KindName[] 
     ...services(target).flatMap(service => ofService(service).map(({ name }) => `${name} ${service}`)),
   ]
   return names.filter(name => {
-    const { needs, genericOnly, breaksSeveral, since } = kindOf(name)
+    const { needs, genericOnly, breaksSeveral, since, kind } = kindOf(name)
+    if (target.kubernetes && !kindsForPods.includes(kind)) return false
     if (since > faultSet || (breaksSeveral && target.mayLose === 'one node')) return false
     return (!genericOnly || target.system === 'described') && lackingFor(target, { needs }) === undefined
   })
@@ -44,7 +46,7 @@ function collect(examplesOf: (kind: FaultKind) => FaultExample[] | undefined): E
   return Object.values(faultKinds)
     .flatMap(kind => {
       const needs = kind.needs.filter(need => need !== 'console')
-      return (examplesOf(kind) ?? []).map(example => ({ needs, ...example }))
+      return (examplesOf(kind) ?? []).map(example => ({ needs, kind: kind.name, ...example }))
     })
     .sort((a, b) => a.since - b.since || (a.order ?? 0) - (b.order ?? 0))
 }

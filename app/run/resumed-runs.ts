@@ -30,9 +30,8 @@ export function clusterIdentity(
   { name, real, described }: OpenTarget,
   { variant, defects }: { variant?: string | undefined; defects: { name: string }[] },
 ): string[] {
-  const { kubernetes } = described
-  const nodes = described.nodes.map(({ name, ssh, container, addresses }) => {
-    if (kubernetes) return `${name}=${kubernetes.context}:${kubernetes.namespace}`
+  const nodes = described.nodes.map(({ name, ssh, container, addresses, pod }) => {
+    if (pod) return `${pod.replacedBy ?? name}=${described.kubernetes?.context}:${described.kubernetes?.namespace}`
     const places = ssh ? [ssh.openSsh?.hostName ?? ssh.host, ssh.port] : Object.values(container ?? addresses)
     return real ? `${name}=${places.join(':')}` : name
   })

@@ -7,7 +7,7 @@ import { hazardsOn } from '../../harness/systems/hazards.ts'
 import { versionOf } from '../../harness/faults/node/upgrade.ts'
 import { openHealth } from '../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../harness/systems/index.ts'
-import { dataNodesOf, type Hazard, type Target } from '../../harness/target/target.ts'
+import { dataNodesOf, hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
 import { aborted, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
 import { advice, withoutRoot } from './reachable.ts'
@@ -82,9 +82,9 @@ export async function inspectTarget(
   }
   try {
     const findings = await Promise.all([
-      ...target.nodes.flatMap(({ name: node, root, container }) => [
+      ...target.nodes.flatMap(({ name: node, ...logins }) => [
         inspect({ what: 'console', node }, async signal => (await introduce(access, node, signal)).role),
-        ...((root ?? container)
+        ...(hasRootShell(logins)
           ? [inspect({ what: 'root', node }, signal => inspectRoot(target, access, node, signal))]
           : []),
         ...(target.power ? [inspect({ what: 'power', node }, signal => inspectPower(node, access, signal))] : []),

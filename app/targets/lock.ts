@@ -65,7 +65,8 @@ export async function holdCluster(
     rmSync(path, { force: true })
   }
   try {
-    for (const node of target.nodes.filter(hasRootShell))
+    // Each run has its own sidecars in a pod, so pods are locked by attaching to them.
+    for (const node of target.nodes.filter(each => hasRootShell(each) && !each.pod))
       await holdNode(
         access.root(node.name),
         node.name,

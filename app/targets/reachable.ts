@@ -69,6 +69,7 @@ export async function withNodesLocated(access: Access, signal: AbortSignal): Pro
 
 /** The same. If a node does not answer, returns the target as it is, and leaves the report to `inspectTarget`. */
 export async function locatedIfReachable(target: Target): Promise<Target> {
+  if (target.kubernetes) return target
   const access = accessTo(target)
   try {
     return await withNodesLocated(access, new AbortController().signal)

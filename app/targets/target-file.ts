@@ -5,7 +5,7 @@ import { stringify } from 'yaml'
 import { z } from 'zod'
 import { allTwins } from '../../containers/index.ts'
 import { namesContainers } from '../../harness/systems/generic/container-schema.ts'
-import { containerTargetSchema } from '../../harness/systems/generic/target-schema.ts'
+import { containerTargetSchema, podTargetSchema } from '../../harness/systems/generic/target-schema.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { systemOf, systems } from '../../harness/systems/index.ts'
 import { hasConsole, type Target } from '../../harness/target/target.ts'
@@ -25,6 +25,8 @@ import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
 import { chosenNodes, composeFileOf, type Chosen } from './compose/nodes.ts'
 import { hideSecretsOf } from './console-secrets.ts'
 import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
+import { namesPods } from '../../harness/systems/generic/pod-schema.ts'
+import { withMembers } from './kubernetes/nodes.ts'
 
 /** The renamed keys and keywords of all systems. */
 export const targetAliases = aliasesOf(Object.values(systems).map(({ targetSchema }) => targetSchema))
@@ -49,12 +51,16 @@ export function readTargetFile(path: string): Target {
   return readTargetText(readLimited(path), path)
 }
 
-/** Needs neither the compose file nor the preset, which may have changed or gone since the run that is being healed. */
+/** Needs no compose file, preset or pod, which may have changed or gone since the run that is being healed. */
 export function readTargetName(path: string): string {
   const source = statSync(path).isFile() ? parseSource(readLimited(path), path) : undefined
-  const format = { ...outlineFormat, schema: z.object({ name: z.string(), compose: z.string(), extends: z.string() }) }
+  const format = {
+    ...outlineFormat,
+    schema: z.looseObject({ name: z.string(), compose: z.string(), extends: z.string() }),
+  }
   const own: Record<string, unknown> = Object(source && mergedContentOf([{ path, source }], format).value)
-  return (own.compose ?? own.extends) && typeof own.name === 'string' ? own.name : readTargetFile(path).name
+  const refersToMore = own.compose ?? own.extends ?? own.kubernetes
+  return refersToMore && typeof own.name === 'string' ? own.name : readTargetFile(path).name
 }
 
 /** Reads the text of a target file. `path` names it in errors; `completed` adds the keys that the text may omit. */
@@ -64,6 +70,7 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   let chosen: Chosen | undefined
   const read = readChain(chainOf({ path, source }), written => {
     const content = completed?.(written) ?? written
+    if (namesPods(content)) return withMembers(content, path)
     chosen = chosenNodes(content, path)
     return chosen ? { ...Object(content), nodes: chosen.nodes } : content
   })
@@ -89,7 +96,9 @@ function withModuleFound(target: Target & Partial<Pick<GenericTarget, 'workload'
 /** Validates the content of a target file that is not written yet. */
 export function readTargetContent(content: unknown): ParseResult<Target> {
   const path = 'the target file'
-  return readChain(chainOf({ path, source: parseSource(Buffer.from(stringify(content)), path) }))
+  return readChain(chainOf({ path, source: parseSource(Buffer.from(stringify(content)), path) }), written =>
+    namesPods(written) ? withMembers(written, path) : written,
+  )
 }
 
 function readChain(chain: Chain, completed?: (content: unknown) => unknown): ParseResult<Target> {
@@ -129,7 +138,11 @@ export function targetFileText({
 
 /** Only requires a known `system`, which decides the schema of the other keys. */
 const outlineFormat = {
-  schema: z.looseObject({ system: z.enum(Object.keys(systems)), compose: z.unknown().optional() }),
+  schema: z.looseObject({
+    system: z.enum(Object.keys(systems)),
+    compose: z.unknown().optional(),
+    kubernetes: z.unknown().optional(),
+  }),
   aliases: { keys: [], values: targetAliases.values },
   kindOf: () => 'name',
 } satisfies Format
@@ -141,6 +154,11 @@ function aliasesFor(target: Pick<Target, 'system'>): FileAliases {
   return { ...targetAliases, keys: [...targetAliases.keys, ...checks] }
 }
 
+function attachedSchemaFor(content: unknown): z.ZodType<Target> | undefined {
+  if (namesPods(content)) return podTargetSchema
+  return namesContainers(content) ? containerTargetSchema : undefined
+}
+
 function formatFor(chain: Chain): Format<Target> {
   const { value: content } = mergedContentOf(chain, outlineFormat)
   const outline = outlineFormat.schema.safeParse(content)
@@ -149,22 +167,23 @@ function formatFor(chain: Chain): Format<Target> {
   const labels = Object.keys(words)
   // A misspelt label would be ignored silently. An unknown name under `notChecked` is allowed, because the target may
   // have lost that reading, for example together with its root shell.
-  const isOfContainers = name === 'described' && namesContainers(content)
-  const schema = (isOfContainers ? containerTargetSchema : targetSchema).superRefine((target, context) => {
-    for (const label of Object.keys(target.words ?? {}).filter(key => !labels.includes(key)))
-      context.addIssue({
-        code: 'custom',
-        path: ['words', label],
-        message: `${displayId('system', name)} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
-      })
-    for (const check of Object.keys(target.notApplicable ?? {})) {
-      const path = ['notApplicable', check]
-      if (check === everyFaultProvenAndHealed.name)
-        context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
-      else if (!checks.some(known => known.name === check))
-        context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
-    }
-  })
+  const schema = ((name === 'described' && attachedSchemaFor(content)) || targetSchema).superRefine(
+    (target, context) => {
+      for (const label of Object.keys(target.words ?? {}).filter(key => !labels.includes(key)))
+        context.addIssue({
+          code: 'custom',
+          path: ['words', label],
+          message: `${displayId('system', name)} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
+        })
+      for (const check of Object.keys(target.notApplicable ?? {})) {
+        const path = ['notApplicable', check]
+        if (check === everyFaultProvenAndHealed.name)
+          context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
+        else if (!checks.some(known => known.name === check))
+          context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
+      }
+    },
+  )
   const limits = [...new Set(checks.flatMap(({ bounds: limits }) => limits))]
   return { schema, aliases: aliasesFor(outline.data), kindOf: textKindsOf(schema), keysOf: { bounds: limits } }
 }

@@ -29,7 +29,7 @@ export interface HostKernel {
 
 /** Whether the target file itself shows that the nodes are containers. */
 export function isInContainers(target: Target): boolean {
-  return target.twin || hasContainers(target) || target.power?.driver === 'engine'
+  return target.twin || hasContainers(target) || target.kubernetes !== undefined || target.power?.driver === 'engine'
 }
 
 /** Resolves with the node's boot id. Rejects unless it is shown to be a machine other than Haywire's own. */

@@ -26,5 +26,5 @@ function update(node: TargetNode, pod: MemberPod | undefined): void {
   // A pod that has ended still shows its address, which is free for any other pod.
   const hasEnded = ['Succeeded', 'Failed'].includes(pod?.object.status.phase ?? '')
   node.addresses.public = hasEnded ? noAddress : (pod?.address ?? noAddress)
-  if (pod && node.pod?.generatedName) node.pod.currentName = pod.name
+  if (pod && node.pod?.replacedBy) node.pod.currentName = pod.name
 }

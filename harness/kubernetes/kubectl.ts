@@ -1,5 +1,5 @@
 // Runs the user's kubectl, always with the target's context and namespace, never with the current ones.
-import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process'
+import { spawn, spawnSync, type ChildProcessWithoutNullStreams } from 'node:child_process'
 import { once } from 'node:events'
 import { text } from 'node:stream/consumers'
 import { AccessError } from '../access.ts'
@@ -15,6 +15,8 @@ export interface KubectlOptions {
   /** default: 30 s */
   timeoutMs?: number
 }
+
+const usualTimeoutMs = 30_000
 
 /** kubectl exits 1 on every error, so only its text tells them apart. The first match counts. */
 const failures = [
@@ -47,7 +49,7 @@ export function failedAs(error: unknown, ...reasons: KubectlFailure[]): error is
 export async function kubectl(
   access: KubectlAccess,
   words: readonly string[],
-  { input, signal, timeoutMs = 30_000 }: KubectlOptions = {},
+  { input, signal, timeoutMs = usualTimeoutMs }: KubectlOptions = {},
 ): Promise<string> {
   signal?.throwIfAborted()
   using limit = limited(timeoutMs, signal)
@@ -55,14 +57,24 @@ export async function kubectl(
   child.stdin.end(input)
   const ended = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')])
   const [stdout, stderr] = await Promise.race([ended, aborted(limit.signal)]).catch((cause: unknown) => {
-    if (child.pid === undefined)
-      throw new KubectlError('no-kubectl', 'kubectl cannot be started. Install it, or add it to the PATH', { cause })
+    if (child.pid === undefined) throw notStarted(cause)
     child.kill('SIGKILL')
-    if (!limit.expired) throw cause
-    const server = `the API server of the context ${access.context}`
-    throw new KubectlError('unreachable', `${server} did not answer within ${sayMs(timeoutMs)}`)
+    throw limit.expired ? timedOut(access, timeoutMs) : cause
   })
   if (child.exitCode !== 0) throw kubectlError(access, stderr)
+  return stdout
+}
+
+/** For reading a target file, which is synchronous. */
+export function kubectlSync(access: KubectlAccess, words: readonly string[]): string {
+  const { pid, error, status, stdout, stderr } = spawnSync('kubectl', argumentsFor(access, words), {
+    env: environmentFor(access),
+    encoding: 'utf8',
+    timeout: usualTimeoutMs,
+    maxBuffer: Infinity,
+  })
+  if (error) throw pid ? timedOut(access, usualTimeoutMs) : notStarted(error)
+  if (status !== 0) throw kubectlError(access, stderr)
   return stdout
 }
 
@@ -77,29 +89,39 @@ export async function kubectlJson<T>(
 }
 
 /** The caller handles the child's `error` event. It has its own process group, so Ctrl-C does not break a heal. */
-export function spawnKubectl(
-  { context, namespace, kubeconfig }: KubectlAccess,
-  words: readonly string[],
-): ChildProcessWithoutNullStreams {
-  // kubectl takes an empty value to mean the current one.
-  if (!context || !namespace) throw new Error('kubectl needs a context and a namespace')
-  const child = spawn('kubectl', [`--context=${context}`, `--namespace=${namespace}`, ...words], {
-    // A kuberc file can change the defaults of any command.
-    env: { ...process.env, KUBERC: 'off', ...(kubeconfig !== undefined && { KUBECONFIG: kubeconfig }) },
-    detached: true,
-  })
+export function spawnKubectl(access: KubectlAccess, words: readonly string[]): ChildProcessWithoutNullStreams {
+  const child = spawn('kubectl', argumentsFor(access, words), { env: environmentFor(access), detached: true })
   child.stdin.on('error', () => undefined)
   return child
 }
 
 /** The error for what a failed kubectl has printed. */
-export function kubectlError({ context }: KubectlAccess, stderr: string): KubectlError {
+export function kubectlError({ context, kubeconfig = 'your kubeconfig' }: KubectlAccess, stderr: string): KubectlError {
   const said = stderr.replaceAll(/^(?:[EWI]\d{4} |Warning: ).*/gm, '').trim() || 'it printed no reason'
   const [reason = 'other'] = failures.find(([, pattern]) => pattern.test(said)) ?? []
   const messages: Partial<Record<KubectlFailure, string>> = {
-    'unknown-context': `your kubeconfig has no context ${context}. \`kubectl config get-contexts\` lists them`,
+    'unknown-context': `${kubeconfig} has no context ${context}. \`kubectl config get-contexts\` lists them`,
     login: `the login of the context ${context} was refused or has expired. Log in again (${said})`,
     unreachable: `the API server of the context ${context} cannot be reached (${said})`,
   }
   return new KubectlError(reason, messages[reason] ?? `kubectl: ${said}`)
+}
+
+function argumentsFor({ context, namespace }: KubectlAccess, words: readonly string[]): string[] {
+  // kubectl takes an empty value to mean the current one.
+  if (!context || !namespace) throw new Error('kubectl needs a context and a namespace')
+  return [`--context=${context}`, `--namespace=${namespace}`, ...words]
+}
+
+/** A kuberc file could change the defaults of any command. */
+function environmentFor({ kubeconfig }: KubectlAccess): NodeJS.ProcessEnv {
+  return { ...process.env, KUBERC: 'off', ...(kubeconfig !== undefined && { KUBECONFIG: kubeconfig }) }
+}
+
+function notStarted(cause: unknown): KubectlError {
+  return new KubectlError('no-kubectl', 'kubectl cannot be started. Install it, or add it to the PATH', { cause })
+}
+
+function timedOut({ context }: KubectlAccess, ms: number): KubectlError {
+  return new KubectlError('unreachable', `the API server of the context ${context} did not answer within ${sayMs(ms)}`)
 }

@@ -1,8 +1,11 @@
 // Knows each member's current pod. A member keeps its name when its pod is replaced.
 import { kubernetesOf, type Target } from '../target/target.ts'
 import { aborted, either } from '../time/deadline.ts'
+import { KubectlError } from './kubectl.ts'
+import { whyUnsafe } from './membership.ts'
 import type { Pod } from './objects.ts'
 import { PodWatch, type PodList } from './pod-watch.ts'
+import { podNamesOf } from './successors.ts'
 
 /** What the API server reports. If a worker is lost, that stays as it was for about a minute. */
 export interface MemberPod {
@@ -48,7 +51,10 @@ export class Members {
   async podOf(node: string, signal?: AbortSignal): Promise<MemberPod | undefined> {
     using wait = either(signal)
     await Promise.race([aborted(wait.signal), this.#watch.current()])
-    return this.#pods.get(node)
+    const pod = this.#pods.get(node)
+    const unsafe = pod && whyUnsafe(pod.object)
+    if (unsafe) throw new KubectlError('other', unsafe)
+    return pod
   }
 
   /** Reports each change of a member's pod from now on. */
@@ -65,9 +71,10 @@ export class Members {
   }
 
   #update(list: PodList): void {
+    const names = podNamesOf(this.#target.nodes, list, this.#target.kubernetes?.attachment)
     for (const { name, pod } of this.#target.nodes) {
       if (!pod) continue
-      const object = list.pods.get(pod.name)
+      const object = list.pods.get(names.get(name) ?? pod.name)
       if (object === this.#pods.get(name)?.object) continue
       const member = object && memberPod(object, pod.container)
       this.#pods.set(name, member)

@@ -34,6 +34,7 @@ export interface Pod {
     imagePullSecrets?: { name: string }[]
     securityContext?: SecurityContext
     resources?: PodContainer['resources']
+    volumes?: { name: string; emptyDir?: object }[]
     containers: PodContainer[]
     ephemeralContainers?: (PodContainer & { targetContainerName?: string })[]
   }

@@ -3,6 +3,7 @@ import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
 import type { KubernetesAccess } from '../target/target.ts'
+import { kubeconfigStamp, requireSameCluster } from './identity.ts'
 import { kubectlJson, spawnKubectl } from './kubectl.ts'
 import { attachmentLabel, type List, type Pod } from './objects.ts'
 
@@ -29,8 +30,11 @@ export class PodWatch {
   readonly #access: KubernetesAccess
   readonly #changed: (list: PodList) => void
   #list: Promise<PodList> | undefined
+  #isFollowing = false
   #running = new AbortController()
   #reconnect: NodeJS.Timeout | undefined
+  /** of the kubeconfig that is known to lead to the run's cluster */
+  #stamp = ''
 
   constructor(access: KubernetesAccess, changed: (list: PodList) => void) {
     this.#access = access
@@ -38,6 +42,7 @@ export class PodWatch {
   }
 
   current(): Promise<PodList> {
+    if (this.#isFollowing && this.#stamp !== kubeconfigStamp(this.#access)) this.stop()
     this.#list ??= this.#open(this.#running.signal)
     return this.#list
   }
@@ -50,23 +55,30 @@ export class PodWatch {
     clearTimeout(this.#reconnect)
     this.#running.abort()
     this.#running = new AbortController()
+    this.#isFollowing = false
     this.#list = undefined
   }
 
   async #open(signal: AbortSignal): Promise<PodList> {
-    const list = await listPods(this.#access, signal).catch((error: unknown) => {
-      if (!signal.aborted) this.#restartIn(reconnectMs)
+    const list = await this.#listInSameCluster(signal).catch((error: unknown) => {
+      if (!signal.aborted) this.#restartSoon()
       throw error
     })
+    this.#isFollowing = true
     this.#follow(list, signal)
     this.#changed(list)
     return list
   }
 
-  #restartIn(ms: number): void {
-    this.#list = undefined
-    clearTimeout(this.#reconnect)
-    this.#reconnect = setTimeout(() => this.start(), ms).unref()
+  async #listInSameCluster(signal: AbortSignal): Promise<PodList> {
+    this.#stamp = kubeconfigStamp(this.#access)
+    const [list] = await Promise.all([listPods(this.#access, signal), requireSameCluster(this.#access, signal)])
+    return list
+  }
+
+  #restartSoon(): void {
+    this.stop()
+    this.#reconnect = setTimeout(() => this.start(), reconnectMs).unref()
   }
 
   #follow(list: PodList, signal: AbortSignal): void {
@@ -89,14 +101,14 @@ export class PodWatch {
       process.off('exit', end)
       if (signal.aborted) return
       const ranItsTime = code === 0 && performance.now() - started >= watchSeconds * 1000
-      if (ranItsTime) this.#follow(list, signal)
-      else this.#restartIn(reconnectMs)
+      if (ranItsTime && this.#stamp === kubeconfigStamp(this.#access)) this.#follow(list, signal)
+      else this.#restartSoon()
     })
     unref(child)
   }
 }
 
-function podsPath({ namespace, selector }: KubernetesAccess): string {
+export function podsPath({ namespace, selector }: KubernetesAccess): string {
   return `/api/v1/namespaces/${namespace}/pods?labelSelector=${encodeURIComponent(`${selector},!${attachmentLabel}`)}`
 }
 

@@ -25,6 +25,7 @@ import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
 import { deviceOf } from '../target/target.ts'
+import { whyNotOnPod } from '../target/pod-faults.ts'
 
 /**
  * If a fault outlasts its deadline, the guardian (the cleanup process) waits this long before it heals the fault. The
@@ -313,6 +314,8 @@ class OpenLease implements Lease {
           : kind.drops && { drops: kind.drops(fault.parameters) }),
         ...(fault.custom && { description: fault.custom.description }),
       })
+      const unsafe = whyNotOnPod(fault, access.target)
+      if (unsafe !== undefined) throw new Error(unsafe)
       await this.#options.power?.afterBoot.begin(context.signal)
       const parameters = kind.prepare ? await kind.prepare(fault.parameters, fault.node, context) : fault.parameters
       this.fault = { ...fault, parameters }

@@ -5,12 +5,14 @@ import type { Fault, WhyNot } from '../fault.ts'
 import { deviceOf, type Device, type Hazard, type Target } from '../target/target.ts'
 import generalFaults from '../faults/index.ts'
 import { faultKinds, systemOf } from './index.ts'
+import { whyNotOnPod } from '../target/pod-faults.ts'
 
 /** Each of these faults asks again before it is injected. */
 export async function hazardsOn(node: string, access: Access, signal: AbortSignal): Promise<Hazard[]> {
   const { target } = access
   const questions = new Map<WhyNot, string[]>()
-  for (const kind of [...generalFaults, ...systemOf(target).faults])
+  const kinds = [...generalFaults, ...systemOf(target).faults]
+  for (const kind of kinds.filter(({ name }) => !whyNotOnPod({ kind: name, node }, target)))
     for (const whyNot of kind.hazards?.(target) ?? [])
       questions.set(whyNot, [...(questions.get(whyNot) ?? []), kind.name])
   const hazards: Hazard[] = []
@@ -30,7 +32,10 @@ export async function hazardsOn(node: string, access: Access, signal: AbortSigna
 export function hazardOf({ kind, node, parameters, title }: Fault, target: Target): string | undefined {
   const { hazards = [] } = target
   const device = deviceOf(target, node)
-  const impossible = faultKinds[kind]?.whyImpossible?.(parameters, node, target) ?? (device && whyNotOn(device, kind))
+  const impossible =
+    whyNotOnPod({ kind, node }, target) ??
+    faultKinds[kind]?.whyImpossible?.(parameters, node, target) ??
+    (device && whyNotOn(device, kind))
   if (impossible !== undefined) return `${title}: ${impossible}`
   if (faultKinds[kind]?.avoidsHazards?.(parameters)) return undefined
   return hazards.find(({ faults }) => faults.includes(kind))?.why

@@ -116,14 +116,18 @@ export interface PodAccess {
   name: string
   container: string
   worker: string
-  /** its replacement gets another name, as in a Deployment */
-  generatedName?: true
-  /** with `generatedName`: that of its latest pod */
+  /** with `replacedBy`: that of its latest pod */
   currentName?: string
   /** what always leads to this member: its DNS name in the namespace, and the names and addresses of its own Services */
   aliases?: string[]
   /** the addresses of the Services that may lead to this member or to another */
   sharedAddresses?: string[]
+  /** its workload, if that gives a replacement another name, as a Deployment does */
+  replacedBy?: string
+  /** commands run in the member's own container, so there is no root shell */
+  withoutSidecar?: true
+  /** the volumes whose data is deleted with the pod */
+  emptyDirs?: string[]
 }
 
 export interface TargetNode {
@@ -285,8 +289,8 @@ export function isSwitchedByHand(target: Pick<Target, 'power' | 'devices'>, name
   return powerOf(target, name)?.driver === 'manual'
 }
 
-export function hasRootShell({ root, container }: Pick<TargetNode, 'root' | 'container'>): boolean {
-  return root !== undefined || container !== undefined
+export function hasRootShell({ root, container, pod }: Pick<TargetNode, 'root' | 'container' | 'pod'>): boolean {
+  return root !== undefined || container !== undefined || (pod !== undefined && !pod.withoutSidecar)
 }
 
 /** The prompt that is stored for a generic node without a console. Earlier runs have it too. */
@@ -299,7 +303,8 @@ export function hasConsole({ console }: Partial<Pick<TargetNode, 'console'>>): b
 
 /** Whether a generic node can run scripts for `sh`. */
 export function hasShell(node: TargetNode): boolean {
-  return hasRootShell(node) || (node.ssh !== undefined && !hasConsole(node) && !node.unwrapped)
+  if (node.pod || hasRootShell(node)) return true
+  return node.ssh !== undefined && !hasConsole(node) && !node.unwrapped
 }
 
 /** Whether the nodes are a user's containers, which have sidecars instead of SSH. */

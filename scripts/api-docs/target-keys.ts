@@ -29,7 +29,7 @@ type Row = [key: string, meaning: string]
 const { definitions } = JSON.parse(readFileSync('harness/target.schema.json', 'utf8')) as {
   definitions: Record<string, Schema>
 }
-const genericForms = { containers: 'containers', clusterFolder: 'a cluster folder' }
+const genericForms = { containers: 'containers', pods: 'Kubernetes', clusterFolder: 'a cluster folder' }
 const systems = Object.keys(definitions).filter(name => name !== 'source' && !(name in genericForms))
 
 export function keyTables(): string {

@@ -8,7 +8,7 @@ import { saySource } from '../../../harness/source.ts'
 import type { PlannedCommand } from '../../../harness/systems/contract/system.ts'
 import { systemOf } from '../../../harness/systems/index.ts'
 import { limitName, limitUnit } from '../../../harness/target/limit-names.ts'
-import { addressOf, type Target } from '../../../harness/target/target.ts'
+import { addressOf, type Target, type TargetNode } from '../../../harness/target/target.ts'
 import { formatAmount } from '../../../harness/units.ts'
 import { count } from '../../../reports/say.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -22,6 +22,7 @@ import { Timing } from '../timing.ts'
 import { safeToShare } from './safe-to-share.ts'
 import { stepsOf, type PreviewStep } from './steps.ts'
 import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
+import { footprintOf } from './footprint.ts'
 
 export interface PreviewOptions extends ScheduleOptions {
   without?: string[]
@@ -30,6 +31,8 @@ export interface PreviewOptions extends ScheduleOptions {
 
 export interface Preview {
   target: { name: string; description: string; nodes: string[]; workload: string; commands: PlannedCommand[] }
+  /** on Kubernetes: what Haywire adds and may touch */
+  footprint?: string[]
   testPlan?: Pick<TestPlanEvent, 'title' | 'cases'>
   scenarios: ScenarioPreview[]
   times: Times
@@ -64,6 +67,7 @@ export async function previewOf(target: Target, entries: CatalogueEntry[], optio
   const planned = testPlanOf(entries)?.event
   return safeToShare(target, {
     target: targetPreview(target),
+    ...(target.kubernetes && { footprint: footprintOf(target) }),
     ...(planned && { testPlan: { title: planned.title, cases: planned.cases } }),
     scenarios,
     times: { fixedMs: total('fixedMs'), expectedMs: total('expectedMs'), timeoutMs: total('timeoutMs') },
@@ -86,10 +90,15 @@ function targetPreview(target: Target): Preview['target'] {
   return {
     name,
     description: `${kind} (${system.described(target)})`,
-    nodes: nodes.map(node => `${node.name} (${node.container ? 'a container' : addressOf(node)})`),
+    nodes: nodes.map(node => `${node.name} (${placeOf(node)})`),
     workload: workloadOf(target),
     commands: [...(system.plannedCommands?.(target) ?? []), ...afterBoot, ...(version ? [version] : [])],
   }
+}
+
+function placeOf(node: TargetNode): string {
+  if (node.pod) return `container ${node.pod.container}, on ${node.pod.worker}`
+  return node.container ? 'a container' : addressOf(node)
 }
 
 function workloadOf(target: Target): string {

@@ -23,6 +23,8 @@ export function needsOfTargets(names: string[], { vm }: { vm: boolean }): Prereq
     const target = twin?.described() ?? readTargetFile(name)
     inVms ||= twin?.inVms === true
     if (twin || hasContainers(target)) for (const need of ofContainers) relevant.add(need)
+    // The local engine builds the tools of the sidecars.
+    if (target.kubernetes && !target.kubernetes.image) for (const need of engineNeeds) relevant.add(need.name)
     if (target.compose !== undefined) relevant.add(composeNeed.name)
     // A twin has a choice of power drivers. The workload of a cluster folder calls ssh.
     if (twin) relevant.add('openssl').add('ipmitool')

@@ -10,7 +10,7 @@ import { targetAliases } from '../../targets/target-file.ts'
 type Content = Record<string, unknown>
 
 /** `--set` takes their values separated by commas. */
-const listKeys = ['guarantees', 'dataDirectories']
+const listKeys = ['guarantees', 'dataDirectories', 'kubernetes.workers']
 
 export class Answers {
   /** the file's content so far, with the current names of keys */

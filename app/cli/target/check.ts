@@ -8,7 +8,7 @@ import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { currentPath } from '../../input/renamed.ts'
 import { requireServices } from '../../targets/compose/require-services.ts'
-import { attach } from '../../targets/containers/attach.ts'
+import { attach, type AttachOptions } from '../../targets/containers/attach.ts'
 import { inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
 import { locatedIfReachable } from '../../targets/reachable.ts'
 import { readTargetFile, targetAliases } from '../../targets/target-file.ts'
@@ -21,12 +21,15 @@ import { describeAccepted, proposalsFor, writeAccepted, type Accepted } from './
 import { askAt } from './ask.ts'
 import { displayIds } from '../../../harness/history/stored-ids.ts'
 import { jsonText } from '../../../reports/plain-ids.ts'
+import { footprintOf } from '../../catalogue/preview/footprint.ts'
+import { surveyed } from '../../targets/kubernetes/survey.ts'
 
 export function checkCommand(): Command {
   return new Command('check')
     .description('test a target file against its cluster and list the scenarios that can run; injects no faults')
     .argument('<file>', 'the target file')
     .option('--accept', 'add the `labels` and `notChecked` entries that this cluster needs to the file')
+    .option('--yes <name>', 'on Kubernetes: confirm, with the name of the target, that Haywire may add its helpers')
     .option('--json', 'print the result as JSON')
     .addHelpText(
       'after',
@@ -42,15 +45,17 @@ async function confirmAtTerminal(question: string): Promise<boolean> {
 
 async function check(
   file: string,
-  { json = false, accept = false }: { json?: boolean; accept?: boolean },
+  { json = false, accept = false, yes }: { yes?: string; json?: boolean; accept?: boolean },
 ): Promise<void> {
   const written = await locatedIfReachable(readTargetFile(file))
   await requireServices(written)
   await requireKnownLimits(Object.keys(written.bounds), written.system)
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const confirm = process.stdin.isTTY && process.stderr.isTTY && !json ? confirmAtTerminal : undefined
+  if (written.kubernetes && yes !== written.name) await askToAttach(written, print, confirm)
   await using attached = await attach(written, { say: print, signal: new AbortController().signal, confirm })
   const { target } = attached
+  if (yes === target.name) for (const line of footprintOf(target)) print(line)
   const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),
     signal: new AbortController().signal,
@@ -94,6 +99,20 @@ async function check(
       exitCodes.unfit,
       `${count(broken.length, 'test')} of ${file} failed: ${broken.map(called).join(', ')}`,
     )
+}
+
+/** An ephemeral container cannot be removed from a pod, so even a check needs consent. */
+async function askToAttach(
+  target: Target,
+  print: (line: string) => void,
+  confirm: AttachOptions['confirm'],
+): Promise<void> {
+  for (const line of footprintOf(await surveyed(target))) print(line)
+  if (await confirm?.('The check injects no faults. Add these helpers?')) return
+  throw new ExitError(
+    exitCodes.usage,
+    `the check adds these helpers, but injects no faults. Confirm with --yes ${target.name}.`,
+  )
 }
 
 const nothingRead = { readings: [], accepted: { words: {}, unwatched: {} } }

@@ -1,7 +1,6 @@
 // `haywire target new --compose`: writes a target file from what the services of a compose file run and listen on.
 import { writeFileSync } from 'node:fs'
 import { dirname, relative, resolve } from 'node:path'
-import { Document, isCollection } from 'yaml'
 import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import { pattern } from '../../../harness/target/keys/fields.ts'
@@ -20,6 +19,7 @@ import { askWorkload } from './workload.ts'
 import { addWhatRuns } from './what-runs.ts'
 import { describeFinding } from './check.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
+import { missingKeysOf, textOf } from './short-file.ts'
 
 interface FromCompose {
   file: string
@@ -86,9 +86,7 @@ export async function newFromCompose(
   writeFileSync(path, schemaComment(path) + text)
   say(`\nwritten  ${resolve(path)}`)
   for (const note of notes) say(`note     ${note}`)
-  if (advice) say('add      `onNodes.isPrimary`: most scenarios need to know the primary')
-  if (hasPreset && !answers.get('workload'))
-    say('add      `workload: { prefix: hw }`: without it, data loss is not tested')
+  for (const line of missingKeysOf(answers)) say(line)
   if (offer) say('add      `dataDirectories`, as the file suggests: without it, durability is not tested')
   say(`then     npx haywire target check ${path}\n         npx haywire run --target ${path} --plan`)
 }
@@ -102,12 +100,4 @@ async function offerDisks({ nodes: [node = {}] }: { nodes: Pick<TargetNode, 'con
     '# To lose unsynced writes at a power loss, name the directories that hold the data (docs/reference/faults.md):\n' +
     `# dataDirectories: [${volumes.sort().join(', ') || '/data'}]\n`
   )
-}
-
-/** Lists, and the little that a preset leaves to say, are written on one line. */
-function textOf(content: object): string {
-  const document = new Document(content)
-  const short = ['nodes', 'onNodes.services', ...('extends' in content ? ['endpoints', 'workload'] : [])]
-  for (const part of short.map(key => document.getIn(key.split('.')))) if (isCollection(part)) part.flow = true
-  return document.toString({ lineWidth: 0 })
 }

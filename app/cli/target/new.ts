@@ -14,6 +14,7 @@ import { Answers } from './answers.ts'
 import { askAt, type Asker } from './ask.ts'
 import { describeFinding } from './check.ts'
 import { newFromCompose } from './from-compose.ts'
+import { newFromKubernetes, type KubernetesOptions } from './from-kubernetes.ts'
 import { meetInventory, type InventoryOptions } from './inventory.ts'
 import { meetNodes, type NodeOptions } from './nodes.ts'
 import { askPower } from './power.ts'
@@ -26,7 +27,7 @@ import { tryOut } from './try-out.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
 import { displayId, displayIds, storedId } from '../../../harness/history/stored-ids.ts'
 
-interface NewOptions extends NodeOptions, InventoryOptions {
+interface NewOptions extends NodeOptions, InventoryOptions, KubernetesOptions {
   system?: string
   name?: string
   compose?: string
@@ -49,6 +50,9 @@ export function newCommand(): Command {
       [],
     )
     .option('--compose <file>', 'the nodes are services of this compose file; --node SERVICE chooses them')
+    .option('--context <name>', 'the nodes are pods, in this context of your kubeconfig')
+    .option('--namespace <name>', 'the namespace of those pods')
+    .option('--selector <labels>', 'the labels of those pods: app=db')
     .option('--inventory <path>', 'take the nodes and their logins from an Ansible inventory')
     .option('--group <name>', 'take only this group of the inventory')
     .option('--user <user>', 'the SSH user')
@@ -91,14 +95,22 @@ export async function newTarget(
       exitCodes.usage,
       '--group needs --inventory, which replaces --node, --host-key, --login and --console',
     )
+  const isOfPods = (options.context ?? options.namespace ?? options.selector ?? answers.get('kubernetes')) !== undefined
+  if (isOfPods && (ofNodes || (inventory ?? options.compose) !== undefined))
+    throw new ExitError(exitCodes.usage, '--selector chooses the nodes, so leave out the other flags for nodes')
   await inheritPreset(answers)
-  const implied = (answers.inherited.system as string | undefined) ?? ((inventory ?? options.compose) && 'generic')
+  const isGeneric = isOfPods || (inventory ?? options.compose) !== undefined
+  const implied = (answers.inherited.system as string | undefined) ?? (isGeneric ? 'generic' : undefined)
   const system = await askSystem(answers, options.system ?? implied)
   const systemId = displayId('system', system.name)
   const usual = file === undefined ? `my-${systemId}` : basename(file, extname(file))
   const name = options.name ?? (await answers.text('Cluster name (you confirm each run with it)', '--name', usual))
   const path = file ?? `${name}.yaml`
   await requireRoom(path, options, asker)
+  if (isOfPods) {
+    if (systemId !== 'generic') throw new ExitError(exitCodes.usage, '--context needs --system generic')
+    return newFromKubernetes({ ...options, name, path }, answers, say)
+  }
   if (options.compose !== undefined) {
     if (systemId !== 'generic') throw new ExitError(exitCodes.usage, '--compose needs --system generic')
     return newFromCompose(

@@ -7,10 +7,11 @@ import { redactor } from '../../../reports/redact.ts'
 import { readLimited } from '../../input/source.ts'
 import { clusterIn, targetFileIn } from '../../targets/cluster-folder.ts'
 import { mergedKeysOf, readTargetFile } from '../../targets/target-file.ts'
+import { footprintOf } from '../../catalogue/preview/footprint.ts'
 
 export function showCommand(): Command {
   return new Command('show')
-    .description('print a target file merged with the presets that it extends; does not contact the cluster')
+    .description('print a target file merged with the presets that it extends; changes nothing')
     .argument('<target>', 'a target file, a cluster folder, or the name of an example cluster')
     .option('--json', 'print it as JSON')
     .action(show)
@@ -21,11 +22,13 @@ function show(target: string, { json = false }: { json?: boolean }): void {
   const read = isFolder ? undefined : readTargetFile(target)
   const file = isFolder ? targetFileIn(target) : target
   const { name, system, compose, nodes, ...rest } = mergedKeysOf(readLimited(file), file)
-  const keys = { name, system, compose, nodes: nodes ?? read?.nodes.map(({ container }) => container), ...rest }
+  const chosen = read?.kubernetes ? undefined : read?.nodes.map(({ container }) => container)
+  const keys = { name, system, compose, nodes: nodes ?? chosen, ...rest }
   const redact = redactor(textsIn(keys).flatMap(passwordsIn))
   const shown = (key: unknown, value: unknown): unknown => {
     if (typeof value !== 'string') return value
     return redact(key === 'body' || key === 'send' ? withoutSecrets(value) : value)
   }
+  if (read && !json) for (const line of footprintOf(read)) process.stdout.write(`# ${line}\n`)
   process.stdout.write(json ? `${JSON.stringify(keys, shown, 2)}\n` : stringify(keys, shown, { lineWidth: 0 }))
 }

@@ -1,4 +1,4 @@
-// Attaches to the containers that a target file names, after starting its compose project if there is none.
+// Attaches to the containers or pods that a target file names, after starting its compose project if there is none.
 import { join } from 'node:path'
 import type { Socket } from 'node:net'
 import { dockerAt } from '../../../harness/engine/attached/docker.ts'
@@ -15,10 +15,10 @@ import { resolveNames } from '../../../harness/host/host-names.ts'
 import { identityOf } from '../../../harness/host/process-identity.ts'
 import { openHealth } from '../../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../../harness/systems/index.ts'
-import type { ContainerDisk, Target } from '../../../harness/target/target.ts'
+import { kubernetesOf, type ContainerDisk, type Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
-import { ExitError, exitCodes } from '../../exit.ts'
+import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
 import { withClients } from './clients.ts'
 import { requireNoOtherMember } from '../compose/require-services.ts'
 import {
@@ -28,6 +28,7 @@ import {
   release,
   updateAttachment,
   type Attachment,
+  type Place,
 } from './attachment.ts'
 import {
   containersOf,
@@ -38,6 +39,8 @@ import {
 } from '../../../harness/engine/attached/compose.ts'
 import { composeOverride, makeDisks, type DiskHostAccess } from '../../../harness/engine/attached/disks.ts'
 import { attachNodes } from '../../../harness/engine/attached/nodes.ts'
+import { withPods } from '../kubernetes/attach.ts'
+import { surveyed } from '../kubernetes/survey.ts'
 
 export interface Attached<T extends Target = Target> extends AsyncDisposable {
   /** with the id and the addresses of each node's container */
@@ -55,11 +58,26 @@ export interface AttachOptions {
 const formsWithinMs = 120_000
 const keeperReadyMs = 60_000
 
-/** Leaves a target without containers as it is. Throws ExitError 3 if a container cannot be a node. */
+/** Leaves a target without containers or pods as it is. Throws ExitError 3 if one of them cannot be a node. */
 export async function attach<T extends Target>(target: T, options: AttachOptions): Promise<Attached<T>> {
+  if (target.kubernetes) {
+    const found = await surveyed(target, options.signal)
+    const place = { kubernetes: kubernetesOf(found), pods: found.nodes.map(({ name }) => name) }
+    return attachAt(place, found, ({ id }) => withPods(found, id, options), options)
+  }
   if (!target.nodes.some(({ container }) => container)) return { target, [Symbol.asyncDispose]: async () => undefined }
   const engine = await engineFor(target, options).catch(asUnfit)
-  const attachment = beginAttachment(target.name, engine.socket)
+  return attachAt({ socket: engine.socket }, target, begun => withContainers(target, begun, engine, options), options)
+}
+
+/** Whatever `add` adds is removed when the result is disposed, if `add` fails, or if this process dies. */
+async function attachAt<T extends Target>(
+  place: Place,
+  target: T,
+  add: (attachment: Attachment) => Promise<T>,
+  options: AttachOptions,
+): Promise<Attached<T>> {
+  const attachment = beginAttachment(target.name, place)
   let endKeeper: (() => void) | undefined
   const detach = async (): Promise<void> => {
     resolveNames({})
@@ -71,7 +89,7 @@ export async function attach<T extends Target>(target: T, options: AttachOptions
   }
   try {
     endKeeper = await startKeeper(attachment)
-    return { target: await withContainers(target, attachment, engine, options), [Symbol.asyncDispose]: detach }
+    return { target: await add(attachment), [Symbol.asyncDispose]: detach }
   } catch (error) {
     await detach()
     options.signal.throwIfAborted()
@@ -188,8 +206,4 @@ export async function untilFormed(
     await browser.close()
     await access.close()
   }
-}
-
-function asUnfit(cause: unknown): never {
-  throw cause instanceof ExitError ? cause : new ExitError(exitCodes.unfit, messageOf(cause), { cause })
 }

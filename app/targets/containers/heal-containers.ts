@@ -1,16 +1,23 @@
-// The part of `haywire heal` that concerns a user's containers.
+// The part of `haywire heal` that concerns a user's containers or pods.
 import { dockerAt, ignoring } from '../../../harness/engine/attached/docker.ts'
 import { createSidecar } from '../../../harness/engine/attached/sidecar.ts'
 import type { HealReport } from '../../../harness/leases/heal.ts'
 import { attachedContainerOf, type Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
-import { abandonedAttachments, release } from './attachment.ts'
+import { abandonedAttachments, attachmentOf, release, requireItsCluster } from './attachment.ts'
 
 /**
  * Replaces the sidecars that someone has removed, since healing needs them. Resolves with false if all of the target's
  * containers are gone, and their faults with them.
  */
-export async function readyForHealing({ nodes }: Target): Promise<boolean> {
+export async function readyForHealing({ name, nodes, kubernetes }: Target): Promise<boolean> {
+  try {
+    if (kubernetes) await requireItsCluster(name, kubernetes)
+  } catch (error) {
+    // By deleting the attachment's file, the user says that the namespace is gone.
+    if (attachmentOf(name)?.id !== kubernetes?.attachment) return false
+    throw error
+  }
   const containers = nodes.flatMap(node => attachedContainerOf(node) ?? [])
   let gone = 0
   for (const container of containers)

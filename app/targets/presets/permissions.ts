@@ -30,7 +30,7 @@ const presetKeys = [
 ]
 
 /** Keys of some target files that the schema at hand may not list. */
-const placeKeys = ['compose', 'twinOf', 'vm', 'fenceDevices']
+const placeKeys = ['compose', 'kubernetes', 'twinOf', 'vm', 'fenceDevices']
 
 /** Unknown keys are left to the schema, which suggests the right ones. */
 export function grantsIn(preset: unknown, { schema }: Format): Mistake[] {

@@ -1,5 +1,6 @@
 // Leaves out the keys of a preset that do not fit the target.
 import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
+import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
 import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
 import { registerChecks } from '../../../harness/workload/register-ops.ts'
 import type { Content } from '../../input/content.ts'
@@ -15,7 +16,7 @@ export function dropUnusable(merged: Keys, own: unknown): void {
     if (isKeys(map) && valueAt(own, [...parent, key]) === undefined) delete map[key]
   }
   const onNodes = (...path: string[]): unknown => valueAt(merged, ['onNodes', ...path])
-  if (namesContainers(own)) {
+  if (namesContainers(own) || namesPods(own)) {
     drop(['onNodes', 'logs'], 'units')
     for (const key of ['stop', 'start']) if (String(onNodes(key)).startsWith('systemctl ')) drop(['onNodes'], key)
   } else if (!onNodes('logs', 'units') && !onNodes('logs', 'files')) drop(['onNodes'], 'logs')

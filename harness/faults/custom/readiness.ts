@@ -25,7 +25,7 @@ export function whyImpossible(fault: CustomFault, node: string, target: Target):
     const name = machineFor(step, { peer: peersOf(node, target)[0], ...fault }, node)
     const machine = nodeOf(target, name)
     if (!machine) return `the target ${target.name} has no ${name === anyPeer ? 'second node' : `machine ${name}`}`
-    if (!machine.ssh && !hasRootShell(machine)) return `${name} has no \`ssh\` for its command`
+    if (!machine.ssh && !machine.pod && !hasRootShell(machine)) return `${name} has no \`ssh\` for its command`
     if (field.startsWith('prove') && goesToConsole(step, target, machine) && !expectsText(step))
       return `the console of ${name} has no exit codes, so \`${field}\` needs \`expect\`, or an error would be a proof`
   }

@@ -13,7 +13,7 @@ const oftenDisabled = 'pacemaker'
 export const booting: Feature = {
   trials(target) {
     if (target.onNodes.afterBoot !== undefined) return [{ key: 'onNodes.afterBoot', see: tryReadingBoots }]
-    return hasContainers(target) || !dataNodesOf(target.nodes).every(hasShell)
+    return hasContainers(target) || target.kubernetes || !dataNodesOf(target.nodes).every(hasShell)
       ? []
       : [{ key: 'onNodes.afterBoot', see: warnOfDisabled }]
   },

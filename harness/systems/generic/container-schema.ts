@@ -12,6 +12,18 @@ export function namesContainers(content: unknown): boolean {
 
 const notForContainers = z.never('must be left out: Haywire does this through the container engine').optional()
 
+export const sidecarCapabilities = z
+  .strictObject({
+    nft: z.boolean().default(true).describe('Allows nftables rules, for network partitions.'),
+    recorder: z
+      .boolean()
+      .default(true)
+      .describe("Allows a flight recorder, which keeps a node's state while it is partitioned."),
+  })
+  .transform(given => ({ ...given, iptables: false, sql: false }))
+  .prefault({})
+  .describe('What Haywire may use in its sidecars.')
+
 /** `own` holds the keys that every node of a generic cluster has. */
 export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape {
   const node = z
@@ -48,17 +60,7 @@ export function containerKeys(own: z.core.$ZodLooseShape): z.core.$ZodLooseShape
     power: notForContainers,
     network: notForContainers,
     databaseDisk: z.never('is not supported for containers; use `dataDirectories`').optional(),
-    capabilities: z
-      .strictObject({
-        nft: z.boolean().default(true).describe('Allows nftables rules, for network partitions.'),
-        recorder: z
-          .boolean()
-          .default(true)
-          .describe("Allows a flight recorder, which keeps a node's state while it is partitioned."),
-      })
-      .transform(given => ({ ...given, iptables: false, sql: false }))
-      .prefault({})
-      .describe('What Haywire may use in its sidecars.'),
+    capabilities: sidecarCapabilities,
   }
 }
 

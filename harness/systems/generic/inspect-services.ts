@@ -41,6 +41,6 @@ async function describeOn(
   const what = unit ? `unit ${unit.id}` : `PID ${found.processes.map(({ pid }) => pid).join(', ')}`
   const isMain = found.processes.some(({ pid }) => pid === 1)
   const restarted = isMain || unit?.enabled === true || access.target.onNodes.start !== undefined
-  const unless = hasContainers(access.target) ? ', unless its container exits' : ''
+  const unless = hasContainers(access.target) || access.target.kubernetes ? ', unless its container exits' : ''
   return restarted ? what : `${what} (not restarted after a kill without \`onNodes.start\`${unless})`
 }

@@ -14,6 +14,7 @@ import { displayId } from '../../history/stored-ids.ts'
 import { shellPrompt } from '../../target/target.ts'
 import { withImpliedLogins } from './appliances/implied-access.ts'
 import { loginKeys } from './appliances/keys.ts'
+import { podKeys } from './pod-schema.ts'
 
 /** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
@@ -45,11 +46,12 @@ export const genericTargetSchema = schemaWith(
   logs.refine(({ units, files }) => units.length + files.length > 0, 'needs systemd `units`, or `files`'),
 )
 
-/** For nodes that are containers. Their output is always among their logs. */
-export const containerTargetSchema = schemaWith(
-  containerKeys(nodeKeys),
-  logs.refine(({ units }) => units.length === 0, 'a container has no systemd `units`'),
-)
+/** A container's output is always among its logs. */
+const containerLogs = logs.refine(({ units }) => units.length === 0, 'a container has no systemd `units`')
+
+export const podTargetSchema = schemaWith(podKeys, containerLogs)
+
+export const containerTargetSchema = schemaWith(containerKeys(nodeKeys), containerLogs)
   .superRefine(requireComposeForServices)
   .overwrite(target => ({ ...target, power: { driver: 'engine', socket: '', containers: {}, sidecars: true } }))
 
@@ -62,7 +64,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     ...machines,
     recognize: pattern
       .optional()
-      .describe('A regular expression that marks the nodes in a compose file, by program, variable name or image.'),
+      .describe('A regular expression that marks the containers of the nodes, by program, variable name or image.'),
     usualDataDirectories: z
       .array(dataDirectory)
       .optional()
