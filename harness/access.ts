@@ -191,6 +191,8 @@ export interface Access<T extends Target = Target> {
   container?(node: string): Container | undefined
   /** A root shell in a pod's network, which outlives the member's container. Undefined unless the node is a pod. */
   podNetwork?(node: string): Shell | undefined
+  /** What a member's containers print, across restarts and replacements. Absent unless the nodes are pods. */
+  podOutput?(node: string): Pick<Container, 'output'>
   /** The node's switch ports. Throws an AccessError of kind `missing` if the target has none. */
   ports(node: string): Ports
   /** A shell on a machine outside the cluster. Throws an AccessError of kind `missing` for an unknown name. */

@@ -88,7 +88,10 @@ export function participantsIn(around: Around): Participant[] {
     ...(isWanted('service-clock', around) ? [serviceClocks(session)] : []),
     ...(has('root-shell') ? [nodeStateAudit(session)] : []),
     ...(log && has('root-shell') && has('python') ? [productLogs(around, log(target))] : []),
-    ...(record && has('recorder') && asksFor(scenario, 'recorder') ? [flightRecorders(session, record)] : []),
+    // A pod's record would be lost with its sidecar, and no fault keeps its samples from this host.
+    ...(record && !session.access.target.kubernetes && has('recorder') && asksFor(scenario, 'recorder')
+      ? [flightRecorders(session, record)]
+      : []),
     ...observers(around),
     {
       begins: '',

@@ -10,7 +10,8 @@ export interface Link {
   signal: AbortSignal
   /** Takes a line of output. Returns false if it is not from session.py, such as an error message. */
   receive(line: string): boolean
-  end(why: string): void
+  /** Waiting commands fail with an AccessError as it is, and with anything else as `unreachable`. */
+  end(why: unknown): void
 }
 
 /** Starts session.py, and returns its input. */
@@ -52,6 +53,12 @@ export class SessionTransport implements Transport {
   }
 }
 
+export function asAccessError(name: string, why: unknown): AccessError {
+  return why instanceof AccessError
+    ? why
+    : new AccessError('unreachable', `${name} cannot be reached: ${messageOf(why)}`)
+}
+
 class Session {
   readonly #name: string
   readonly #ready = Promise.withResolvers<void>()
@@ -65,7 +72,7 @@ class Session {
   constructor(name: string, connect: Connect, limitMs: number) {
     this.#name = name
     this.#limit = setTimeout(() => this.end(`no answer within ${limitMs} ms`), limitMs)
-    this.#open(connect).catch((error: unknown) => this.end(messageOf(error)))
+    this.#open(connect).catch((error: unknown) => this.end(error))
   }
 
   get isUsable(): boolean {
@@ -83,10 +90,10 @@ class Session {
     return channel
   }
 
-  end(why: string): void {
+  end(why: unknown): void {
     this.#over.abort()
     clearTimeout(this.#limit)
-    this.#ready.reject(new AccessError('unreachable', `${this.#name} cannot be reached: ${why}`))
+    this.#ready.reject(asAccessError(this.#name, why))
     for (const channel of this.#channels.values()) channel.finish(undefined)
   }
 

@@ -9,17 +9,22 @@ const leastStorageMiB = 1024
 
 /** Why sidecars would put the pod at risk, if they would. `uploads` is false if their image has the tools. */
 export function lackOfRoom({ metadata, spec }: Pod, { uploads }: { uploads: boolean }): string | undefined {
-  const limits = (resource: string): number[] =>
-    spec.containers.map(({ resources }) => bytesOf(resources?.limits?.[resource]))
-  const sum = (values: number[]): number => values.reduce((total, value) => total + value, 0)
-  // A pod's memory is limited only if that of every container is, but its storage if that of any container is.
-  const memory = bytesOf(spec.resources?.limits?.memory) || (limits('memory').includes(0) ? 0 : sum(limits('memory')))
-  const storage = uploads ? sum(limits('ephemeral-storage')) : 0
+  const storage = uploads ? sumOfLimits(spec, 'ephemeral-storage') : 0
   const lack = (resource: string, limit: number, leastMiB: number): string | undefined =>
     limit > 0 && limit < leastMiB * mebibyte
       ? `the ${resource} limit of ${metadata.name} is below the ${leastMiB} MiB that leave room for a sidecar`
       : undefined
-  return lack('memory', memory, leastMemoryMiB) ?? lack('ephemeral-storage', storage, leastStorageMiB)
+  return lack('memory', memoryLimitOf(spec), leastMemoryMiB) ?? lack('ephemeral-storage', storage, leastStorageMiB)
+}
+
+/** In bytes, or 0 for none. Unlike its storage, a pod's memory is limited only if that of every container is. */
+export function memoryLimitOf(spec: Pod['spec']): number {
+  const isLimited = spec.containers.every(({ resources }) => resources?.limits?.memory)
+  return bytesOf(spec.resources?.limits?.memory) || (isLimited ? sumOfLimits(spec, 'memory') : 0)
+}
+
+function sumOfLimits({ containers }: Pod['spec'], resource: string): number {
+  return containers.reduce((sum, { resources }) => sum + bytesOf(resources?.limits?.[resource]), 0)
 }
 
 function bytesOf(quantity = '0'): number {

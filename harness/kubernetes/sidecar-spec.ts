@@ -3,6 +3,7 @@ import { quote } from '../access.ts'
 import { ofImage } from '../engine/attached/sidecar.ts'
 import type { MemberPod } from './members.ts'
 import type { PodContainer } from './objects.ts'
+import { memoryLimitOf } from './sidecar-room.ts'
 
 /** A `member` sidecar sees the member's processes and dies with them. A `network` sidecar outlives their restart. */
 export type SidecarRole = 'member' | 'network'
@@ -17,7 +18,7 @@ export const wantsTools = 'haywire-wants-tools'
 const idleLimitS = 600
 
 /**
- * Works in any shell. If the pod runs out of memory, the kernel kills the sidecar first. The sidecar's own image has
+ * Works in any shell. If the pod runs out of memory, the kernel prefers the sidecar. The sidecar's own image has
  * the tools in its root directory.
  */
 const preamble = `echo 1000 > /proc/self/oom_score_adj
@@ -54,7 +55,11 @@ export function sidecarSpec(
 ): object {
   const member = memberContainer(pod)
   const { seLinuxOptions, appArmorProfile, privileged } = member.securityContext ?? {}
-  const settings = { idleLimitS, variables: {}, ...(role === 'member' && memberSettings(pod, image)) }
+  const variables = {
+    HAYWIRE_CONNECTION: `${pod.object.status.hostIP} 0 ${pod.address} 0`,
+    HAYWIRE_HEALTH_CHECK: healthCheckOf(pod),
+  }
+  const settings = { idleLimitS, variables, ...(role === 'member' && memberSettings(pod, image)) }
   const words = ['/bin/sh', '-c', start, 'haywire-sidecar', JSON.stringify(settings)]
   return {
     name,
@@ -102,11 +107,8 @@ function memberSettings(pod: MemberPod, image: string | undefined): object {
       containerId: pod.object.spec.shareProcessNamespace ? pod.containerId?.replace(/.*\//, '') : undefined,
       sameImage: (image ?? member.image) === member.image,
       directory: member.workingDir,
+      memoryLimit: memoryLimitOf(pod.object.spec),
       ofImage: ofImage.source,
-    },
-    variables: {
-      HAYWIRE_CONNECTION: `${pod.object.status.hostIP} 0 ${pod.address} 0`,
-      HAYWIRE_HEALTH_CHECK: healthCheckOf(pod),
     },
   }
 }

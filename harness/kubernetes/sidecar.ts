@@ -4,9 +4,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { kubernetesOf, type KubernetesAccess, type Target } from '../target/target.ts'
 import { aborted, either } from '../time/deadline.ts'
-import { kubectl, kubectlJson } from './kubectl.ts'
+import { kubectl } from './kubectl.ts'
 import { membersOf, type MemberPod } from './members.ts'
-import type { ContainerState, List, Pod } from './objects.ts'
+import type { ContainerState, Pod } from './objects.ts'
+import { listPods } from './pod-watch.ts'
 import { dismissedFile, sidecarSpec, type SidecarRole } from './sidecar-spec.ts'
 import { execWords } from './tools.ts'
 
@@ -37,7 +38,8 @@ export async function ensureSidecar(
   }
   using wait = either(signal)
   const failure = await Promise.race([started.promise, aborted(wait.signal)])
-  if (failure) throw new Error(`its sidecar did not start: ${failure}`)
+  if (failure)
+    throw new Error(`${name} did not start (${failure}). \`kubernetes.image\` can name another image that has sh`)
   return name
 }
 
@@ -49,7 +51,7 @@ export function sidecarName(access: KubernetesAccess, pod: MemberPod, role: Side
     if (!state.terminated) return `${family}-${number}`
     // These come from outside: a dismissal, a kill, and a worker's restart.
     if (![0, 137, 255].includes(state.terminated.exitCode) || state.terminated.reason === 'OOMKilled') failures += 1
-    if (failures === mostFailures) throw new Error(`its sidecar has failed ${failures} times: ${failureIn(state)}`)
+    if (failures === mostFailures) throw new Error(`it has failed ${failures} times: ${failureIn(state)}`)
   }
 }
 
@@ -65,8 +67,8 @@ export function failureIn({ terminated, waiting }: ContainerState): string | und
 
 /** Tells this attachment's sidecars to exit. One that cannot be reached exits by itself later. */
 export async function dismissSidecars(access: KubernetesAccess, signal?: AbortSignal): Promise<void> {
-  const { items } = await kubectlJson<List<Pod>>(access, ['get', 'pods', `--selector=${access.selector}`], { signal })
-  const sidecars = items.flatMap(pod =>
+  const { pods } = await listPods(access, signal)
+  const sidecars = [...pods.values()].flatMap(pod =>
     (pod.spec.ephemeralContainers ?? [])
       .filter(({ name }) => name.startsWith(prefixOf(access)) && !sidecarState(pod, name).terminated)
       .map(({ name }) => ({ pod: pod.metadata.name, container: name })),

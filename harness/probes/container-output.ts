@@ -4,7 +4,7 @@ import { lineCharacters, type RawLine } from '../logs.ts'
 import { messageOf } from '../text/error-text.ts'
 
 /** The container's files, as its sidecar sees them. */
-export const containerRoot = '/proc/1/root'
+export const containerRoot = '/run/image/root'
 
 const log = 'container output'
 /** The same limit as in logs.py. Of a longer period between two moments, the beginning and the end are kept. */

@@ -114,7 +114,7 @@ export class ProductLogs {
 
   async #read(node: string, more: { since?: Mark; agesMs?: number[] }, signal: AbortSignal): Promise<string> {
     const { units, identifiers } = this.#product
-    const container = this.#access.container?.(node)
+    const container = this.#access.container?.(node) ?? this.#access.podOutput?.(node)
     const files = this.#product.files.map(path => (container ? `${containerRoot}${path}` : path))
     const script = scriptOnNode('logs.py')
     const shell: Shell = this.#access.root(node)

@@ -115,6 +115,8 @@ export type KubernetesAbility = 'sidecar' | 'delete' | 'evict' | 'drain'
 export interface PodAccess {
   name: string
   container: string
+  /** the name of PID 1, if that is a process of the member */
+  firstProcess?: string
   worker: string
   /** with `replacedBy`: that of its latest pod */
   currentName?: string

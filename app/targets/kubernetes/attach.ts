@@ -1,4 +1,5 @@
 // Adds Haywire's helpers to the namespace of a target whose members have been found.
+import { withSidecars } from '../../../harness/access/kubernetes/start-sidecars.ts'
 import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
 import { withMemberNames } from '../../../harness/kubernetes/member-names.ts'
 
@@ -10,5 +11,5 @@ export async function withPods<T extends Target>(
 ): Promise<T> {
   const target: T = { ...found, kubernetes: { ...kubernetesOf(found), attachment } }
   options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
-  return withMemberNames(target, options)
+  return withMemberNames(await withSidecars(target, options), options)
 }

@@ -1,6 +1,6 @@
 // Carries a session over `kubectl exec`, which hangs without an error if the pod's worker loses power.
 import { createInterface } from 'node:readline'
-import { kubectlError, spawnKubectl, type KubectlAccess } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectlError, spawnKubectl, type KubectlAccess } from '../../kubernetes/kubectl.ts'
 import { execWords, type InPod } from '../../kubernetes/tools.ts'
 import type { Link } from '../session-transport.ts'
 
@@ -33,6 +33,12 @@ export function execSession(
   })
   child.stderr.setEncoding('utf8').on('data', (text: string) => (printed += text))
   child.on('error', error => link.end(error.message))
-  child.once('close', () => link.end(kubectlError(access, printed).message))
+  child.once('close', () => link.end(execFailure(access, printed)))
   return child.stdin
+}
+
+/** A KubectlError only if the API server was the problem, which says nothing about the pod. */
+export function execFailure(access: KubectlAccess, printed: string): Error {
+  const error = kubectlError(access, printed)
+  return failedAs(error, 'other', 'not-found') ? new Error(error.message) : error
 }

@@ -1,6 +1,7 @@
 // The `Access` to nodes that are pods.
 import type { Access } from '../../access.ts'
 import { followAddresses } from '../../kubernetes/addresses.ts'
+import { withPodShells } from './shells.ts'
 
 /** Replaces the parts of `access` that need SSH or a machine. Devices keep theirs. */
 export function throughPods<A extends Access>(access: A): A {
@@ -10,5 +11,5 @@ export function throughPods<A extends Access>(access: A): A {
       return access.close()
     },
   }
-  return { ...access, ...replaced }
+  return withPodShells({ ...access, ...replaced })
 }

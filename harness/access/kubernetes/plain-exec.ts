@@ -1,14 +1,15 @@
 // The `Transport` to a pod without a sidecar: each channel is one `kubectl exec` of the member's own shell.
 import { Duplex, PassThrough } from 'node:stream'
 import { AccessError } from '../../access.ts'
-import { kubectlError, spawnKubectl } from '../../kubernetes/kubectl.ts'
+import { spawnKubectl } from '../../kubernetes/kubectl.ts'
 import { healthCheckOf } from '../../kubernetes/sidecar-spec.ts'
 import { execWords } from '../../kubernetes/tools.ts'
 import { kubernetesOf } from '../../target/target.ts'
-import { messageOf } from '../../text/error-text.ts'
 import { aborted, either } from '../../time/deadline.ts'
 import { exporting } from '../../user-environment.ts'
 import type { Channel, Transport } from '../transport.ts'
+import { asAccessError } from '../session-transport.ts'
+import { execFailure } from './exec-session.ts'
 import { followPod, type PodTarget } from './follow-pod.ts'
 
 /**
@@ -44,7 +45,7 @@ export class PlainExecTransport implements Transport {
     } catch (cause) {
       over.abort()
       signal.throwIfAborted()
-      throw new AccessError('unreachable', `${this.name} cannot be reached: ${messageOf(cause)}`, { cause })
+      throw asAccessError(this.name, cause)
     }
   }
 
@@ -83,8 +84,7 @@ export class PlainExecTransport implements Transport {
     })
     child.on('error', started.reject).once('close', () => {
       close()
-      if (!child.stdout.readableDidRead)
-        return started.reject(kubectlError(access, String(channel.stderr.read() ?? '')))
+      if (!child.stdout.readableDidRead) return started.reject(execFailure(access, String(channel.stderr.read() ?? '')))
       const [, code] = /^(\d+)\n/.exec(held.slice(exitMark.length)) ?? []
       channel.push(null)
       channel.stderr.end()

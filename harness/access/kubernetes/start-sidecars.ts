@@ -2,9 +2,10 @@
 import { membersOf } from '../../kubernetes/members.ts'
 import { lackOfRoom } from '../../kubernetes/sidecar-room.ts'
 import { dismissSidecars } from '../../kubernetes/sidecar.ts'
-import { ensureTools, type Tools } from '../../kubernetes/tools.ts'
-import { kubernetesOf } from '../../target/target.ts'
+import { ensureTools, uploadLimitMs, type Tools } from '../../kubernetes/tools.ts'
+import { kubernetesOf, type TargetNode } from '../../target/target.ts'
 import { messageOf } from '../../text/error-text.ts'
+import { plainShell } from '../shell.ts'
 import type { PodTarget } from './follow-pod.ts'
 import { sidecarTransport } from './transport.ts'
 
@@ -18,8 +19,7 @@ export async function withSidecars<T extends PodTarget>(target: T, options: Opti
   const access = kubernetesOf(target)
   if (access.lacks?.sidecar !== undefined) return target
   try {
-    const tools = await startSidecars(target, options)
-    return { ...target, kubernetes: { ...access, ...(tools && { tools }) } }
+    return { ...target, ...(await startSidecars(target, options)) }
   } catch (error) {
     options.signal.throwIfAborted()
     await dismissSidecars(access, options.signal)
@@ -27,9 +27,9 @@ export async function withSidecars<T extends PodTarget>(target: T, options: Opti
   }
 }
 
-async function startSidecars(target: PodTarget, { say, signal }: Options): Promise<Tools | undefined> {
+async function startSidecars(target: PodTarget, { say, signal }: Options): Promise<PodTarget> {
   const uploads = kubernetesOf(target).image === undefined
-  const running = []
+  const running: string[] = []
   for (const { name } of target.nodes) {
     const pod = await membersOf(target).podOf(name, signal)
     const lack = pod && lackOfRoom(pod.object, { uploads })
@@ -39,9 +39,16 @@ async function startSidecars(target: PodTarget, { say, signal }: Options): Promi
   let packed: Promise<Tools> | undefined
   const tools = (): Promise<Tools> => (packed ??= ensureTools(say))
   if (uploads) await tools()
-  const transports = running.map(name => sidecarTransport(target, name, 'member', tools))
-  const results = await Promise.allSettled(transports.map(transport => transport.channel(':', { signal })))
-  for (const transport of transports) transport.close()
-  for (const result of results) if (result.status === 'rejected') throw result.reason
-  return packed
+  const starts = target.nodes.map(async (node): Promise<TargetNode> => {
+    if (!node.pod || !running.includes(node.name)) return node
+    const transport = sidecarTransport(target, node.name, 'member', tools)
+    const { stdout } = await plainShell(transport)
+      .run('[ $HAYWIRE_MAIN_PID != 1 ] || cat /proc/1/comm', { signal, timeoutMs: uploadLimitMs })
+      .finally(() => transport.close())
+    return stdout === '' ? node : { ...node, pod: { ...node.pod, firstProcess: stdout.trim() } }
+  })
+  // A sidecar that is still starting could not be dismissed.
+  await Promise.allSettled(starts)
+  const nodes = await Promise.all(starts)
+  return { nodes, kubernetes: { ...kubernetesOf(target), ...(packed && { tools: await packed }) } }
 }

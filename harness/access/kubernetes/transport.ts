@@ -1,4 +1,5 @@
 // The Kubernetes driver of `Transport`. It goes through the API server, so a partition of the pod does not affect it.
+import { AccessError } from '../../access.ts'
 import { lackOfRoom } from '../../kubernetes/sidecar-room.ts'
 import { sessionWords, toolsFolder, wantsTools, type SidecarRole } from '../../kubernetes/sidecar-spec.ts'
 import { ensureSidecar } from '../../kubernetes/sidecar.ts'
@@ -16,7 +17,7 @@ export function podTransport(target: PodTarget, node: string, role: SidecarRole 
   const { lacks, tools } = kubernetesOf(target)
   if (lacks?.sidecar !== undefined) return new PlainExecTransport(target, node)
   return sidecarTransport(target, node, role, async () => {
-    if (!tools) throw new Error("its sidecar's image no longer has Haywire's tools")
+    if (!tools) throw new Error("its image no longer has Haywire's tools")
     return tools
   })
 }
@@ -29,9 +30,16 @@ export function sidecarTransport(
   tools: () => Promise<Tools>,
 ): Transport {
   const access = kubernetesOf(target)
+  // The member itself may be well, so it is not `unreachable`.
+  const withoutSidecar = (cause: unknown): never => {
+    throw new AccessError('broken', `${node} has no sidecar: ${messageOf(cause)}`, { cause })
+  }
   const connect = async (link: Link): Promise<NodeJS.WritableStream> => {
     const pod = await followPod(target, node, role, link)
-    const place = { pod: pod.name, container: await ensureSidecar(target, pod, role, link.signal) }
+    const place = {
+      pod: pod.name,
+      container: await ensureSidecar(target, pod, role, link.signal).catch(withoutSidecar),
+    }
     const upload = async (): Promise<void> => {
       const lack = lackOfRoom(pod.object, { uploads: true })
       if (lack) throw new Error(lack)
@@ -42,10 +50,12 @@ export function sidecarTransport(
       ...link,
       receive(line) {
         if (line === wantsTools)
-          uploading ??= upload().then(
-            () => (uploading = undefined),
-            (error: unknown) => link.end(messageOf(error)),
-          )
+          uploading ??= upload()
+            .catch(withoutSidecar)
+            .then(
+              () => (uploading = undefined),
+              (error: unknown) => link.end(error),
+            )
         return link.receive(line)
       },
     })

@@ -7,6 +7,7 @@ import { limited } from '../../time/deadline.ts'
 import type { Fault, FaultContext, FaultKind, FaultPlan, Proof } from '../../fault.ts'
 import { faultStep, optional, takes } from '../../fault-step.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
+import { alsoInPods, type SignalledInPod } from './in-pods.ts'
 import { alsoInContainers, type KilledInContainer } from './main-process.ts'
 import { asRoot, goneWithPower, proofOf, serviceMs, serviceWithin, unlessOff } from '../on-node.ts'
 import {
@@ -28,8 +29,7 @@ const roundsMax = 10
 /** The node may have been fenced since the kill. This query is only informative and must not delay healing. */
 const sampleTimeoutMs = 3000
 
-interface KillProcess extends KilledInContainer {
-  names: string[]
+interface KillProcess extends KilledInContainer, SignalledInPod {
   /** only the processes that have this among their arguments */
   argument?: string
   /** found on the node before the kill */
@@ -66,7 +66,7 @@ export function killProcessWith(node: NodeLike, argument: string, ...names: stri
   }
 }
 
-export const killProcessKind: FaultKind<KillProcess> = alsoInContainers<KillProcess>({
+const killing = alsoInContainers<KillProcess>({
   name: 'kill-process',
   what: 'Kills a service on a node with SIGKILL.',
   details:
@@ -161,6 +161,8 @@ export const killProcessKind: FaultKind<KillProcess> = alsoInContainers<KillProc
       ? `as root on ${node}: systemctl start ${found.service.unit.id}, if it should run there`
       : `nothing to undo on ${node}; the cluster restarts its own services`,
 })
+
+export const killProcessKind: FaultKind<KillProcess> = alsoInPods(killing)
 
 export function plannedKill(service: KillProcess, node: string): FaultPlan & { undo: string[] } {
   return {

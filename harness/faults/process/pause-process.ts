@@ -6,6 +6,7 @@ import type { Fault, FaultContext, FaultKind } from '../../fault.ts'
 import { faultStep, optional, takes } from '../../fault-step.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
 import { applyWithRollback, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
+import { alsoInPods, type SignalledInPod } from './in-pods.ts'
 import { asRoot, proofOf, unlessOff } from '../on-node.ts'
 import {
   processesOf,
@@ -23,8 +24,7 @@ const stoppedWithin = '5s'
 /** Give up on a service that forks faster than it can be stopped. */
 const roundsMax = 10
 
-interface PauseProcess {
-  names: string[]
+interface PauseProcess extends SignalledInPod {
   /** only the processes that have this among their arguments */
   argument?: string
   /** found on the node before the pause */
@@ -61,7 +61,7 @@ export function pauseProcessWith(node: NodeLike, argument: string, ...names: str
   }
 }
 
-export const pauseProcessKind: FaultKind<PauseProcess> = {
+export const pauseProcessKind: FaultKind<PauseProcess> = alsoInPods<PauseProcess>({
   name: 'pause-process',
   what: 'Pauses a service on a node with SIGSTOP. Healing resumes it with SIGCONT.',
   details:
@@ -173,7 +173,7 @@ export const pauseProcessKind: FaultKind<PauseProcess> = {
 
   undo: ({ found }, node, lease) =>
     `as root on ${node}: sh /run/haywire-${lease}.undo, or kill -CONT ${found?.processes.map(({ pid }) => pid).join(' ') ?? 'PID…'}; then ${disarmByHand(lease)}`,
-}
+})
 
 async function pauseOf(
   node: string,

@@ -24,6 +24,11 @@ export interface Service {
   namespaces?: string[]
 }
 
+export class IsFirstProcess extends Error {}
+
+export const whyNotFirstInPod =
+  'it is PID 1, which ignores signals from its own pod. An init process or `shareProcessNamespace` would allow them'
+
 /** The service's name for messages. */
 export function sayService({ names = [] }: Partial<Pick<Service, 'names'>>): string {
   return names[0] !== undefined && names.length > 1
@@ -136,7 +141,7 @@ export async function runsAs(
 }
 
 /** Matches alternatives such as `new|old`, since releases differ. The kernel keeps only the first 15 characters. */
-function isCalled({ name: seen }: Pick<SeenProcess, 'name'>, names: string): boolean {
+export function isCalled({ name: seen }: Pick<SeenProcess, 'name'>, names: string): boolean {
   return names.split('|').some(name => seen === name.slice(0, 15))
 }
 
@@ -163,7 +168,7 @@ async function matching(
 ): Promise<Matches> {
   const listing = await asRoot(
     node,
-    `echo "self $$"; grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup
+    `echo "self $$"; echo "main $HAYWIRE_MAIN_PID"; grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup
 ls -l /proc/[0-9]*/ns/pid 2>/dev/null
 grep -lsE ${quote(ownPrograms)} /proc/[0-9]*/cmdline | sed 's/^/own /'
 ${argument === undefined ? '' : `grep -lsF -- ${quote(argument)} /proc/[0-9]*/cmdline; `}exit 0`,
@@ -175,7 +180,11 @@ ${argument === undefined ? '' : `grep -lsF -- ${quote(argument)} /proc/[0-9]*/cm
   const self = Number(/^self (\d+)$/m.exec(listing)?.[1])
   // Without CAP_SYS_PTRACE the namespace of another user's process cannot be read. Such a node runs no containers.
   const ownNamespace = all.find(({ pid }) => pid === self)?.namespace
+  // The containers of a pod may share their processes, and those of another container are not the member's.
+  const main = Number(/^main (\d+)$/m.exec(listing)?.[1])
+  const memberGroups = all.find(({ pid }) => pid === main)?.groups ?? []
   const found = all
+    .filter(({ groups }) => memberGroups.every((group, index) => groups[index]?.startsWith(group)))
     .map(process => ({ ...process, namespace: process.namespace ?? ownNamespace }))
     .filter(process =>
       unit
@@ -199,7 +208,7 @@ function safeToSignal(
 ): SeenProcess[] {
   const service = `${sayService({ names })} on ${node}`
   if (!isContainer && processes.some(({ pid }) => pid === 1))
-    throw new Error(`${service} is PID 1, which cannot be killed or paused from inside the node`)
+    throw new IsFirstProcess(`${service} is PID 1, which cannot be killed or paused from inside the node`)
   const fatal = processes.find(({ pid }) => ourselves.has(pid))
   if (fatal)
     throw new Error(

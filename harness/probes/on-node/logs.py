@@ -246,7 +246,7 @@ def stands(path):
 
 def started_ns():
     """When this machine was started, on its monotonic clock: its first process."""
-    with open('/proc/1/stat', 'rb') as file:
+    with open('/proc/%s/stat' % os.environ.get('HAYWIRE_MAIN_PID', 1), 'rb') as file:
         ticks = int(file.read().rpartition(b')')[2].split()[19])
     return ticks * 1000000000 // os.sysconf('SC_CLK_TCK')
 

@@ -1,8 +1,8 @@
 // What `target check` says about `onNodes.services`: what a kill would hit on each node, or why it would be refused.
 import type { Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
-import { signalTargets } from '../../faults/process/processes.ts'
-import { shellOn } from '../../own-commands.ts'
+import { IsFirstProcess, signalTargets, whyNotFirstInPod } from '../../faults/process/processes.ts'
+import { nodeOf, shellOn } from '../../own-commands.ts'
 import { dataNodesOf, hasContainers } from '../../target/target.ts'
 import { serviceCalled } from './services.ts'
 import type { GenericTarget } from './target.ts'
@@ -35,8 +35,14 @@ async function describeOn(
 ): Promise<string | undefined> {
   // `target new` asks for the services before it has found a root shell, and any user can list processes.
   const shell = shellOn(access, node)
-  const found = await signalTargets(serviceCalled(name), node, { access: { ...access, root: () => shell }, signal })
-  if (!found) return undefined
+  const found = await signalTargets(serviceCalled(name), node, {
+    access: { ...access, root: () => shell },
+    signal,
+  }).catch((error: unknown) => {
+    if (error instanceof IsFirstProcess && nodeOf(access.target, node)?.pod) return `skipped (${whyNotFirstInPod})`
+    throw error
+  })
+  if (typeof found !== 'object') return found
   const { unit } = found.service
   const what = unit ? `unit ${unit.id}` : `PID ${found.processes.map(({ pid }) => pid).join(', ')}`
   const isMain = found.processes.some(({ pid }) => pid === 1)

@@ -193,7 +193,7 @@ test("the lines around a fault in the middle of a container's flood are kept", a
 })
 
 test('a log file has the name that it has in the container, and its lines are unchanged', async () => {
-  const [container, log] = [{ output: async () => [] }, '"log": "/proc/1/root/db.log"']
+  const [container, log] = [{ output: async () => [] }, '"log": "/run/image/root/db.log"']
   const printed = await withOutput(`{"logs": [{${log}}]}\n{${log}, "text": ${JSON.stringify(log)}}`, container, {
     wallNs: '1',
   })
@@ -201,6 +201,6 @@ test('a log file has the name that it has in the container, and its lines are un
     { logs: [{ log: '/db.log' }, {}] },
     { log: '/db.log', text: log },
   ])
-  const mark = await withOutput('{"usualPerSecond": {"/proc/1/root/db.log": 3}}', container, undefined)
+  const mark = await withOutput('{"usualPerSecond": {"/run/image/root/db.log": 3}}', container, undefined)
   expect(JSON.parse(mark)).toMatchObject({ usualPerSecond: { '/db.log': 3 } })
 })

@@ -2,9 +2,12 @@
 
 import json
 import os
+import py_compile
 import re
 import shutil
 import subprocess
+import sys
+import zipfile
 from pathlib import Path
 
 from programs import BUSYBOX, CERTIFICATES, LOADER
@@ -16,7 +19,8 @@ PACKAGES = 'bash busybox-static coreutils curl dash diffutils findutils grep hos
 PROGRAMS = 'awk flock getent gzip ip ld.so nft openssl python3 setpriv setsid sh ss tar tc unshare which'
 # Threads load this library only when they exit.
 DATA = (f'/{CERTIFICATES}', '/usr/lib/haywire', f'{LOADER.parent}/tc', f'{LOADER.parent}/libgcc_s.so.1')
-UNUSED = re.compile(r'/(test|unittest|pydoc_data|lib2to3|distutils|venv|config-[^/]*)/|sqlite|curses|_test|_codecs_')
+MODULES = Path(os.__file__).parent
+UNUSED = re.compile(r'/(test|unittest|pydoc_data|lib2to3|distutils|venv|config-[^/]*)/|sqlite|curses|dbm|_test|_codecs_')
 
 
 def output_of(*words: str | Path) -> str:
@@ -26,7 +30,7 @@ def output_of(*words: str | Path) -> str:
 def wanted() -> list[Path]:
     packaged = re.findall(r'^(?:/usr)?/s?bin/.+', output_of('dpkg', '-L', *PACKAGES.split()), re.MULTILINE)
     programs = [Path(path) for path in [*packaged, *(shutil.which(name) or name for name in PROGRAMS.split())]]
-    trees = [Path(os.__file__).parent, *map(Path, DATA)]
+    trees = [MODULES / 'lib-dynload', *map(Path, DATA)]
     data = [path for tree in trees for path in [tree, *tree.rglob('*')] if path.is_file()]
     data = [path for path in data if not UNUSED.search(str(path))]
     linked = output_of('ldd', *programs, *(path for path in data if path.suffix == '.so'))
@@ -39,17 +43,26 @@ def stage(path: Path) -> None:
     file, name = (STAGE / FOLDER / one.relative_to('/') for one in (source, path.parent.resolve() / path.name))
     for one in (file, name):
         one.parent.mkdir(parents=True, exist_ok=True)
-    # Without its modification time, Python would compile a module again.
     shutil.copyfile(source, file)
     file.chmod(source.stat().st_mode & 0o755)
-    os.utime(file, (0, source.stat().st_mtime))
     if not name.exists():
         name.symlink_to(os.path.relpath(file, name.parent))
+
+
+def stage_modules() -> None:
+    """One file of bytecode unpacks much faster than a thousand."""
+    name = f'usr/lib/python3{sys.version_info.minor}.zip'
+    with zipfile.ZipFile(STAGE / FOLDER / name, 'w', zipfile.ZIP_DEFLATED) as archive:
+        for module in MODULES.rglob('*.py'):
+            if not UNUSED.search(str(module)):
+                py_compile.compile(str(module), '/module.pyc', doraise=True, optimize=2)
+                archive.write('/module.pyc', f'{module.relative_to(MODULES)}c')
 
 
 def main() -> None:
     for path in wanted():
         stage(path)
+    stage_modules()
     tools = STAGE / FOLDER
     (tools / 'interpreter').write_text(re.findall(r'^\s*(/\S+)', output_of('ldd', '/bin/sh'), re.MULTILINE)[0])
     cache = ['ldconfig', '-X', '-r', STAGE, '-C', f'/{FOLDER}/etc/ld.so.cache', f'/{FOLDER}{LOADER.parent}']

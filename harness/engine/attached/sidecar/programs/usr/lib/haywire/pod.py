@@ -18,6 +18,8 @@ from sessions import READY, end_sessions, is_in_sidecar
 # First the container's own variables, and then those of the sessions, as JSON.
 ENVIRONMENT = Path('/dev/haywire-environment')
 DISMISSED = Path('/dev/haywire-dismissed')
+# Room for the pod's other sidecar and for the next command.
+SPARE_BYTES = 24 << 20
 USUAL_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'
 
 
@@ -84,12 +86,28 @@ def is_undo_armed() -> bool:
     return False
 
 
-def stay(process: Path | None, idle_limit_s: float) -> None:
+def held_bytes(root: Path) -> int:
+    """The memory of a container that the kernel cannot reclaim, in cgroup v2 or v1."""
+    for file in ('sys/fs/cgroup/memory.stat', 'sys/fs/cgroup/memory/memory.stat'):
+        with contextlib.suppress(OSError):
+            return sum(map(int, re.findall(r'^(?:anon|rss|shmem) (\d+)', (root / file).read_text(), re.MULTILINE)))
+    return 0
+
+
+def is_crowding(memory_limit: int) -> bool:
+    """At the pod's limit the kernel may kill the member. A privileged member sees the figures of its worker."""
+    of_member = held_bytes(NODE_ROOT)
+    return of_member <= memory_limit < of_member + held_bytes(Path('/')) + SPARE_BYTES
+
+
+def stay(process: Path | None, idle_limit_s: float, memory_limit: int) -> None:
     """A member that shuts down is watched to its end, so SIGTERM ends only a sidecar without a member."""
     touched, since = 0.0, 0.0
     while process is None or is_running(process):
         if signal.sigtimedwait([signal.SIGTERM], 0.2) and process is None:
             return
+        if memory_limit and is_crowding(memory_limit):
+            sys.exit('it has exited because the pod was near its memory limit')
         if (modified := READY.stat().st_mtime) != touched:
             touched, since = modified, time.monotonic()
         if (DISMISSED.exists() or time.monotonic() - since > idle_limit_s) and not is_undo_armed():
@@ -108,9 +126,11 @@ def serve(settings: dict[str, Any]) -> None:
             path.unlink()
     READY.parent.mkdir(exist_ok=True)
     READY.touch()
-    stay(process, settings['idleLimitS'])
-    for undo in Path('/run').glob('haywire-*.undo'):
-        subprocess.run(['timeout', '10', 'sh', undo], env=json.loads(ENVIRONMENT.read_text()), check=False)
+    try:
+        stay(process, settings['idleLimitS'], member['memoryLimit'] if member else 0)
+    finally:
+        for undo in Path('/run').glob('haywire-*.undo'):
+            subprocess.run(['timeout', '10', 'sh', undo], env=json.loads(ENVIRONMENT.read_text()), check=False)
 
 
 def main() -> None:
