@@ -5,13 +5,12 @@ import { now } from '../time/clock.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { listDumps } from '../host/crash-dumps.ts'
 import { readRoutes } from '../host/routes.ts'
-import { databaseDiskOf, type Target, type TargetNode } from '../target/target.ts'
+import { databaseDiskOf, type Target } from '../target/target.ts'
 import { isInSubnet } from '../text/ip-address.ts'
 import { readFirewall } from './firewall-rules.ts'
 import { shortly } from './sampling.ts'
 import { rounded } from './samples.ts'
-import { readAddresses } from '../faults/network/partition/addresses.ts'
-import { showTopology } from '../faults/network/partition/topology.ts'
+import { showTopology, Topology } from '../host/topology.ts'
 import { membersOf, type MemberPod } from '../kubernetes/members.ts'
 
 /** The product's folders on each node. A failure must not permanently add or remove an entry in them. */
@@ -152,7 +151,7 @@ export async function recordNodeState({
     const seen = readSurvey(stdout, lines => productState.read(lines, target), {
       ignoredRules: target.ignoreFirewallRules,
       networks: own?.container && own.addresses,
-      node: own,
+      listed: Object.values(own?.addresses ?? {}),
     })
     const files = seen.files.filter(path => !productState.folders.mayChange.includes(basename(path)))
     return {
@@ -173,15 +172,15 @@ interface SurveyOptions {
    * numbers the devices anew at each start.
    */
   networks?: Record<string, string> | undefined
-  /** Its addresses tell its own links from those of its guests, whose addresses and routes are left out. */
-  node?: TargetNode | undefined
+  /** The node's addresses in the target. They tell its own links from those of its guests, which are left out. */
+  listed?: string[]
 }
 
 /** Throws if a section is missing, so that a failed command is not mistaken for an empty result. */
 export function readSurvey(
   text: string,
   readOwn: (lines: (section: string) => string[]) => Record<string, unknown>,
-  { ignoredRules, networks = {}, node }: SurveyOptions = {},
+  { ignoredRules, networks = {}, listed = [] }: SurveyOptions = {},
 ): Pick<
   NodeState,
   'ours' | 'nft' | 'firewall' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'
@@ -203,9 +202,10 @@ export function readSurvey(
     if (found.pop() !== 'ok') throw new Error(`${name} could not be read`)
     return found
   }
-  const topology = node && readAddresses(text, node).topology
-  const isOwn = (line: string): boolean => !topology?.leadsToGuest(/(?<=^\d+: | dev )[^\s@]+/.exec(line)?.[0] ?? '')
-  const addresses = lines('addresses').filter(isOwn)
+  const all = lines('addresses')
+  const topology = new Topology(text, all.filter(line => listed.some(one => line.includes(` ${one}/`))).map(deviceIn))
+  const isOwn = (line: string): boolean => !topology.leadsToGuest(deviceIn(line))
+  const addresses = all.filter(isOwn)
   const ruleset = sections.get('nft')?.at(-1) === 'ok' ? lines('nft').join('\n') : undefined
   return {
     ours: [
@@ -232,12 +232,17 @@ export function readSurvey(
   }
 }
 
+/** `line`: of `ip -o addr` or `ip route`. */
+function deviceIn(line: string): string {
+  return /(?<=^\d+: | dev )[^\s@]+/.exec(line)?.[0] ?? ''
+}
+
 /** `addresses`: the lines of `ip -o addr`. */
 function withNetworkNames(route: string, addresses: string[], networks: Record<string, string>): string {
   return route.replaceAll(/(?<= dev )\S+/g, device => {
     // The engine may give the container another address of the same subnet.
     const subnets = addresses
-      .filter(line => line.split(/[\s@]+/)[1] === device)
+      .filter(line => deviceIn(line) === device)
       .flatMap(line => /\sinet6? ([0-9a-f.:]+\/\d+)/.exec(line)?.[1] ?? [])
     const [network] = Object.entries(networks).find(([, own]) => subnets.some(subnet => isInSubnet(own, subnet))) ?? []
     return network === undefined ? device : `(${network})`

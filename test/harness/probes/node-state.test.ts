@@ -217,3 +217,21 @@ test('without systemd nothing is known to be started by a boot', () => {
 test('a part that could not be read is an error', () => {
   expect(() => readSurvey(survey({ cib: '' }))).toThrowErrorMatchingInlineSnapshot(`[Error: cib could not be read]`)
 })
+
+test("a worker's state leaves out what follows its pods", () => {
+  const veth = (name: string, namespace: number): string =>
+    `link 2: ${name}@if9: <UP> mtu 1500 \\ link/ether 02:00:00:00:00:01 link-netnsid ${namespace} \\ veth`
+  const sections = {
+    nft: ['table ip nat {', 'chain KUBE-SEP-X {', 'dnat to 10.244.1.5', '}', 'chain own {', 'drop', '}', '}'],
+    addresses: ['2: eth0 inet 10.0.0.1/24 scope global', '4: veth1a inet 10.244.1.1/32 scope global'],
+    routes: ['10.244.1.5 dev veth1a scope host', '10.9.0.0/24 dev eth1'],
+    links: [veth('eth0', 0), veth('eth1', 0), veth('veth1a', 1)],
+    ...Object.fromEntries(['room', 'units', 'files', 'stopped'].map(name => [name, []])),
+  }
+  const text = Object.entries(sections).flatMap(([name, lines]) => [`== ${name}`, ...lines, 'ok'])
+  expect(readAnySurvey(text.join('\n'), () => ({}), { listed: ['10.0.0.1'] })).toMatchObject({
+    firewall: ['ip nat chain own: drop'],
+    addresses: ['10.0.0.1/24'],
+    routes: ['10.9.0.0/24 dev eth1'],
+  })
+})

@@ -2,7 +2,7 @@
 import { isInSubnet, normalized } from '../../../text/ip-address.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import { familyOf } from './firewall.ts'
-import { Topology } from './topology.ts'
+import { Topology } from '../../../host/topology.ts'
 
 export interface Address {
   address: string

@@ -5,7 +5,7 @@ import type { TargetNode } from '../../../target/target.ts'
 import { asRoot, type NodeAccess } from '../../on-node.ts'
 import { besides, readAddresses, type Address, type NodeAddresses } from './addresses.ts'
 import { familyOf } from './firewall.ts'
-import { showTopology } from './topology.ts'
+import { showTopology } from '../../../host/topology.ts'
 
 /** Two addresses that the routes of both nodes use for each other. The target file does not list the node's own. */
 export interface Path {

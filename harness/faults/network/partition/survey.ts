@@ -9,7 +9,7 @@ import { isLinkLocal, parseAddresses, readAddresses, type NodeAddresses } from '
 import { describeNetworkDisk, showSystemDisks } from './network-disk.ts'
 import { inspectPeer, selectPeers, type Path, type Peer, type PeerSelection } from './peers.ts'
 import { peerLimitMs, pings, sendTo } from './test-packets.ts'
-import { showTopology, Topology } from './topology.ts'
+import { showTopology, Topology } from '../../../host/topology.ts'
 
 /** Runs before all other rules on a card. A later partition precedes earlier ones, so that each counts its packets. */
 export const firstPriority = -500

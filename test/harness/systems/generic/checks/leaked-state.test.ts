@@ -67,3 +67,23 @@ test.each([
   ]
   expect(noLeakedState(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
 })
+
+const pod = { uid: 'first', address: '10.0.0.1', worker: 'a' }
+const newNetwork = { addresses: ['10.0.0.2/24'], routes: [ownRoute(2)] }
+
+test.each([
+  ['is replaced', { uid: 'second' }, newNetwork, 'pass'],
+  ['restarts with its worker', { address: '10.0.0.2' }, newNetwork, 'pass'],
+  ['moves to a worker with another time', { uid: 'second', worker: 'b' }, { clockOffsetMs: 5000 }, 'pass'],
+  ['is replaced on a worker whose clock moves', { uid: 'second' }, { clockOffsetMs: 5000 }, 'fail'],
+  ['stays, and loses a route', {}, { routes: [] }, 'fail'],
+  ["is replaced, and has Haywire's table", { uid: 'second' }, { ours: ['netdev haywire_1'] }, 'fail'],
+  ['is replaced, and has a new rule', { uid: 'second' }, { nft: 'ip nat 1', firewall: [rule] }, 'fail'],
+])('a pod %s', (_what, change, after, verdict) => {
+  const before = { ...rest, at: 'before', pod, addresses: ['10.0.0.1/24'], routes: [ownRoute(1)] }
+  const events = [
+    sample(1, 'residue', before, { node: primary }),
+    sample(30, 'residue', { ...before, at: 'after', pod: { ...pod, ...change }, ...after }, { node: primary }),
+  ]
+  expect(noLeakedState(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
+})
