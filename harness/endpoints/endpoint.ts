@@ -1,7 +1,7 @@
 // Describes endpoints, where clients connect and outages are measured, and classifies their answers.
 import type { NotedEndpoint } from '../history/schema/run.ts'
 import { ownerOf } from '../host/neighbours.ts'
-import type { OpenSshHost } from '../target/target.ts'
+import type { OpenSshHost, PodTarget } from '../target/target.ts'
 
 /**
  * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over
@@ -17,8 +17,10 @@ export interface Endpoint {
   node?: string
   host: string
   port: number
-  /** the jump host from which this host's probes connect */
-  via?: OpenSshHost
+  /** where this host's probes connect from: a jump host, or the client pod of these pods */
+  via?: OpenSshHost | PodTarget
+  /** the Kubernetes Service that it is, and the number of members that this led to at the start */
+  service?: { name: string; address: string; backends: number }
   /** the interval between connection attempts, which is the margin of error of a measured outage */
   everyMs: number
   http?: EndpointHttp

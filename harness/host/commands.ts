@@ -12,6 +12,8 @@ export interface CommandExit {
   stdout: string
   /** why Haywire killed it */
   cutShort?: string
+  /** Haywire's way to the client pod may be why it failed or was late */
+  relayFailed?: true
 }
 
 /** The default output limit. A command that lists records needs a higher one. */

@@ -27,6 +27,12 @@ export interface Pod {
     nodeName?: string
     hostname?: string
     subdomain?: string
+    volumes?: Volume[]
+    hostAliases?: object[]
+    dnsConfig?: object
+    enableServiceLinks?: boolean
+    nodeSelector?: Record<string, string>
+    tolerations?: object[]
     hostNetwork?: boolean
     hostPID?: boolean
     shareProcessNamespace?: boolean
@@ -34,7 +40,6 @@ export interface Pod {
     imagePullSecrets?: { name: string }[]
     securityContext?: SecurityContext
     resources?: PodContainer['resources']
-    volumes?: { name: string; emptyDir?: object }[]
     containers: PodContainer[]
     ephemeralContainers?: (PodContainer & { targetContainerName?: string })[]
   }
@@ -57,6 +62,7 @@ export interface PodContainer {
   env?: { name: string; value?: string; valueFrom?: { resourceFieldRef?: object; secretKeyRef?: object } }[]
   envFrom?: object[]
   workingDir?: string
+  volumeMounts?: { name: string; mountPath: string; readOnly?: boolean }[]
   resources?: { limits?: Record<string, string> }
   readinessProbe?: {
     exec?: { command: string[] }
@@ -72,7 +78,17 @@ export interface PodContainer {
   securityContext?: SecurityContext
 }
 
+export interface Volume {
+  name: string
+  emptyDir?: object
+  secret?: object
+  configMap?: object
+  projected?: { sources?: { secret?: object; configMap?: object }[] }
+}
+
 export interface SecurityContext {
+  fsGroup?: number
+  readOnlyRootFilesystem?: boolean
   runAsUser?: number
   runAsGroup?: number
   runAsNonRoot?: boolean

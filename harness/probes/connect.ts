@@ -1,12 +1,13 @@
-// Opens the TCP connections of endpoint probes: directly, or from the jump host that the endpoint is behind.
+// Opens the TCP connections of endpoint probes: directly, from a jump host, or from the client pod in Kubernetes.
 import type { Agent } from 'node:http'
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import { connect as connectTls, type ConnectionOptions } from 'node:tls'
-import { jumpHostAt } from '../access/ssh/openssh/jump-host.ts'
+import { jumpHostAt, type JumpHost } from '../access/ssh/openssh/jump-host.ts'
 import type { Endpoint } from '../endpoints/endpoint.ts'
-import type { OpenSshHost } from '../target/target.ts'
+import type { PodTarget } from '../target/target.ts'
 import type { Recording } from './client.ts'
 import { now } from '../time/clock.ts'
+import { relayOf, type Relay } from '../kubernetes/clients/relay.ts'
 
 export type Place = Pick<Endpoint, 'host' | 'port' | 'via'>
 
@@ -17,14 +18,25 @@ export function connectTo(
   { host, port, via }: Place,
   options: Pick<TcpNetConnectOpts, 'keepAlive' | 'keepAliveInitialDelay'> = {},
 ): Socket {
-  return via ? (jumpHostAt(via).connect({ host, port }) as unknown as Socket) : connect({ host, port, ...options })
+  if (!via) return connect({ host, port, ...options })
+  const socket = routeThrough(via).connect({ host, port })
+  return socket.setKeepAlive(options.keepAlive, options.keepAliveInitialDelay) as unknown as Socket
 }
 
-/** Makes an HTTP or HTTPS agent connect from the endpoint's jump host, if it has one. */
+export function routeThrough(via: NonNullable<Place['via']>): JumpHost | Relay {
+  return isClientPod(via) ? relayOf(via) : jumpHostAt(via)
+}
+
+export function isClientPod(via: Place['via']): via is PodTarget {
+  return via !== undefined && 'nodes' in via
+}
+
+/** Makes an HTTP or HTTPS agent connect from the endpoint's jump host or client pod, if it has one. */
 export function routed(agent: Agent, place: Place, { secure }: { secure: boolean }): Agent {
   if (!place.via) return agent
   agent.createConnection = options => {
-    const socket = connectTo(place)
+    const { keepAlive, keepAliveInitialDelay } = options as TcpNetConnectOpts
+    const socket = connectTo(place, { keepAlive, keepAliveInitialDelay })
     if (!secure) return socket
     const secured = connectTls({ ...(options as ConnectionOptions), socket })
     socket.once('connect', () => secured.emit('connect'))
@@ -34,17 +46,18 @@ export function routed(agent: Agent, place: Place, { secure }: { secure: boolean
 }
 
 /**
- * Records a failed attempt only if the jump host worked throughout. Otherwise the attempt says nothing about the
- * endpoint, and leaves a gap in the history, which no check counts as a pass or as an outage.
+ * Records a failed attempt only if the jump host or relay worked throughout. Otherwise the attempt says nothing about
+ * the endpoint, and leaves a gap in the history, which no check counts as a pass or as an outage.
  */
-export function unlessJumpHostFailed(via: OpenSshHost | undefined, { clock, emit }: Recording): Recording {
+export function unlessJumpHostFailed(via: Place['via'], { clock, emit }: Recording): Recording {
   if (!via) return { clock, emit }
   return {
     clock,
     emit(sample) {
-      if (sample.error === undefined) return emit(sample)
       const began = performance.now() - (now(clock) - sample.t)
-      void jumpHostAt(via)
+      if (isClientPod(via) && relayOf(via).hasDelayed(began)) return
+      if (sample.error === undefined) return emit(sample)
+      void routeThrough(via)
         .isUpSince(began, jumpHostMs)
         .then(up => up && emit(sample))
     },

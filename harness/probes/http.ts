@@ -1,12 +1,11 @@
 // Probes an endpoint over HTTP: whether it answers, which server does, and whether its certificate is valid.
 import { Agent as HttpAgent, type IncomingHttpHeaders } from 'node:http'
 import { Agent as HttpsAgent } from 'node:https'
-import { jumpHostAt } from '../access/ssh/openssh/jump-host.ts'
 import { tlsContext } from '../access/http/tls-context.ts'
 import { answerIn, isElsewhere, isServed, type Endpoint, type EndpointHttp } from '../endpoints/endpoint.ts'
 import { now } from '../time/clock.ts'
 import { answerMs, samplerFor, type Ask, type KeptClient, type Sampler, type Recording } from './client.ts'
-import { routed, type Place } from './connect.ts'
+import { routed, routeThrough, type Place } from './connect.ts'
 import { send, type Request, type Response } from './http-request.ts'
 import { passwordTrial } from '../access/password-trial.ts'
 import { limited } from '../time/deadline.ts'
@@ -54,7 +53,7 @@ export function keptHttp(place: Place, request: EndpointHttp, timeoutMs: number)
 
 /** Sends one request on a new connection, and returns the last response with up to 1 MiB of its body. */
 export async function responseAt(place: Place, request: EndpointHttp, limitMs: number): Promise<Response> {
-  if (place.via) await jumpHostAt(place.via).ready()
+  if (place.via) await routeThrough(place.via).ready()
   const way = { agent: agentFor(place, request, { keepAlive: false }), limitMs, keep: false }
   let last: Response | undefined
   // With an expected text and a pattern, the body is read to its end.

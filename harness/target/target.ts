@@ -98,6 +98,7 @@ export interface KubernetesAccess {
   lacks?: Partial<Record<KubernetesAbility, string>>
   /** the id that labels everything Haywire creates; absent until it has attached */
   attachment?: string
+  clients?: ClientPodSettings
 }
 
 /** The file on this host that is uploaded to each sidecar. */
@@ -108,6 +109,20 @@ export interface PodTools {
   /** the architecture, as `uname -m` prints it */
   machine: string
 }
+
+/** How to make the pod from which probes and clients connect. */
+export interface ClientPodSettings {
+  /** default: that of the members */
+  image?: string | undefined
+  /** it then has a member's variables, Secrets and ConfigMaps */
+  runsCommands: boolean
+  /** those of Haywire's tools that the commands use */
+  programs: string[]
+  /** the endpoints' Services, so that probes do not flood the cluster's DNS, or fail with it */
+  hostAliases: { ip: string; hostnames: string[] }[]
+}
+
+export type PodTarget = Pick<Target, 'kubernetes' | 'nodes'>
 
 export type KubernetesAbility = 'sidecar' | 'delete' | 'evict' | 'drain'
 
@@ -271,6 +286,11 @@ export function addressOf({ addresses }: Pick<TargetNode, 'addresses'>): string 
 /** The names and addresses by which the cluster's software may refer to a node. */
 export function namesOf({ name, addresses, pod }: Pick<TargetNode, 'name' | 'addresses' | 'pod'>): string[] {
   return [name, pod?.currentName ?? [], pod?.aliases ?? [], Object.values(addresses)].flat()
+}
+
+/** The host by which clients reach a node. A pod's address changes, so the relay looks it up by the node's name. */
+export function hostOf(node: TargetNode): string {
+  return node.pod ? node.name : addressOf(node)
 }
 
 /** The nodes, and then the devices. */

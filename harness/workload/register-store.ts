@@ -18,7 +18,7 @@ export interface NamedPlace {
 }
 
 /** `value` is null if the register has none. A failed read says nothing about the register. */
-export type GetAnswer = { phase: 'ok'; value: string | null } | { phase: 'fail'; error: string }
+export type GetAnswer = { phase: 'ok'; value: string | null } | { phase: 'fail'; error: string; relayFailed?: true }
 
 /** Each call makes one attempt with its own timeout. Network and product errors are results, not rejections. */
 export interface RegisterStore {

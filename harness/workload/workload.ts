@@ -20,7 +20,8 @@ import { Waiters } from '../time/waiters.ts'
  * The result of a write. `ok`: the product acknowledged it. `fail`: it provably had no effect, because nothing was sent
  * or the product refused it. `info`: indeterminate, such as a timeout, reset or 5xx after sending.
  */
-export type CreateAnswer = { phase: 'ok'; node?: string } | { phase: 'fail' | 'info'; error: string }
+export type CreateAnswer = Pick<OpEvent, 'relayFailed'> &
+  ({ phase: 'ok'; node?: string } | { phase: 'fail' | 'info'; error: string })
 
 /** Told for how long a replica has been seen to lack records that clients can read. */
 export type OnLag = (ms: number) => void

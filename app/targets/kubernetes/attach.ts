@@ -2,6 +2,7 @@
 import { withSidecars } from '../../../harness/access/kubernetes/start-sidecars.ts'
 import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
 import { withMemberNames } from '../../../harness/kubernetes/member-names.ts'
+import { withClients } from './clients.ts'
 
 /** Resolves with the target as the run stores it. */
 export async function withPods<T extends Target>(
@@ -11,5 +12,5 @@ export async function withPods<T extends Target>(
 ): Promise<T> {
   const target: T = { ...found, kubernetes: { ...kubernetesOf(found), attachment } }
   options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
-  return withMemberNames(await withSidecars(target, options), options)
+  return withClients(await withMemberNames(await withSidecars(target, options), options), options)
 }

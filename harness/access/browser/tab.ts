@@ -4,6 +4,7 @@ import { AccessError } from '../../access.ts'
 import { giveUpPage } from '../../scenario/steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
 import { markScriptedLinks } from './scripted-links.ts'
+import type { BrowserProxy } from '../../kubernetes/clients/browser-proxy.ts'
 
 /** How long a user waits for a page. The pages normally load in about 50 ms. */
 export const pageLimitMs = 4000
@@ -29,13 +30,20 @@ export type Cookies = Awaited<ReturnType<BrowserContext['cookies']>>
 export class Tab {
   readonly #browser: KeptBrowser
   readonly #login: Pick<BrowserContextOptions, 'httpCredentials'>
+  readonly #startProxy: (() => Promise<BrowserProxy>) | undefined
+  #proxy: BrowserProxy | undefined
   #context: BrowserContext | undefined
   #page: Page | undefined
   /** kept when the connections are dropped, as a session may survive a failover */
   #cookies: Cookies = []
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
-  constructor(browser: KeptBrowser, login: Pick<BrowserContextOptions, 'httpCredentials'> = {}) {
+  constructor(
+    browser: KeptBrowser,
+    login: Pick<BrowserContextOptions, 'httpCredentials'> = {},
+    startProxy?: () => Promise<BrowserProxy>,
+  ) {
+    this.#startProxy = startProxy
     this.#login = login
     this.#browser = browser
   }
@@ -74,7 +82,9 @@ export class Tab {
       if (error instanceof AccessError) throw error
       if (died) throw new AccessError('broken', 'the browser died while loading a page', { cause: error })
       if (dropped(error)) throw hostChanged(error)
-      throw error instanceof NoPage ? error : new NoPage(wordOf(error as Error), { cause: error })
+      if (error instanceof NoPage) throw error
+      const word = wordOf(error as Error)
+      throw new NoPage(word.startsWith('SOCKS_') ? (this.#proxy?.lastFailure ?? word) : word, { cause: error })
     }
   }
 
@@ -111,9 +121,11 @@ export class Tab {
 
   async #openPage(): Promise<Page> {
     const browser = await this.#browser.launched()
+    this.#proxy ??= await this.#startProxy?.()
     // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
     this.#context = await browser.newContext({
       ...this.#login,
+      ...(this.#proxy && { proxy: { server: this.#proxy.server } }),
       ignoreHTTPSErrors: true,
       viewport: { width: 1280, height: 900 },
       reducedMotion: 'reduce',

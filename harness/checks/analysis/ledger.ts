@@ -18,6 +18,8 @@ export interface Operation {
   value: unknown
   /** why it was not acknowledged, in the client's words */
   error?: string
+  /** Haywire's own relay may be why it failed or was late */
+  relayFailed?: true
   /** of a write: the text that it stores */
   content?: string
   /** of a read: each record's name and text, in the order in which they were listed */
@@ -85,16 +87,16 @@ export const operationsOf = memoized((view): Operation[] => {
   return operations
 })
 
-/** Every attempt to create a record. */
+/** Every attempt to create a record, except those that failed in Haywire's own relay. */
 export function attemptsOf(view: ScenarioView, { create }: Pick<Writes, 'create'>): Operation[] {
-  return operationsOf(view).filter(({ f }) => f === create)
+  return operationsOf(view).filter(({ f, outcome, relayFailed }) => f === create && (outcome === 'ok' || !relayFailed))
 }
 
 export function ledgerOf(view: ScenarioView, { create: operation, read: readBack, thing }: Writes): Ledger {
   const operations = operationsOf(view)
   const odd: Finding[] = []
   const made = new Map<string, LedgerEntry>()
-  const attempts = attemptsOf(view, { create: operation })
+  const attempts = operations.filter(({ f }) => f === operation)
   for (const create of attempts) {
     const name = nameOf(create.value)
     if (name === undefined) {
@@ -133,7 +135,7 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
 export function loadOf(creates: Operation[], until: number): { from: number; to: number }[] {
   const stretches: { from: number; to: number }[] = []
   const longestMs = Math.max(pauseMs, 3 * paceOf(creates))
-  for (const { invoked, completed } of creates.toSorted((a, b) => a.invoked - b.invoked)) {
+  for (const { invoked, completed } of creates.filter(one => !one.relayFailed).sort((a, b) => a.invoked - b.invoked)) {
     const last = stretches.at(-1)
     const to = Math.min(completed, until)
     if (last && invoked - last.to <= longestMs) last.to = Math.max(last.to, to)
@@ -154,6 +156,7 @@ export const pauseMs = 1000
 function complete(operation: Operation, event: OpEvent): void {
   operation.completed = event.t
   operation.outcome = event.phase === 'invoke' ? 'info' : event.phase
+  if (event.relayFailed) operation.relayFailed = true
   if (event.node !== undefined) operation.node = event.node
   if (event.error !== undefined) operation.error = event.error
   if (event.value !== undefined && event.value !== null) operation.value = event.value

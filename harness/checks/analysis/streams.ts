@@ -72,14 +72,14 @@ export function probeStreams(view: ScenarioView, endpoints: EndpointAnalysis): S
 /** A write that is still in flight is left out. */
 export function writeStream(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes): Stream {
   const attempts = attemptsOf(view, writes)
-    .filter(({ completed }) => completed < Infinity)
+    .filter(({ completed, relayFailed }) => completed < Infinity && !relayFailed)
     .map(({ invoked, completed, outcome, error }) => attemptOf(invoked, completed, outcome, error))
   return clientStream(view, { name: `writing ${writes.thing}s`, kind: 'records', node: undefined, endpoints, attempts })
 }
 
 /** If a node refuses the operation while all are healthy, that depends on its role, and no single node is judged. */
 export function registerStreams(view: ScenarioView, endpoints: EndpointAnalysis, f: 'get' | 'set'): Stream[] {
-  const ops = evidenceOf(view).ops.filter(op => op.key !== undefined && op.f === registerOps[f])
+  const ops = evidenceOf(view).ops.filter(op => op.key !== undefined && op.f === registerOps[f] && !op.relayFailed)
   const streams = [...Map.groupBy(ops, ({ node }) => node)].map(([place, own]) =>
     clientStream(view, {
       name: `${f === 'get' ? 'reading' : 'updating'} registers${place === undefined ? '' : ` at ${place}`}`,

@@ -5,7 +5,7 @@ import { repeats, worthRepeating } from '../../workload/repeats.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
-import { attemptsOf, ledgerOf, operationsOf, type Operation } from '../analysis/ledger.ts'
+import { ledgerOf, operationsOf, type Operation } from '../analysis/ledger.ts'
 import { waitOf } from '../analysis/refusals.ts'
 import { atTime } from '../analysis/say.ts'
 import { always } from '../rules.ts'
@@ -30,7 +30,7 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
     tolerances: [storedWithoutAnswer],
     applies: view => repeatsIn(view).length > 0,
     judge(view) {
-      const attempts = attemptsOf(view, writes)
+      const attempts = operationsOf(view).filter(({ f }) => f === writes.create)
       const failed = attempts.filter(({ outcome }) => outcome !== 'ok')
       const repeated = repeatsIn(view)
       const read = operationsOf(view).findLast(({ f }) => f === repeats.read)
@@ -45,7 +45,7 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
         if (outcome === 'ok' && isStored !== false) continue
         const mayBeStored = outcome === 'info' || (outcome === 'fail' && first?.outcome === 'info')
         if (mayBeStored && isStored) unanswered = true
-        else if (t === Infinity || (mayBeStored && read && !stored))
+        else if (t === Infinity || (outcome !== 'ok' && repeat.relayFailed) || (mayBeStored && read && !stored))
           missing.push(finding(`the result of retrying ${String(value)} is unknown`, repeat.invoked))
         else {
           const found = violation(`every retried ${thing} to be stored`, sayRepeat(view, repeat, first), t)

@@ -48,6 +48,10 @@ export const opEvent = z
       .optional()
       .describe('For a read of a replica, at ok: how long it was seen to lack records that clients could read.'),
     error: z.string().optional(),
+    relayFailed: z
+      .literal(true)
+      .optional()
+      .describe("Haywire's own way to its client pod broke or stalled, so a failure or delay is not the cluster's."),
   })
   .describe(
     'A client operation: one event for its start and one for its result. fail means that it provably had ' +

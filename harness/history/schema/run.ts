@@ -10,6 +10,8 @@ const endpoint = z.object({
   request: z.enum(['reply', 'udp', 'ping', 'command']).optional().describe('The probe that is used instead of HTTP.'),
   kept: z.literal(true).optional().describe('It is also probed on a keep-alive connection.'),
   via: z.string().optional().describe('The jump host through which it is probed.'),
+  service: z.string().optional().describe('The Kubernetes Service that it is.'),
+  backends: z.number().optional().describe('How many members that Service led to at the start.'),
   harnessOnly: z.literal(true).optional().describe('The client machine sends it no requests.'),
   evidence: z
     .enum(['connection', 'status', 'reply', 'content', 'command', 'ping'])

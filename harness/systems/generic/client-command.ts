@@ -1,4 +1,4 @@
-// Runs a command that acts as the cluster's client: in the client container if there is one, or else on this host.
+// Runs a command that acts as the cluster's client: in the client container or pod if there is one, or else on this host.
 import { runInClient } from '../../access/container/client.ts'
 import { runHere, type CommandExit, type CommandLimits } from '../../host/commands.ts'
 import { knownAddressOf } from '../../host/host-names.ts'
@@ -6,12 +6,13 @@ import { clientVariables } from '../../own-commands.ts'
 import { hasContainers } from '../../target/target.ts'
 import { isOnEachNode } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
+import { relayOf } from '../../kubernetes/clients/relay.ts'
 
 export type ClientSettings = Pick<GenericTarget, 'onThisHost'> &
-  Partial<Pick<GenericTarget, 'nodes' | 'doors' | 'clientContainer'>>
+  Partial<Pick<GenericTarget, 'nodes' | 'doors' | 'clientContainer' | 'kubernetes'>>
 
 export async function runAsClient(
-  { onThisHost, nodes = [], doors = {}, clientContainer }: ClientSettings,
+  { onThisHost, nodes = [], doors = {}, clientContainer, kubernetes }: ClientSettings,
   command: string,
   options: CommandLimits & { env?: Record<string, string> },
 ): Promise<CommandExit> {
@@ -19,6 +20,8 @@ export async function runAsClient(
     ({ hostname, port }) => `${clientContainer ? hostname : knownAddressOf(hostname)}:${port}`,
   )
   const env = { ...clientVariables({ nodes, onThisHost }), HAYWIRE_ENDPOINTS: endpoints.join(' '), ...options.env }
+  if (runsInClientPod({ kubernetes, onThisHost }))
+    return relayOf({ kubernetes, nodes }).run(command, { ...options, env })
   return clientContainer
     ? runInClient(clientContainer, command, { ...options, env })
     : runHere(command, { ...options, env, folder: onThisHost.folder })
@@ -26,6 +29,27 @@ export async function runAsClient(
 
 export function needsClientContainer({ nodes = [], onThisHost }: Partial<GenericTarget>): boolean {
   return onThisHost?.inImage === true && hasContainers({ nodes })
+}
+
+/** The test host cannot reach pods, so for them `inImage` is the default. */
+export function runsInClientPod({ kubernetes, onThisHost }: Partial<GenericTarget>): boolean {
+  return kubernetes !== undefined && onThisHost?.inImage !== false
+}
+
+/** The commands that `inImage` applies to, each with its place in the target. */
+export function clientCommandsOf({
+  doors: endpoints,
+  onThisHost,
+}: GenericTarget): { path: string[]; command: string }[] {
+  const { once, write, read, readContent, set, get, remove, logIn, useLogin, logOut } = onThisHost
+  return [
+    ...Object.entries(endpoints).flatMap(([name, one]) =>
+      'url' in one ? [] : { path: ['doors', name], command: one.command },
+    ),
+    ...Object.entries({ once, write, read, readContent, set, get, remove, logIn, useLogin, logOut }).flatMap(
+      ([key, command]) => (command === undefined ? [] : { path: ['onThisHost', key], command }),
+    ),
+  ]
 }
 
 function sharedTcpUrls(endpoints: GenericTarget['doors']): URL[] {

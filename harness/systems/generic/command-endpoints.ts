@@ -76,7 +76,7 @@ export function commandSampler(
 ): Sampler {
   const run = async (): Promise<RequestOutcome | undefined> => {
     const ended = await runAsClient(target, command, { env, limitMs: answerMs, ...(signal ? { signal } : {}) })
-    if (signal?.aborted) return undefined
+    if (signal?.aborted || ended.relayFailed) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
     return shows(ended.stdout, expect) ? replied : wrongReply('without the expected text')
   }

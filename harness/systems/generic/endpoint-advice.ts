@@ -2,6 +2,7 @@
 import { notForwarded } from '../../access/ssh/openssh/forwarded-socket.ts'
 import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
 import { noPingProgram } from '../../probes/ping.ts'
+import { isClientPod } from '../../probes/connect.ts'
 
 /** By the codes of Node and OpenSSL; the first that matches applies. */
 const byError: [code: RegExp, advice: string][] = [
@@ -38,6 +39,8 @@ export function adviceOnError(error: string, { mustStayOpen, via }: Endpoint): s
   if (error === closedAtOnce && mustStayOpen) return 'A load balancer does that when it has no healthy backend'
   const advice = byError.find(([code]) => code.test(error))?.[1]
   if (advice !== undefined || !via) return advice
+  if (isClientPod(via))
+    return error === 'ENOTFOUND' ? "The cluster's DNS does not know this name: see `kubectl get services`" : undefined
   return error === notForwarded
     ? `The jump host ${via.host} does not forward to it: see AllowTcpForwarding and PermitOpen in sshd_config`
     : `It is probed from the jump host ${via.host}; to probe it from this host, add \`via: direct\``

@@ -1,11 +1,39 @@
-// Decides which endpoints are probed from a jump host. It never tries a direct connection first, because a lab's
-// private address may belong to another machine on this host's network.
+// Decides which endpoints are probed from a jump host or a client pod. It never tries a direct connection first,
+// because a lab's private address may belong to another machine on this host's network.
 import { lastHopOf } from '../../access/ssh/openssh/host.ts'
-import type { OpenSshHost, TargetNode } from '../../target/target.ts'
+import type { OpenSshHost, PodTarget, TargetNode } from '../../target/target.ts'
 import type { NetworkEndpoint } from './endpoint.ts'
+import { relayOf } from '../../kubernetes/clients/relay.ts'
+import { AccessError } from '../../access.ts'
 
 /** A tunnel of the user's own. */
 const onThisHost = /^\w+:\/\/(?:localhost|127\.[\d.]+|\[::1\])(?=[:/]|$)/
+
+/** Undefined unless the endpoint is reached from inside a Kubernetes cluster. */
+export function clientPodFor(
+  { url, via }: Pick<NetworkEndpoint, 'url' | 'via'>,
+  { kubernetes, nodes }: PodTarget,
+): PodTarget | undefined {
+  return kubernetes && via === undefined && !onThisHost.test(url) ? { kubernetes, nodes } : undefined
+}
+
+/** Rejects if Haywire's way to the client pod may be why `attempt` failed. */
+export async function unlessRelayFailed<T>(
+  pods: PodTarget | undefined,
+  attempt: () => Promise<T>,
+  hasFailed: (result: T) => boolean,
+): Promise<T> {
+  if (!pods) return attempt()
+  await relayOf(pods).ready()
+  const began = performance.now()
+  const result = await attempt()
+  if (hasFailed(result) && (await relayOf(pods).hasSpoiled(began, false))) throw relayFailure()
+  return result
+}
+
+export function relayFailure(): AccessError {
+  return new AccessError('broken', 'the connection to the client pod was slow or broken')
+}
 
 /** `nodes` are the ones that may serve the endpoint. It is behind a jump host if they all are. */
 export function jumpHostOf(

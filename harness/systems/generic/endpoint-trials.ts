@@ -12,41 +12,50 @@ import { commandSampler, commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
 import { adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
 import type { GenericTarget } from './target.ts'
+import { isClientPod } from '../../probes/connect.ts'
+import { relayFailure, unlessRelayFailed } from './endpoint-route.ts'
+import { runsInClientPod } from './client-command.ts'
 
 export interface EndpointTrial {
   name: string
   node: string | undefined
-  /** undefined if it serves */
+  /** Undefined if it serves. Rejects if the client pod cannot tell. */
   whyClosed(): Promise<string | undefined>
 }
 
 export function endpointTrials(target: GenericTarget): EndpointTrial[] {
   return [
     ...probedEndpointsOf(target).map(endpoint =>
-      trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint),
+      trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint.via, endpoint),
     ),
-    ...commandsOf(target).map(command => trial(command, to => commandSampler(command, target, to))),
+    ...commandsOf(target).map(command =>
+      trial(command, to => commandSampler(command, target, to), runsInClientPod(target) ? target : undefined),
+    ),
   ]
 }
 
 function trial(
   { name, node }: Pick<Endpoint, 'name' | 'node'>,
   samplerTo: (to: Recording) => Sampler,
+  via: Endpoint['via'],
   endpoint?: Endpoint,
 ): EndpointTrial {
+  const pods = isClientPod(via) ? via : undefined
   const say = (what: string, advice: string | undefined): string =>
     `the endpoint ${name}${node === undefined ? '' : ` of ${node}`} ${what}${advice ? `. ${advice}` : ''}`
   return {
     name,
     node,
     async whyClosed() {
-      const noLogin = endpoint?.via && (await jumpHostAt(endpoint.via).ready().catch(messageOf))
+      const noLogin = via && !isClientPod(via) && (await jumpHostAt(via).ready().catch(messageOf))
       if (noLogin) return say(`cannot be probed: ${noLogin}`, undefined)
-      const { value, error } = await new Promise<Pick<Sample, 'value' | 'error'>>(emit =>
-        samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }, () =>
-          emit({ error: 'its probe did not finish' }),
-        ),
-      )
+      const ask = (): Promise<Pick<Sample, 'value' | 'error'>> =>
+        new Promise((emit, reject) =>
+          samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }, () =>
+            pods ? reject(relayFailure()) : emit({ error: 'its probe did not finish' }),
+          ),
+        )
+      const { value, error } = await unlessRelayFailed(pods, ask, sample => sample.error !== undefined)
       if (error !== undefined) return say(`gives no answer: ${error}`, endpoint && adviceOnError(error, endpoint))
       const { ok = true, status = 0, wrong } = readReply(value) ?? {}
       return ok ? undefined : say(`answers ${wrong ?? status}`, endpoint && adviceOnStatus(status, endpoint))

@@ -1,10 +1,11 @@
 // An endpoint as a target file describes it: where clients connect, what they send, and what a good answer is.
 import { dataNodesOf, type TargetNode } from '../../target/target.ts'
 import type { EndpointKeys } from './endpoint-schema.ts'
+import type { Endpoint } from '../../endpoints/endpoint.ts'
 
 export type GenericEndpoint = NetworkEndpoint | CommandEndpoint
 
-export interface NetworkEndpoint extends Omit<EndpointKeys, 'command'> {
+export interface NetworkEndpoint extends Omit<EndpointKeys, 'command'>, Pick<Endpoint, 'service'> {
   url: string
   serves: number[]
 }

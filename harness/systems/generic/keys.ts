@@ -90,7 +90,7 @@ export const clientCommandKeys = {
   inImage: z
     .boolean()
     .optional()
-    .describe("If the nodes are containers, runs these commands and those of endpoints in a node's image."),
+    .describe('Runs these commands and those of endpoints in the image of a container or pod. Default: only for pods.'),
   once: command.optional().meta({
     writtenAs: 'setup',
     description: 'Runs before the first write of each scenario, for example to create a table.',

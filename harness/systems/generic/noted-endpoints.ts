@@ -4,6 +4,7 @@ import { commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf, addressAt } from './probed-endpoints.ts'
 import type { GenericEndpoint } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
+import { isClientPod } from '../../probes/connect.ts'
 
 export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
   return [
@@ -28,7 +29,7 @@ export function sayEndpoint(endpoint: GenericEndpoint): string {
 }
 
 function noted(endpoint: Endpoint): NotedEndpoint {
-  const { name, node, http, exchange, kept, via } = endpoint
+  const { name, node, http, exchange, kept, via, service } = endpoint
   return {
     name,
     address: addressAt(endpoint),
@@ -37,7 +38,8 @@ function noted(endpoint: Endpoint): NotedEndpoint {
     ...(exchange ? { request: exchange.over === 'tcp' ? 'reply' : exchange.over } : {}),
     ...(kept ? { kept: true } : {}),
     ...(exchange || http?.confidential ? { harnessOnly: true } : {}),
-    ...(via ? { via: via.host } : {}),
+    ...(via && !isClientPod(via) ? { via: via.host } : {}),
+    ...(service && { service: service.name, backends: service.backends }),
     evidence: evidenceAt(endpoint),
   }
 }

@@ -5,7 +5,7 @@ import { momentsOf } from './inspections/placeholders.ts'
 import { statusSourcesOn } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
 import type { NamedCheck } from './inspections/keys.ts'
-import { needsClientContainer } from './client-command.ts'
+import { needsClientContainer, runsInClientPod } from './client-command.ts'
 
 export function plannedCommands(target: GenericTarget): PlannedCommand[] {
   const { nodes, checks = {}, inSync = {}, onNodes, onThisHost: clients, workload } = target
@@ -17,7 +17,8 @@ export function plannedCommands(target: GenericTarget): PlannedCommand[] {
   const status = nodes.flatMap(({ name }) =>
     statusSourcesOn(target, name).map(({ key, source }) => ({ key, command: describeSource(source, name, target) })),
   )
-  const asClient = `as a client ${needsClientContainer(target) ? "in a container with a node's image" : 'on the test host'}`
+  const inImage = needsClientContainer(target) || runsInClientPod(target)
+  const asClient = `as a client ${inImage ? "in a container with a node's image" : 'on the test host'}`
   return [
     ...status.map(one => ({ when: 'all the time', ...one })),
     ...Object.entries(checks).flatMap(([name, check]) =>

@@ -5,8 +5,8 @@ import { tlsContext } from '../../access/http/tls-context.ts'
 import type { Endpoint, EndpointHttp, EndpointExchange } from '../../endpoints/endpoint.ts'
 import { longestMs } from '../../time/duration.ts'
 import { messageOf } from '../../text/error-text.ts'
-import { addressOf, dataNodesOf, type TargetNode } from '../../target/target.ts'
-import { jumpHostOf } from './endpoint-route.ts'
+import { dataNodesOf, hostOf, type TargetNode } from '../../target/target.ts'
+import { clientPodFor, jumpHostOf } from './endpoint-route.ts'
 import {
   eachNode,
   isOnEachNode,
@@ -31,14 +31,15 @@ const dnsQueryHex = '4857000000010000000000000000020001'
 export function probedEndpointsOf({
   doors: endpoints,
   nodes,
+  kubernetes,
   bounds: limits,
-}: Pick<GenericTarget, 'doors' | 'nodes'> & Partial<Pick<GenericTarget, 'bounds'>>): Endpoint[] {
+}: Pick<GenericTarget, 'doors' | 'nodes' | 'kubernetes'> & Partial<Pick<GenericTarget, 'bounds'>>): Endpoint[] {
   const clientTimeoutMs = Math.min((limits?.outageMs ?? 0) + timeoutMs, longestMs)
   return Object.entries(endpoints).flatMap(([name, written]) => {
     if (!('url' in written)) return []
     const endpoint = { clientTimeoutMs, ...written }
     const routeTo = (serving: readonly TargetNode[]): Pick<Endpoint, 'via'> => {
-      const via = jumpHostOf(endpoint, serving)
+      const via = clientPodFor(endpoint, { kubernetes, nodes }) ?? jumpHostOf(endpoint, serving)
       return via ? { via } : {}
     }
     if (!isOnEachNode(endpoint)) return [{ ...endpointAt(name, endpoint), ...routeTo(dataNodesOf(nodes)) }]
@@ -74,7 +75,7 @@ export function hostAndPortOf(url: URL): { host: string; port: number } {
 function urlOn(node: TargetNode, { url, ports }: NetworkEndpoint): string {
   const port = ports?.[node.name]
   const withPort = port === undefined ? url : url.replace(/NODE(?::\d+)?/, `NODE:${port}`)
-  return withPort.replace(eachNode, `$1${inUrl(addressOf(node))}`)
+  return withPort.replace(eachNode, `$1${inUrl(hostOf(node))}`)
 }
 
 function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs: number }): Endpoint {
@@ -84,6 +85,7 @@ function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs:
     name,
     ...hostAndPortOf(url),
     everyMs: everyMs.tcp,
+    ...(endpoint.service && { service: endpoint.service }),
     ...(isKeptAlive(endpoint) ? { kept: { timeoutMs: endpoint.clientTimeoutMs } } : {}),
   }
   if (isHttp) return { ...probedEndpoint, http: httpAt(name, url, endpoint) }

@@ -157,7 +157,9 @@ export class CommandWriter implements Writer {
 
 /** `refused` is the pattern for the output of a write that had no effect. */
 export function writeAnswerOf(ended: CommandExit, refused: string | undefined): CreateAnswer {
-  if (ended.code === 0) return { phase: 'ok' }
+  const { code, relayFailed } = ended
+  if (code === 0) return { phase: 'ok', ...(relayFailed && { relayFailed }) }
+  if (relayFailed) return { phase: 'info', error: sayEnded(ended), relayFailed }
   // A write that was killed here may still reach the cluster.
   const said =
     ended.cutShort === undefined && refused !== undefined && new RegExp(refused, 'm').exec(displayed(ended.printed))

@@ -15,6 +15,7 @@ import { shellPrompt } from '../../target/target.ts'
 import { withImpliedLogins } from './appliances/implied-access.ts'
 import { loginKeys } from './appliances/keys.ts'
 import { podKeys } from './pod-schema.ts'
+import { validatePodRoutes } from './pod-routes.ts'
 
 /** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
@@ -108,6 +109,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
       const wrong = (path: (string | number)[], message: string): void =>
         context.addIssue({ code: 'custom', path, message })
       for (const feature of features) feature.validate?.(target, wrong)
+      validatePodRoutes(target, wrong)
       for (const [name, endpoint] of Object.entries(target.doors))
         if ('url' in endpoint && /^(?:udp|ping):/.test(endpoint.url) && jumpHostOf(endpoint, target.nodes))
           wrong(

@@ -1,5 +1,5 @@
 // A TCP connection that a jump host has opened, with the events and error codes of a `net.Socket`.
-import { Duplex } from 'node:stream'
+import { RemoteSocket } from '../../../endpoints/remote-socket.ts'
 import type { MuxChannel, Opening } from './mux-channel.ts'
 
 /** sshd passes on the text of `strerror`. */
@@ -19,35 +19,15 @@ const prohibited = 1
 /** The code of the error if the jump host does not allow this connection. */
 export const notForwarded = 'not forwarded'
 
-export class ForwardedSocket extends Duplex {
-  connecting = true
+export class ForwardedSocket extends RemoteSocket {
   #channel: MuxChannel | undefined
 
   constructor(requested: Promise<MuxChannel>) {
-    super({ allowHalfOpen: false })
+    super()
     requested.then(
       channel => this.#attach(channel),
       (error: Error) => this.destroy(error),
     )
-  }
-
-  get readyState(): 'opening' | 'open' | 'closed' {
-    if (this.connecting) return 'opening'
-    return this.readable && this.writable ? 'open' : 'closed'
-  }
-
-  resetAndDestroy(): this {
-    return this.destroy()
-  }
-
-  // An HTTP agent calls these on a connection that it keeps. The real socket is sshd's.
-  setKeepAlive = (): this => this
-  setTimeout = (): this => this
-  ref = (): this => this
-  unref = (): this => this
-
-  override _read(): void {
-    // The channel pushes what arrives.
   }
 
   override _write(bytes: Buffer, encoding: BufferEncoding, done: (error?: Error | null) => void): void {
@@ -66,14 +46,9 @@ export class ForwardedSocket extends Duplex {
     const opening = await channel.opening
     if (this.destroyed) return
     if (opening !== 'open') return void this.destroy(errorOf(opening))
-    this.connecting = false
-    this.emit('connect')
+    this.noteConnected()
     channel.on('data', (bytes: Buffer) => this.push(bytes))
-    channel.once('end', () => {
-      this.push(null)
-      // Like a socket, it ends even if nobody is reading.
-      this.read(0)
-    })
+    channel.once('end', () => this.noteEnd())
   }
 }
 

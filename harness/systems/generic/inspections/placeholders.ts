@@ -1,5 +1,5 @@
 // The node and the primary that a command, a URL or an expected text may refer to.
-import { addressOf, type TargetNode } from '../../../target/target.ts'
+import { addressOf, hostOf, type TargetNode } from '../../../target/target.ts'
 import { eachNode, namesItsNode } from '../endpoint.ts'
 import { inUrl } from '../probed-endpoints.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
@@ -40,7 +40,15 @@ export function lineFilter(
 }
 
 export function urlAt(url: string, place: Place): string {
-  return filledIn(url.replace(eachNode, '$1$${HAYWIRE_ADDRESS}'), place, inUrl)
+  const { node, primary } = place
+  const hosts = {
+    ...(node && { HAYWIRE_ADDRESS: hostOf(node) }),
+    ...(primary && { HAYWIRE_PRIMARY_ADDRESS: hostOf(primary) }),
+  }
+  const withHost = url
+    .replace(eachNode, '$1$${HAYWIRE_ADDRESS}')
+    .replace(/^\w+:\/\/[^/?#]*/, origin => withVariables(origin, hosts, inUrl))
+  return filledIn(withHost, place, inUrl)
 }
 
 /** A page at one address is also read for each node if its steps or expected texts name the node. */

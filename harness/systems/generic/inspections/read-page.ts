@@ -22,6 +22,9 @@ import { take, sendingStepOf, isPossible } from './page-steps.ts'
 import { idle, settled, happens, isLoading } from './page-waits.ts'
 import { timeoutOf } from '../../../source.ts'
 import { aborted, either } from '../../../time/deadline.ts'
+import { relayOf } from '../../../kubernetes/clients/relay.ts'
+import { startBrowserProxy } from '../../../kubernetes/clients/browser-proxy.ts'
+import type { PodTarget } from '../../../target/target.ts'
 
 /** The default export of a source's `module`. */
 type PageFunction = (page: Page, about: { node?: string; primary?: string }) => unknown
@@ -49,15 +52,23 @@ export class PageSession {
   #hasLoaded = false
   #queue: Promise<unknown> = Promise.resolve()
 
-  /** `folder` is where a relative `module` is. */
-  constructor(source: Source, browser: KeptBrowser, { url, folder }: { url: string; folder: string }) {
+  /** `folder` is where a relative `module` is. With `pods`, the page is loaded from their client pod. */
+  constructor(
+    source: Source,
+    browser: KeptBrowser,
+    { url, folder, pods }: { url: string; folder: string; pods?: PodTarget },
+  ) {
     const { login } = source
     const httpCredentials = login && {
       username: login.user,
       password: readSecret(login.password),
       origin: new URL(url).origin,
     }
-    this.#tab = new Tab(browser, httpCredentials && { httpCredentials })
+    this.#tab = new Tab(
+      browser,
+      httpCredentials && { httpCredentials },
+      pods && (() => startBrowserProxy(relayOf(pods))),
+    )
     this.#url = url
     this.#source = source
     this.#folder = folder

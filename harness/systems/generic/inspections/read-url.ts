@@ -1,13 +1,19 @@
 // Requests the URL of a source as an endpoint's probe would, and returns the body.
 import { responseAt } from '../../../probes/http.ts'
-import type { TargetNode } from '../../../target/target.ts'
+import type { PodTarget, TargetNode } from '../../../target/target.ts'
 import { probedEndpointsOf } from '../probed-endpoints.ts'
 import type { Source } from './keys.ts'
 import { failedBy, readLimitS, type Output } from './output.ts'
 import { filledIn, urlAt, type Place } from './placeholders.ts'
 import { loginWords } from './empty-proof.ts'
 
-export async function readUrl(source: Source, place: Place, nodes: TargetNode[], limitS = readLimitS): Promise<Output> {
+export async function readUrl(
+  source: Source,
+  place: Place,
+  nodes: TargetNode[],
+  limitS = readLimitS,
+  pods?: PodTarget,
+): Promise<Output> {
   const { url = '', acceptStatus = [], serverName, expect: _, ...request } = source
   const written = {
     ...request,
@@ -18,7 +24,7 @@ export async function readUrl(source: Source, place: Place, nodes: TargetNode[],
   }
   const [endpoint] = probedEndpointsOf({ doors: { [url]: written }, nodes: place.node ? [place.node] : nodes })
   if (!endpoint?.http) throw new Error(`${url} is not an http or https URL`)
-  const response = await responseAt(endpoint, endpoint.http, limitS * 1000)
+  const response = await responseAt({ ...endpoint, via: pods ?? endpoint.via }, endpoint.http, limitS * 1000)
   if ('error' in response)
     return {
       text: '',

@@ -3,7 +3,7 @@ import { AccessError, type Access } from '../../../access.ts'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { redactorFor } from '../../../access/secrets.ts'
 import { unnoted } from '../../../scenario/steps/notes.ts'
-import { dataNodesOf, type TargetNode } from '../../../target/target.ts'
+import { dataNodesOf, type PodTarget, type TargetNode } from '../../../target/target.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
 import type { GenericTarget } from '../target.ts'
@@ -17,6 +17,8 @@ import { goesToShell, timeoutOf } from '../../../source.ts'
 import { withServer } from './paths.ts'
 import { readVerbatim } from './read-console.ts'
 import { withComplaintJudged } from './judge.ts'
+import { clientPodFor, unlessRelayFailed } from '../endpoint-route.ts'
+import { whyUnroutable } from '../pod-routes.ts'
 
 /** Logins last as long as the browser, because a product may allow few sessions. */
 const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
@@ -83,23 +85,39 @@ export class Sources {
 
   #read(key: string, source: Source, place: Place, limits: ReadLimits): Promise<Output> {
     const { node } = place
+    const unroutable = whyUnroutable(source, this.target)
+    if (unroutable !== undefined) throw new AccessError('missing', `\`${key}\`: ${unroutable}`)
     if (source.clientCommand !== undefined) return readOnThisHost(source, place, this.target, limits)
-    if (source.url !== undefined) return readUrl(source, place, this.target.nodes, limits.limitS)
-    if (source.page !== undefined) return this.#readPage(key, source, place, limits)
+    if ((source.url ?? source.page) !== undefined) return this.#readOverHttp(key, source, place, limits)
     if (!node) throw new AccessError('missing', `\`${key}\` is a command, so it needs a node`)
     return goesToShell(source, this.target, node) && !source.answers
       ? readOnNode(source, place, this.#access, limits)
       : readVerbatim(source, { ...place, node }, this.#access, limits)
   }
 
+  #readOverHttp(key: string, source: Source, place: Place, limits: ReadLimits): Promise<Output> {
+    const pods = clientPodFor({ url: source.url ?? source.page ?? '', via: source.via }, this.target)
+    const read = (): Promise<Output> =>
+      source.url === undefined
+        ? this.#readPage(key, source, place, limits, pods)
+        : readUrl(source, place, this.target.nodes, limits.limitS, pods)
+    return unlessRelayFailed(pods, read, ({ failure }) => failure !== undefined)
+  }
+
   /** The entries of `checks` and `inSync` are read at the same time. All other pages of a server share one login. */
-  #readPage(key: string, source: Source, place: Place, { signal, isAction }: ReadLimits): Promise<Output> {
+  #readPage(
+    key: string,
+    source: Source,
+    place: Place,
+    { signal, isAction }: ReadLimits,
+    pods?: PodTarget,
+  ): Promise<Output> {
     const url = urlAt(source.page ?? '', place)
     const [section, name = ''] = key.split('.')
     const isEntry = (section === 'checks' || section === 'inSync') && this.target[section]?.[name] !== undefined
     const id = isEntry ? `${key} ${url}` : JSON.stringify([new URL(url).origin, source.login, source.loginSteps])
     const session =
-      this.#sessions.get(id) ?? new PageSession(source, this.#browser, { url, folder: folderOf(this.target) })
+      this.#sessions.get(id) ?? new PageSession(source, this.#browser, { url, folder: folderOf(this.target), pods })
     this.#sessions.set(id, session)
     return session.read(place, signal, { source, url, isAction })
   }

@@ -25,7 +25,9 @@ export function commandRegisters(target: GenericTarget): RegisterStore | undefin
       writeAnswerOf(await run('set', place, { HAYWIRE_NAME: name, HAYWIRE_VALUE: value }), refused),
     async get(name, place) {
       const ended = await run('get', place, { HAYWIRE_NAME: name })
-      return ended.code === 0 ? answerWith(ended.stdout) : { phase: 'fail', error: sayEnded(ended) }
+      return ended.code === 0
+        ? answerWith(ended.stdout)
+        : { phase: 'fail', error: sayEnded(ended), relayFailed: ended.relayFailed }
     },
   }
 }

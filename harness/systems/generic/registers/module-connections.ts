@@ -8,6 +8,8 @@ import type { Answer, Call } from './module-messages.ts'
 /** The wrapper lets a connection be any value, even undefined. */
 interface Kept {
   connection: unknown
+  /** by `performance.now()` */
+  openedAt: number
 }
 
 export class Connections {
@@ -27,7 +29,10 @@ export class Connections {
     const at = place?.name
     let kept: Kept
     try {
-      kept = this.#idle.get(at)?.shift() ?? { connection: await this.#connect(place, signal) }
+      kept = this.#idle.get(at)?.shift() ?? {
+        openedAt: performance.now(),
+        connection: await this.#connect(place, signal),
+      }
     } catch (error) {
       return { phase: 'fail', error: `cannot connect: ${textOf(error)}` }
     }
@@ -45,6 +50,12 @@ export class Connections {
       if (!signal.aborted) discard()
       return { phase: this.#isRefused(error) ? 'fail' : 'info', error: textOf(error) }
     }
+  }
+
+  /** Closes the idle connections that were opened too early. */
+  closeStale(isStale: (openedAt: number) => boolean): void {
+    for (const idle of this.#idle.values())
+      if (idle.some(({ openedAt }) => isStale(openedAt))) void this.#close(idle.splice(0))
   }
 
   async closeAll(): Promise<void> {

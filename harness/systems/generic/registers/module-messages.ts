@@ -2,12 +2,15 @@
 import type { WorkloadNode } from '../../../workload/module-definition.ts'
 import type { Place } from '../../../workload/register-store.ts'
 import type { HostNames } from '../../../host/host-names.ts'
+import type { PodTarget } from '../../../target/target.ts'
 
 export interface ThreadData {
   /** the module's absolute path */
   path: string
   nodes: WorkloadNode[]
   hostNames?: HostNames | undefined
+  /** the module connects from their client pod */
+  pods?: PodTarget | undefined
 }
 
 /** What a loaded module offers. */
@@ -30,7 +33,10 @@ export interface Call {
 }
 
 /** `fail`: the call certainly had no effect. `info`: it may have had one. */
-export type Answer = { phase: 'ok'; result?: unknown } | { phase: 'fail' | 'info'; error: string }
+export type Answer = { relayFailed?: true } & (
+  | { phase: 'ok'; result?: unknown }
+  | { phase: 'fail' | 'info'; error: string }
+)
 
 /** `abandon` follows a call that timed out. After `close`, the thread exits. */
 export type ToThread = { id: number; call: Call } | { abandon: number } | 'close'

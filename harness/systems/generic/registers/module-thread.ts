@@ -12,6 +12,8 @@ import type { Answer, Call, FromThread, ModuleOutline, ThreadData, ToThread } fr
 const loadMs = 60_000
 /** How long the module has to close its connections. */
 const closeMs = 2000
+/** How long the thread has to tell whether its relay caused a timeout. */
+const relayVerdictMs = 2000
 const longestError = 200
 
 export class ModuleThread {
@@ -43,9 +45,11 @@ export class ModuleThread {
     const { promise, resolve } = Promise.withResolvers<Answer>()
     const abandon = (): void => {
       worker.postMessage({ abandon: id } satisfies ToThread)
-      resolve({ phase: 'info', error: signal?.aborted ? 'it was aborted' : 'timeout' })
+      const answer: Answer = { phase: 'info', error: signal?.aborted ? 'it was aborted' : 'timeout' }
+      if (this.#data.pods && !signal?.aborted) timer = setTimeout(resolve, relayVerdictMs, answer)
+      else resolve(answer)
     }
-    const timer = setTimeout(abandon, limitMs)
+    let timer = setTimeout(abandon, limitMs)
     signal?.addEventListener('abort', abandon)
     this.#waiting.set(id, resolve)
     worker.postMessage({ id, call } satisfies ToThread)

@@ -4,17 +4,22 @@ import { textOf } from '../../../text/error-text.ts'
 import { milliseconds } from '../../../time/duration.ts'
 import { Connections } from './module-connections.ts'
 import { loadModule, type Definition } from './module-loader.ts'
-import type { Call, FromThread, ThreadData, ToThread } from './module-messages.ts'
+import type { Answer, Call, FromThread, ThreadData, ToThread } from './module-messages.ts'
 import { resolveNames } from '../../../host/host-names.ts'
+import { relayOf } from '../../../kubernetes/clients/relay.ts'
+import { redirectSockets } from '../../../kubernetes/clients/redirect-sockets.ts'
+import { aborted } from '../../../time/deadline.ts'
 
-const { path, nodes, hostNames = {} } = workerData as ThreadData
+const { path, nodes, hostNames = {}, pods } = workerData as ThreadData
 resolveNames(hostNames)
+const relay = pods && relayOf(pods)
 const running = new Map<number, AbortController>()
 
 // Drivers emit an error when an idle connection breaks. The next call on that connection reports it.
 process.on('uncaughtException', () => undefined)
 
 try {
+  if (relay) await Promise.all([relay.ready(), redirectSockets(relay)])
   const definition = await loadModule(path)
   const { timeout, maxContentLength } = definition
   const connections = new Connections(definition, nodes)
@@ -40,12 +45,23 @@ async function answer(connections: Connections, id: number, call: Call): Promise
   const abandoned = new AbortController()
   running.set(id, abandoned)
   try {
-    post({ id, answer: await connections.call(call, abandoned.signal) })
+    post({ id, answer: await callOn(connections, call, abandoned.signal) })
   } catch (error) {
     post({ id, answer: { phase: 'info', error: `\`${call.f}\` must return plain data: ${textOf(error)}` } })
   } finally {
     running.delete(id)
   }
+}
+
+/** Through a relay, an abandoned call is answered too, to tell whether the relay caused its timeout. */
+async function callOn(connections: Connections, call: Call, signal: AbortSignal): Promise<Answer> {
+  if (!relay) return connections.call(call, signal)
+  connections.closeStale(openedAt => relay.hasBrokenSince(openedAt))
+  const began = performance.now()
+  const timeout = aborted(signal).catch((): Answer => ({ phase: 'info', error: 'timeout' }))
+  const result = await Promise.race([timeout, connections.call(call, signal)])
+  if (!(await relay.hasSpoiled(began, result.phase === 'ok'))) return result
+  return result.phase === 'ok' ? { ...result, relayFailed: true } : { ...result, phase: 'info', relayFailed: true }
 }
 
 function post(message: FromThread): void {

@@ -10,6 +10,7 @@ import { records } from '../writes.ts'
 import type { Call, ModuleOutline } from './module-messages.ts'
 import { ModuleThread } from './module-thread.ts'
 import { endpointPlaces, nodePlaces } from './places.ts'
+import { hostOf } from '../../../target/target.ts'
 
 export class ModuleWriter implements Writer {
   readonly writes = records
@@ -22,7 +23,9 @@ export class ModuleWriter implements Writer {
   constructor(target: GenericTarget, path: string) {
     this.#target = target
     this.clients = target.workload?.connections
-    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target), hostNames: target.hostNames })
+    const { kubernetes, nodes } = target
+    const pods = kubernetes && { kubernetes, nodes }
+    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target, hostOf), hostNames: target.hostNames, pods })
   }
 
   get field(): ContentField {
@@ -68,13 +71,13 @@ export class ModuleWriter implements Writer {
       setAt: [undefined],
       getAt: [
         undefined,
-        ...(readsAtNodes ? nodePlaces(this.#target) : []),
+        ...(readsAtNodes ? nodePlaces(this.#target, hostOf) : []),
         ...(readsAtEndpoints ? endpointPlaces(this.#target) : []),
       ],
       set: (name, value) => this.#write({ f: 'set', argument: { name, value } }, timeoutMs),
       get: async (name, place) => {
         const answer = await this.#thread.call({ f: 'get', argument: name, place }, timeoutMs)
-        if (answer.phase !== 'ok') return { phase: 'fail', error: answer.error }
+        if (answer.phase !== 'ok') return { phase: 'fail', error: answer.error, relayFailed: answer.relayFailed }
         const value = answer.result ?? ''
         return typeof value === 'string' ? answerWith(value) : { phase: 'fail', error: '`get` must return a string' }
       },
@@ -118,7 +121,7 @@ export class ModuleWriter implements Writer {
 
   async #write(call: Call, timeoutMs: number): Promise<CreateAnswer> {
     const answer = await this.#thread.call(call, timeoutMs)
-    return answer.phase === 'ok' ? { phase: 'ok' } : answer
+    return answer.phase === 'ok' ? { phase: 'ok', relayFailed: answer.relayFailed } : answer
   }
 
   async #required(call: Call, signal: AbortSignal): Promise<unknown> {

@@ -1,16 +1,16 @@
 // The nodes and endpoints at which clients use the registers.
-import { addressOf, dataNodesOf } from '../../../target/target.ts'
+import { addressOf, dataNodesOf, type TargetNode } from '../../../target/target.ts'
 import type { WorkloadEndpoint } from '../../../workload/module-definition.ts'
 import type { NamedPlace } from '../../../workload/register-store.ts'
 import { isOnEachNode } from '../endpoint.ts'
 import { hostAndPortOf } from '../probed-endpoints.ts'
 import type { GenericTarget } from '../target.ts'
 
-export function nodePlaces({ nodes }: GenericTarget): NamedPlace[] {
+export function nodePlaces({ nodes }: GenericTarget, locate: (node: TargetNode) => string = addressOf): NamedPlace[] {
   return dataNodesOf(nodes).map(node => ({
     name: node.name,
     get address() {
-      return addressOf(node)
+      return locate(node)
     },
   }))
 }

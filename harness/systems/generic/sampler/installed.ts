@@ -6,7 +6,7 @@ import { dataNodesOf } from '../../../target/target.ts'
 import type { GenericTarget } from '../target.ts'
 import { mostTimeoutMs } from './pace.ts'
 import { goesToShell, longForm } from '../../../source.ts'
-import { runAsClient } from '../client-command.ts'
+import { runAsClient, runsInClientPod } from '../client-command.ts'
 
 /** One problem for each command that cannot be tried, because it changes the cluster or needs `setup`. */
 export async function notInstalled(access: Access<GenericTarget>, signal: AbortSignal): Promise<string[]> {
@@ -30,7 +30,8 @@ export async function notInstalled(access: Access<GenericTarget>, signal: AbortS
     // `setup` may build a client.
     const programs = programsIn(onThisHost[key] ?? '').filter(name => !onThisHost.once || !name.includes('/'))
     const absent = await absentAmong(programs, script => runAsClient(access.target, script, here))
-    found(`clientCommands.${key}`, access.target.clientContainer ? "the node's image" : 'this host', absent)
+    const inImage = access.target.clientContainer !== undefined || runsInClientPod(access.target)
+    found(`clientCommands.${key}`, inImage ? "the node's image" : 'this host', absent)
   }
   return [...problems.values()]
 }

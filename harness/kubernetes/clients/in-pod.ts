@@ -1,0 +1,54 @@
+// What runs in the client pod. Its scripts and the relays signal to each other with files in one folder.
+import type { ChildProcessWithoutNullStreams } from 'node:child_process'
+import type { KubernetesAccess } from '../../target/target.ts'
+import { messageOf } from '../../text/error-text.ts'
+import { kubectl, spawnKubectl } from '../kubectl.ts'
+import { ensureTools, uploadTools } from '../tools.ts'
+import { relayArguments } from './relay-stream.ts'
+
+export const clientContainer = 'client'
+export const clientFolder = '/.haywire'
+
+/** Ends within two minutes of the last relay. The first minute is for the upload of the tools. */
+export const idleCommand = shell(`trap exit TERM; : >"$0/needed"
+while sleep 60 & wait $!; rm "$0/needed"; do :; done; exit 0`)
+
+/** Uploads the tools if the image lacks one, and lets the relays start. */
+export async function equip(access: KubernetesAccess, pod: string, signal: AbortSignal): Promise<void> {
+  const findMissing = `mkdir "$0/bin" || exit
+printf '#!/bin/sh\\nexec "$@"\\n' >"$0/bin/in-container"; chmod +x "$0/bin/in-container"
+missing=; for name; do command -v "$name" >/dev/null || missing="$missing $name"; done
+python3 -ISc 'import asyncio, json; (since_3_8 := 1)' >/dev/null 2>&1 || missing="$missing python3"
+[ -n "$missing" ] || echo python3 >"$0/python"; echo $missing`
+  const missing = (await kubectl(access, exec(pod, findMissing, access.clients?.programs), { signal })).trim()
+  if (missing === '') return
+  const tools =
+    access.tools ??
+    (await ensureTools(() => undefined).catch((cause: unknown) => {
+      throw new Error(`its image lacks ${missing}, and Haywire cannot build its tools: ${messageOf(cause)}`, { cause })
+    }))
+  await uploadTools(access, tools, { pod, container: clientContainer, folder: `${clientFolder}/tools` }, signal)
+  await kubectl(access, exec(pod, 'echo "$0/tools/bin/python3" >"$0/python"'), { signal })
+}
+
+/** Another process may still be equipping the pod. */
+export function spawnRelay(access: KubernetesAccess, pod: string): ChildProcessWithoutNullStreams {
+  const script = `until [ -s "$0/python" ]; do sleep 1; done; read -r python <"$0/python"
+export PATH="$PATH:$0/bin:$0/tools/bin"; exec "$python" "$@" "$0"`
+  return spawnKubectl(access, exec(pod, script, relayArguments))
+}
+
+/** Tells the relays of all processes to move to the newest client pod, and waits until they have. */
+export async function dismissRelays(access: KubernetesAccess, pod: string, signal: AbortSignal): Promise<void> {
+  const script = `: >"$0/leaving"; for file in "$0"/relay.*; do
+while [ -e "$file" ] && kill -0 "\${file##*.}"; do sleep 0.1 || sleep 1; done; done`
+  await kubectl(access, exec(pod, script), { signal })
+}
+
+function exec(pod: string, script: string, words: string[] = []): string[] {
+  return ['exec', '--stdin', pod, `--container=${clientContainer}`, '--', ...shell(script), ...words]
+}
+
+function shell(script: string): string[] {
+  return ['sh', '-c', script, clientFolder]
+}
