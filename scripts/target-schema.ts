@@ -69,7 +69,9 @@ function partialKind(definitions: Record<string, JsonSchema>): JsonSchema {
 function partial(schema: JsonSchema, $ref: string): JsonSchema {
   const { description, deprecated, properties = {}, patternProperties, additionalProperties: others } = schema
   if (deprecated) return { description, deprecated, doNotSuggest: true }
-  if (schema.type !== 'object') return { description, anyOf: [{ $ref }, { type: 'null' }] }
+  const isVariable = $ref.endsWith('/onNodes/properties/env/additionalProperties')
+  const leftToTarget: JsonSchema[] = isVariable ? [{ type: 'object', required: ['required'] }] : []
+  if (schema.type !== 'object') return { description, anyOf: [{ $ref }, { type: 'null' }, ...leftToTarget] }
   const keys = Object.entries(properties as Record<string, JsonSchema>)
   return {
     description,

@@ -3,6 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, test } from 'vitest'
+import { unseenOn } from '../../../app/catalogue/capabilities.ts'
 import { inputsOf } from '../../../app/cli/container/inputs.ts'
 import { writeAccepted } from '../../../app/cli/target/accept.ts'
 import { Answers } from '../../../app/cli/target/answers.ts'
@@ -90,6 +91,8 @@ test.for([
   ['onNodes: { stop: halt }', 'onNodes:\n  strat: go', `${preset}, line 3: onNodes.strat: unknown key; did you mean`],
   ['limits: { outage: 3s }', 'limits: { outage: 3 }', `${preset}, line 2: limits.outage: `],
   ['limits: { outage: 3 }', '', '\n  line 4: limits.outage: '],
+  ['', 'notApplicable: { no-split-brain: never }', 'line 2: notApplicable: belongs in the target file'],
+  ['', 'dataDirectories: [/data]', 'line 2: dataDirectories: belongs in the target file'],
   ['workload: {}', '', '\n  line 4: workload.prefix: is missing'],
   ['onNodes:', '', '\n  line 4: onNodes: must be'],
   ['onNodes: { isPrimery: null }', '', '\n  line 4: onNodes.isPrimery: is null, but the preset has no such key'],
@@ -139,6 +142,10 @@ test('`haywire container` gets the presets and their variables', () => {
 
 test.for([
   [[], undefined, '/usr/bin/python3 -u /usr/bin/patroni /etc/pg.yml', { extends: 'patroni' }],
+  [[], undefined, 'etcd\nkeepalived\npostgres\npatroni', { extends: 'patroni' }],
+  [[], undefined, '/usr/lib/postgresql/17/bin/postgres -D /data', { extends: 'postgres' }],
+  [[], undefined, 'keepalived', { system: 'generic' }],
+  [[], { confirm: async () => true, ask: async () => 'x' }, 'pacemakerd\n[drbd_w_r0]', { extends: 'drbd' }],
   [[], undefined, 'journalctl -u patroni', { system: 'generic' }],
   [[], { confirm: async () => false }, 'patroni', { system: 'generic' }],
   [['extends=none'], undefined, 'patroni', { system: 'generic' }],
@@ -157,4 +164,35 @@ test('`target new` neither asks for nor repeats what the preset has', async () =
   await answers.ask({ key: 'onNodes.isPrimary', asks: 'Primary' })
   await askWorkload(answers, { allowed: true, thing: 'record' })
   expect([answers.missing, answers.get('workload')]).toEqual([[], { prefix: 'hw' }])
+})
+
+const shipped = (text, nodes = machines) =>
+  readTargetText(Buffer.from(`name: lab\nnodes: ${nodes}\nendpoints: { web: 'http://NODE/' }\n${text}`), file)
+
+test('a required variable must be set, unless no command uses it', async () => {
+  expect(() => shipped('extends: keepalived')).toThrow(
+    'onNodes.env.VIP: is missing; in the target file, set it to the virtual IP address',
+  )
+  expect(shipped('extends: pacemaker\nonNodes: { isPrimary: role, env: { RESOURCE: a } }').onNodes.holds).toBe('role')
+  await expect(inheritPreset(new Answers(['extends=keepalived'], undefined))).rejects.toThrow('--set onNodes.env.VIP=')
+})
+
+test('a later preset overrides an earlier one, but their common base overrides neither', () => {
+  writeFileSync(preset, 'extends: postgres\nonNodes: { services: [own] }')
+  const { onNodes, recognize } = shipped(`extends: [patroni, ${preset}]`)
+  expect([onNodes.services, recognize]).toEqual([['own'], expect.stringContaining('patroni')])
+})
+
+test('keys that do not fit the nodes are left out', () => {
+  const galera = shipped('extends: galera')
+  expect([galera.onWitnesses, galera.onNodes.logs]).toEqual([undefined, undefined])
+  const { onNodes, unwatched } = shipped('extends: [keepalived, postgres]', '[{ container: a }]')
+  expect([onNodes.stop, onNodes.replicatesFrom, unwatched]).toEqual([undefined, undefined, undefined])
+})
+
+test('without `replicatesFrom`, its checks are listed as not checked', () => {
+  const target = shipped('extends: postgres\nonNodes: { replicatesFrom: null }\nworkload: { prefix: hw }')
+  const promises = ['standbys-follow-the-primary', 'replicas-have-the-same-records']
+  const reason = expect.stringContaining('`onNodes.replicatesFrom` is null')
+  expect([...unseenOn(target, { promises }).values()]).toEqual([reason, reason])
 })

@@ -1,7 +1,7 @@
 // The nodes of usual compose files are found, and those of unclear ones are never guessed.
 import { expect, test } from 'vitest'
 import { askServices } from '../../../../app/cli/target/ask-services.ts'
-import { chooseNodes, recognized } from '../../../../app/targets/compose/choose-nodes.ts'
+import { chooseNodes, mayBeCluster, recognized } from '../../../../app/targets/compose/choose-nodes.ts'
 import { servicesIn, type Service } from '../../../../app/targets/compose/project.ts'
 
 const project = (services: object) => servicesIn(JSON.stringify({ services }), '/lab')
@@ -107,4 +107,12 @@ test('without prompts, `target new` names the flags', async () => {
   await expect(askServices(project(patroni), { named: [], say: () => undefined })).rejects.toThrow(
     '\n  --node pg1 --node pg2 --node pg3\n',
   )
+})
+
+test.for<[string, boolean]>([
+  ['db: { image: sql }', true],
+  ['db: { image: sql, scale: 2 }, web: { image: shop }', true],
+  ['db: { image: sql }, web: { image: shop, scale: 2 }', false],
+])('in %s, the database may be the cluster: %s', ([services, expected]) => {
+  expect(mayBeCluster(servicesIn(`services: { ${services} }`, '/'), 'sql')).toBe(expected)
 })
