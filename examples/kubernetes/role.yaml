@@ -13,13 +13,13 @@ rules:
   - { apiGroups: [''], resources: [services], verbs: [list] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
   # The client pod. As a Job, it deletes itself even if the Haywire host is lost.
+  - { apiGroups: [''], resources: [pods], verbs: [create, delete] }
   - { apiGroups: [batch], resources: [jobs], verbs: [create, list, delete] }
   # Optional: explain a blocked client, and find volumes that are deleted with their pod.
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
-  # Without one of these, the scenarios that need it are skipped: network and process faults, deletion, eviction.
-  - { apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [patch] }
-  - { apiGroups: [''], resources: [pods], verbs: [delete] }
+  # Without one of these, the scenarios that need it are skipped: network and process faults, and eviction.
+  - { apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [get, patch] }
   - { apiGroups: [''], resources: [pods/eviction], verbs: [create] }
 ---
 # Only for `kubernetes.workers`. A drain evicts the pods of every namespace. A power loss needs only `get` on nodes.

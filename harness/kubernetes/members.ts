@@ -36,13 +36,19 @@ export function membersOf(target: PodTarget): Members {
   return members
 }
 
+export function stopWatching(attachment: string): void {
+  for (const members of watched.values()) if (members.attachment === attachment) members.close()
+}
+
 export class Members {
+  readonly attachment: string | undefined
   readonly #target: PodTarget
   readonly #watch: PodWatch
   readonly #pods = new Map<string, MemberPod | undefined>()
   readonly #listeners = new Set<MemberListener>()
 
   constructor(target: PodTarget) {
+    this.attachment = target.kubernetes?.attachment
     this.#target = target
     this.#watch = new PodWatch(kubernetesOf(target), list => this.#update(list))
   }
@@ -71,7 +77,7 @@ export class Members {
   }
 
   #update(list: PodList): void {
-    const names = podNamesOf(this.#target.nodes, list, this.#target.kubernetes?.attachment)
+    const names = podNamesOf(this.#target.nodes, list, this.attachment)
     for (const { name, pod } of this.#target.nodes) {
       if (!pod) continue
       const object = list.pods.get(names.get(name) ?? pod.name)

@@ -89,6 +89,7 @@ export class PodWatch {
     const overdue = setTimeout(end, overdueMs).unref()
     signal.addEventListener('abort', end)
     process.on('exit', end)
+    child.stdin.end()
     child.stderr.resume()
     createInterface({ input: child.stdout }).on('line', line => {
       if (!signal.aborted && applyEvent(list, line)) this.#changed(list)

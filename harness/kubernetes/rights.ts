@@ -1,6 +1,8 @@
 // Asks the API server what the user may do, by access reviews and dry runs, which change nothing.
 import type { KubernetesAbility, KubernetesAccess } from '../target/target.ts'
 import { failedAs, kubectl } from './kubectl.ts'
+import type { MemberPod } from './members.ts'
+import { sidecarSpec } from './sidecar-spec.ts'
 
 interface Right {
   verb: string
@@ -13,11 +15,14 @@ type Lacks = NonNullable<KubernetesAccess['lacks']>
 
 const on = (resource: string, ...verbs: string[]): Right[] => verbs.map(verb => ({ verb, resource }))
 
-/** `examples/kubernetes/role.yaml` grants them. */
-export const rightsFor: Record<KubernetesAbility | 'run', Right[]> = {
-  run: [...on('namespaces', 'get'), ...on('pods', 'get', 'list', 'watch'), ...on('pods/exec', 'create')],
-  sidecar: on('pods/ephemeralcontainers', 'patch'),
-  delete: on('pods', 'delete'),
+/** `examples/kubernetes/role.yaml` grants them. Every run creates and deletes a client pod. */
+export const rightsFor: Record<Exclude<KubernetesAbility, 'delete'> | 'run', Right[]> = {
+  run: [
+    ...on('namespaces', 'get'),
+    ...on('pods', 'get', 'list', 'watch', 'create', 'delete'),
+    ...on('pods/exec', 'create'),
+  ],
+  sidecar: on('pods/ephemeralcontainers', 'get', 'patch'),
   evict: on('pods/eviction', 'create'),
   drain: [...on('nodes', 'get', 'patch'), ...on('pods', 'list'), ...on('pods/eviction', 'create')].map(right => ({
     ...right,
@@ -26,7 +31,7 @@ export const rightsFor: Record<KubernetesAbility | 'run', Right[]> = {
 }
 
 /** What cannot be done to this member's pod, each with the reason. Rejects if no run is possible. */
-export async function lacksOn(access: KubernetesAccess, pod: string, signal?: AbortSignal): Promise<Lacks> {
+export async function lacksOn(access: KubernetesAccess, pod: MemberPod, signal?: AbortSignal): Promise<Lacks> {
   const denied = await deniedAmong(Object.values(rightsFor).flat(), access, signal)
   const reasons = Object.entries(rightsFor).flatMap(([ability, rights]) => {
     const lacking = rights.filter(right => denied.has(right))
@@ -34,12 +39,25 @@ export async function lacksOn(access: KubernetesAccess, pod: string, signal?: Ab
   })
   const { run, ...lacks } = Object.fromEntries(reasons) as Lacks & { run?: string }
   if (run !== undefined) throw new Error(`${run}. examples/kubernetes/role.yaml has the rights that Haywire needs`)
-  const undeletable = lacks.delete ?? (await refusalOf(['delete', 'pod', pod, '--wait=false'], access, signal))
-  return { ...lacks, ...(undeletable !== undefined && { delete: undeletable }) }
+  for (const [ability, words] of dryRunsOn(pod, access)) {
+    const why = lacks[ability] ?? (await refusalOf(words, access, signal))
+    if (why !== undefined) lacks[ability] = why
+  }
+  return lacks
+}
+
+function dryRunsOn(pod: MemberPod, { image }: KubernetesAccess): [KubernetesAbility, string[]][] {
+  // The variables and the readiness probe may have passwords, which must stay off the command line.
+  const sidecar = { ...sidecarSpec(pod, { name: 'haywire-trial', role: 'member', image }), env: [], command: ['sh'] }
+  const patch = JSON.stringify({ spec: { ephemeralContainers: [sidecar] } })
+  return [
+    ['sidecar', ['patch', `pod/${pod.name}`, '--subresource=ephemeralcontainers', `--patch=${patch}`]],
+    ['delete', ['delete', `pod/${pod.name}`, '--wait=false']],
+  ]
 }
 
 /** Why admission control, such as Pod Security, would refuse the request, if so. */
-export async function refusalOf(
+async function refusalOf(
   words: string[],
   access: KubernetesAccess,
   signal: AbortSignal | undefined,

@@ -7,15 +7,16 @@ import { parse, stringify } from 'yaml'
 import { printPlan } from '../../app/catalogue/plan.ts'
 import { resolveArguments } from '../../app/cli/run.ts'
 import type { Block } from './pages.ts'
+import { fakeKubectl } from '../harness/kubernetes/fake-kubectl.ts'
 
 type Mapping = Record<string, unknown>
 
 const bases = parse(readFileSync(join(import.meta.dirname, 'base-targets.yaml'), 'utf8')) as Record<string, Mapping>
 
-/** A block with a `system` key is whole already. Any other is merged into the base target of its system. */
+/** A block with `system`, or with `name` and `kubernetes`, is whole already. Any other is merged into a base target. */
 export function targetFileOf({ text, marks: { system = 'generic', under } }: Block): string {
   const content = parse(text) as Mapping
-  if (under === undefined && 'system' in content) return text
+  if (under === undefined && ('system' in content || ('kubernetes' in content && 'name' in content))) return text
   const base = bases[system]
   if (!base) throw new Error(`system=${system} is not one of: ${Object.keys(bases).join(', ')}`)
   const part = (under?.split('.') ?? []).reduceRight((inner, key) => ({ [key]: inner }), content)
@@ -29,6 +30,7 @@ export async function planOf(block: Block, scenarios = 'any'): Promise<string[]>
   const { target = file } = block.marks
   const text = target === file ? targetFileOf(block) : block.text
   writeFileSync(file, text)
+  if (/^kubernetes:/m.test(text)) fakeKubectl()
   for (const [, name = ''] of text.matchAll(/\benv:(\w+)/g)) vi.stubEnv(name, 'example')
   const { usual, all } = await resolveArguments([target === file ? scenarios : file], {
     target,

@@ -3,6 +3,8 @@ import { withSidecars } from '../../../harness/access/kubernetes/start-sidecars.
 import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
 import { withMemberNames } from '../../../harness/kubernetes/member-names.ts'
 import { withClients } from './clients.ts'
+import { requireNoOtherRun } from './lock.ts'
+import { withLacksApplied } from './survey.ts'
 
 /** Resolves with the target as the run stores it. */
 export async function withPods<T extends Target>(
@@ -12,5 +14,9 @@ export async function withPods<T extends Target>(
 ): Promise<T> {
   const target: T = { ...found, kubernetes: { ...kubernetesOf(found), attachment } }
   options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
-  return withClients(await withMemberNames(await withSidecars(target, options), options), options)
+  await requireNoOtherRun(kubernetesOf(target), options.signal)
+  const equipped = withLacksApplied(await withSidecars(target, options))
+  // Another run may have started at the same time.
+  await requireNoOtherRun(kubernetesOf(target), options.signal)
+  return withClients(await withMemberNames(equipped, options), options)
 }

@@ -3,9 +3,12 @@ import { dismissSidecars } from '../../../harness/kubernetes/sidecar.ts'
 import type { KubernetesAccess } from '../../../harness/target/target.ts'
 import { closeRelay } from '../../../harness/kubernetes/clients/relay.ts'
 import { deleteClients } from '../../../harness/kubernetes/clients/pods.ts'
+import { stopWatching } from '../../../harness/kubernetes/members.ts'
+import { forgetSuccessors } from '../../../harness/kubernetes/successors.ts'
 
 export async function detachPods(access: KubernetesAccess & { attachment: string }): Promise<void> {
   closeRelay(access.attachment)
-  await deleteClients(access)
-  await dismissSidecars(access)
+  stopWatching(access.attachment)
+  await deleteClients(access).finally(() => dismissSidecars(access))
+  forgetSuccessors(access.attachment)
 }

@@ -1,7 +1,7 @@
 // Finds a target's current members and what Haywire may do to them, without changing anything.
 import { identified } from '../../../harness/kubernetes/identity.ts'
 import { kubectlJson } from '../../../harness/kubernetes/kubectl.ts'
-import { memberPod } from '../../../harness/kubernetes/members.ts'
+import { memberPod, type MemberPod } from '../../../harness/kubernetes/members.ts'
 import { controllerOf, mayBeMember, workloadOf } from '../../../harness/kubernetes/membership.ts'
 import type { List, Pod } from '../../../harness/kubernetes/objects.ts'
 import { listPods } from '../../../harness/kubernetes/pod-watch.ts'
@@ -20,9 +20,9 @@ export async function surveyed<T extends Target & { recognize?: string }>(target
     const members = pods.filter(mayBeMember)
     if (nodes.length !== target.nodes.length)
       throw new Error(`the selector ${written.selector} matched ${target.nodes.length} pods, and now ${nodes.length}`)
-    requireRunning(members, nodes)
+    const [first] = members.map(pod => runningMember(pod, nodes))
     await requireWholeWorkloads(members, written, signal)
-    const lacks = await lacksOn(written, nodes[0]?.name ?? '', signal)
+    const lacks = first && (await lacksOn(written, first, signal))
     return withLacksApplied({ ...target, nodes, kubernetes: { ...(await identified(written, signal)), lacks } })
   } catch (error) {
     signal?.throwIfAborted()
@@ -40,13 +40,12 @@ export function withLacksApplied<T extends Target>(target: T): T {
   }
 }
 
-function requireRunning(members: Pod[], nodes: TargetNode[]): void {
-  for (const object of members) {
-    const container = nodes.find(({ name }) => name === object.metadata.name)?.pod?.container ?? ''
-    const { name, running, terminating } = memberPod(object, container)
-    if (terminating || !running)
-      throw new Error(`the pod ${name} is ${terminating ? 'terminating' : 'not running'}. Wait until all members run.`)
-  }
+function runningMember(object: Pod, nodes: TargetNode[]): MemberPod {
+  const pod = memberPod(object, nodes.find(({ name }) => name === object.metadata.name)?.pod?.container ?? '')
+  if (pod.running && !pod.terminating) return pod
+  throw new Error(
+    `the pod ${pod.name} is ${pod.terminating ? 'terminating' : 'not running'}. Wait until all members run.`,
+  )
 }
 
 /** An unwatched member could be a second primary. A label that follows the role would also lose pods at a failover. */

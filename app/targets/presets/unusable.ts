@@ -20,6 +20,7 @@ export function dropUnusable(merged: Keys, own: unknown): void {
     drop(['onNodes', 'logs'], 'units')
     for (const key of ['stop', 'start']) if (String(onNodes(key)).startsWith('systemctl ')) drop(['onNodes'], key)
   } else if (!onNodes('logs', 'units') && !onNodes('logs', 'files')) drop(['onNodes'], 'logs')
+  if (namesPods(own)) drop([], 'dataDirectories')
   if (merged.services !== undefined) drop(['onNodes'], 'holds')
   if (valueAt(merged, ['workload', 'module']) !== undefined)
     for (const [key] of replacedByModule) drop(['onThisHost'], key)

@@ -16,7 +16,7 @@ export interface FakeKubectl {
   /** attached, with a node for each of the first pods */
   target: Target
   folder: string
-  /** Answers the calls whose words contain `pattern`, in which `*` is any text. The latest rule wins. */
+  /** Answers the calls whose words contain `pattern`, where `*` is any text and `$` the end. The last rule wins. */
   on: (pattern: string, reply: Reply) => void
   /** adds or changes a pod, in lists and watches */
   put: (pod: Pod) => void
@@ -57,7 +57,7 @@ export function fakeKubectl(first: Pod[] = ['db-0', 'db-1', 'db-2'].map(name => 
   const rules = ['*) echo "unexpected call: $*" >&2; exit 1;;']
   const on: FakeKubectl['on'] = (pattern, reply) => {
     rules.unshift(`*${pattern.split('*').map(quote).join('*')}*) ${scriptOf(reply)}\n;;`)
-    write('rules', `case "$*" in\n${rules.join('\n')}\nesac`)
+    write('rules', `case "$*$" in\n${rules.join('\n')}\nesac`)
   }
   const pods = new Map(first.map(pod => [pod.metadata.name, pod]))
   let version = 1
@@ -75,6 +75,7 @@ export function fakeKubectl(first: Pod[] = ['db-0', 'db-1', 'db-2'].map(name => 
   for (const name of ['calls', 'inputs', 'events']) write(name, '')
   write('kubectl', `#!/bin/sh\nhere=${quote(folder)}; shift 2; printf '%s\\0' "$*" >>"$here/calls"; . "$here/rules"`)
   list()
+  on('/namespaces/db$', { json: { metadata: { uid: 'uid-db' } } })
   on('get --raw */pods?', { script: 'cat "$here/pods"' })
   on('get --raw */pods?*watch=true', {
     script: 'from=${3#*resourceVersion=}; exec tail -s 0.02 --pid=$PPID -fn "+${from%%&*}" "$here/events"',

@@ -1,0 +1,167 @@
+// A target with `kubernetes`: its mistakes, its rights, the commands that only read, and its attachment.
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { afterEach, expect, test, vi } from 'vitest'
+import { parse, parseAllDocuments, stringify } from 'yaml'
+import { lackingFor } from '../../../../app/catalogue/capabilities.ts'
+import { checkCommand } from '../../../../app/cli/target/check.ts'
+import { newCommand } from '../../../../app/cli/target/new.ts'
+import { showCommand } from '../../../../app/cli/target/show.ts'
+import {
+  attachmentOf,
+  attachmentsFolder,
+  beginAttachment,
+  release,
+} from '../../../../app/targets/containers/attachment.ts'
+import { readyForHealing } from '../../../../app/targets/containers/heal-containers.ts'
+import { surveyed } from '../../../../app/targets/kubernetes/survey.ts'
+import { readTargetFile, readTargetName } from '../../../../app/targets/target-file.ts'
+import { rightsFor } from '../../../../harness/kubernetes/rights.ts'
+import { Leases } from '../../../../harness/leases/lease.ts'
+import { hazardOf } from '../../../../harness/systems/hazards.ts'
+import { faultKinds } from '../../../../harness/systems/index.ts'
+import { kindsForPods } from '../../../../harness/target/pod-faults.ts'
+import { fakeKubectl, fakePod, type FakeKubectl } from '../../../harness/kubernetes/fake-kubectl.ts'
+import { ran } from '../../../reports/verdict/commands.ts'
+import { runFiles } from '../../../run-files.ts'
+
+afterEach(() => vi.unstubAllEnvs())
+
+const place = { context: 'test', namespace: 'db', selector: 'app=db' }
+const allRights = Object.values(rightsFor).flat()
+const changes = (calls: string[]): string[] => calls.filter(call => !/^get |--dry-run=server$|\.allowed/.test(call))
+
+function cluster(keys: object = {}, denied = ''): FakeKubectl & { file: string } {
+  const spec = { containers: [{ name: 'db', image: 'patroni' }] }
+  const fake = fakeKubectl(['db-0', 'db-1'].map(name => fakePod(name, { spec })))
+  fake.on('/pods$', { script: 'cat "$here/pods"' })
+  fake.on('.allowed', { stdout: allRights.map(({ resource }) => resource !== denied).join(' ') })
+  fake.on('--dry-run=server', { stdout: '' })
+  vi.stubEnv('XDG_STATE_HOME', fake.folder)
+  const file = join(fake.folder, 'db.yaml')
+  writeFileSync(file, stringify({ name: 'db', extends: 'patroni', kubernetes: place, ...keys }))
+  return { ...fake, file }
+}
+
+test.for([
+  ['context', undefined],
+  ['context', ''],
+  ['namespace', '../x'],
+  ['selector', ''],
+  ['selector', 'app!=web,!job,tier notin (a, b, c)'],
+] as const)('%s: %j is refused before kubectl runs', ([key, value]) => {
+  const { file, calls } = cluster({ kubernetes: { ...place, [key]: value } })
+  expect(() => readTargetFile(file)).toThrow(`kubernetes.${key}: `)
+  expect(calls()).toEqual([])
+})
+
+test('a preset cannot name a cluster', () => {
+  const { file, folder, calls } = cluster({ extends: './preset.yaml', kubernetes: undefined })
+  writeFileSync(join(folder, 'preset.yaml'), stringify({ extends: 'patroni', kubernetes: place }))
+  expect(() => readTargetFile(file)).toThrow('belongs in the target file')
+  expect(calls()).toEqual([])
+})
+
+test.for([
+  ['error: context "test" does not exist', 'your kubeconfig has no context test'],
+  ['error: You must be logged in to the server (Unauthorized)', 'has expired. Log in again'],
+  ['Unable to connect to the server: getting credentials: exec: failed', 'has expired. Log in again'],
+])('explains "%s"', ([error, why]) => {
+  const { file, on } = cluster()
+  on('get', { error })
+  expect(() => readTargetFile(file)).toThrow(why)
+})
+
+test('without kubectl, only the name can be read', () => {
+  const { file } = cluster({ extends: undefined, system: 'generic' })
+  vi.stubEnv('PATH', '/nowhere')
+  expect(() => readTargetFile(file)).toThrow('kubectl cannot be started')
+  expect(readTargetName(file)).toBe('db')
+})
+
+test('a selector must match the whole StatefulSet', async () => {
+  const { file, on } = cluster()
+  on('/pods$', { json: { items: [fakePod('db-2')] } })
+  await expect(surveyed(readTargetFile(file))).rejects.toThrow('leaves out db-2 of the StatefulSet db')
+})
+
+test('a missing right and Pod Security become reasons to skip', async () => {
+  const { file, on } = cluster({}, 'pods/eviction')
+  on('patch', { error: 'Error from server (Forbidden): pods "db-0" is forbidden: violates PodSecurity' })
+  const target = await surveyed(readTargetFile(file))
+  expect(target.kubernetes?.lacks).toEqual({
+    sidecar: 'violates PodSecurity',
+    evict: 'the context test may not create pods/eviction in the namespace db',
+    drain: 'the context test may not create pods/eviction cluster-wide',
+  })
+  const why = lackingFor(target, { needs: ['root-shell', 'firewall'] })
+  expect(why).toBe('the target db has no sidecars (violates PodSecurity)')
+})
+
+test('no run is possible without exec', async () => {
+  await expect(surveyed(readTargetFile(cluster({}, 'pods/exec').file))).rejects.toThrow('may not create pods/exec')
+})
+
+test('the shipped roles grant every right', () => {
+  const [role, clusterRole] = parseAllDocuments(readFileSync('examples/kubernetes/role.yaml', 'utf8')).map(
+    document => (document.toJS() as { rules: { resources: string[]; verbs: string[] }[] }).rules,
+  )
+  const lacking = allRights.filter(
+    ({ verb, resource, clusterWide }) =>
+      !(clusterWide ? clusterRole : role).some(rule => rule.resources.includes(resource) && rule.verbs.includes(verb)),
+  )
+  expect(lacking).toEqual([])
+})
+
+test.for([
+  { name: 'show', command: showCommand, flags: [], code: 0 },
+  { name: 'check without consent', command: checkCommand, flags: ['--yes', 'other'], code: 2 },
+])('target $name says what it would touch, and changes nothing', async ({ command, flags, code }) => {
+  const { file, calls } = cluster()
+  const result = await ran(command(), file, ...flags)
+  expect(result.stdout).toContain('touches: the pods with app=db: db-0, db-1')
+  expect([result.code, changes(calls())]).toEqual([code, []])
+})
+
+test('target new recognizes the software, and changes nothing', async () => {
+  const { file, calls } = cluster()
+  rmSync(file)
+  await ran(newCommand(), file, '--yes', ...Object.entries(place).map(([key, value]) => `--${key}=${value}`))
+  expect(parse(readFileSync(file, 'utf8'))).toEqual({ name: 'db', extends: 'patroni', kubernetes: place })
+  expect(changes(calls())).toEqual([])
+})
+
+test.for(['clock-jump', 'kernel-crash', 'shut-down', 'disk-traffic', 'less-memory', 'freeze-node', 'link-down'])(
+  '%s is skipped on a pod, and refused if a scenario injects it anyway',
+  async kind => {
+    const { target } = fakeKubectl()
+    const fault = { kind, node: 'db-0', parameters: {}, title: kind }
+    const kinds = { [kind]: { ...faultKinds[kind], drops: undefined } }
+    const leases = new Leases({ access: { target } as never, ...runFiles(), kinds })
+    expect(hazardOf(fault, target)).toContain('meant for a machine')
+    await expect(leases.inject(fault)).rejects.toThrow('meant for a machine')
+  },
+)
+
+test('every kind that is allowed on pods exists', () => {
+  expect(kindsForPods.filter(kind => !(kind in faultKinds))).toEqual([])
+})
+
+test('two targets cannot attach to the same pod', () => {
+  cluster()
+  beginAttachment('a', { kubernetes: place, pods: ['db-0'] })
+  beginAttachment('b', { kubernetes: place, pods: ['web-0'] })
+  expect(() => beginAttachment('c', { kubernetes: place, pods: ['db-0'] })).toThrow('the cluster a is in use')
+  expect(attachmentOf('c')).toBeUndefined()
+})
+
+test('another cluster is not healed, and deleting the attachment gives up the old one', async () => {
+  const { target, calls } = cluster()
+  const kubernetes = { ...place, namespaceUid: 'earlier' }
+  const attachment = beginAttachment('db', { kubernetes, pods: [] })
+  const stored = { ...target, kubernetes: { ...kubernetes, attachment: attachment.id } }
+  await expect(readyForHealing(stored)).rejects.toThrow('now leads to another cluster')
+  await expect(release(attachment)).rejects.toThrow('now leads to another cluster')
+  rmSync(join(attachmentsFolder(), 'db.json'))
+  expect([await readyForHealing(stored), changes(calls())]).toEqual([false, []])
+})
