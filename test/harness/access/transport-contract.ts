@@ -6,7 +6,7 @@ import type { Transport } from '../../../harness/access/transport.ts'
 import { untilEnd } from '../../until-end.ts'
 
 export interface TestMachine extends AsyncDisposable {
-  /** logs in as root on a machine called `node` */
+  /** logs in on the machine */
   transport: Transport
   /** Breaks the connection from the machine's side. */
   hangUp(): void
@@ -78,7 +78,7 @@ export function transportContract(open: () => Promise<TestMachine>): void {
     await shell.run('true')
     expect(await failure(shell.run('sleep 5; echo late', { timeoutMs: 100 }))).toEqual({
       kind: 'timeout',
-      message: 'root@node: "sleep 5; echo late" did not finish within 100 ms',
+      message: `${machine.transport.name}: "sleep 5; echo late" did not finish within 100 ms`,
     })
     expect((await shell.run('echo next')).stdout).toBe('next\n')
   })
@@ -99,7 +99,7 @@ export function transportContract(open: () => Promise<TestMachine>): void {
     setTimeout(() => machine.hangUp(), 50)
     expect(await running).toEqual({
       kind: 'broken',
-      message: 'root@node: the connection broke while "sleep 60" was running',
+      message: `${machine.transport.name}: the connection broke while "sleep 60" was running`,
     })
     expect((await shell.run('echo back')).stdout).toBe('back\n')
   })
