@@ -57,6 +57,8 @@ export interface FaultKind<P = unknown> {
   effect(parameters: P): Effect
   /** set if its effect is `off`, but the node's power driver still reports it as on */
   keepsPower?: true
+  /** set if it runs in `access.podNetwork` on a pod */
+  usesPodNetwork?: true
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */

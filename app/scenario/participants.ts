@@ -36,6 +36,7 @@ import { Leases } from '../../harness/leases/lease.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { runsCommands } from '../catalogue/dry-run.ts'
 import { recordAddresses } from '../../harness/probes/addresses.ts'
+import { startNetworkSidecars } from './network-sidecars.ts'
 
 /** Timeout for reading the table after recovery, and then repeating the entries that differ. */
 const readingLimitMs = 360_000
@@ -76,7 +77,7 @@ export function participantsIn(around: Around): Participant[] {
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
   const compares = isWanted('output-before-and-after', around)
   return [
-    ...(target.kubernetes ? [podAddresses(session)] : []),
+    ...(target.kubernetes ? [pods(around)] : []),
     ...(compares ? [snapshotsAfter(snapshots, { testData: false })] : []),
     configuration(around),
     ...(around.writer ? [madeThings(around, around.writer)] : []),
@@ -271,12 +272,15 @@ function serviceClocks({ system, history, context }: Session): Participant {
   }
 }
 
-function podAddresses({ history, context }: Session): Participant {
+function pods({ scenario, session }: Around): Participant {
   const recording = new DisposableStack()
   return {
-    begins: "the pods' addresses",
+    begins: 'the pods',
     ends: '',
-    start: async () => recording.use(await recordAddresses(context.target, history)),
+    async start(signal) {
+      recording.use(await recordAddresses(session.context.target, session.history))
+      await startNetworkSidecars(scenario, session, signal)
+    },
     stop: async () => recording.dispose(),
   }
 }

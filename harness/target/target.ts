@@ -135,7 +135,7 @@ export interface PodAccess {
   worker: string
   /** with `replacedBy`: that of its latest pod */
   currentName?: string
-  /** what always leads to this member: its DNS name in the namespace, and the names and addresses of its own Services */
+  /** what always leads to this member: its short DNS name, and the names and addresses of its own Services */
   aliases?: string[]
   /** the addresses of the Services that may lead to this member or to another */
   sharedAddresses?: string[]

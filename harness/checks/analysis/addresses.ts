@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { isRecord, memoized, readingsOf, targetNodes } from './evidence.ts'
 
-/** The run's nodes with the addresses that they had at `t`. A member without a pod keeps its last, unless it is taken. */
+/** The run's nodes with their addresses at `t`. A member without a pod keeps its last, unless it is taken. */
 export function nodesAt(view: ScenarioView, t: number): ReturnType<typeof targetNodes> {
   const known = addressesIn(view).filter(one => one.t <= t && one.value)
   return targetNodes(view).map(node => {

@@ -7,12 +7,9 @@ import { membersOf } from '../../kubernetes/members.ts'
 import type { Pod } from '../../kubernetes/objects.ts'
 import { nodeOf } from '../../own-commands.ts'
 import { addressOf, kubernetesOf, noAddress, type Target } from '../../target/target.ts'
-import { asRoot } from '../on-node.ts'
+import { uploadLimitMs } from '../../kubernetes/tools.ts'
 import type { LastingKind } from './partition/ports.ts'
 import type { Plan } from './partition/survey.ts'
-
-/** The first command in a pod adds the sidecar and copies its tools. */
-const sidecarStartMs = 60_000
 
 interface PodIdentity {
   name: string
@@ -32,6 +29,7 @@ export function orInPod<P extends object>(kind: FaultKind<P>): FaultKind<P> {
   const inForce = kind.inForce?.bind(kind)
   const ofPod: FaultKind<P & Found> = {
     ...kind,
+    usesPodNetwork: true,
     async prepare(parameters, node, context) {
       const pod = await enterPod(node, context)
       const prepared = (await kind.prepare?.(parameters, node, inNetworkOf(node, context))) ?? parameters
@@ -66,6 +64,14 @@ export function orInPod<P extends object>(kind: FaultKind<P>): FaultKind<P> {
   return ofPod
 }
 
+/** The first command adds the sidecar and copies its tools, which may take longer than a command may. */
+export async function startNetworkSidecar(
+  node: string,
+  { access, signal }: Pick<FaultContext, 'access' | 'signal'>,
+): Promise<void> {
+  await access.podNetwork?.(node)?.run(':', { signal, timeoutMs: uploadLimitMs })
+}
+
 /** Undefined if the node is no pod. */
 async function enterPod(node: string, context: FaultContext): Promise<PodIdentity | undefined> {
   const { target } = context.access
@@ -75,7 +81,7 @@ async function enterPod(node: string, context: FaultContext): Promise<PodIdentit
   if (!pod) throw new Error(`${node} has no pod`)
   if (pod.object.spec.hostNetwork)
     throw new Error(`${node} uses its worker's network, so the fault would hit the worker`)
-  await asRoot(node, ':', { ...inNetworkOf(node, context), lastsMs: sidecarStartMs })
+  await startNetworkSidecar(node, context)
   return { name: pod.name, uid: pod.uid }
 }
 
