@@ -49,7 +49,7 @@ export function unbuilt({ name, extras }: Twin, demonstration: string): Lab {
 export async function makeNetworks(
   engine: Engine,
   lab: string,
-  { networks }: Variant,
+  { networks }: Pick<Variant, 'networks'>,
   own: Record<string, string>,
 ): Promise<Subnets> {
   const taken = [...hostSubnets(), ...(await engine.subnets())]

@@ -18,7 +18,7 @@ import { applied, applyFile, applyNow, defectFiles, defectsOn, type TwinDefect }
 import { addressIn, certify, contentsOf, variantOf, makeKeys, makeNetworks, unbuilt } from './twin-lab.ts'
 import { DidNotForm, shortName, type Forming, type Lab, type TwinNode, type SmallMachine, type Twin } from './twin.ts'
 
-interface TwinOptions {
+export interface TwinOptions {
   /** the name of this instance, which prefixes its containers, networks and volumes */
   name: string
   /** the folder for its keys, certificates and passwords; created and removed with the twin */

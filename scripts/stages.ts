@@ -1,6 +1,6 @@
 // Runs the stages of an npm script, and prints each one's name, progress and duration.
 import { delimiter, dirname, resolve } from 'node:path'
-import { $, type ProcessOutput, type ProcessPromise } from 'zx/core'
+import { $, type Options, type ProcessOutput, type ProcessPromise, type Shell } from 'zx/core'
 import { handSignalsOn, tied } from '../bootstrap/child.mjs'
 import { summary, type Counts } from './summary.ts'
 
@@ -20,13 +20,13 @@ const done: { name: string; ms: number; ended: string }[] =
   installMs > 0 ? [{ name: 'npm ci', ms: installMs, ended: '' }] : []
 let underWay = 0
 
-let interrupted = false
-for (const signal of ['SIGINT', 'SIGTERM'])
-  process.on(signal, () => {
-    interrupted = true
-  })
+const interrupts = new AbortController()
+for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupts.abort(new Interrupted('interrupted')))
 
-const run = $({
+/** Aborted by Ctrl-C, for work that a script does in its own process. */
+export const interrupted: AbortSignal = interrupts.signal
+
+const run = (stdio: Options['stdio'] = 'pipe'): Shell => $({
   // Programs from npm packages are found by name, and run under this Node.
   env: {
     ...process.env,
@@ -37,9 +37,10 @@ const run = $({
   detached: true,
   nothrow: true,
   quiet: true,
+  stdio,
 })
 
-interface Ending {
+export interface Ending {
   code: number
   /** printed as the line that CI reads */
   counts?: Counts
@@ -68,13 +69,13 @@ export async function script(work: () => Promise<Ending>): Promise<void> {
 
 /** A stage whose output is shown. With `stdout: 'pipe'`, stdout goes to the caller instead. */
 export function shown(name: string, { stdout = 'inherit' }: { stdout?: 'inherit' | 'pipe' } = {}): Command {
-  return (...command) => stage(name, () => run({ stdio: ['inherit', stdout, 'inherit'] })(...command))
+  return (...command) => stage(name, () => run(['inherit', stdout, 'inherit'])(...command))
 }
 
 /** A stage whose output is shown only when it fails. */
 export function quiet(name: string): Command {
   return async (...command) => {
-    const ended = await stage(name, () => run(...command), signsOfLife)
+    const ended = await stage(name, () => run()(...command), signsOfLife)
     if (!ended.ok) say(ended.stdall.trimEnd())
     return ended
   }
@@ -85,7 +86,7 @@ async function stage(
   begin: () => ProcessPromise,
   meanwhile?: (name: string) => () => void,
 ): Promise<ProcessOutput> {
-  if (interrupted) throw new Interrupted(`interrupted before: ${name}`)
+  if (interrupted.aborted) throw new Interrupted(`interrupted before: ${name}`)
   say(`\n▸ ${name}`)
   const started = performance.now()
   underWay++

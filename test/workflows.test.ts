@@ -101,7 +101,7 @@ test('a night that is late ends its run, not its job: a cancelled one keeps no r
 test.each(files)('%s ends its scripts before their job, so that their runs are kept', file => {
   const limits = jobsIn(file).flatMap(({ steps, 'timeout-minutes': job = 0 }) =>
     steps
-      .filter(({ run = '' }) => /npm (?:test|run known-failures)|matrix\.command/.test(run))
+      .filter(({ run = '' }) => /npm (?:test|run known-failures|run kubernetes)|matrix\.command/.test(run))
       .map(({ run = '', 'timeout-minutes': step = Infinity }) => {
         const ends = Number(/timeout --signal=INT (\d+)m /.exec(run)?.[1])
         return { healsInTime: ends + 10 <= step, uploadsInTime: step + 10 <= job }

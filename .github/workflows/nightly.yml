@@ -146,6 +146,32 @@ jobs:
           if-no-files-found: ignore
           retention-days: 7
 
+  # etcd and Patroni on a real Kubernetes in containers.
+  kubernetes:
+    runs-on: ubuntu-latest
+    timeout-minutes: 115
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: Install micromamba
+        run: |
+          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
+          sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
+      - name: Contracts and scenarios
+        timeout-minutes: 100
+        run: timeout --signal=INT 90m npm run kubernetes
+      - name: Keep the runs
+        if: ${{ failure() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: kubernetes
+          path: runs
+          if-no-files-found: ignore
+          retention-days: 7
+
   # Clusters that Haywire has no code for fail as it is known of them, and pass with the better setting.
   known-failures:
     runs-on: ubuntu-latest

@@ -39,7 +39,7 @@ interface FoundFile {
 
 /** The files that go into the image: the Dockerfile and the folders that it copies. Other files do not count. */
 function filesBelow(folder: string): FoundFile[] {
-  const copied = [...readFileSync(join(folder, 'Dockerfile'), 'utf8').matchAll(/^\s*(?:COPY|ADD) (.*)$/gm)].map(
+  const copied = [...readFileSync(join(folder, 'Dockerfile'), 'utf8').matchAll(/^\s*(?:COPY|ADD) (?!--from=)(.*)$/gm)].map(
     ([, what = '']) => {
       const [, source] = /^(\S+\/) \/$/.exec(what) ?? []
       if (source === undefined)
