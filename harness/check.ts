@@ -3,7 +3,7 @@ import { viewsIn } from './history/frames.ts'
 import type { LimitValues, History, Outcome, RunEvent, ScenarioEvent, VerdictEvent } from './history/history.ts'
 import { readerOf } from './history/reader.ts'
 import type { Need } from './target/needs.ts'
-import type { Tally } from './presentation.ts'
+import type { Share, Tally } from './presentation.ts'
 import type { Tolerance } from './tolerance.ts'
 import type { Topic } from './topic.ts'
 import type { DisruptionFacts } from './scenario/disruption.ts'
@@ -122,6 +122,8 @@ export interface Outage {
   beforeHealMs?: number
   /** it outlasted the fault, so `ms` is only a lower bound of the time that a failover would take */
   endedByHeal?: true
+  /** present if some attempts succeeded meanwhile, as behind a load balancer with a dead backend */
+  share?: Share
   /** no probe sent a request, so it is unknown whether reads worked */
   connectionsOnly?: true
 }

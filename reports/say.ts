@@ -1,7 +1,7 @@
 // Formats times and counts the same way in every report.
 import { sayMs, saySeconds } from '../harness/time/duration.ts'
 import { message, nested } from '../harness/message.ts'
-import type { Tally } from '../harness/presentation.ts'
+import { sayShare, type Share, type Tally } from '../harness/presentation.ts'
 
 /** An outage with its error bar: `412 ms ± 14 ms`. */
 export function sayOutage(ms: number, errorMs: number): string {
@@ -9,18 +9,21 @@ export function sayOutage(ms: number, errorMs: number): string {
   return `${precise(ms)} ± ${precise(errorMs)}`
 }
 
-/** The suffix for an outage that is not counted from the first failed request, or began or ended after the heal. */
+/** The suffix for an outage that is partial, is not counted from its first failure, or began or ended after the heal. */
 export function sayCounted({
   countedFrom,
   beforeHealMs,
   endedByHeal,
+  share,
 }: {
   countedFrom?: string
   beforeHealMs?: number
   endedByHeal?: true
+  share?: Share
 }): string {
-  if (endedByHeal) return '; it ended only with the heal'
-  const start = countedFrom === undefined ? '' : `, counted from when ${countedFrom}`
+  const partial = share ? `, in which ${sayShare(share)} attempts failed` : ''
+  if (endedByHeal) return `${partial}; it ended only with the heal`
+  const start = countedFrom === undefined ? partial : `${partial}, counted from when ${countedFrom}`
   if (beforeHealMs !== undefined)
     return `${start}; it began after the heal, and the fault itself caused ${beforeHealMs > 0 ? precise(beforeHealMs) : 'none'}`
   return start

@@ -26,19 +26,20 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => interrupts.
 /** Aborted by Ctrl-C, for work that a script does in its own process. */
 export const interrupted: AbortSignal = interrupts.signal
 
-const run = (stdio: Options['stdio'] = 'pipe'): Shell => $({
-  // Programs from npm packages are found by name, and run under this Node.
-  env: {
-    ...process.env,
-    PATH: [dirname(process.execPath), resolve('node_modules/.bin'), process.env.PATH].join(delimiter),
-  },
-  // `exec` replaces the shell, so that signals reach the program.
-  prefix: ['exec', ...tied, ''].join(' '),
-  detached: true,
-  nothrow: true,
-  quiet: true,
-  stdio,
-})
+const run = (stdio: Options['stdio'] = 'pipe'): Shell =>
+  $({
+    // Programs from npm packages are found by name, and run under this Node.
+    env: {
+      ...process.env,
+      PATH: [dirname(process.execPath), resolve('node_modules/.bin'), process.env.PATH].join(delimiter),
+    },
+    // `exec` replaces the shell, so that signals reach the program.
+    prefix: ['exec', ...tied, ''].join(' '),
+    detached: true,
+    nothrow: true,
+    quiet: true,
+    stdio,
+  })
 
 export interface Ending {
   code: number

@@ -39,14 +39,14 @@ interface FoundFile {
 
 /** The files that go into the image: the Dockerfile and the folders that it copies. Other files do not count. */
 function filesBelow(folder: string): FoundFile[] {
-  const copied = [...readFileSync(join(folder, 'Dockerfile'), 'utf8').matchAll(/^\s*(?:COPY|ADD) (?!--from=)(.*)$/gm)].map(
-    ([, what = '']) => {
-      const [, source] = /^(\S+\/) \/$/.exec(what) ?? []
-      if (source === undefined)
-        throw new Error(`${folder}/Dockerfile copies ${what}: only entire folders copied to / are supported`)
-      return source
-    },
-  )
+  const copied = [
+    ...readFileSync(join(folder, 'Dockerfile'), 'utf8').matchAll(/^\s*(?:COPY|ADD) (?!--from=)(.*)$/gm),
+  ].map(([, what = '']) => {
+    const [, source] = /^(\S+\/) \/$/.exec(what) ?? []
+    if (source === undefined)
+      throw new Error(`${folder}/Dockerfile copies ${what}: only entire folders copied to / are supported`)
+    return source
+  })
   const inImage = (path: string): boolean => path === 'Dockerfile' || copied.some(source => path.startsWith(source))
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => !entry.isDirectory())

@@ -21,7 +21,11 @@ export const stages: Record<string, Stage> = {
   contracts: { example: examples.etcd },
   etcd: { example: examples.etcd, scenarios: failures },
   patroni: { example: examples.patroni, scenarios: failures },
-  'patroni-async': { example: examples['patroni-async'], scenarios: ['any/primary-partitioned'], fails: 'no-data-loss' },
+  'patroni-async': {
+    example: examples['patroni-async'],
+    scenarios: ['any/primary-partitioned'],
+    fails: 'no-data-loss',
+  },
   'etcd-dead-pod': {
     example: examples['etcd-dead-pod'],
     scenarios: ['any/primary-power-loss'],

@@ -2,8 +2,10 @@
 import type { Measures, Outage, ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import type { EndpointAnalysis } from './availability.ts'
-import { partialOutagesOf } from './disturbances.ts'
+import { partialOutagesOf, shareOf } from './disturbances.ts'
 import { probeStreams, writeStream, type Stream } from './streams.ts'
+import { during } from './sorted.ts'
+import { mayLoseBackend } from '../tolerances/lost-backend.ts'
 import { isStated } from './say.ts'
 import { longestOfEach, observedOutagesOf, type ObservedInterruption, type Observer } from './observed-outages.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from './write-stalls.ts'
@@ -34,6 +36,7 @@ export function partialObservers(view: ScenarioView, streams: Stream[]): Observe
       to,
       latestStart: Math.max(from, faultAt),
       ms: to - from,
+      share: shareOf(during({ from, to }, stream.attempts)),
       // The share may have been abnormal until the next failure was due.
       errorMs: (to - (runs[0]?.to ?? from)) / runs.length,
     }))
@@ -49,6 +52,11 @@ export function writeLimitName(view: ScenarioView): 'writeStallMs' | 'outageMs' 
   return onlyOutage ? 'outageMs' : 'writeStallMs'
 }
 
+/** The limit for a time in which a share of the writes fails. */
+export function partialLimitName(view: ScenarioView, stream: Stream): 'writeStallMs' | 'outageMs' {
+  return mayLoseBackend(view, stream) ? 'outageMs' : writeLimitName(view)
+}
+
 function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes): Outage[] {
   const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
   const { usualMs, acknowledged } = found
@@ -62,14 +70,13 @@ function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: W
     errorMs: usualMs,
     ...(afterClosed && endpoints.closed ? { countedFrom: endpoints.closed.until } : {}),
   }))
-  interruptions.push(
-    ...partialObservers(view, [writeStream(view, endpoints, writes)]).flatMap(one => one.interruptions),
-  )
+  const stream = writeStream(view, endpoints, writes)
+  interruptions.push(...partialObservers(view, [stream]).flatMap(one => one.interruptions))
   return observedOutagesOf(view, [{ name: 'writes', readings: acknowledged.map(t => ({ t })), interruptions }]).map(
     outage => ({
       ...outage,
       affects: 'writes',
-      limitName: writeLimitName(view),
+      limitName: outage.share ? partialLimitName(view, stream) : writeLimitName(view),
     }),
   )
 }

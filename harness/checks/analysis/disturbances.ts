@@ -1,14 +1,24 @@
 // Groups a stream's failures into disturbances, each of which lasts until the share of failures is normal again.
 import type { ScenarioView } from '../../check.ts'
 import { sayShare, type Share } from '../../presentation.ts'
-import { isOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { isBadLuck, isOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { backendsOf } from '../tolerances/lost-backend.ts'
 import { settlesMs } from '../tolerances/outages.ts'
-import { ended, faultsOf } from './faults.ts'
-import { againstBaseline, fewestFailures } from './shares.ts'
+import { ended, faultsOf, healBegan } from './faults.ts'
+import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
 import { tooLate, violation, type Finding } from './findings.ts'
 import { fromTo, type AppliedLimit } from './say.ts'
 import { during } from './sorted.ts'
-import { hasFailed, isGap, isRefused, isTotal, type Attempt, type FailureRun, type Stream } from './streams.ts'
+import {
+  hasFailed,
+  isGap,
+  isRefused,
+  isTotal,
+  probeStreams,
+  type Attempt,
+  type FailureRun,
+  type Stream,
+} from './streams.ts'
 import type { TimeWindow } from './watch.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
@@ -23,28 +33,17 @@ export interface Disturbance extends TimeWindow {
   isPartial: boolean
 }
 
-/** If one backend of three is dead, this many successes in a row happen by chance once in 3,000 tries. */
-export const normalAfter = 20
+/** A Service has dropped its dead backend if a streak of successes would otherwise be less likely than this. */
+const leastChance = 1e-5
 
 /** In order of time. Failures on a faulted node and during link flaps are left out. */
 export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[] {
-  const runs = stream.failures.filter(run => !isOnFaultedNode(view, stream, run) && !isInFlaps(view, run))
-  return [...Map.groupBy(runs, run => faultBefore(view, run))].flatMap(([faultAt, own]) =>
-    split(
-      own,
-      (chain, run) =>
-        isNormalIn(stream, { from: spanOf(chain).to, to: run.from }) ||
-        isRelapse(chain, run) ||
-        isCausedByHeal(view, stream, chain, run),
-    )
-      .flatMap(chain => (isPartial(stream, chain) ? [chain] : aroundLongest(chain)))
-      .map(chain => {
-        const span = spanOf(chain)
-        const last = chain.at(-1) as FailureRun
-        const provenMs = last.from + last.provenMs - span.from
-        return { ...span, stream, runs: chain, faultAt, provenMs, isPartial: isPartial(stream, chain) }
-      }),
-  )
+  if (stream.node !== undefined || stream.kind === 'tcp' || stream.failures.length < 2) return grouped(view, stream, [])
+  // A slow client meets a dead backend too seldom to show that its failures belong together. A faster probe does.
+  const proven = probeStreams(view, stream.endpoints)
+    .filter(({ node, surface }) => node === undefined && (!stream.surface || surface?.door === stream.surface.door))
+    .flatMap(probe => grouped(view, probe, []).filter(one => one.isPartial && one.faultAt > -Infinity))
+  return grouped(view, stream, proven)
 }
 
 /** Partial failure counts as an outage, unless the scenario degrades the cluster on purpose, as with packet loss. */
@@ -89,6 +88,40 @@ export function shareOf(attempts: Attempt[]): Share {
 export function sayDisturbance({ stream, from, to }: Disturbance): string {
   const share = shareOf(during({ from, to }, stream.attempts))
   return `${stream.name} failed in ${sayShare(share)} attempts ${fromTo(from, to)}`
+}
+
+/** `proven` are the times in which the stream's endpoint is known to have failed a share of its requests. */
+function grouped(view: ScenarioView, stream: Stream, proven: TimeWindow[]): Disturbance[] {
+  const runs = stream.failures.filter(run => !isOnFaultedNode(view, stream, run) && !isInFlaps(view, run))
+  const backends = backendsOf(view, stream)
+  const haveOneCause = (last: FailureRun | undefined, run: FailureRun): boolean => {
+    if (!last || !(stream.kind === 'kept' || isBadLuck(stream, run))) return false
+    if (proven.some(window => isNear(last, window) && isNear(run, window))) return true
+    if (backends === 1) return false
+    const successes = during({ from: last.to, to: run.from }, stream.attempts).length
+    const isHeld = faultsOf(view).some(fault => fault.began <= last.to && run.from < healBegan(fault))
+    return isHeld && (1 - 1 / backends) ** successes > leastChance
+  }
+  const isSpread = (chain: FailureRun[]): boolean => {
+    const main = longestOf(chain)
+    const isLinked = chain.slice(1).every((run, index) => haveOneCause(chain[index], run))
+    return isPartial(stream, chain) || (isLinked && chain.some(run => !isNear(run, main)))
+  }
+  const beginsAnew = (chain: FailureRun[], run: FailureRun): boolean =>
+    !haveOneCause(chain.at(-1), run) &&
+    (isNormalIn(stream, { from: spanOf(chain).to, to: run.from }) ||
+      isRelapse(chain, run) ||
+      isCausedByHeal(view, stream, chain, run))
+  return [...Map.groupBy(runs, run => faultBefore(view, run))].flatMap(([faultAt, own]) =>
+    split(own, beginsAnew)
+      .flatMap(chain => (isSpread(chain) ? [chain] : aroundLongest(chain)))
+      .map(chain => {
+        const span = spanOf(chain)
+        const last = chain.at(-1) as FailureRun
+        const provenMs = last.from + last.provenMs - span.from
+        return { ...span, stream, runs: chain, faultAt, provenMs, isPartial: isSpread(chain) }
+      }),
+  )
 }
 
 /** The first attempt may have been in flight when the fault began, or have failed by chance just before it. */

@@ -2,6 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { noOutage } from '../../scenario/scenario.ts'
 import { faultedNodesIn } from '../tolerances/faulted-node.ts'
+import { onLostBackend } from '../tolerances/lost-backend.ts'
 import { packetMs, settlesMs } from '../tolerances/outages.ts'
 import { isNormalIn, type Disturbance } from './disturbances.ts'
 import { ended, faultsOf } from './faults.ts'
@@ -44,7 +45,7 @@ function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
   const { stream, from, faultAt, runs, provenMs, isPartial } = disturbance
   const isSilence = !isPartial && runs.every(({ refusals }) => refusals.length === 0)
   const healed = healedAt(view, stream, faultAt)
-  if (faultAt === -Infinity || (!isSilence && mustNotNotice(view, stream))) return false
+  if (faultAt === -Infinity || (!isSilence && mustNotNotice(view, disturbance))) return false
   if (isPartial && (!endsByItself(disturbance, healed) || outlastsRecovery(view, disturbance))) return false
   if (isAfterTakeover(view, disturbance, healed)) return false
   if (from <= healed + settlesMs) return true
@@ -87,10 +88,12 @@ function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolea
 }
 
 /** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */
-function mustNotNotice(view: ScenarioView, { surface, node }: Stream): boolean {
+function mustNotNotice(view: ScenarioView, { stream, runs }: Disturbance): boolean {
+  const { surface, node } = stream
   // If disruptions are mixed, only the view of one round can tell.
   if (!surface || view.begin?.disruptions?.length) return false
   if ((limitOf(view, 'outageMs')?.limit ?? 0) <= packetMs) return true
+  if (new Set(runs).isSubsetOf(new Set(onLostBackend(view, stream)))) return false
   const guaranteed = view.begin?.promises?.includes(storedId('check', 'no-read-outage')) === true && node === undefined
   return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
 }

@@ -2,7 +2,9 @@
 import type { ScenarioView } from '../../check.ts'
 import type { ProbeReading } from './evidence.ts'
 import type { Finding } from './findings.ts'
+import { withPartialFailure } from './partial-health.ts'
 import { classify, confirmedBad, roundsOf, runsOf, sampleOf, takenIn, type Complaint, type Sample } from './samples.ts'
+import { firstFault } from './surfaces.ts'
 import { without, type TimeWindow } from './watch.ts'
 
 /** What "healthy" means for a system. Phases are derived from it, so it must not use them. */
@@ -89,12 +91,13 @@ export function healthBy<T>(facts: HealthFacts<T>, view: ScenarioView): Health {
     })
     if (roles.some(({ state }) => state !== 'missing')) primaries.set(node, roles)
   }
+  const sourcesOf = (witness: Witness): Sample[][] => sourcesIn(witness, firstFault(view))
   const shared = others.filter(({ endpoint }) => endpoint === 'shared')
   return {
     nodes,
     primaries,
-    sources: [...nodes.values(), together(readings, facts), ...others.flatMap(sourcesIn)],
-    service: shared.flatMap(sourcesIn),
+    sources: [...nodes.values(), together(readings, facts), ...others.flatMap(sourcesOf)],
+    service: shared.flatMap(sourcesOf),
     requests: shared.flatMap(({ objections }) => [...Map.groupBy(objections, ({ source }) => source).values()]),
   }
 }
@@ -188,8 +191,9 @@ export function briefFailuresOf(witness: Witness): Sample[] {
   return witness.endpoint ? samplesIn(witness).flatMap(briefIn) : []
 }
 
-function sourcesIn(witness: Witness): Sample[][] {
-  return samplesIn(witness).map(samples => {
+function sourcesIn(witness: Witness, faultAt: number): Sample[][] {
+  return samplesIn(witness).map(own => {
+    const samples = witness.endpoint === 'shared' ? withPartialFailure(own, faultAt) : own
     const brief = new Set(witness.endpoint ? briefIn(samples) : [])
     return samples.filter(sample => !brief.has(sample))
   })

@@ -12,7 +12,7 @@ import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { latencyOf } from './latency.ts'
 import { phaseAt, timelineOf, windowsOf } from './phases.ts'
 import { fromTo } from './say.ts'
-import { againstBaseline, exceeds } from './shares.ts'
+import { againstBaseline, deadBackendShare, exceeds } from './shares.ts'
 import { during } from './sorted.ts'
 import { isGap, isRefused, isTotal, medianMs, type FailureRun, type Stream } from './streams.ts'
 import { outagesOfTransitions } from './expected-outages.ts'
@@ -82,10 +82,20 @@ function beforeFaults(view: ScenarioView, stream: Stream, runs: FailureRun[]): P
   const share = shareOf(stream.baseline)
   const refused = stream.endpoints.usersClients ? [] : runs.filter(isRefused)
   if (refused.length > 0) return { broken: [failure(view, stream, refused, share)] }
+  if (hasDeadBackend(stream, runs)) {
+    const observed = `${stream.name} failed in ${sayShare(share)} attempts before any fault`
+    return { broken: [violation('a healthy endpoint to serve every client', observed, runs[0]?.from ?? 0)] }
+  }
   const gap = runs.find(isGap)
   if (!gap) return {}
   const why = `${stream.name} failed ${fromTo(gap.from, gap.to)}, before any fault, so there is no steady baseline`
   return { missing: [finding(why, gap.from, gap.to)] }
+}
+
+/** Such a share must not become the norm that later failures are compared with. A command may be unreliable itself. */
+function hasDeadBackend({ node, surface, baseline }: Stream, runs: FailureRun[]): boolean {
+  if (node !== undefined || !surface || surface.kind === 'ping' || surface.door.request === 'command') return false
+  return runs.length > lost.always && shareOf(baseline).failed > deadBackendShare * baseline.length
 }
 
 /** Refusals and unanswered attempts are compared separately, so that a lossy network excuses no error. */

@@ -14,7 +14,7 @@ export interface Observer extends Pick<Outage, 'affects' | 'connectionsOnly'> {
   interruptions: ObservedInterruption[]
 }
 
-export interface ObservedInterruption extends TimeWindow, Pick<Outage, 'ms' | 'errorMs' | 'countedFrom'> {
+export interface ObservedInterruption extends TimeWindow, Pick<Outage, 'ms' | 'errorMs' | 'countedFrom' | 'share'> {
   /** the latest time at which the fault that caused it can have been requested; default: `from` */
   latestStart?: number
 }
@@ -43,7 +43,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
       const interruptions = byFault.get(faults)?.toSorted(provingMost) ?? []
       const [worst] = interruptions
       if (!worst) return { ...head, ms: 0, errorMs: round(coarseness(observer, faults, view)), from: began, to: began }
-      const { ms, errorMs, from, to, countedFrom } = worst
+      const { ms, errorMs, from, to, countedFrom, share } = worst
       // An outage that is counted from the return of a majority began with the fault.
       const beforeHeal = interruptions.find(one => one.from <= ended(main) || one.countedFrom !== undefined)
       // A kill is healed at once, and its outage ends when the cluster has restarted the service.
@@ -55,6 +55,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
         from,
         to,
         ...(countedFrom ? { countedFrom } : {}),
+        ...(share && { share }),
         ...(wasHeld && !countedFrom && to >= healBegan(main) && { endedByHeal: true as const }),
         ...(beforeHeal !== worst && { beforeHealMs: round(beforeHeal?.ms ?? 0) }),
       }

@@ -2,11 +2,11 @@
 import type { ScenarioView } from '../../check.ts'
 import { commandOperation } from '../../history/console-commands.ts'
 import { settlesMs } from '../tolerances/outages.ts'
-import { normalAfter, shareOf } from './disturbances.ts'
+import { shareOf } from './disturbances.ts'
 import { evidenceOf } from './evidence.ts'
 import { operationsOf } from './ledger.ts'
 import { healthOf } from './phases.ts'
-import { againstBaseline } from './shares.ts'
+import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
 import { hasFailed, type Attempt } from './streams.ts'
 import { firstFault } from './surfaces.ts'
 
@@ -33,14 +33,23 @@ export function isServedNormally(view: ScenarioView): boolean {
   const requests = requestsOf(view)
   return [...writesOf(view), ...requests].every(attempts => {
     // Successes end sooner than timeouts, so nothing counts that began after a write that is still in flight.
-    const until = attempts.find(({ t, end }) => t > since && end === Infinity)?.t ?? Infinity
-    const done = attempts.filter(({ t }) => t > since && t < until)
+    const later = attempts.filter(({ t }) => t > since)
+    const until =
+      later.find(({ end }) => end === Infinity)?.t ?? (requests.includes(attempts) ? completeUntil(later) : Infinity)
+    const done = later.filter(({ t }) => t < until)
     const from = Math.min(done.at(-normalAfter - 1)?.t ?? since, (done.at(-1)?.t ?? since) - settlesMs)
     if (from <= since) return false
     const share = shareOf(done.filter(({ t }) => t >= from))
     if (requests.length === 0) return 2 * share.failed <= share.attempts
     return againstBaseline(share, shareOf(attempts.filter(({ end }) => end < firstFault(view)))) === 'normal'
   })
+}
+
+/** A probe records a request only when it ends. While a share of them times out, the newest samples are all good. */
+function completeUntil(requests: Attempt[]): number {
+  const relapses = requests.filter((one, index) => hasFailed(one) && !hasFailed(requests[index - 1] ?? one))
+  if (relapses.length < fewestFailures) return Infinity
+  return (requests.at(-1)?.t ?? Infinity) - Math.max(...relapses.map(({ t, end }) => end - t))
 }
 
 /** The workload's writes, if it has any: the kind of operation that names a record most often. */

@@ -4,6 +4,12 @@ import type { Share } from '../../presentation.ts'
 /** Fewer failures than this give no rate. */
 export const fewestFailures = 3
 
+/** If one backend of three is dead, this many successes in a row happen by chance once in 3,000 tries. */
+export const normalAfter = 20
+
+/** One dead backend of up to ten fails this share of the requests, which is far more than a network loses. */
+export const deadBackendShare = 0.1
+
 /** Whether more failed than the `expected` share explains, by three standard deviations. */
 export function exceeds({ failed, attempts }: Share, expected: number): boolean {
   return failed > attempts * expected + 3 * Math.sqrt(attempts * expected * Math.max(0, 1 - expected))

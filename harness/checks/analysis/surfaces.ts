@@ -16,6 +16,8 @@ export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 
   /** the node that it belongs to, and may be down with; absent for a floating endpoint */
   node?: string
   http?: 'http' | 'https'
+  /** if it is a Kubernetes Service: to how many members it leads on the healthy cluster */
+  backends?: number
   /** a client machine also pings it and records ARP claims; set for the first endpoint at a floating address */
   pinged?: true
   /** the longest allowed gap between attempts, about ten periods; default: `usualGapMs` */

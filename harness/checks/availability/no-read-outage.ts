@@ -15,6 +15,8 @@ import {
 import { faultsOf } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
 import { gapLimitOf } from '../analysis/no-outage.ts'
+import { probeStreams } from '../analysis/streams.ts'
+import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
 import { outageTolerances } from '../tolerances/outages.ts'
 import { lateUnlessRefused } from '../analysis/refusals.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
@@ -52,7 +54,7 @@ export function noReadOutage({
       `Connections and pages at ${endpoint} keep working during the fault: no gap exceeds the limit, ` +
       'and every page loads.',
     bounds: ['readGapMs'],
-    tolerances: outageTolerances,
+    tolerances: [lostBackend, ...outageTolerances],
     applies: view => limitOf(view, 'readGapMs') !== undefined && anybodyAsked(view, endpoints),
     judge(view) {
       const limit = gapLimitOf(view, 'readGapMs')
@@ -61,10 +63,15 @@ export function noReadOutage({
       const gone = (node: string | undefined): boolean =>
         faults.some(fault => fault.node === node && takesEndpointAway(fault))
       const surfaces = endpoints.surfacesOf(view).filter(surface => !gone(surface.door.node))
-      const interruptions = endpoints.silencesOf(view).filter(({ surface }) => surfaces.includes(surface))
+      const misrouted = new Set(
+        probeStreams(view, endpoints).flatMap(stream => onLostBackend(view, stream).map(run => run.interruption)),
+      )
+      const interruptions = endpoints
+        .silencesOf(view)
+        .filter(one => surfaces.includes(one.surface) && !misrouted.has(one))
       const pages = page ? readingsOf(view, { probe: page.probe }, page.read) : { readings: [], odd: [] }
       return conclude({
-        tolerated: endpoints.toleratedIn(view),
+        tolerated: [...endpoints.toleratedIn(view), misrouted.size > 0 && lostBackend],
         broken: [
           ...pagesMissed(view, surfaces, pages.readings, limit.limit).map(({ t, end, error }) => {
             const missed = violation(
@@ -114,6 +121,8 @@ export function noReadOutage({
             ),
         ],
         seen: () => {
+          if (misrouted.size > 0)
+            return finding(`a share of the requests went to the lost node; no other gap exceeded ${limit.said}`)
           const attempts = surfaces.reduce((sum, { readings }) => sum + readings.length, 0)
           const worst = interruptions.toSorted((a, b) => b.ms - a.ms)[0]
           return finding(

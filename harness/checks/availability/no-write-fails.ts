@@ -10,6 +10,7 @@ import { limitOf, fromTo, one } from '../analysis/say.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
 import { writeStream } from '../analysis/streams.ts'
 import { isOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
 import { faultedNode } from '../tolerances/outages.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
@@ -31,13 +32,14 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
     statement: 'No write is refused or aborted, and none is left waiting while later ones are acknowledged.',
     bounds: [],
     needs: ['workload'],
-    tolerances: [writesMayWait, faultedNode],
+    tolerances: [writesMayWait, faultedNode, lostBackend],
     // Without that limit the scenario allows an outage, and writes fail during it.
     applies: view => limitOf(view, 'readGapMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const stream = endpoints && writeStream(view, endpoints, writes)
       const runs = stream?.failures.filter(run => isOnFaultedNode(view, stream, run)) ?? []
-      const onLostNode = new Set(runs.flatMap(run => run.attempts.map(({ t }) => t)))
+      const misrouted = stream ? onLostBackend(view, stream) : []
+      const onLostNode = new Set([...runs, ...misrouted].flatMap(run => run.attempts.map(({ t }) => t)))
       const attempts = attemptsOf(view, writes).filter(({ invoked }) => !onLostNode.has(invoked))
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok')
       const unfinished = attempts.filter(({ completed }) => completed === Infinity)
@@ -61,7 +63,11 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
           completed,
         )
       return conclude({
-        tolerated: [gaveUp.length > leftBehind.length && writesMayWait, runs.length > 0 && faultedNode],
+        tolerated: [
+          gaveUp.length > leftBehind.length && writesMayWait,
+          runs.length > 0 && faultedNode,
+          misrouted.length > 0 && lostBackend,
+        ],
         broken: [
           ...refused.map(attempt => said(attempt, 'failed')),
           ...leftBehind.map(attempt => tooLate(waitOf(attempt), said(attempt, 'timed out while later ones succeeded'))),
@@ -86,7 +92,7 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
           return finding(
             `none of ${attempts.length} attempts ` +
               `failed${gaveUp.length > 0 ? `; ${gaveUp.length} timed out while all writes were stalled` : ''}; ` +
-              (runs.length > 0 ? `${onLostNode.size} more failed, and may have gone to the lost node; ` : '') +
+              (onLostNode.size > 0 ? `${onLostNode.size} more failed, and may have gone to the lost node; ` : '') +
               `the slowest was acknowledged after ${sayMs(slowest)}`,
           )
         },

@@ -1,5 +1,5 @@
 // After any fault the endpoints answer again within the limit, by every protocol and from every location.
-import { sayObserver } from '../../presentation.ts'
+import { sayObserver, sayShare } from '../../presentation.ts'
 import { unknown, type Check, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Writes } from '../../presentation.ts'
@@ -148,7 +148,8 @@ export function outageWithinLimit({
             `the longest outage was ${worst.endedByHeal ? 'at least ' : ''}` +
               `${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} ` +
               `after ${worst.beforeHealMs === undefined ? '' : 'the heal of '}${named(worst)}, ` +
-              `seen by ${sayObserver(worst.seenBy)}; ${sayAgainstLimit(view, limit, worst.ms)}`,
+              `seen by ${sayObserver(worst.seenBy)}${worst.share ? ` in ${sayShare(worst.share)} attempts` : ''}; ` +
+              sayAgainstLimit(view, limit, worst.ms),
             worst.from,
             worst.to,
           )

@@ -5,12 +5,13 @@ import { message } from '../../message.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
 import { partialOutagesBeyond } from '../analysis/disturbances.ts'
 import { writeStream } from '../analysis/streams.ts'
-import { writeLimitName } from '../analysis/client-outages.ts'
+import { partialLimitName, writeLimitName } from '../analysis/client-outages.ts'
 import { ended, faultsOf, named, sinceFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
+import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
 import { faultedNode, noMajority, presenterPause } from '../tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
 import { watchOf, type TimeWindow } from '../analysis/watch.ts'
@@ -45,7 +46,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
-    tolerances: [faultedNode, noMajority, presenterPause],
+    tolerances: [faultedNode, lostBackend, noMajority, presenterPause],
     applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const limit = writeLimitName(view)
@@ -59,11 +60,15 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
       const faults = faultsOf(view)
       const lastHeal = Math.max(...faults.map(ended))
       const stream = endpoints && writeStream(view, endpoints, writes)
-      const partial = partialOutagesBeyond(view, stream ? [stream] : [], appliedLimit)
+      const partialLimit = (stream && limitOf(view, partialLimitName(view, stream))) ?? appliedLimit
+      const partial = partialOutagesBeyond(view, stream ? [stream] : [], partialLimit)
+      const misrouted = stream ? onLostBackend(view, stream).flatMap(({ attempts }) => attempts) : []
       const paceMs = paceOf(attemptsOf(view, writes))
+      const misroutedMs = ({ from, to }: TimeWindow): number =>
+        misrouted.reduce((sum, { t }) => (from <= t && t < to ? sum + paceMs : sum), 0)
       // The lower end of a stall leaves out the time in which no write was due, or none went to a node that serves.
       const overLimit = stalls
-        .filter(({ ms }) => ms > appliedLimit.limit)
+        .filter(stall => stall.ms - misroutedMs(stall) > appliedLimit.limit)
         .map(stall => {
           const spent = stream ? spentOnFaultedNode(view, stream, stall) : 0
           const byMs = stall.ms - (1 + spent) * paceMs - appliedLimit.limit
@@ -80,6 +85,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
       return conclude({
         tolerated: [
           overLimit.length > tooLong.length && faultedNode,
+          misrouted.length > 0 && lostBackend,
           stalls.some(({ afterClosed }) => afterClosed) && noMajority,
           stalls.some(({ from, to, ms }) => ms < to - from) && presenterPause,
         ],

@@ -14,10 +14,13 @@ export function isOnFaultedNode(view: ScenarioView, stream: Stream, run: Failure
   const failed = { from: run.attempts[0]?.end ?? run.from, to: run.attempts.at(-1)?.t ?? run.to }
   // Health is sampled from the probes, and the workload's clients reconnect a little later than those.
   const nodes = faultedNodesIn(view, stream.surface ? failed : { ...failed, to: failed.to - settlesMs })
-  // The more often a client picks that node, the longer its worst streak is.
-  const isBadLuck = !isGap(run) || run.attempts.length < totalAfter + Math.log2(Math.max(1, stream.failures.length - 2))
-  if (stream.picksNodes) return nodes.length > 0 && isBadLuck
+  if (stream.picksNodes) return nodes.length > 0 && isBadLuck(stream, run)
   return stream.endpoints.nodesNeedEachOther && nodes.some(node => node === stream.node)
+}
+
+/** Whether chance explains a streak of failures. The more often a client meets a dead node, the longer its worst is. */
+export function isBadLuck(stream: Stream, run: FailureRun): boolean {
+  return !isGap(run) || run.attempts.length < totalAfter + Math.log2(Math.max(1, stream.failures.length - 2))
 }
 
 /** The interruptions at a faulted node's endpoint during which clients of any node waited at most `limitMs`. */

@@ -19,6 +19,8 @@ import { runsInClientPod } from './client-command.ts'
 export interface EndpointTrial {
   name: string
   node: string | undefined
+  /** all clients connect to it, so a load balancer may stand behind it */
+  isShared: boolean
   /** Undefined if it serves. Rejects if the client pod cannot tell. */
   whyClosed(): Promise<string | undefined>
 }
@@ -46,6 +48,7 @@ function trial(
   return {
     name,
     node,
+    isShared: endpoint !== undefined && node === undefined,
     async whyClosed() {
       const noLogin = via && !isClientPod(via) && (await jumpHostAt(via).ready().catch(messageOf))
       if (noLogin) return say(`cannot be probed: ${noLogin}`, undefined)

@@ -1,12 +1,16 @@
 // Whether a generic cluster is healthy: every health check passes, one node is primary, and every endpoint answers.
 import type { Access } from '../../access.ts'
+import { normalAfter } from '../../checks/analysis/shares.ts'
 import { unlike } from '../../scenario/steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import { lacking } from './checks/health.ts'
-import { endpointTrials } from './endpoint-trials.ts'
+import { endpointTrials, type EndpointTrial } from './endpoint-trials.ts'
 import { adviceOnPrimaries, holdsService, withFailures, type NodeWord } from './on-nodes.ts'
 import { answersOf, askedStatus, noAnswer } from './sampler/status.ts'
 import type { GenericTarget } from './target.ts'
+
+/** A slow endpoint gets fewer tries. The checks judge all of its probe's samples anyway. */
+const triesMs = 500
 
 /** Rejects if nothing is known to be wrong, but a node gave no answer. */
 export async function health(
@@ -42,7 +46,7 @@ export async function health(
 
 /** The reason for each endpoint that gives no good answer. */
 export async function closedEndpoints(target: GenericTarget): Promise<string[]> {
-  return (await Promise.all(endpointTrials(target).map(one => one.whyClosed()))).flatMap(why => why ?? [])
+  return (await Promise.all(endpointTrials(target).map(whyUnsteady))).flatMap(why => why ?? [])
 }
 
 /** The endpoints that fail on all of these nodes. A node that has lost its peers may close its own endpoint. */
@@ -54,6 +58,16 @@ export async function closedEverywhere(target: GenericTarget, of: readonly { nam
   return Object.values(Object.groupBy(whys.entries(), ([index]) => endpoints[index]?.name ?? '')).flatMap((all = []) =>
     all.every(([, why]) => why !== undefined) ? all.flatMap(([, why]) => why ?? []) : [],
   )
+}
+
+/** One good answer proves little if a load balancer still has a dead backend. */
+async function whyUnsteady(trial: EndpointTrial): Promise<string | undefined> {
+  const until = performance.now() + triesMs
+  for (let tries = 1; ; tries++) {
+    const why = await trial.whyClosed()
+    if (why !== undefined) return tries === 1 ? why : `some requests succeed, but ${why}`
+    if (!trial.isShared || tries === normalAfter || performance.now() > until) return undefined
+  }
 }
 
 function isComplete({ holds, whole: healthy, services = {} }: NodeWord): boolean {

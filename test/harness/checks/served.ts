@@ -1,4 +1,5 @@
 // A generic cluster as its clients saw it, with the limits and checks of a real scenario. All times are in seconds.
+import { hash } from 'node:crypto'
 import { catalogue } from '../../../app/catalogue/catalogue.ts'
 import { scenariosOf, type ScenarioView } from '../../../harness/check.ts'
 import type { Effect, HistoryEvent } from '../../../harness/history/history.ts'
@@ -21,16 +22,21 @@ export interface Trouble extends Span {
   unasked?: true
   /** only every n-th request */
   every?: number
+  /** only this share of them, by chance */
+  share?: number
 }
 
 export interface Served {
   scenario?: string
   /** one endpoint for each node, in place of one that moves */
   eachNode?: true
+  /** the endpoint is a Kubernetes Service that leads to this many members */
+  backends?: number
+  seed?: number
   faults?: (Span & { effect: Effect; node: string; peers?: string[] })[]
   requests?: Trouble[]
   /** writes time out, are refused, or only take `slowMs` */
-  writes?: (Span & { refused?: true; every?: number; slowMs?: number })[]
+  writes?: (Span & { refused?: true; every?: number; share?: number; slowMs?: number })[]
   /** default: 200 */
   writeEveryMs?: number
   host?: Span & { lateMs?: number; waitMs?: number }
@@ -58,6 +64,7 @@ export function viewOf(served: Served): ScenarioView {
   const { scenario: id = 'any/loss-of-the-holder', faults = primaryLost, until = 100, limits = {} } = served
   const scenario = scenarioCalled(id)
   const { recoveryWatchMs: _, ...limitValues } = scenario.bounds
+  const { seed = 0, backends } = served
   const owners = served.eachNode ? nodes : [undefined]
   const events: HistoryEvent[] = [
     {
@@ -72,7 +79,12 @@ export function viewOf(served: Served): ScenarioView {
         system: 'described',
         twin: false,
         nodes: nodes.map((name, index) => ({ name, addresses: { public: `192.0.2.${index + 1}` } })),
-        doors: owners.map(node => ({ name: 'web', http: 'http', ...(node && { node }) })),
+        doors: owners.map(node => ({
+          name: 'web',
+          http: 'http',
+          ...(node && { node }),
+          ...(backends && { backends }),
+        })),
       },
     },
     {
@@ -92,8 +104,8 @@ export function viewOf(served: Served): ScenarioView {
         { ...head, t: to * 1000 + 100, phase: 'proven-healed' },
       ]
     }),
-    ...owners.flatMap(node => requestsTo(node, served.requests ?? [], until + 10)),
-    ...writesOf(served.writes ?? [], until, served.writeEveryMs),
+    ...owners.flatMap(node => requestsTo(node, served.requests ?? [], until + 10, seed)),
+    ...writesOf(served.writes ?? [], until, seed, served.writeEveryMs),
     ...each(1000, until + 10).map((t): HistoryEvent => {
       const { lateMs = 2, waitMs = 1 } = served.host && within(served.host, t) ? served.host : {}
       return { t, type: 'sample', probe: 'host', from: 'harness', value: { lateMs, waitMs } }
@@ -105,7 +117,7 @@ export function viewOf(served: Served): ScenarioView {
   return scenariosOf(events.sort((a, b) => a.t - b.t))[0]!
 }
 
-function requestsTo(node: string | undefined, troubles: Trouble[], until: number): HistoryEvent[] {
+function requestsTo(node: string | undefined, troubles: Trouble[], until: number, seed: number): HistoryEvent[] {
   return (['tcp', 'http'] as const).flatMap(kind =>
     each(kind === 'tcp' ? 100 : 500, until).flatMap((t, index): HistoryEvent[] => {
       const head = {
@@ -117,7 +129,7 @@ function requestsTo(node: string | undefined, troubles: Trouble[], until: number
         ...(node && { node }),
       }
       const trouble = troubles.find(
-        one => within(one, t) && (one.node ?? node) === node && index % (one.every ?? 1) === 0,
+        one => within(one, t) && (one.node ?? node) === node && hits(one, index, `${kind} ${seed}`),
       )
       const { unasked, status, slowMs, error = 'timeout' } = trouble ?? {}
       if (unasked) return []
@@ -128,9 +140,9 @@ function requestsTo(node: string | undefined, troubles: Trouble[], until: number
   )
 }
 
-function writesOf(troubles: NonNullable<Served['writes']>, until: number, everyMs = 200): HistoryEvent[] {
+function writesOf(troubles: NonNullable<Served['writes']>, until: number, seed: number, everyMs = 200): HistoryEvent[] {
   return each(everyMs, until).flatMap((t, id): HistoryEvent[] => {
-    const trouble = troubles.find(one => within(one, t) && id % (one.every ?? 1) === 0)
+    const trouble = troubles.find(one => within(one, t) && hits(one, id, `write ${seed}`))
     const op = { type: 'op' as const, id, client: 'records', f: records.create, value: `hw-${id}` }
     const end =
       !trouble || trouble.slowMs
@@ -143,6 +155,11 @@ function writesOf(troubles: NonNullable<Served['writes']>, until: number, everyM
       { ...op, t: t + (trouble?.slowMs ?? 10), ...end },
     ]
   })
+}
+
+function hits({ every = 1, share }: Trouble, index: number, seed: string): boolean {
+  if (share === undefined) return index % every === 0
+  return hash('sha1', `${seed} ${index}`, 'buffer').readUInt16BE() < share * 2 ** 16
 }
 
 function scenarioCalled(id: string) {

@@ -3,8 +3,10 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../../harness/check.ts'
 import { hasBaseline, isServedNormally } from '../../../../harness/checks/analysis/served.ts'
+import { timelineOf } from '../../../../harness/checks/analysis/phases.ts'
 import { readHistory } from '../../../../harness/history/history.ts'
 import { judgeScenario, made, scenarioOutages } from '../../../../harness/systems/checks.ts'
+import { sayCounted } from '../../../../reports/say.ts'
 import { sayBreakdown } from '../../../../reports/verdict/figures.ts'
 import { readBack } from '../operations.ts'
 import { verdictOn, viewOf, type Served } from '../served.ts'
@@ -14,6 +16,7 @@ const [outage, stall] = ['outage-shorter-than-bound', 'writes-stall-shorter-than
 const [recovery, load] = ['recovery-interrupts-nobody', 'load-high-enough']
 const failover = { from: 10, to: 15 }
 const third = (from: number, to: number) => ({ from, to, every: 3 })
+const seldom = { from: 10, to: 45, every: 25, status: 503 }
 const limits = { outageMs: 20_000 }
 const flaky = { from: 0, to: 100, every: 10, refused: true as const }
 const partition = [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60 }]
@@ -54,6 +57,19 @@ test.each<[string, Served, failing: string[]]>([
     { ...briefly, writes: [{ from: 10, to: 26, every: 5, refused: true }] },
     [writes],
   ],
+  [
+    'a slow client meets it seldom, while the probe keeps failing',
+    { requests: [third(10, 45)], writes: [{ from: 10, to: 45, every: 40, refused: true }] },
+    [],
+  ],
+  [
+    'that client still fails when the probe no longer does',
+    { requests: [third(10, 25)], writes: [{ from: 10, to: 45, every: 40, refused: true }] },
+    [writes],
+  ],
+  ['a Service with five members seldom picks the lost one', { backends: 5, requests: [seldom] }, []],
+  ['one with two members would pick it more often', { backends: 2, requests: [seldom] }, [reads]],
+  ['a backend is dead from the start', { requests: [{ ...third(0, 110), error: 'refused' }] }, [reads]],
   ['a balancer never drops it', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
   [
     'a lost packet does not extend the outage',
@@ -125,6 +141,26 @@ test('the reported outage includes partial failure, and is a lower bound if only
     scenarioOutages(viewOf(served)).map(({ ms, endedByHeal }) => [Math.round(ms / 1000), endedByHeal])
   expect(reported({ writes: [failover, third(15, 25)] })).toEqual([[15, undefined]])
   expect(reported({ writes: [{ from: 10, to: 61 }] })).toEqual([[51, true]])
+})
+
+test('a partial outage is shown with its share', () => {
+  expect(scenarioOutages(viewOf({ requests: [third(10, 40)] })).map(sayCounted)).toMatchInlineSnapshot(`
+    [
+      ", in which 100 of 299 (33 %) attempts failed",
+    ]
+  `)
+})
+
+test('the cluster has neither failed over nor recovered while a share of the requests fails', () => {
+  const { episodes } = timelineOf(viewOf({ requests: [third(10, 40), third(60, 80)] }))
+  expect(episodes.flatMap(one => [one.failedOver, one.recovered]).map(t => Math.round(t / 1000))).toEqual([40, 80])
+})
+
+test('requests that have yet to time out do not make the service look normal', () => {
+  const view = viewOf({ requests: [third(10, 30)] })
+  const slow = view.events.map(one => (one.type === 'sample' && one.error ? { ...one, tookMs: 6000 } : one))
+  const at = (now: number) => ({ ...view, events: slow.filter(({ t }) => t <= now * 1000) })
+  expect([42, 48].map(at).map(isServedNormally)).toEqual([false, true])
 })
 
 test('a connection is not called a read', () => {

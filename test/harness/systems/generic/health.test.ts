@@ -1,7 +1,8 @@
 // Which doors count as closed: a node that was cut off may close its own, as long as another one of its kind answers.
 import { once } from 'node:events'
+import { createServer as createWebServer } from 'node:http'
 import { createServer, type AddressInfo } from 'node:net'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { closedEndpoints, closedEverywhere } from '../../../../harness/systems/generic/health.ts'
 import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 
@@ -21,4 +22,15 @@ test('clients are served where one of the nodes answers', async () => {
   ])
   expect(await closedEverywhere(target, [open, closed])).toEqual([])
   expect(await closedEverywhere(target, [closed])).toEqual([expect.stringContaining('service of closed')])
+})
+
+test('a shared endpoint that fails every third request is not healthy', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  let requests = 0
+  await using server = createWebServer((_, response) => response.writeHead(++requests % 3 === 0 ? 503 : 200).end())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+  const target = { nodes: [], doors: { web: { url, serves: [200] } } } as unknown as GenericTarget
+  expect(await closedEndpoints(target)).toEqual(['some requests succeed, but the endpoint web answers 503'])
 })
