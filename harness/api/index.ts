@@ -17,7 +17,7 @@ export { loseThePrimary } from '../systems/shared/lose-the-primary.ts'
 export type { ScenarioContext } from '../scenario/context.ts'
 export {
   defineWorkload,
-  type WorkloadDefinition,
+  type WorkloadContext, type WorkloadDefinition,
   type WorkloadEndpoint,
   type WorkloadNode,
 } from '../workload/module-definition.ts'

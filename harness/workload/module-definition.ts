@@ -14,6 +14,19 @@ export interface WorkloadEndpoint {
   /** the host in its URL */
   address: string
   port: number
+  /** the scheme of its URL, such as `tcp` */
+  scheme: string
+}
+
+/** What every function that connects is given. */
+export interface WorkloadContext {
+  /** aborts at the timeout */
+  signal: AbortSignal
+  /**
+   * Runs a command with `clientCommands.env`, on the test host or with `clientCommands.inImage` in a node's image, for
+   * example to read a password. Returns its output, and rejects unless it exits 0.
+   */
+  shell: (command: string) => Promise<string>
 }
 
 /**
@@ -21,12 +34,12 @@ export interface WorkloadEndpoint {
  * call at a time. It is kept until a call fails or times out.
  */
 export interface WorkloadDefinition<Connection> {
-  /** Connects as the application does. `nodes` begins with another node each time. `signal` aborts at the timeout. */
-  connect(options: { nodes: WorkloadNode[]; signal: AbortSignal }): Connection | Promise<Connection>
+  /** Connects as the application does. `nodes` begins with another node each time. */
+  connect(options: { nodes: WorkloadNode[]; endpoints: WorkloadEndpoint[] } & WorkloadContext): Connection | Promise<Connection>
   /** Connects to this node and no other. With it, clients also read the registers at every node. */
-  connectToNode?(options: { node: WorkloadNode; signal: AbortSignal }): Connection | Promise<Connection>
+  connectToNode?(options: { node: WorkloadNode } & WorkloadContext): Connection | Promise<Connection>
   /** Connects through this endpoint. With it, clients also read the registers at every such endpoint. */
-  connectToEndpoint?(options: { endpoint: WorkloadEndpoint; signal: AbortSignal }): Connection | Promise<Connection>
+  connectToEndpoint?(options: { endpoint: WorkloadEndpoint } & WorkloadContext): Connection | Promise<Connection>
   /** Closes a connection, on which a call may still be hanging. */
   close?(connection: Connection): unknown
   /** Runs before the first write of each scenario, for example to create a table. */

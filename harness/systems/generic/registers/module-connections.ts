@@ -1,9 +1,9 @@
 // Keeps the connections of a workload module, and makes each call on one of them.
 import { textOf } from '../../../text/error-text.ts'
-import type { WorkloadNode } from '../../../workload/module-definition.ts'
+import type { WorkloadContext } from '../../../workload/module-definition.ts'
 import type { Place } from '../../../workload/register-store.ts'
 import type { Definition } from './module-loader.ts'
-import type { Answer, Call } from './module-messages.ts'
+import type { Answer, Call, ThreadData } from './module-messages.ts'
 
 /** The wrapper lets a connection be any value, even undefined. */
 interface Kept {
@@ -12,16 +12,18 @@ interface Kept {
   openedAt: number
 }
 
+type Surroundings = Pick<ThreadData, 'nodes' | 'endpoints'> & Pick<WorkloadContext, 'shell'>
+
 export class Connections {
   readonly #definition: Definition
-  readonly #nodes: WorkloadNode[]
+  readonly #surroundings: Surroundings
   /** by the name of the place; the key of the application's usual connections is undefined */
   readonly #idle = new Map<string | undefined, Kept[]>()
   #opened = 0
 
-  constructor(definition: Definition, nodes: WorkloadNode[]) {
+  constructor(definition: Definition, surroundings: Surroundings) {
     this.#definition = definition
-    this.#nodes = nodes
+    this.#surroundings = surroundings
   }
 
   /** Never rejects. If `signal` aborts, the connection is closed, and nothing more is sent on it. */
@@ -63,10 +65,11 @@ export class Connections {
   }
 
   async #connect(place: Place, signal: AbortSignal): Promise<unknown> {
-    if (place?.endpoint) return this.#definition.connectToEndpoint?.({ endpoint: place.endpoint, signal })
-    if (place) return this.#definition.connectToNode?.({ node: place, signal })
-    const first = this.#opened++ % this.#nodes.length
-    return this.#definition.connect({ nodes: [...this.#nodes.slice(first), ...this.#nodes.slice(0, first)], signal })
+    const { nodes, endpoints, shell } = this.#surroundings
+    if (place?.endpoint) return this.#definition.connectToEndpoint?.({ endpoint: place.endpoint, shell, signal })
+    if (place) return this.#definition.connectToNode?.({ node: place, shell, signal })
+    const first = this.#opened++ % nodes.length
+    return this.#definition.connect({ nodes: [...nodes.slice(first), ...nodes.slice(0, first)], endpoints, shell, signal })
   }
 
   async #close(all: Kept[]): Promise<void> {

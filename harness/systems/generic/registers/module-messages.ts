@@ -1,5 +1,6 @@
 // The messages between Haywire and the thread that runs a workload module.
-import type { WorkloadNode } from '../../../workload/module-definition.ts'
+import type { MessagePort } from 'node:worker_threads'
+import type { WorkloadEndpoint, WorkloadNode } from '../../../workload/module-definition.ts'
 import type { Place } from '../../../workload/register-store.ts'
 import type { HostNames } from '../../../host/host-names.ts'
 import type { PodTarget } from '../../../target/target.ts'
@@ -8,6 +9,7 @@ export interface ThreadData {
   /** the module's absolute path */
   path: string
   nodes: WorkloadNode[]
+  endpoints: WorkloadEndpoint[]
   hostNames?: HostNames | undefined
   /** the module connects from their client pod */
   pods?: PodTarget | undefined
@@ -41,4 +43,12 @@ export type Answer = { relayFailed?: true } & (
 /** `abandon` follows a call that timed out. After `close`, the thread exits. */
 export type ToThread = { id: number; call: Call } | { abandon: number } | 'close'
 
-export type FromThread = { outline: ModuleOutline } | { unusable: string } | { id: number; answer: Answer }
+/** The module's call of `shell`. The port takes one `ShellReply`. */
+export interface ShellRequest {
+  command: string
+  replyTo: MessagePort
+}
+
+export type ShellReply = { stdout: string } | { error: string }
+
+export type FromThread = ShellRequest | { outline: ModuleOutline } | { unusable: string } | { id: number; answer: Answer }

@@ -7,7 +7,10 @@ import { codeEnding } from '../../../host/code-ending.ts'
 import { textOf } from '../../../text/error-text.ts'
 import { limited } from '../../../time/deadline.ts'
 import { sayMs } from '../../../time/duration.ts'
-import type { Answer, Call, FromThread, ModuleOutline, ThreadData, ToThread } from './module-messages.ts'
+import { sayEnded } from '../../../host/commands.ts'
+import { runAsClient, type ClientSettings } from '../client-command.ts'
+import { readMs } from '../records.ts'
+import type { Answer, Call, FromThread, ModuleOutline, ShellReply, ShellRequest, ThreadData, ToThread } from './module-messages.ts'
 
 const loadMs = 60_000
 /** How long the module has to close its connections. */
@@ -18,12 +21,14 @@ const longestError = 200
 
 export class ModuleThread {
   readonly #data: ThreadData
+  readonly #client: ClientSettings
   readonly #waiting = new Map<number, (answer: Answer) => void>()
   /** undefined before the first call, and after the thread has ended */
   #started: { worker: Worker; outline: Promise<ModuleOutline> } | undefined
   #calls = 0
 
-  constructor(data: ThreadData) {
+  constructor(data: ThreadData, client: ClientSettings) {
+    this.#client = client
     this.#data = data
   }
 
@@ -79,20 +84,31 @@ export class ModuleThread {
       reject(new Error(`the workload module ${this.#data.path} is unusable: ${withoutSecrets(why)}`))
       void worker.terminate()
     }
+    const exited = new AbortController()
     const loading = setTimeout(() => fail(`it did not load within ${sayMs(loadMs)}`), loadMs)
     worker.on('message', (message: FromThread) => {
       if ('id' in message) this.#waiting.get(message.id)?.(message.answer)
+      else if ('command' in message) void this.#runFor(message, exited.signal)
       else if ('outline' in message) resolve(message.outline)
       else fail(message.unusable)
     })
     worker.on('error', error => fail(textOf(error)))
     worker.once('exit', () => {
       this.#started = undefined
+      exited.abort()
       fail('it exited')
       for (const answer of this.#waiting.values()) answer({ phase: 'info', error: 'the workload module exited' })
     })
     // The timers of the calls keep the process alive. A driver's idle sockets must not.
     worker.unref()
     return { worker, outline: promise.finally(() => clearTimeout(loading)) }
+  }
+
+  async #runFor({ command, replyTo }: ShellRequest, signal: AbortSignal): Promise<void> {
+    const reply: ShellReply = await runAsClient(this.#client, command, { limitMs: readMs, signal }).then(
+      ended => (ended.code === 0 ? { stdout: ended.stdout } : { error: sayEnded(ended) }),
+      (error: unknown) => ({ error: textOf(error) }),
+    )
+    replyTo.postMessage(reply)
   }
 }

@@ -1,16 +1,17 @@
 // The thread that runs a workload module, so that a driver that hangs, blocks or crashes cannot stop the healing.
-import { parentPort, workerData } from 'node:worker_threads'
+import { once } from 'node:events'
+import { MessageChannel, parentPort, workerData } from 'node:worker_threads'
 import { textOf } from '../../../text/error-text.ts'
 import { milliseconds } from '../../../time/duration.ts'
 import { Connections } from './module-connections.ts'
 import { loadModule, type Definition } from './module-loader.ts'
-import type { Answer, Call, FromThread, ThreadData, ToThread } from './module-messages.ts'
+import type { Answer, Call, FromThread, ShellReply, ThreadData, ToThread } from './module-messages.ts'
 import { resolveNames } from '../../../host/host-names.ts'
 import { relayOf } from '../../../kubernetes/clients/relay.ts'
 import { redirectSockets } from '../../../kubernetes/clients/redirect-sockets.ts'
 import { aborted } from '../../../time/deadline.ts'
 
-const { path, nodes, hostNames = {}, pods } = workerData as ThreadData
+const { path, nodes, endpoints, hostNames = {}, pods } = workerData as ThreadData
 resolveNames(hostNames)
 const relay = pods && relayOf(pods)
 const running = new Map<number, AbortController>()
@@ -22,7 +23,7 @@ try {
   if (relay) await Promise.all([relay.ready(), redirectSockets(relay)])
   const definition = await loadModule(path)
   const { timeout, maxContentLength } = definition
-  const connections = new Connections(definition, nodes)
+  const connections = new Connections(definition, { nodes, endpoints, shell })
   parentPort?.on('message', (message: ToThread) => {
     if (message === 'close') void connections.closeAll().then(() => process.exit())
     else if ('abandon' in message) running.get(message.abandon)?.abort(new Error('timeout'))
@@ -62,6 +63,15 @@ async function callOn(connections: Connections, call: Call, signal: AbortSignal)
   const result = await Promise.race([timeout, connections.call(call, signal)])
   if (!(await relay.hasSpoiled(began, result.phase === 'ok'))) return result
   return result.phase === 'ok' ? { ...result, relayFailed: true } : { ...result, phase: 'info', relayFailed: true }
+}
+
+async function shell(command: string): Promise<string> {
+  const { port1: replies, port2: replyTo } = new MessageChannel()
+  parentPort?.postMessage({ command, replyTo } satisfies FromThread, [replyTo])
+  const [reply] = (await once(replies, 'message')) as [ShellReply]
+  replies.close()
+  if ('error' in reply) throw new Error(reply.error)
+  return reply.stdout
 }
 
 function post(message: FromThread): void {

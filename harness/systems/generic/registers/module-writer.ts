@@ -9,7 +9,7 @@ import type { GenericTarget } from '../target.ts'
 import { records } from '../writes.ts'
 import type { Call, ModuleOutline } from './module-messages.ts'
 import { ModuleThread } from './module-thread.ts'
-import { endpointPlaces, nodePlaces } from './places.ts'
+import { endpointPlaces, nodePlaces, sharedEndpointsOf } from './places.ts'
 import { hostOf } from '../../../target/target.ts'
 
 export class ModuleWriter implements Writer {
@@ -25,7 +25,7 @@ export class ModuleWriter implements Writer {
     this.clients = target.workload?.connections
     const { kubernetes, nodes } = target
     const pods = kubernetes && { kubernetes, nodes }
-    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target, hostOf), hostNames: target.hostNames, pods })
+    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target, hostOf), endpoints: sharedEndpointsOf(target), hostNames: target.hostNames, pods }, target)
   }
 
   get field(): ContentField {

@@ -26,7 +26,8 @@ export function endpointPlaces(target: GenericTarget): NamedPlace[] {
 export function sharedEndpointsOf({ doors: endpoints }: GenericTarget): WorkloadEndpoint[] {
   return Object.entries(endpoints).flatMap(([name, endpoint]) => {
     if (!('url' in endpoint) || isOnEachNode(endpoint) || endpoint.url.startsWith('ping:')) return []
-    const { host, port } = hostAndPortOf(new URL(endpoint.url))
-    return { name, address: host, port }
+    const url = new URL(endpoint.url)
+    const { host, port } = hostAndPortOf(url)
+    return { name, address: host, port, scheme: url.protocol.slice(0, -1) }
   })
 }
