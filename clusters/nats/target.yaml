@@ -1,23 +1,25 @@
 name: nats
-system: generic
+extends: nats
 nodes:
   - { name: nats-1, addresses: { public: 192.0.2.11 } }
   - { name: nats-2, addresses: { public: 192.0.2.12 } }
   - { name: nats-3, addresses: { public: 192.0.2.13 } }
-endpoints:
-  nats: { url: 'tcp://NODE:4222', expect: '"jetstream":true' }
 onNodes:
-  isPrimary: leader=$(stream leader) && test "$leader" = "$HAYWIRE_NODE"
-  healthCheck: stream healthy
+  env: { NATS_STREAM: HAYWIRE }
   stop: systemctl stop nats-server
   start: systemctl start nats-server
-  services: [nats-server]
-  logs: { units: [nats-server.service], failOn: 'panic:' }
 faults:
-  switchover: stream hand-over "$HAYWIRE_CANDIDATE"
+  # NATS 2.9 chooses the successor itself, so leaders step down until it is the candidate's turn.
+  switchover: |
+    eval "$NATS_FUNCTIONS"
+    for _ in $(seq 12); do
+      look
+      [ "$leader" != "$HAYWIRE_CANDIDATE" ] || exit 0
+      [ -z "$leader" ] || stream step-down || true
+      sleep 1
+    done
+    exit 1
 dataDirectories: [/var/lib/nats]
-guarantees: [no-primary-without-quorum, no-record-stored-twice, records-keep-their-order]
 capabilities: { nft: true, recorder: true }
-workload: { module: ./client.mjs, prefix: hw, perSecond: 5, connections: 12, cleanUp: remove }
-# An election takes 4 to 9 s. A leader checks every 10 s whether it has been without quorum for 10 s.
-limits: { outage: 25s, writeStall: 30s, demotion: 22s, leaderOverlap: 20s, convergence: 60s }
+workload: { prefix: hw }
+limits: { outage: 25s, convergence: 60s }

@@ -1,8 +1,9 @@
-# An image with etcd and nothing else, not even a shell. The program comes from Debian's package.
+# Like the official image, this has etcd and etcdctl but no shell. The programs come from Debian's packages.
 ARG BASE=debian:bookworm-slim
 FROM ${BASE} AS debian
-RUN apt-get update && apt-get download etcd-server && dpkg-deb --extract etcd-server_*.deb /package \
- && install -D /package/usr/bin/etcd /image/usr/bin/etcd \
+RUN apt-get update && apt-get download etcd-server etcd-client \
+ && for package in etcd-*.deb; do dpkg-deb --extract $package /package; done \
+ && install -Dt /image/usr/bin /package/usr/bin/etcd /package/usr/bin/etcdctl \
  && cp --parents $(ldd /image/usr/bin/etcd | grep -o '/[^ ]*') /image
 
 FROM scratch

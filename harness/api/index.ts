@@ -17,7 +17,8 @@ export { loseThePrimary } from '../systems/shared/lose-the-primary.ts'
 export type { ScenarioContext } from '../scenario/context.ts'
 export {
   defineWorkload,
-  type WorkloadContext, type WorkloadDefinition,
+  type WorkloadContext,
+  type WorkloadDefinition,
   type WorkloadEndpoint,
   type WorkloadNode,
 } from '../workload/module-definition.ts'

@@ -35,7 +35,9 @@ export interface WorkloadContext {
  */
 export interface WorkloadDefinition<Connection> {
   /** Connects as the application does. `nodes` begins with another node each time. */
-  connect(options: { nodes: WorkloadNode[]; endpoints: WorkloadEndpoint[] } & WorkloadContext): Connection | Promise<Connection>
+  connect(
+    options: { nodes: WorkloadNode[]; endpoints: WorkloadEndpoint[] } & WorkloadContext,
+  ): Connection | Promise<Connection>
   /** Connects to this node and no other. With it, clients also read the registers at every node. */
   connectToNode?(options: { node: WorkloadNode } & WorkloadContext): Connection | Promise<Connection>
   /** Connects through this endpoint. With it, clients also read the registers at every such endpoint. */

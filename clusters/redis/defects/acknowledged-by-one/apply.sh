@@ -1,5 +1,5 @@
 #!/bin/sh
 set -e
 [ "$HAYWIRE_NODE" = clients ] || exit 0
-grep -q wait /usr/local/bin/redis-write
-printf '#!/bin/sh\nexec redis-master set "$@"\n' > /usr/local/bin/redis-write
+# bash reads this file before each command that comes over SSH.
+echo 'export REDIS_WAIT_REPLICAS=0' > /root/.bashrc

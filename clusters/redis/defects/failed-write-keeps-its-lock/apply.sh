@@ -1,10 +1,10 @@
 #!/bin/sh
 set -e
 [ "$HAYWIRE_NODE" = clients ] || exit 0
-cd /usr/local/bin
-mv redis-write redis-write-unlocked
-cat > redis-write <<'END'
-#!/bin/sh
-mkdir "/run/lock-of-$1" && redis-write-unlocked "$@" && rmdir "/run/lock-of-$1"
+# bash reads this file before each command that comes over SSH. Only a write has content.
+cat > /root/.bashrc <<'END'
+if [ -n "$HAYWIRE_CONTENT" ]; then
+  mkdir "/run/lock-of-$HAYWIRE_NAME" || exit 1
+  trap '[ $? != 0 ] || rmdir "/run/lock-of-$HAYWIRE_NAME"' EXIT
+fi
 END
-chmod +x redis-write

@@ -69,7 +69,12 @@ export class Connections {
     if (place?.endpoint) return this.#definition.connectToEndpoint?.({ endpoint: place.endpoint, shell, signal })
     if (place) return this.#definition.connectToNode?.({ node: place, shell, signal })
     const first = this.#opened++ % nodes.length
-    return this.#definition.connect({ nodes: [...nodes.slice(first), ...nodes.slice(0, first)], endpoints, shell, signal })
+    return this.#definition.connect({
+      nodes: [...nodes.slice(first), ...nodes.slice(0, first)],
+      endpoints,
+      shell,
+      signal,
+    })
   }
 
   async #close(all: Kept[]): Promise<void> {

@@ -51,4 +51,8 @@ export interface ShellRequest {
 
 export type ShellReply = { stdout: string } | { error: string }
 
-export type FromThread = ShellRequest | { outline: ModuleOutline } | { unusable: string } | { id: number; answer: Answer }
+export type FromThread =
+  | ShellRequest
+  | { outline: ModuleOutline }
+  | { unusable: string }
+  | { id: number; answer: Answer }

@@ -10,7 +10,16 @@ import { sayMs } from '../../../time/duration.ts'
 import { sayEnded } from '../../../host/commands.ts'
 import { runAsClient, type ClientSettings } from '../client-command.ts'
 import { readMs } from '../records.ts'
-import type { Answer, Call, FromThread, ModuleOutline, ShellReply, ShellRequest, ThreadData, ToThread } from './module-messages.ts'
+import type {
+  Answer,
+  Call,
+  FromThread,
+  ModuleOutline,
+  ShellReply,
+  ShellRequest,
+  ThreadData,
+  ToThread,
+} from './module-messages.ts'
 
 const loadMs = 60_000
 /** How long the module has to close its connections. */

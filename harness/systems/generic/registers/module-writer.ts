@@ -25,7 +25,16 @@ export class ModuleWriter implements Writer {
     this.clients = target.workload?.connections
     const { kubernetes, nodes } = target
     const pods = kubernetes && { kubernetes, nodes }
-    this.#thread = new ModuleThread({ path, nodes: nodePlaces(target, hostOf), endpoints: sharedEndpointsOf(target), hostNames: target.hostNames, pods }, target)
+    this.#thread = new ModuleThread(
+      {
+        path,
+        nodes: nodePlaces(target, hostOf),
+        endpoints: sharedEndpointsOf(target),
+        hostNames: target.hostNames,
+        pods,
+      },
+      target,
+    )
   }
 
   get field(): ContentField {

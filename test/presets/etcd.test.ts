@@ -1,0 +1,18 @@
+// The etcd preset takes scheme, port and login from etcd's variables.
+import { expect, test } from 'vitest'
+import { commandsOf } from './mocked-commands.ts'
+
+const run = commandsOf('etcd')
+
+test.for<[Record<string, string>, string]>([
+  [{}, 'http://[::1]:2379/health'],
+  [{ ETCD_LISTEN_CLIENT_URLS: 'https://0.0.0.0:4001/,http://a:1' }, 'https://[::1]:4001/health'],
+  [{ ETCDCTL_CERT: 'c', ETCDCTL_KEY: 'k' }, '--cert c --key k https://[::1]:2379/health'],
+])('with %o it asks %s', ([variables, asked]) => {
+  const given = { HAYWIRE_ADDRESS: '::1', ...variables }
+  expect(run('healthCheck', 'curl() { shift 3; echo "$@"; }', given)).toBe(`0 ${asked}`)
+})
+
+test('a member that cannot be read does not count as empty', () => {
+  expect(run('readContent', 'etcdctl() { return 1; }')).toBe('1')
+})
