@@ -79,8 +79,6 @@ async function enterPod(node: string, context: FaultContext): Promise<PodIdentit
   await followAddresses(target)
   const pod = await membersOf(target).podOf(node, context.signal)
   if (!pod) throw new Error(`${node} has no pod`)
-  if (pod.object.spec.hostNetwork)
-    throw new Error(`${node} uses its worker's network, so the fault would hit the worker`)
   await startNetworkSidecar(node, context)
   return { name: pod.name, uid: pod.uid }
 }

@@ -74,5 +74,5 @@ test('only a new address of a blocked peer ends the partition', async () => {
 
 test("a pod on its worker's network is refused", async () => {
   const cluster = fakeKubectl([fakePod('db-0', { spec: { hostNetwork: true } })])
-  await expect(prepared(cluster)).rejects.toThrow('the fault would hit the worker')
+  await expect(prepared(cluster)).rejects.toThrow('has hostNetwork')
 })
