@@ -14,6 +14,7 @@ import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
 import { versionOn } from '../../harness/source.ts'
 import { inspectPower } from '../../harness/faults/node/power-off.ts'
+import { KubectlError } from '../../harness/kubernetes/kubectl.ts'
 
 /** The result of testing one thing that the target file configures. */
 export interface TargetFinding {
@@ -118,13 +119,14 @@ export async function inspectTarget(
 
 /** The error's message, with advice if there is any. */
 export function explainError(error: unknown): string {
+  if (error instanceof KubectlError) return error.message
   if (error instanceof AccessError) return `${error.message}. ${advice[error.kind]}`
   return textOf(error)
 }
 
 async function inspectRoot(target: Target, access: Access, node: string, signal: AbortSignal): Promise<Seen> {
   const found = await inspectAsRoot(access.root(node), signal).catch((error: unknown) => {
-    throw new Error(`${explainError(error)}${withoutRoot}`, { cause: error })
+    throw new Error(`${explainError(error)}${target.kubernetes ? '' : withoutRoot}`, { cause: error })
   })
   const lacking = lackingOnNode(target, found)
   if (lacking !== undefined) throw new Lacking(lacking, found)

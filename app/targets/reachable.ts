@@ -3,12 +3,13 @@ import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { AccessError, type Access } from '../../harness/access.ts'
 import { hazardsOn } from '../../harness/systems/hazards.ts'
 import { hasConsole, hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
-import { ExitError, exitCodes } from '../exit.ts'
+import { asUnfit, ExitError, exitCodes } from '../exit.ts'
 import { packagesToInstall } from './base-programs.ts'
 import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
 import { requireJumpHostsOutside } from './jump-hosts.ts'
 import { nodesWithAddresses } from './node-addresses.ts'
 import { lacksShell, requireAnswer } from '../../harness/own-commands.ts'
+import { KubectlError } from '../../harness/kubernetes/kubectl.ts'
 
 /** Timeout for one login. */
 const loginLimitMs = 20_000
@@ -107,6 +108,7 @@ async function reach<T>(node: string, attempt: () => Promise<T>, otherwise = '')
   try {
     return await attempt()
   } catch (cause) {
+    if (cause instanceof KubectlError) return asUnfit(cause)
     if (!(cause instanceof AccessError)) throw cause
     throw new ExitError(
       exitCodes.unfit,

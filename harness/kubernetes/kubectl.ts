@@ -27,6 +27,8 @@ const failures = [
   ['unknown-context', /context was not found|context ".*" does not exist|no context exists/],
   ['login', /\(Unauthorized\)|must be logged in|provide credentials|getting credentials|tls: expired certificate/],
   ['unreachable', /Unable to connect to the server|connection to the server .* refused|\(ServiceUnavailable\)/],
+  // The server itself reports a kubelet that it cannot reach in the same words.
+  ['unreachable', /^(?!.*(?:Error from server|Internal error)).*\b(?:Get|Post|Patch|Delete) "https?:/s],
 ] as const
 
 export type KubectlFailure = (typeof failures)[number][0] | 'no-kubectl' | 'other'
@@ -36,7 +38,8 @@ export class KubectlError extends AccessError {
   readonly reason: KubectlFailure
 
   constructor(reason: KubectlFailure, message: string, options?: ErrorOptions) {
-    super('missing', message, options)
+    // With either kind, a wait ends as unknown and not as failed. After a `timeout`, healing tries again.
+    super(reason === 'unreachable' || reason === 'login' ? 'timeout' : 'broken', message, options)
     this.reason = reason
   }
 }

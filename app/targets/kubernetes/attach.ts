@@ -16,6 +16,8 @@ export async function withPods<T extends Target>(
   options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
   await requireNoOtherRun(kubernetesOf(target), options.signal)
   const equipped = withLacksApplied(await withSidecars(target, options))
+  const why = equipped.kubernetes?.lacks?.sidecar
+  if (why !== undefined) options.say(`commands run in the members' own containers, without sidecars: ${why}`)
   // Another run may have started at the same time.
   await requireNoOtherRun(kubernetesOf(target), options.signal)
   return withClients(await withMemberNames(equipped, options), options)

@@ -9,6 +9,10 @@ import { forgetSuccessors } from '../../../harness/kubernetes/successors.ts'
 export async function detachPods(access: KubernetesAccess & { attachment: string }): Promise<void> {
   closeRelay(access.attachment)
   stopWatching(access.attachment)
-  await deleteClients(access).finally(() => dismissSidecars(access))
+  try {
+    await deleteClients(access)
+  } finally {
+    await dismissSidecars(access)
+  }
   forgetSuccessors(access.attachment)
 }

@@ -45,10 +45,13 @@ export const quorum: Feature = {
     sites: {
       has: ({ nodes }) =>
         nodes.every(({ site }) => site !== undefined) && nodes.some(({ site }) => site !== nodes[0]?.site),
-      called: 'second site (add `site` to each node)',
+      called: ({ kubernetes }) => `second site (${kubernetes ? 'pods have none' : 'add `site` to each node'})`,
       remedy: {
         name: 'two or more sites (`site` of each node)',
-        apply: target => ({ ...target, nodes: target.nodes.map(node => ({ ...node, site: node.site ?? node.name })) }),
+        apply: target => ({
+          ...target,
+          nodes: target.nodes.map(node => (node.pod ? node : { ...node, site: node.site ?? node.name })),
+        }),
       },
     },
     wipe: {

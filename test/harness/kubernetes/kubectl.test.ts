@@ -1,0 +1,29 @@
+// kubectl goes where the target says, and its failures are never evidence about a member.
+import { expect, test } from 'vitest'
+import { kubectl, kubectlError } from '../../../harness/kubernetes/kubectl.ts'
+import { NotObserved } from '../../../harness/time/eventually.ts'
+import { fakeKubectl } from './fake-kubectl.ts'
+
+test.for([
+  ['unreachable', 'The connection to the server api:6443 was refused - did you specify the right host or port?'],
+  ['unreachable', 'error: Get "https://api:6443/api": read: connection reset by peer'],
+  ['other', 'Error from server: Get "https://worker:10250/containerLogs": no route to host'],
+  ['login', 'error: You must be logged in to the server (Unauthorized)'],
+  ['not-found', 'Warning: x is forbidden: y\nError from server (NotFound): pods "db-0" not found'],
+])('%s: %s', ([reason, said]) => {
+  const error = kubectlError({ context: 'test', namespace: 'db' }, said)
+  expect([error.reason, new NotObserved('', [], error).blind]).toEqual([reason, error])
+})
+
+test("uses the run's kubeconfig, and never the current context", async () => {
+  const { access, on } = fakeKubectl()
+  on('version', { script: 'printf %s "$KUBECONFIG"' })
+  expect(await kubectl({ ...access, kubeconfig: '/of/run' }, ['version'])).toBe('/of/run')
+  await expect(kubectl({ ...access, context: '' }, ['version'])).rejects.toThrow('needs a context')
+})
+
+test('a server that does not answer is unreachable', async () => {
+  const { access, on } = fakeKubectl()
+  on('version', { script: 'exec sleep 60' })
+  await expect(kubectl(access, ['version'], { timeoutMs: 10 })).rejects.toMatchObject({ reason: 'unreachable' })
+})
