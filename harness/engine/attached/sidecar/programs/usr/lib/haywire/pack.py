@@ -20,7 +20,7 @@ PROGRAMS = 'awk flock getent gzip ip ld.so nft openssl python3 setpriv setsid sh
 # Threads load this library only when they exit.
 DATA = (f'/{CERTIFICATES}', '/usr/lib/haywire', f'{LOADER.parent}/tc', f'{LOADER.parent}/libgcc_s.so.1')
 MODULES = Path(os.__file__).parent
-UNUSED = re.compile(r'/(test|unittest|pydoc_data|lib2to3|distutils|venv|config-[^/]*)/|sqlite|curses|dbm|_test|_codecs_')
+UNUSED = re.compile(r'/(test|unittest|pydoc_data|lib2to3|distutils|venv|config-.*)/|sqlite|curses|dbm|_test|_codecs_')
 
 
 def output_of(*words: str | Path) -> str:

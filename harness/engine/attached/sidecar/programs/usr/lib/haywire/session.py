@@ -4,7 +4,7 @@ The sidecar shares the node's PID namespace, where an orphan would become a chil
 may never reap it, or, like PostgreSQL, take its death for a crash. So this process adopts the orphans of its commands,
 and stays until the last of them has ended.
 
-With `--alone` it runs outside a sidecar. With `--environment FILE`, commands get the variables in that JSON file.
+With `--environment FILE`, commands get the variables in that JSON file.
 """
 
 import binascii
@@ -153,7 +153,7 @@ def main() -> None:
     signal.signal(signal.SIGTERM, end)
     libc.prctl(PR_SET_NAME, b'haywire-session', 0, 0, 0)
     libc.prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-    while '--alone' not in sys.argv and not os.path.exists(READY):
+    while not os.path.exists(READY):
         time.sleep(0.005)
     if '--environment' in sys.argv:
         os.environ.clear()
