@@ -1,8 +1,6 @@
 // Keeps the addresses in a target current while its pods are replaced.
-import { noAddress, type Target, type TargetNode } from '../target/target.ts'
+import { noAddress, type PodTarget, type TargetNode } from '../target/target.ts'
 import { membersOf, type MemberPod } from './members.ts'
-
-type PodTarget = Pick<Target, 'kubernetes' | 'nodes'>
 
 const followed = new WeakSet<TargetNode[]>()
 

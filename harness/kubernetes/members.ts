@@ -1,5 +1,5 @@
 // Knows each member's current pod. A member keeps its name when its pod is replaced.
-import { kubernetesOf, type Target } from '../target/target.ts'
+import { kubernetesOf, type PodTarget } from '../target/target.ts'
 import { aborted, either } from '../time/deadline.ts'
 import { KubectlError } from './kubectl.ts'
 import { whyUnsafe } from './membership.ts'
@@ -24,8 +24,6 @@ export interface MemberPod {
 }
 
 export type MemberListener = (node: string, pod: MemberPod | undefined) => void
-
-type PodTarget = Pick<Target, 'kubernetes' | 'nodes'>
 
 const watched = new Map<string, Members>()
 

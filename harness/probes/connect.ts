@@ -3,7 +3,7 @@ import type { Agent } from 'node:http'
 import { connect, type Socket, type TcpNetConnectOpts } from 'node:net'
 import { connect as connectTls, type ConnectionOptions } from 'node:tls'
 import { jumpHostAt, type JumpHost } from '../access/ssh/openssh/jump-host.ts'
-import type { Endpoint } from '../endpoints/endpoint.ts'
+import type { Endpoint, Reply } from '../endpoints/endpoint.ts'
 import type { PodTarget } from '../target/target.ts'
 import type { Recording } from './client.ts'
 import { now } from '../time/clock.ts'
@@ -56,7 +56,8 @@ export function unlessJumpHostFailed(via: Place['via'], { clock, emit }: Recordi
     emit(sample) {
       const began = performance.now() - (now(clock) - sample.t)
       if (isClientPod(via) && relayOf(via).hasDelayed(began)) return
-      if (sample.error === undefined) return emit(sample)
+      // A reply that was cut off counts as wrong.
+      if ((sample.error ?? (sample.value as Reply | undefined)?.wrong) === undefined) return emit(sample)
       void routeThrough(via)
         .isUpSince(began, jumpHostMs)
         .then(up => up && emit(sample))

@@ -16,7 +16,7 @@ import { clientCommandsOf, runsInClientPod } from '../../../harness/systems/gene
 import { hostAndPortOf, probedEndpointsOf } from '../../../harness/systems/generic/probed-endpoints.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { kubernetesOf, type ClientPodSettings, type Target } from '../../../harness/target/target.ts'
-import { messageOf } from '../../../harness/text/error-text.ts'
+import { textOf } from '../../../harness/text/error-text.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { endpointsWithServices } from './service-endpoints.ts'
 
@@ -45,7 +45,7 @@ export async function withClients<T extends Target>(attached: T, { say, signal }
   const clients = { ...settings, image: prefersMembers ? undefined : access.image }
   const target = { ...served, kubernetes: { ...access, clients } }
   await clientPod(target, signal).catch((cause: unknown) => {
-    throw new Error(`the client pod, from which probes connect, cannot be started: ${messageOf(cause)}`, { cause })
+    throw new Error(`the client pod, from which probes connect, cannot be started: ${textOf(cause)}`, { cause })
   })
   // This relay keeps the pod alive between scenarios.
   await relayOf(target).ready()

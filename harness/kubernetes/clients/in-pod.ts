@@ -1,7 +1,7 @@
 // What runs in the client pod. Its scripts and the relays signal to each other with files in one folder.
 import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import type { KubernetesAccess } from '../../target/target.ts'
-import { messageOf } from '../../text/error-text.ts'
+import { textOf } from '../../text/error-text.ts'
 import { kubectl, spawnKubectl } from '../kubectl.ts'
 import { ensureTools, uploadTools } from '../tools.ts'
 import { relayArguments } from './relay-stream.ts'
@@ -25,7 +25,7 @@ python3 -ISc 'import asyncio, json; (since_3_8 := 1)' >/dev/null 2>&1 || missing
   const tools =
     access.tools ??
     (await ensureTools(() => undefined).catch((cause: unknown) => {
-      throw new Error(`its image lacks ${missing}, and Haywire cannot build its tools: ${messageOf(cause)}`, { cause })
+      throw new Error(`its image lacks ${missing}, and Haywire cannot build its tools: ${textOf(cause)}`, { cause })
     }))
   await uploadTools(access, tools, { pod, container: clientContainer, folder: `${clientFolder}/tools` }, signal)
   await kubectl(access, exec(pod, 'echo "$0/tools/bin/python3" >"$0/python"'), { signal })

@@ -1,6 +1,6 @@
 // Moves the clients away from a worker before a fault hits it. The old pod serves until every process uses the new one.
 import { kubernetesOf, type PodTarget } from '../../target/target.ts'
-import { messageOf } from '../../text/error-text.ts'
+import { textOf } from '../../text/error-text.ts'
 import { dismissRelays } from './in-pod.ts'
 import { clientPod, clientPods, deleteClients, isUsable, NoWorkerLeft, numberOf } from './pods.ts'
 
@@ -20,7 +20,7 @@ export async function moveClientsOff(target: PodTarget, worker: string, signal: 
     if (cause instanceof NoWorkerLeft) return
     avoided.delete(worker)
     signal.throwIfAborted()
-    throw new Error(`the client pod cannot be moved off ${worker}: ${messageOf(cause)}`, { cause })
+    throw new Error(`the client pod cannot be moved off ${worker}: ${textOf(cause)}`, { cause })
   })
 }
 

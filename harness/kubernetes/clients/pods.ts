@@ -25,9 +25,11 @@ export async function clientPod(target: PodTarget, signal: AbortSignal, avoided:
       own === undefined ? isUsable(one) && !avoided.includes(one.spec.nodeName ?? '') : numberOf(one) === own,
     )
     if (pod) return progressOf(pod, avoided)
+    const waiting = { value: '', satisfied: false, observed: 'its Job has no pod' }
+    if (own !== undefined) return waiting
     const number = Math.max(0, ...all.map(numberOf)) + 1
-    own ??= await create(access, { member: await anyMember(target, signal), number, avoided }, signal)
-    return { value: '', satisfied: false, observed: 'its Job has no pod' }
+    own = await create(access, { member: await anyMember(target, signal), number, avoided }, signal)
+    return own === undefined ? waiting : observe()
   }
   try {
     const { value } = await eventually(

@@ -5,7 +5,7 @@ import { PassThrough } from 'node:stream'
 import { AccessError } from '../../access.ts'
 import { untilExit, type CommandExit, type CommandLimits } from '../../host/commands.ts'
 import { kubernetesOf, type PodTarget } from '../../target/target.ts'
-import { messageOf } from '../../text/error-text.ts'
+import { textOf } from '../../text/error-text.ts'
 import { aborted, limited } from '../../time/deadline.ts'
 import { membersOf } from '../members.ts'
 import { spawnRelay } from './in-pod.ts'
@@ -80,7 +80,7 @@ export class Relay {
   ): Promise<CommandExit> {
     const began = performance.now()
     using wait = limited(limits.limitMs, limits.signal)
-    const stream = await Promise.race([aborted(wait.signal), this.#current()]).catch(messageOf)
+    const stream = await Promise.race([aborted(wait.signal), this.#current()]).catch(textOf)
     if (typeof stream === 'string') return { code: null, stdout: '', printed: '', cutShort: stream, relayFailed: true }
     const ended = await runOver(stream, { command, env }, limits)
     return (await this.hasSpoiled(began, ended.code === 0)) ? { ...ended, relayFailed: true } : ended
@@ -159,7 +159,7 @@ export class Relay {
       },
       (cause: unknown) => {
         setTimeout(() => (this.#opening = undefined), retryAfterMs).unref()
-        throw new AccessError('broken', `the client pod cannot be used: ${messageOf(cause)}`, { cause })
+        throw new AccessError('broken', `the client pod cannot be used: ${textOf(cause)}`, { cause })
       },
     ))
   }

@@ -42,7 +42,7 @@ export function servicesFor(
   { targetPort, needsPrimary }: { targetPort: number; needsPrimary: boolean },
 ): ServicePort[] {
   const leadingTo = (kind: ServicePort['leadsTo']): ServicePort[] =>
-    all.filter(one => one.targetPort === targetPort && one.leadsTo === kind && !/-metrics$/.test(one.name))
+    all.filter(one => one.targetPort === targetPort && one.leadsTo === kind && !one.name.endsWith('-metrics'))
   return needsPrimary || leadingTo('any-member').length === 0 ? leadingTo('primary') : leadingTo('any-member')
 }
 
@@ -57,7 +57,7 @@ export function serviceAt(
   return all.find(one => one.port === port && (one.address === host || (isLocal && one.name === name)))
 }
 
-function portsOf(service: Service, slices: EndpointSlice[], members: Pod[]): ServicePort[] {
+export function portsOf(service: Service, slices: EndpointSlice[], members: Pod[]): ServicePort[] {
   const { name } = service.metadata
   const { clusterIP: address, ports = [] } = service.spec
   if (!address || address === 'None') return []

@@ -1,0 +1,53 @@
+// The client pod has a member's settings, and nothing by which it could pass for one or harm one.
+import { expect, test } from 'vitest'
+import { podManifest } from '../../../../harness/kubernetes/clients/manifest.ts'
+import { fakePod } from '../fake-kubectl.ts'
+
+const volumes = [
+  { name: 'data', emptyDir: {} },
+  { name: 'tls', secret: {} },
+  { name: 'mixed', projected: { sources: [{ serviceAccountToken: {} } as object, { configMap: {} }] } },
+  { name: 'var/run/secrets/kubernetes.io/serviceaccount', secret: {} },
+]
+const env = [{ name: 'PASSWORD', valueFrom: { secretKeyRef: {} } }]
+const volumeMounts = volumes.map(({ name }) => ({ name, mountPath: `/${name}` }))
+const container = {
+  name: 'db',
+  image: 'db:1',
+  env,
+  volumeMounts,
+  securityContext: { runAsUser: 999, privileged: true },
+}
+const member = { object: fakePod('db-0', { spec: { volumes, containers: [container] } }), container: 'db' }
+const manifest = (runsCommands: boolean): ReturnType<typeof podManifest> =>
+  podManifest(
+    {
+      context: 'a',
+      namespace: 'b',
+      selector: 'c',
+      attachment: 'id',
+      clients: { runsCommands, programs: [], hostAliases: [] },
+    },
+    { member, number: 1, avoided: [] },
+  )
+
+test('it gets Secrets and ConfigMaps read-only, and no data, token, labels or privileges', () => {
+  const { metadata, spec } = manifest(true)
+  expect(metadata.labels).toEqual({ 'io.haywire.attachment': 'id', 'io.haywire.client': '1' })
+  expect(spec).toMatchObject({
+    automountServiceAccountToken: false,
+    securityContext: { runAsUser: 999, runAsNonRoot: true },
+    containers: [
+      {
+        image: 'db:1',
+        env,
+        volumeMounts: [{}, {}, { name: 'tls', readOnly: true }, { name: 'mixed', readOnly: true }],
+      },
+    ],
+  })
+  expect(JSON.stringify(spec)).not.toMatch(/"(?:data|privileged|serviceAccountToken)"|serviceaccount/)
+})
+
+test('without commands, it gets no secrets', () => {
+  expect(JSON.stringify(manifest(false))).not.toMatch(/secret/)
+})
