@@ -187,6 +187,8 @@ export interface Access<T extends Target = Target> {
   /** A root shell. Throws an AccessError of kind `missing` if the target has none. */
   root(node: string): Shell
   power(node: string): Power
+  /** On Kubernetes. Undefined unless the target has `power`, and lists that worker. */
+  workerPower?(worker: string): Power | undefined
   /** Undefined unless the node is one of the user's containers. */
   container?(node: string): Container | undefined
   /** A root shell in a pod's network, which outlives the member's container. Undefined unless the node is a pod. */

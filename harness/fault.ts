@@ -59,6 +59,8 @@ export interface FaultKind<P = unknown> {
   keepsPower?: true
   /** set if it runs in `access.podNetwork` on a pod */
   usesPodNetwork?: true
+  /** it removes its node's pod, and is over for that node when the replacement starts */
+  removesPod?: true
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
@@ -88,6 +90,8 @@ export interface FaultKind<P = unknown> {
   lastsMs?: number
   /** How long each of its commands and proofs may take, if the user decides that. */
   timeoutMs?(parameters: P): number
+  /** On Kubernetes: moves Haywire's own pods out of its way. The time for that is no part of the fault. */
+  makeWay?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<void>
   /**
    * Inspects the node without changing it, for example to find processes or links. The result replaces the parameters,
    * and is journalled before the fault is injected.
@@ -101,6 +105,8 @@ export interface FaultKind<P = unknown> {
    * for a fault with no lasting state.
    */
   inForce?(parameters: P, node: string, context: FaultContext): Promise<Proof>
+  /** Prolongs a hold until the platform below the cluster, such as Kubernetes, has reacted to the fault. */
+  untilNoticed?(parameters: P, context: Pick<FaultContext, 'access' | 'signal'>): Promise<void>
   /** The other nodes that `heal` must reach. If the cluster has fenced one, it is powered on first. */
   alsoHealsOn?(parameters: P): string[]
   heal(parameters: P, node: string, context: FaultContext): Promise<string | void>

@@ -8,7 +8,7 @@ const root = dirname(import.meta.dirname)
 
 /** Modules that start processes, open sockets, drive a browser or look for installed programs. */
 const reachesOutside =
-  /^(?:node:(?:child_process|net|tls|dgram|https?)|zx(?:\/core)?|ssh2|playwright-core)$|\/(?:browser|test-programs)\.ts$/
+  /^(?:node:(?:child_process|net|tls|dgram|https?)|zx(?:\/core)?|ssh2|playwright-core)$|\/(?:browser|test-programs|fake-kubectl)\.ts$/
 
 /** These go through every recording, release, scenario, defect or example. They take long, but only use the CPU. */
 const exhaustive = [

@@ -13,8 +13,11 @@ import {
   dataDirectoriesOf,
   hasContainers,
   hasRootShell,
+  type KubernetesAbility,
   type Target,
 } from '../../harness/target/target.ts'
+
+const mayDrain = onPods('drain', 'right to drain workers')
 
 const general: Record<string, Capability> = {
   'root-shell': {
@@ -46,7 +49,7 @@ const general: Record<string, Capability> = {
       'on RHEL, netem needs kernel-modules-extra and iproute-tc)',
   },
   freezer: {
-    has: target => powerCan(target.power, 'freezer'),
+    has: target => !target.kubernetes && powerCan(target.power, 'freezer'),
     called: ({ unswitched }) =>
       unswitched ? unnamed(unswitched) : 'way to freeze a node (add a `freezer` to `power`)',
   },
@@ -81,11 +84,29 @@ const general: Record<string, Capability> = {
     called: message('reason.way-to-read-its-databases', 'SQL access (add `capabilities.sql`)'),
   },
   power: {
-    has: target => target.power !== undefined,
-    called: ({ unswitched }) => (unswitched ? unnamed(unswitched) : 'power control (add `power`)'),
+    has: ({ power, kubernetes }) => power !== undefined && (!kubernetes || kubernetes.workers !== undefined),
+    called({ unswitched, kubernetes }) {
+      if (unswitched) return unnamed(unswitched)
+      return kubernetes
+        ? 'power control of its workers (add `power` and `kubernetes.workers`; any/primary-pod-deleted needs neither)'
+        : 'power control (add `power`)'
+    },
+  },
+  'pod-deletion': onPods('delete', 'right to delete pods'),
+  'pod-eviction': onPods('evict', 'right to evict pods'),
+  'worker-drain': {
+    has: target => target.kubernetes?.workers !== undefined && mayDrain.has(target),
+    called: target =>
+      target.kubernetes && !target.kubernetes.workers
+        ? 'workers that may be drained (add `kubernetes.workers`)'
+        : mayDrain.called(target),
+  },
+  'fixed-addresses': {
+    has: ({ kubernetes }) => !kubernetes,
+    called: 'fixed addresses (a restarted pod gets a new one)',
   },
   reinstall: {
-    has: target => powerCan(target.power, 'reinstall'),
+    has: target => !target.kubernetes && powerCan(target.power, 'reinstall'),
     called: 'way to reinstall a node (twins only)',
   },
   workload: { has: target => target.workload !== undefined, called: 'workload (add `workload`)' },
@@ -105,7 +126,7 @@ const general: Record<string, Capability> = {
 }
 
 const ofSidecars = ['root-shell', 'nft', 'basic-nft', 'firewall', 'packet-filter', 'impaired-links', 'recorder']
-const ofMachines = ['quotas', 'own-memory', 'own-kernel', 'clocks', 'database-disk', 'data-disks']
+const ofMachines = ['quotas', 'own-memory', 'own-kernel', 'clocks', 'database-disk', 'data-disks', 'freezer']
 
 /** The usual advice names keys that do not help a pod. */
 function calledOnPods(need: string, { kubernetes }: Target): string | undefined {
@@ -113,6 +134,16 @@ function calledOnPods(need: string, { kubernetes }: Target): string | undefined 
   if (ofMachines.includes(need)) return 'machines (a pod shares its kernel, clock, CPU, memory and disks with a worker)'
   const why = kubernetes.lacks?.sidecar
   return why !== undefined && ofSidecars.includes(need) ? `sidecars (${why})` : undefined
+}
+
+function onPods(
+  ability: KubernetesAbility,
+  called: string,
+): { has: Capability['has']; called(target: Target): string } {
+  return {
+    has: ({ kubernetes }) => kubernetes !== undefined && kubernetes.lacks?.[ability] === undefined,
+    called: ({ kubernetes }) => (kubernetes ? `${called} (${kubernetes.lacks?.[ability]})` : 'pods (Kubernetes only)'),
+  }
 }
 
 function hasPython({ python }: Target): boolean {
@@ -126,7 +157,8 @@ function unnamed(nodes: string[]): string {
 /** Drops a `power` that does not cover every node, because any node may be the primary that a scenario powers off. */
 export function withFullPowerControl(target: Target): Target {
   const { power, ...rest } = target
-  const unswitched = power ? target.nodes.map(({ name }) => name).filter(name => !machineOf(power, name)) : []
+  const machines = target.kubernetes ? (target.kubernetes.workers ?? []) : target.nodes.map(({ name }) => name)
+  const unswitched = power ? machines.filter(name => !machineOf(power, name)) : []
   return unswitched.length === 0 ? target : { ...rest, unswitched }
 }
 

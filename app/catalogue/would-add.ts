@@ -95,13 +95,18 @@ const general: Thing[] = [
     apply: target => ({ ...target, power: commands }),
   },
   {
+    name: 'workers that may be drained or powered off (`kubernetes.workers`)',
+    lacks: ({ kubernetes }) => kubernetes !== undefined && kubernetes.workers === undefined,
+    apply: target => ({ ...target, kubernetes: target.kubernetes && { ...target.kubernetes, workers: ['WORKER'] } }),
+  },
+  {
     name: 'an entry for each node in `power`',
     lacks: ({ unswitched }) => unswitched !== undefined,
     apply: ({ unswitched: _, ...target }) => ({ ...target, power: commands }),
   },
   {
     name: 'a way to freeze nodes (a `freezer` in `power`)',
-    lacks: ({ power }) => power !== undefined && !powerCan(power, 'freezer'),
+    lacks: ({ power, kubernetes }) => power !== undefined && !kubernetes && !powerCan(power, 'freezer'),
     apply: target => ({
       ...target,
       power: { ...commands, freezer: { status: '', freeze: '', thaw: '' } },

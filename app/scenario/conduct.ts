@@ -11,6 +11,7 @@ import { followFacts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { Leases } from '../../harness/leases/lease.ts'
 import { PowerWatch } from '../../harness/leases/power-watch.ts'
+import { RestartWatch } from '../../harness/kubernetes/restart-watch.ts'
 import { attend } from '../../harness/person.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { Story } from '../../harness/scenario/steps/story.ts'
@@ -75,7 +76,8 @@ export async function conduct(
   const pace = context.paced
     ? new Pace({ historyPath: context.historyPath, pauses, outlook: await outlookOf(target, scenario) })
     : undefined
-  using power = system.mayFence ? new PowerWatch({ access, journal, history, ownership }) : undefined
+  const Watch = target.kubernetes ? RestartWatch : PowerWatch
+  using power = system.mayFence ? new Watch({ access, journal, history, ownership }) : undefined
   const leasePace = pace ?? (context.needPerson?.includes(scenario.id) ? unhurried : undefined)
   const leases = new Leases({
     access,
@@ -88,7 +90,7 @@ export async function conduct(
   })
   using live = new LiveView(context.historyPath)
   const recovery = new RecoveryWatch(scenario, session, { limit, live })
-  const holds = new Holds(live, { system, context: { ...context, target } })
+  const holds = new Holds(live, { system, access, context: { ...context, target } })
   const facts = followFacts(context.historyPath, system.watch(target))
   const { evidenceDir, without } = context
   const story = new Story({

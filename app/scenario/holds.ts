@@ -9,6 +9,8 @@ import { confirmedBad } from '../../harness/checks/analysis/samples.ts'
 import { isServedNormally } from '../../harness/checks/analysis/served.ts'
 import type { Lease } from '../../harness/leases/lease.ts'
 import { awaitsStandbys } from '../../harness/systems/generic/replication/standbys-follow-the-primary.ts'
+import { usualNoticeMs } from '../../harness/systems/generic/limits.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
 import { either } from '../../harness/time/deadline.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
@@ -23,10 +25,10 @@ const longestMs = 180_000
 
 export class Holds {
   readonly #live: LiveView
-  readonly #session: Pick<Session, 'context' | 'system'>
+  readonly #session: Pick<Session, 'context' | 'system' | 'access'>
   #serving: Promise<boolean> | undefined
 
-  constructor(live: LiveView, session: Pick<Session, 'context' | 'system'>) {
+  constructor(live: LiveView, session: Pick<Session, 'context' | 'system' | 'access'>) {
     this.#live = live
     this.#session = session
   }
@@ -38,8 +40,13 @@ export class Holds {
         await this.#untilFullyServed(over)
         await lease.heal()
       },
-      hold: (length, signal, { until } = {}) =>
-        until ? this.#untilFailover(lease, milliseconds(length), signal) : lease.hold(length, signal),
+      hold: async (length, signal, { until } = {}) => {
+        const { kind, parameters } = lease.fault
+        // A shorter fault is not meant to be noticed.
+        if (until || milliseconds(length) >= usualNoticeMs)
+          await faultKinds[kind]?.untilNoticed?.(parameters, { access: this.#session.access, signal })
+        await (until ? this.#untilFailover(lease, milliseconds(length), signal) : lease.hold(length, signal))
+      },
     })
   }
 

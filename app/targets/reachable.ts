@@ -46,6 +46,8 @@ export async function requireReachable(
         const shell = unixLogin && hasConsole(node) ? access.root(node.name) : access.console(node.name)
         await reach(node.name, () => shell.run(consoleLook, { timeoutMs: loginLimitMs, signal }))
       } else if (node.ssh ?? power) await reach(node.name, () => requireAnswer(access, node.name, signal))
+      if (node.pod?.withoutSidecar)
+        hazards.push(...(await reach(node.name, () => hazardsOn(node.name, access, signal))))
       if (!hasRootShell(node)) continue
       const found = await reach(node.name, () => inspectAsRoot(access.root(node.name), signal), withoutRoot)
       const packages = packagesToInstall(found)

@@ -13,6 +13,9 @@ import { diskReadOnlyKind } from './disk/disk-read-only.ts'
 import { diskStallKind } from './disk/disk-stall.ts'
 import { diskTrafficKind } from './disk/disk-traffic.ts'
 import { engineDisconnectKind } from './network/engine-disconnect.ts'
+import { deletePodKind } from './kubernetes/delete-pod.ts'
+import { drainWorkerKind } from './kubernetes/drain-worker.ts'
+import { evictPodKind } from './kubernetes/evict-pod.ts'
 import { freezeNodeKind } from './node/freeze-node.ts'
 import { impairLinksKind } from './network/impair-links.ts'
 import { isolateKind } from './network/isolate.ts'
@@ -38,6 +41,9 @@ export { diskLatency } from './disk/disk-latency.ts'
 export { diskReadOnly } from './disk/disk-read-only.ts'
 export { diskStall } from './disk/disk-stall.ts'
 export { diskTraffic } from './disk/disk-traffic.ts'
+export { deletePod } from './kubernetes/delete-pod.ts'
+export { drainWorker } from './kubernetes/drain-worker.ts'
+export { evictPod } from './kubernetes/evict-pod.ts'
 export { addIpv6Address } from './network/add-ipv6-address.ts'
 export { bondDown, bondLinkDown } from './network/bond-links.ts'
 export { bondedNetworks } from './network/bonds.ts'
@@ -89,6 +95,9 @@ const generalFaults: FaultKind[] = [
   bondDownKind,
   clockJumpKind,
   diskLatencyKind,
+  deletePodKind,
+  evictPodKind,
+  drainWorkerKind,
   customKind,
 ]
 

@@ -81,6 +81,9 @@ export interface PodContainer {
 export interface Volume {
   name: string
   emptyDir?: object
+  ephemeral?: object
+  persistentVolumeClaim?: { claimName: string }
+  hostPath?: { path: string }
   secret?: object
   configMap?: object
   projected?: { sources?: { secret?: object; configMap?: object }[] }

@@ -20,11 +20,11 @@ import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.t
 import { noted, type Journal } from './journal.ts'
 import { defaultDeadlineMs, faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
-import type { PowerWatch, WatchedFault } from './power-watch.ts'
+import type { NodeWatch, WatchedFault } from './power-watch.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
-import { deviceOf } from '../target/target.ts'
+import { deviceOf, isPod } from '../target/target.ts'
 import { whyNotOnPod } from '../target/pod-faults.ts'
 
 /**
@@ -74,7 +74,7 @@ export interface LeaseOptions {
   /** lets a presenter pause the scenario before each fault and each heal */
   pace?: LeasePace
   /** set if the cluster may fence its nodes */
-  power?: PowerWatch
+  power?: NodeWatch
 }
 
 export interface LeasePace {
@@ -138,6 +138,7 @@ export class Leases {
   /** Injects the fault and proves that it took effect. If that fails, undoes it and rejects with `NotProven`. */
   async inject(fault: Fault, { for: length, atOnce = false, joint }: InjectOptions = {}): Promise<Lease> {
     if (!atOnce) await this.#pause({ does: 'fault', fault })
+    if (isPod(this.#options.access.target, fault.node) && !this.#closed) await this.#makeWay(fault)
     if (this.#closed) throw new Error(`${fault.title}: not injected, because the scenario is over`)
     if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because all faults are being healed`)
     // The dry run checked this too, but the real run may find the roles on other nodes.
@@ -176,6 +177,13 @@ export class Leases {
       this.#injecting.delete(injected)
     }
     return lease
+  }
+
+  async #makeWay({ kind, node, title }: Fault): Promise<void> {
+    const { access, kinds } = this.#options
+    await kinds[kind]?.makeWay?.(node, { access, signal: this.#over.signal }).catch((cause: unknown) => {
+      throw new NotProven(`${title}: not injected: ${messageOf(cause)}`, { cause })
+    })
   }
 
   /** Pauses for the presenter, unless a fault is being injected or healed or the scenario is over. */
@@ -261,6 +269,7 @@ class OpenLease implements Lease {
       effect: kind?.effect(fault.parameters) ?? 'unharmed',
       requestedAt: this.#now,
       ...(kind?.keepsPower && { keepsPower: true }),
+      ...(kind?.removesPod && { removesPod: true }),
       ...(fault.custom && { isCustom: true }),
       ...(kind?.inForce && {
         hasEnded: async () => (await (this.#lastProof ?? this.#stillActive()).catch(() => undefined))?.proven === false,

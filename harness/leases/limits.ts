@@ -7,6 +7,9 @@ import type { Target } from '../target/target.ts'
 /** A cluster may decide to fence a node just before a heal, and its fence agent takes time. */
 export const lateFencingMs = 30_000
 
+/** A BMC reports "off" some seconds after the command; a container engine does at once. */
+export const offWithin = '30s'
+
 /**
  * The timeout from power-on until SSH answers. Containers start quickly even on a slow host. Servers run a memory test
  * first, and the products take about five minutes.

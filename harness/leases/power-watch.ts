@@ -27,6 +27,7 @@ export interface WatchedFault {
   effect: Effect
   /** its node has crashed, so only a new boot shows that the fault has ended */
   keepsPower?: true
+  removesPod?: true
   /** a user's proof tells when its node is back */
   isCustom?: true
   /** Whether it is known to be over before its heal. Absent for a fault with no lasting state. */
@@ -61,6 +62,9 @@ interface WatchedNode {
 }
 
 type WatchParts = FencedNodes & { history: HistoryWriter; silentMs?: number }
+
+/** What leases and the runner need of a watch. Pods have another one. */
+export type NodeWatch = Pick<PowerWatch, keyof PowerWatch>
 
 export class PowerWatch implements Disposable {
   readonly afterBoot: AfterBoot
@@ -124,9 +128,7 @@ export class PowerWatch implements Disposable {
 
   /** The nodes whose fault the cluster has ended by a reboot, and that the scenario still takes for lost. */
   get returnedEarly(): string[] {
-    return this.#faults.flatMap(({ node, cutShortAt, healingAt }) =>
-      cutShortAt !== undefined && healingAt === undefined ? node : [],
-    )
+    return returnedEarlyAmong(this.#faults)
   }
 
   /** Looks at the fault's node now. True if the node was powered off or on, or rebooted, during the fault. */
@@ -361,6 +363,12 @@ export class PowerWatch implements Disposable {
   }
 }
 
+export function returnedEarlyAmong(faults: WatchedFault[]): string[] {
+  return faults.flatMap(({ node, cutShortAt, healingAt }) =>
+    cutShortAt !== undefined && healingAt === undefined ? node : [],
+  )
+}
+
 /** A container also stops if its process exits. */
 function sayWentOff(node: string, { isInFault, isContainer }: { isInFault: boolean; isContainer: boolean }): string {
   if (isContainer)
@@ -400,6 +408,10 @@ function mayCauseFencingUntil({ node, effect, closedAt = Infinity }: WatchedFaul
 }
 
 /** Whether the fault was proven before `from`, and nothing had begun to end it by `to`. */
-function isActive({ provenAt = Infinity, healingAt = Infinity, cutShortAt }: WatchedFault, from: number, to: number) {
+export function isActive(
+  { provenAt = Infinity, healingAt = Infinity, cutShortAt }: WatchedFault,
+  from: number,
+  to: number,
+): boolean {
   return provenAt < from && to < healingAt && cutShortAt === undefined
 }

@@ -4,6 +4,8 @@ import { messageOf } from '../text/error-text.ts'
 import type { Fault, WhyNot } from '../fault.ts'
 import { deviceOf, type Device, type Hazard, type Target } from '../target/target.ts'
 import generalFaults from '../faults/index.ts'
+import { powerOffKind } from '../faults/node/power-off.ts'
+import { nodeOf } from '../own-commands.ts'
 import { faultKinds, systemOf } from './index.ts'
 import { whyNotOnPod } from '../target/pod-faults.ts'
 
@@ -11,7 +13,10 @@ import { whyNotOnPod } from '../target/pod-faults.ts'
 export async function hazardsOn(node: string, access: Access, signal: AbortSignal): Promise<Hazard[]> {
   const { target } = access
   const questions = new Map<WhyNot, string[]>()
-  const kinds = [...generalFaults, ...systemOf(target).faults]
+  // Without a sidecar, only the API server can be asked about a pod.
+  const kinds = nodeOf(target, node)?.pod?.withoutSidecar
+    ? generalFaults.filter(kind => kind.removesPod ?? kind === powerOffKind)
+    : [...generalFaults, ...systemOf(target).faults]
   for (const kind of kinds.filter(({ name }) => !whyNotOnPod({ kind: name, node }, target)))
     for (const whyNot of kind.hazards?.(target) ?? [])
       questions.set(whyNot, [...(questions.get(whyNot) ?? []), kind.name])

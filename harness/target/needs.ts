@@ -8,6 +8,7 @@ const general = [
   'data-disks', // disks that Haywire has made for `dataDirectories`
   'database-disk', // a separate disk for the database, which may be filled
   'firewall', // a way to cut a node off from a network
+  'fixed-addresses', // a node keeps its address when it restarts
   'freezer', // a way to freeze a machine
   'full-load', // permission to put the cluster under maximum load
   'impaired-links', // a way to add latency and packet loss
@@ -19,6 +20,8 @@ const general = [
   'own-memory', // each node has memory of its own
   'packet-filter', // a way to drop packets from one peer, or in one direction
   'person', // a person who answers on the console or the dashboard
+  'pod-deletion', // the nodes are pods, and may be deleted
+  'pod-eviction', // the nodes are pods, and may be evicted
   'power', // a way to power nodes off and on
   'python', // Python 2.7 or newer on the nodes
   'quotas', // systemd can limit the resources of services
@@ -28,6 +31,7 @@ const general = [
   'second-node', // the cluster has more than one node
   'sql', // SQL access to the databases
   'upgrade', // a way to upgrade a node
+  'worker-drain', // the nodes are pods, and their workers may be drained
   'workload', // clients that write during the scenario
 ] as const
 

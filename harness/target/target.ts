@@ -334,6 +334,15 @@ export function hasContainers({ nodes }: Pick<Target, 'nodes'>): boolean {
   return nodes.some(({ container }) => container !== undefined)
 }
 
+export function isPod(target: Pick<Target, 'kubernetes' | 'devices'>, name: string): boolean {
+  return target.kubernetes !== undefined && !deviceOf(target, name)
+}
+
+/** For `--plan`: the worker of a node's pod when the run started. */
+export function plannedWorkerOf({ nodes }: Pick<Target, 'nodes'>, name: string): string {
+  return nodes.find(node => node.name === name)?.pod?.worker ?? 'WORKER'
+}
+
 /** Throws if the nodes are not pods. */
 export function kubernetesOf({ kubernetes }: Pick<Target, 'kubernetes'>): KubernetesAccess {
   if (!kubernetes) throw new Error('the target has no `kubernetes`')
@@ -345,8 +354,8 @@ export function attachedContainerOf({ container }: Pick<TargetNode, 'container'>
 }
 
 /** The directories whose unsynced writes Haywire itself drops at a power loss. Real machines need no such help. */
-export function dataDirectoriesOf({ dataDirectories = [], power }: Target): string[] {
-  return power?.driver === 'engine' ? dataDirectories : []
+export function dataDirectoriesOf({ dataDirectories = [], power, kubernetes }: Target): string[] {
+  return power?.driver === 'engine' && !kubernetes ? dataDirectories : []
 }
 
 /** The disk that may be filled: the target's `databaseDisk`, or else that of its first data directory. */

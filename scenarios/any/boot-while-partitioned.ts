@@ -5,7 +5,7 @@ import { powerOff } from 'haywire/faults'
 export default scenario(
   {
     title: 'Former primary boots while partitioned: it does not serve, and rejoins later',
-    needs: ['power', 'packet-filter', 'three-nodes', 'majority'],
+    needs: ['power', 'packet-filter', 'three-nodes', 'majority', 'fixed-addresses'],
     disruption: { failure: 'partition', checkSurvivors: false },
     checks: ['no-needless-failover'],
     systems: ['generic'],

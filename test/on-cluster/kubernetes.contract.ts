@@ -27,6 +27,7 @@ import { faultContract } from '../harness/faults/contract.ts'
 import { runFiles } from '../run-files.ts'
 import { untilEnd } from '../until-end.ts'
 import { target as lab } from './cluster.ts'
+import { podFaultContracts } from './pod-faults.ts'
 
 const timeoutMs = 180_000
 const patiently = { timeout: 90_000, interval: 250 }
@@ -161,6 +162,8 @@ test("a sidecar exits before it fills the pod's memory", async () => {
   await expect.poll(async () => JSON.stringify(await pod()), patiently).toContain('near its memory limit')
   expect((await pod())?.restarts).toBe(0)
 })
+
+podFaultContracts(target, node, () => untilAnswering(open()))
 
 test('dismissed sidecars exit', async () => {
   await untilAnswering(open())

@@ -2,7 +2,7 @@
 import type { Fault, FaultPlan } from '../../../harness/fault.ts'
 import type { InjectOptions } from '../../../harness/leases/lease.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
-import type { Target } from '../../../harness/target/target.ts'
+import { isPod, plannedWorkerOf, type Target } from '../../../harness/target/target.ts'
 import { milliseconds, type Duration } from '../../../harness/time/duration.ts'
 import { recoveryWatchTitle } from '../recovery-watch.ts'
 import type { PlannedEvent } from '../schedule.ts'
@@ -83,8 +83,9 @@ function faultStepOf({ does, fault }: Extract<PlannedEvent, { fault: Fault }>, t
   const kind = faultKinds[fault.kind]
   const by = kind?.by?.(parameters, node)
   const plan: Partial<FaultPlan> = kind?.plan?.(parameters, node, target) ?? (by ? { do: [by] } : {})
+  const machine = isPod(target, node) ? plannedWorkerOf(target, node) : node
   const [commands, proof] = (does === 'fault' ? [plan.do, plan.proof] : [plan.undo, plan.undoProof]).map(actions =>
-    actions?.map(action => (typeof action === 'string' ? action : plannedPower(target, node, action.power))),
+    actions?.map(action => (typeof action === 'string' ? action : plannedPower(target, machine, action.power))),
   )
   return { does, title, node, commands, proof, timeoutMs: kind?.timeoutMs?.(parameters) || undefined }
 }

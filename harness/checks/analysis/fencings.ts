@@ -11,8 +11,10 @@ export interface Fencing {
   node: string
   /** `reboot` if the node was never seen without power */
   action: 'off' | 'reboot'
-  /** its container exited, in a cluster that has no fencing */
+  /** its container exited, in a pod or in a cluster that has no fencing */
   crashed?: true
+  /** that was because its pod was removed */
+  lostPod?: true
   /** It went down after this time and by that one. */
   after: number
   by: number
@@ -25,9 +27,10 @@ export interface Fencing {
 
 export const fencingsOf = memoized((view): Fencing[] => {
   const { powers } = evidenceOf(view)
-  const crashed = view.run?.target?.power === 'engine' && lacks(view, 'fencing')
-  return powers.flatMap(({ node, action, after, t: by }, index) => {
+  const exitsAreCrashes = view.run?.target?.power === 'engine' && lacks(view, 'fencing')
+  return powers.flatMap(({ node, action, after, t: by, crash }, index) => {
     if (action !== 'off' && action !== 'reboot') return []
+    const crashed = exitsAreCrashes || crash !== undefined
     const next = (wanted: string): number =>
       powers.slice(index).find(event => event.node === node && event.action === wanted)?.t ?? Infinity
     const on = action === 'reboot' ? by : next('on')
@@ -47,6 +50,7 @@ export const fencingsOf = memoized((view): Fencing[] => {
         back: next('back'),
         cause: isRepeated ? undefined : cause,
         ...(crashed && { crashed }),
+        ...(crash === 'pod' && { lostPod: true as const }),
       },
     ]
   })
@@ -59,8 +63,9 @@ export const faultsAndFencingsOf = memoized((view): FaultTimeline[] =>
   ),
 )
 
-export function sayFencing({ node, action, after, by, crashed }: Fencing): string {
-  const what = crashed ? 'crashed: its container exited' : action === 'off' ? 'was powered off' : 'rebooted'
+export function sayFencing({ node, action, after, by, crashed, lostPod }: Fencing): string {
+  const how = lostPod ? 'its pod was removed' : 'its container exited'
+  const what = crashed ? `crashed: ${how}` : action === 'off' ? 'was powered off' : 'rebooted'
   return `${node} ${what} between ${sayMs(after)} and ${sayMs(by)}`
 }
 

@@ -2,23 +2,20 @@
 // in the target's `dataDirectories`.
 import type { Access, Knock, PowerState } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
-import { bootLimitMs } from '../../leases/limits.ts'
+import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
+import { inspectWorkerPower, withWorkers, type PowerOff } from '../kubernetes/worker-power-off.ts'
 import { proofOf } from '../on-node.ts'
-import { deviceOf, isSwitchedByHand, type Target } from '../../target/target.ts'
+import { deviceOf, isPod, isSwitchedByHand, type Target } from '../../target/target.ts'
 
-/** A BMC reports "off" some seconds after the command; a container engine does at once. */
-const offWithin = '30s'
 /** How long a node must not answer to count as silent, in ms: a hundred times what a LAN needs. */
 const silentForMs = 100
 
 const says = { accepts: 'accepts connections', refuses: 'refuses connections', silent: 'is silent' }
 
-type PowerOff = Record<string, never>
-
-/** Cuts the node's power without warning. Healing powers it on again. */
+/** Cuts the node's power without warning, or that of its worker if it is a pod. Healing powers it on again. */
 export function powerOff(node: NodeLike): Fault<PowerOff> {
   return {
     kind: 'power-off',
@@ -28,7 +25,7 @@ export function powerOff(node: NodeLike): Fault<PowerOff> {
   }
 }
 
-export const powerOffKind: FaultKind<PowerOff> = {
+export const powerOffKind: FaultKind<PowerOff> = withWorkers({
   name: 'power-off',
   what: "Cuts a node's power without warning.",
   details:
@@ -126,7 +123,7 @@ export const powerOffKind: FaultKind<PowerOff> = {
   plan: (_parameters, node, target) => plannedPowerOff(node, target),
 
   undo: (_parameters, node) => `switch ${node} on`,
-}
+})
 
 export function plannedPowerOff(node: string, target: Target): FaultPlan {
   const status = { power: 'status' } as const
@@ -140,6 +137,7 @@ export function plannedPowerOff(node: string, target: Target): FaultPlan {
 
 /** For `target check`: completes "its power …". Rejects if a power-off could not be proven or undone. */
 export async function inspectPower(node: string, access: Access, signal: AbortSignal): Promise<string> {
+  if (isPod(access.target, node)) return inspectWorkerPower(node, { access, signal })
   const state = await access.power(node).status(signal)
   await access.power(node).requireReturn?.(signal)
   await requireProvable(node, access, signal)

@@ -6,6 +6,7 @@ import { bootLimitMs } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import { powerOffKind, plannedPowerOff } from './power-off.ts'
+import type { PowerOff } from '../kubernetes/worker-power-off.ts'
 import { rootRuns } from '../planned.ts'
 import { hasContainers, isSwitchedByHand } from '../../target/target.ts'
 
@@ -16,10 +17,8 @@ const silentForMs = 500
 
 const command = 'systemctl poweroff'
 
-type ShutDown = Record<string, never>
-
 /** Shuts the node down gracefully and leaves it powered off. Healing powers it on again. */
-export function shutDown(node: NodeLike): Fault<ShutDown> {
+export function shutDown(node: NodeLike): Fault<PowerOff> {
   return {
     kind: 'shut-down',
     node: nameOf(node),
@@ -28,7 +27,7 @@ export function shutDown(node: NodeLike): Fault<ShutDown> {
   }
 }
 
-export const shutDownKind: FaultKind<ShutDown> = {
+export const shutDownKind: FaultKind<PowerOff> = {
   ...powerOffKind,
   name: 'shut-down',
   graceful: true,

@@ -58,6 +58,10 @@ export const powerEvent = z
       ),
     after: z.number().describe('It happened between this time and t.'),
     detail: z.string(),
+    crash: z
+      .enum(['container', 'pod'])
+      .optional()
+      .describe('With off, on Kubernetes: whether the container exited or its pod was removed.'),
     byHaywire: z.boolean().optional().describe('With on: Haywire did it, at the heal.'),
     endedFaults: z
       .array(z.string())

@@ -189,6 +189,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
 
   protected async expectServedBy(by: ClusterNode[]): Promise<void> {
     const { target } = this.cluster
+    const how = target.kubernetes ? 'runs in a new container' : 'was rebooted'
     let returned: ClusterNode | undefined
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
@@ -199,7 +200,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
         look: async signal => {
           const { holding, explained } = await this.holding(by, signal, this.#service, 1)
           returned = holding.length === 0 ? await this.#returnedPrimary(signal) : undefined
-          if (returned) return { value: holding, satisfied: true, observed: `${returned}, which was rebooted` }
+          if (returned) return { value: holding, satisfied: true, observed: `${returned}, which ${how}` }
           // Several primaries are for the check of split brain to judge.
           const satisfied = holding.length > 0
           return {
@@ -209,7 +210,8 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
           }
         },
       })
-    if (returned)
+    // Replacing a member is how Kubernetes restores the service, so that counts as much as a failover.
+    if (returned && !target.kubernetes)
       throw new Error(
         `${returned} was rebooted and became primary again before another node took over, so the failover was not ` +
           'tested. To test it, set the fence action to `off`, and for a crash also `kernel.panic` to 0',

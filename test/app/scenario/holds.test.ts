@@ -1,6 +1,7 @@
 // A hold ends when the history shows a complete failover, and otherwise lasts its full length.
 import { beforeEach, expect, test } from 'vitest'
 import { Holds } from '../../../app/scenario/holds.ts'
+import { powerOff } from '../../../harness/faults/index.ts'
 import type { Effect, LimitValues } from '../../../harness/history/history.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
 import { milliseconds } from '../../../harness/time/duration.ts'
@@ -18,7 +19,7 @@ async function endOfHold(effect: Effect, script: Script, options?: { until: 'fai
 
 async function endIn(run: ReturnType<typeof scriptedRun>, effect: Effect, options?: { until: 'failover' }) {
   await run.fault('n1', effect, 5)
-  const lease = { hold: length => run.at(5 + milliseconds(length) / 1000) } as Lease
+  const lease = { fault: powerOff('n1'), hold: length => run.at(5 + milliseconds(length) / 1000) } as Lease
   await new Holds(run.live, run.session).of(lease, run.signal).hold('30s', run.signal, options)
   return run.seconds()
 }

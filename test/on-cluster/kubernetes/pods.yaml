@@ -15,6 +15,10 @@ spec:
     metadata: { labels: { app: contract } }
     spec:
       securityContext: { runAsNonRoot: true, runAsUser: 1001, runAsGroup: 1002, fsGroup: 1003 }
+      affinity:
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - { topologyKey: kubernetes.io/hostname, labelSelector: { matchLabels: { app: contract } } }
       volumes: [{ name: data, emptyDir: {} }]
       containers:
         - name: main

@@ -1,0 +1,201 @@
+// The power loss of a node that is a pod: its worker goes off. Pods move, so the journal names that worker.
+import { networkInterfaces } from 'node:os'
+import { setTimeout as pause } from 'node:timers/promises'
+import type { Access, Power } from '../../access.ts'
+import type { FaultKind, Proof } from '../../fault.ts'
+import { allowClientsOn, moveClientsOff } from '../../kubernetes/clients/move.ts'
+import { kubectl } from '../../kubernetes/kubectl.ts'
+import { controllerOf } from '../../kubernetes/membership.ts'
+import { isReady, kubeletAnswers, readWorker, type Worker } from '../../kubernetes/workers.ts'
+import { bootLimitMs, offWithin } from '../../leases/limits.ts'
+import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } from '../../target/target.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
+import { proofOf } from '../on-node.ts'
+import { awaitReturn, prepared, runningPod, type OnCluster } from './pods.ts'
+import { asHazard, ownWorker } from './refusals.ts'
+
+export interface PowerOff {
+  /** found by `prepare`, if the node is a pod */
+  worker?: string
+}
+
+type Stages = Required<
+  Pick<FaultKind<PowerOff>, 'prepare' | 'inject' | 'prove' | 'inForce' | 'heal' | 'proveHealed' | 'plan'>
+>
+
+/** A kubelet answers within a few hundred ms, including the start of kubectl. */
+const silentForMs = 2000
+const answersWithinMs = 10_000
+/** More than twice the default of `--node-monitor-grace-period`. */
+const noticedWithin = '120s'
+/** After Kubernetes has noticed, Services drop the worker's pods and operators react. */
+const reactionMs = 10_000
+
+const controlPlaneLabels = ['control-plane', 'master', 'etcd'].map(role => `node-role.kubernetes.io/${role}`)
+
+/** For `target check`: completes "its power …". */
+export async function inspectWorkerPower(node: string, context: OnCluster): Promise<string> {
+  const { worker = '' } = await runningPod(node, context)
+  if (!context.access.target.kubernetes?.workers?.includes(worker))
+    return `is not used, because ${worker} is not in \`kubernetes.workers\``
+  await requireSwitchable(worker, context)
+  return `is that of ${worker}, which is on`
+}
+
+/** The power loss of machines, extended to pods. */
+export function withWorkers(ofMachine: FaultKind<PowerOff> & Stages): FaultKind<PowerOff> {
+  const of = (node: string, target: Target): Stages => (isPod(target, node) ? ofWorker : ofMachine)
+  return {
+    ...ofMachine,
+    hazards: ({ kubernetes, power }) => (kubernetes?.workers && power ? [asHazard(dispensableWorker)] : []),
+    makeWay,
+    prepare: (found, node, context) => of(node, context.access.target).prepare(found, node, context),
+    inject: (found, node, context) => of(node, context.access.target).inject(found, node, context),
+    prove: (found, node, context) => of(node, context.access.target).prove(found, node, context),
+    inForce: (found, node, context) => of(node, context.access.target).inForce(found, node, context),
+    heal: (found, node, context) => of(node, context.access.target).heal(found, node, context),
+    proveHealed: (found, node, context) => of(node, context.access.target).proveHealed(found, node, context),
+    plan: (found, node, target) => of(node, target).plan(found, node, target),
+    untilNoticed: ({ worker }, context) => (worker === undefined ? Promise.resolve() : untilNotReady(worker, context)),
+    undo(found, node, lease, target) {
+      const worker = found.worker ?? (target && isPod(target, node) ? plannedWorkerOf(target, node) : undefined)
+      return worker === undefined ? ofMachine.undo(found, node, lease) : `switch on ${worker}, the worker of ${node}`
+    },
+  }
+}
+
+const ofWorker: Stages = {
+  async prepare(_parameters, node, context) {
+    const worker = await dispensableWorker(node, context)
+    await requireSwitchable(worker, context)
+    return { worker }
+  },
+
+  async inject({ worker }, node, context) {
+    await workerPower(context.access, prepared(worker)).off(context.signal)
+    if (isSwitchedByHand(context.access.target, node)) context.doneByHand?.()
+  },
+
+  async prove({ worker }, _node, context) {
+    const power = workerPower(context.access, prepared(worker))
+    const observe = async (signal: AbortSignal): Promise<PollResult<string>> => {
+      const value = await power.status(signal)
+      return { value, satisfied: value === 'off', observed: `power is ${value}` }
+    }
+    const off = await proofOf(eventually(`${worker} is off`, observe, { within: offWithin, signal: context.signal }))
+    return off.proven ? proveSilent(prepared(worker), context) : off
+  },
+
+  async inForce({ worker }, _node, context) {
+    const state = await workerPower(context.access, prepared(worker)).status(context.signal)
+    if (state === 'on') return { proven: false, why: `something else powered ${worker} on` }
+    return proveSilent(prepared(worker), context)
+  },
+
+  async heal({ worker }, _node, { access, signal }) {
+    if (worker !== undefined) await workerPower(access, worker).on(signal)
+  },
+
+  async proveHealed({ worker }, node, context) {
+    if (worker === undefined) return { proven: true, evidence: 'no worker was powered off' }
+    const { target } = context.access
+    const power = workerPower(context.access, worker)
+    const observe = async (signal: AbortSignal): Promise<PollResult<string>> => {
+      const value = await power.status(signal)
+      // It was still powering off when the command to power on arrived.
+      if (value === 'off') await power.on(signal)
+      const satisfied = value === 'on' && (await isUp(worker, target, { withinMs: answersWithinMs, signal }))
+      return { value, satisfied, observed: `${worker} is ${value} and ${satisfied ? 'ready' : 'not ready'}` }
+    }
+    const wait = { within: `${bootLimitMs(target)}ms`, every: '1s', signal: context.signal } as const
+    const proof = await proofOf(eventually(`${worker} is on and ready`, observe, wait))
+    if (!proof.proven) return proof
+    allowClientsOn(target, worker)
+    return { proven: true, evidence: `${proof.evidence}; ${await awaitReturn(node, context)}` }
+  },
+
+  plan(_parameters, node, target) {
+    const worker = plannedWorkerOf(target, node)
+    return {
+      do: [{ power: 'off' }, `this stops every pod on ${worker}, in all namespaces`],
+      proof: [{ power: 'status' }, `${worker} is off within ${offWithin}, and its kubelet is silent`],
+      undo: [{ power: 'on' }],
+      undoProof: [{ power: 'status' }, `${worker} is on and ready within ${bootLimitMs(target) / 1000}s`],
+    }
+  },
+}
+
+function workerPower(access: Access, worker: string): Power {
+  const power = access.workerPower?.(worker)
+  if (!power) throw new Error(`the target needs \`power\`, and ${worker} in \`kubernetes.workers\``)
+  return power
+}
+
+const moves = new Set<Promise<void>>()
+
+/** Workers that are to lose power together wait for each other. */
+async function makeWay(node: string, context: OnCluster): Promise<void> {
+  const { worker = '' } = await runningPod(node, context)
+  const move = moveClientsOff(context.access.target, worker, context.signal)
+  moves.add(move)
+  await move.finally(() => moves.delete(move))
+  await Promise.allSettled(moves)
+}
+
+/** The name of the member's worker. Rejects with the reason if it must keep its power. */
+async function dispensableWorker(node: string, context: OnCluster): Promise<string> {
+  const { access, signal } = context
+  const found = await ownWorker(node, context)
+  const worker = found.metadata.name
+  const needed = await whatNeeds(found, context)
+  if (needed !== undefined) throw new Error(`${worker}, the worker of ${node}, also runs ${needed}`)
+  const { name, object } = await runningPod(node, context)
+  if (!controllerOf(object))
+    throw new Error(`the pod ${name} has no controller, and Kubernetes deletes the pods of a worker that stays off`)
+  if (!(await kubeletAnswers(access.target, worker, { withinMs: answersWithinMs, signal })))
+    throw new Error(`the kubelet of ${worker} does not answer, so its silence could not prove a power loss`)
+  return worker
+}
+
+async function requireSwitchable(worker: string, { access, signal }: OnCluster): Promise<void> {
+  const power = workerPower(access, worker)
+  if ((await power.status(signal)) !== 'on') throw new Error(sayWrongMachine(worker))
+  await power.requireReturn?.(signal)
+}
+
+async function whatNeeds({ metadata, status }: Worker, { access, signal }: OnCluster): Promise<string | undefined> {
+  const addresses = status.addresses?.map(({ address }) => address) ?? []
+  const own = Object.values(networkInterfaces()).flatMap(links => links ?? [])
+  if (own.some(({ address }) => addresses.includes(address))) return 'Haywire itself'
+  const words = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}']
+  const server = URL.parse(await kubectl(kubernetesOf(access.target), words, { signal }))?.hostname
+  const isServer = addresses.some(address => server === address || server === `[${address}]`)
+  const isControlPlane = isServer || controlPlaneLabels.some(label => metadata.labels?.[label] !== undefined)
+  return isControlPlane ? 'the control plane, through which Haywire observes the cluster' : undefined
+}
+
+/** The driver's word alone would not show that its machine is this worker. */
+async function proveSilent(worker: string, { access, signal }: OnCluster): Promise<Proof> {
+  return (await isUp(worker, access.target, { withinMs: silentForMs, signal }))
+    ? { proven: false, why: sayWrongMachine(worker) }
+    : { proven: true, evidence: `${worker} is off, and its kubelet is silent` }
+}
+
+async function isUp(worker: string, target: Target, wait: { withinMs: number; signal: AbortSignal }): Promise<boolean> {
+  return isReady(await readWorker(target, worker, wait.signal)) && kubeletAnswers(target, worker, wait)
+}
+
+function sayWrongMachine(worker: string): string {
+  return `the power driver reports ${worker} as off, but it still runs. Check which machine \`power\` names for it`
+}
+
+async function untilNotReady(worker: string, { access, signal }: OnCluster): Promise<void> {
+  const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
+    const satisfied = !isReady(await readWorker(access.target, worker, until))
+    return { value: undefined, satisfied, observed: satisfied ? 'it is not ready' : 'it is ready' }
+  }
+  const wait = { within: noticedWithin, every: '2s', signal } as const
+  const proof = await proofOf(eventually(`Kubernetes notices that ${worker} is off`, observe, wait))
+  if (!proof.proven) throw new Error(proof.why)
+  await pause(reactionMs, undefined, { signal })
+}

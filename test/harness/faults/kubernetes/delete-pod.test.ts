@@ -1,0 +1,42 @@
+// A pod is deleted by its uid, and only if it would return unharmed.
+import { expect, test } from 'vitest'
+import { deletePod, deletePodKind } from '../../../../harness/faults/kubernetes/delete-pod.ts'
+import type { Target } from '../../../../harness/target/target.ts'
+import { fakePod } from '../../kubernetes/fake-kubectl.ts'
+import { ownedBy, podCluster, type PodChanges } from './cluster.ts'
+
+test('it names the uid and keeps the grace period; a replacement that crashes is left to the checks', async () => {
+  const { leases, inputs, put, parts } = podCluster()
+  const lease = await leases.inject(deletePod('db-0'))
+  expect(inputs()).toEqual(['{"apiVersion":"v1","kind":"DeleteOptions","preconditions":{"uid":"uid-db-0"}}'])
+  parts.access.knock = async () => 'refuses'
+  const state = { waiting: { reason: 'CrashLoopBackOff' } }
+  put(fakePod('db-0', { status: { containerStatuses: [{ name: 'db', ready: false, restartCount: 1, state }] } }))
+  await lease.heal()
+  expect(parts.faults().at(-1)?.detail).toBe('the pod db-0 does not run (CrashLoopBackOff)')
+})
+
+const withClaim = {
+  volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data-0' } }],
+  containers: [{ name: 'db', image: 'db:1', volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
+}
+
+test.for<[string, PodChanges]>([
+  ['nothing would bring it back', { metadata: { ownerReferences: [] } }],
+  ['is a static pod', { metadata: ownedBy('Node') }],
+  ['is terminating', { metadata: { deletionTimestamp: 'soon' } }],
+  ['both could write to the volume claim data-0', { metadata: ownedBy('ReplicaSet'), spec: withClaim }],
+  ['has a pending update', { metadata: { labels: { 'controller-revision-hash': 'old' } } }],
+])('refused: %s', async ([why, pod]) => {
+  const { leases, changes, on } = podCluster(pod)
+  on('statefulsets/db', { json: { spec: { updateStrategy: { type: 'OnDelete' } }, status: { updateRevision: 'new' } } })
+  await expect(leases.inject(deletePod('db-0'))).rejects.toThrow(why)
+  expect(changes()).toEqual([])
+})
+
+test('the plan names the data that goes with the pod', () => {
+  const target = { nodes: [{ name: 'db-0', pod: { emptyDirs: ['data'] } }] } as Target
+  expect(deletePodKind.plan?.({}, 'db-0', target).do).toContain(
+    'this deletes the data in its emptyDir volumes for good: data',
+  )
+})

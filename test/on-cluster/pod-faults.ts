@@ -1,0 +1,31 @@
+// The contracts of the faults that remove a pod, or take its worker away.
+import { deletePod, deletePodKind } from '../../harness/faults/kubernetes/delete-pod.ts'
+import { drainWorker, drainWorkerKind } from '../../harness/faults/kubernetes/drain-worker.ts'
+import { evictPod, evictPodKind } from '../../harness/faults/kubernetes/evict-pod.ts'
+import { powerOff, powerOffKind } from '../../harness/faults/node/power-off.ts'
+import { kubectl } from '../../harness/kubernetes/kubectl.ts'
+import { accessTo } from '../../harness/systems/index.ts'
+import { kubernetesOf, type Target } from '../../harness/target/target.ts'
+import { faultContract } from '../harness/faults/contract.ts'
+import { target as lab } from './cluster.ts'
+
+/** Each member needs a worker of its own. `ready` waits for the node, which `haywire heal` does not. */
+export function podFaultContracts(attached: Target, node: string, ready: () => Promise<void>): void {
+  const kubernetes = { ...kubernetesOf(attached), workers: kubernetesOf(lab).workers }
+  const target = { ...attached, kubernetes, power: lab.power }
+  const isCordoned = async (): Promise<boolean> =>
+    (await kubectl(kubernetes, ['get', 'nodes'])).includes('SchedulingDisabled')
+  for (const { kind, ...subject } of [
+    { kind: deletePodKind, fault: deletePod(node) },
+    { kind: evictPodKind, fault: evictPod(node) },
+    { kind: drainWorkerKind, fault: drainWorker(node), inForce: isCordoned },
+    { kind: powerOffKind, fault: powerOff(node) },
+  ])
+    faultContract({
+      title: 'on Kubernetes',
+      kind,
+      ready,
+      timeoutMs: 180_000,
+      open: async () => ({ access: accessTo(target), ...subject }),
+    })
+}
