@@ -4,14 +4,14 @@ import { noOutage } from '../../scenario/scenario.ts'
 import { faultedNodesIn } from '../tolerances/faulted-node.ts'
 import { onLostBackend } from '../tolerances/lost-backend.ts'
 import { packetMs, settlesMs } from '../tolerances/outages.ts'
-import { isNormalIn, type Disturbance } from './disturbances.ts'
+import { disturbancesOf, isNormalIn, type Disturbance } from './disturbances.ts'
 import { ended, faultsOf } from './faults.ts'
 import { gapLimitOf } from './no-outage.ts'
 import { noticeMs, stableMs } from './health.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
-import { isGap, isRefused, isTotal, type FailureRun, type Stream } from './streams.ts'
+import { isGap, isRefused, isTotal, probeStreams, type FailureRun, type Stream } from './streams.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
 /** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
@@ -26,6 +26,22 @@ export function outagesOfTransitions(view: ScenarioView, disturbances: Disturban
   const longestMs = ({ runs, isPartial }: Disturbance): number =>
     isPartial || runs.some(isRefused) || runs.some(isGap) ? Math.max(...runs.map(({ from, to }) => to - from)) : 0
   return [...byTransition.values()].flatMap(own => own.sort((a, b) => longestMs(b) - longestMs(a)).slice(0, 1))
+}
+
+/**
+ * The failed connections to a shared endpoint that lie within the outage of its requests. A demoted primary restarts,
+ * and then accepts connections without serving them, until the endpoint moves.
+ */
+export function whileRequestsFailed(view: ScenarioView, stream: Stream, disturbances: Disturbance[]): Disturbance[] {
+  if (stream.kind !== 'tcp' || stream.node !== undefined || disturbances.length < 2) return []
+  const outages = probeStreams(view, stream.endpoints)
+    .filter(({ kind, node }) => node === undefined && (kind === 'http' || kind === 'request'))
+    .filter(({ surface }) => surface?.door === stream.surface?.door || surface?.door.request === 'command')
+    .flatMap(requests => outagesOfTransitions(view, disturbancesOf(view, requests)))
+    .flatMap(({ runs }) => runs.filter(isGap))
+  return disturbances.filter(({ from, to }) =>
+    outages.some(outage => from >= outage.from - settlesMs && to <= outage.to + settlesMs),
+  )
 }
 
 /** When the faults that were requested by `t` had all been healed, and the cluster could serve again. */

@@ -15,7 +15,7 @@ import { fromTo } from './say.ts'
 import { againstBaseline, deadBackendShare, exceeds } from './shares.ts'
 import { during } from './sorted.ts'
 import { isGap, isRefused, isTotal, medianMs, type FailureRun, type Stream } from './streams.ts'
-import { outagesOfTransitions } from './expected-outages.ts'
+import { outagesOfTransitions, whileRequestsFailed } from './expected-outages.ts'
 import { without, type TimeWindow } from './watch.ts'
 
 export interface ServiceFindings {
@@ -46,7 +46,7 @@ export function sayPhases(view: ScenarioView, streams: Stream[]): string {
 
 function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
   const disturbances = disturbancesOf(view, stream)
-  const outages = outagesOfTransitions(view, disturbances)
+  const outages = [...outagesOfTransitions(view, disturbances), ...whileRequestsFailed(view, stream, disturbances)]
   const early = disturbances.flatMap(({ faultAt, runs }) => (faultAt === -Infinity ? runs : []))
   const later = disturbances.flatMap(one => (one.faultAt === -Infinity || outages.includes(one) ? [] : one.runs))
   const served = (windows: TimeWindow[]): number =>

@@ -17,6 +17,7 @@ const [recovery, load] = ['recovery-interrupts-nobody', 'load-high-enough']
 const failover = { from: 10, to: 15 }
 const third = (from: number, to: number) => ({ from, to, every: 3 })
 const seldom = { from: 10, to: 45, every: 25, status: 503 }
+const blips = [{ from: 15, to: 16, error: 'refused' }, { from: 34.1, to: 34.3, error: 'refused' }]
 const limits = { outageMs: 20_000 }
 const flaky = { from: 0, to: 100, every: 10, refused: true as const }
 const partition = [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60 }]
@@ -70,6 +71,8 @@ test.each<[string, Served, failing: string[]]>([
   ['a Service with five members seldom picks the lost one', { backends: 5, requests: [seldom] }, []],
   ['one with two members would pick it more often', { backends: 2, requests: [seldom] }, [reads]],
   ['a backend is dead from the start', { requests: [{ ...third(0, 110), error: 'refused' }] }, [reads]],
+  ['connections are refused twice during one outage', { requests: [...blips, { from: 15, to: 35, status: 503 }] }, []],
+  ['requests are served between those', { requests: [...blips, { from: 15, to: 30, status: 503 }] }, [reads]],
   ['a balancer never drops it', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
   [
     'a lost packet does not extend the outage',
