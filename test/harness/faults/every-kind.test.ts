@@ -20,6 +20,7 @@ test('every kind of fault is given to the contract', () => {
 
 test('every file of contract tests has a lab', () => {
   expect(onCluster.map(file => basename(file, '.contract.ts')).toSorted()).toEqual(
-    Object.keys({ ...contractLabs, ...machineLabs }).toSorted(),
+    // `npm run kubernetes` starts its own.
+    ['kubernetes', ...Object.keys({ ...contractLabs, ...machineLabs })].toSorted(),
   )
 })

@@ -17,7 +17,10 @@ const [recovery, load] = ['recovery-interrupts-nobody', 'load-high-enough']
 const failover = { from: 10, to: 15 }
 const third = (from: number, to: number) => ({ from, to, every: 3 })
 const seldom = { from: 10, to: 45, every: 25, status: 503 }
-const blips = [{ from: 15, to: 16, error: 'refused' }, { from: 34.1, to: 34.3, error: 'refused' }]
+const blips = [
+  { from: 15, to: 16, error: 'refused' },
+  { from: 34.1, to: 34.3, error: 'refused' },
+]
 const limits = { outageMs: 20_000 }
 const flaky = { from: 0, to: 100, every: 10, refused: true as const }
 const partition = [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60 }]
