@@ -14,7 +14,7 @@ test("a command has its own input, output and exit code, and is not among kubect
 
 test.for([
   ['echo error dialing backend >&2', 'unreachable'],
-  ['echo Unable to connect to the server >&2', 'missing'],
+  ['echo Unable to connect to the server >&2', 'timeout'],
   ['printf .', 'broken'],
 ])("kubectl's own failure is no exit code: %s", async ([script, kind]) => {
   const { target, on } = fakeKubectl()
