@@ -4,6 +4,7 @@ import { lackOfRoom } from '../../kubernetes/sidecar-room.ts'
 import { dismissSidecars } from '../../kubernetes/sidecar.ts'
 import { ensureTools, uploadLimitMs, type Tools } from '../../kubernetes/tools.ts'
 import { kubernetesOf, type TargetNode } from '../../target/target.ts'
+import { textOf } from '../../text/error-text.ts'
 import { plainShell } from '../shell.ts'
 import type { PodTarget } from './follow-pod.ts'
 import { sidecarTransport } from './transport.ts'
@@ -22,7 +23,7 @@ export async function withSidecars<T extends PodTarget>(target: T, options: Opti
   } catch (error) {
     options.signal.throwIfAborted()
     await dismissSidecars(access, options.signal)
-    return { ...target, kubernetes: { ...access, lacks: { ...access.lacks, sidecar: (error as Error).message } } }
+    return { ...target, kubernetes: { ...access, lacks: { ...access.lacks, sidecar: textOf(error) } } }
   }
 }
 

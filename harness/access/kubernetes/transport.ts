@@ -5,6 +5,7 @@ import { sessionWords, toolsFolder, wantsTools, type SidecarRole } from '../../k
 import { ensureSidecar } from '../../kubernetes/sidecar.ts'
 import { uploadLimitMs, uploadTools, type Tools } from '../../kubernetes/tools.ts'
 import { kubernetesOf } from '../../target/target.ts'
+import { textOf } from '../../text/error-text.ts'
 import { SessionTransport, type Link } from '../session-transport.ts'
 import type { Transport } from '../transport.ts'
 import { execSession } from './exec-session.ts'
@@ -30,8 +31,8 @@ export function sidecarTransport(
 ): Transport {
   const access = kubernetesOf(target)
   // The member itself may be well, so it is not `unreachable`.
-  const withoutSidecar = (cause: Error): never => {
-    throw new AccessError('broken', `${node} has no sidecar: ${cause.message}`, { cause })
+  const withoutSidecar = (cause: unknown): never => {
+    throw new AccessError('broken', `${node} has no sidecar: ${textOf(cause)}`, { cause })
   }
   const connect = async (link: Link): Promise<NodeJS.WritableStream> => {
     const pod = await followPod(target, node, role, link)
