@@ -7,7 +7,7 @@ import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { momentsIn } from '../../harness/history/moments.ts'
 import { removeMade } from '../../harness/leases/heal.ts'
 import { faultLimitMs } from '../../harness/leases/limits.ts'
-import type { NodeWatch } from '../../harness/leases/power-watch.ts'
+import type { BootWatch } from '../../harness/leases/power-watch.ts'
 import { message, nested } from '../../harness/message.ts'
 import { FlightRecorders, type NodeRecord } from '../../harness/probes/flight-record.ts'
 import { ProductLogs } from '../../harness/probes/logs.ts'
@@ -59,7 +59,7 @@ interface Around {
   writer: Writer | undefined
   leftovers: Leftovers
   losses: Losses
-  power: NodeWatch | undefined
+  power: BootWatch | undefined
   /** the checks that judge the scenario on this target */
   checks: string[]
   snapshots: StateSnapshots

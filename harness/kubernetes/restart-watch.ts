@@ -10,7 +10,7 @@ import { AfterBoot } from '../leases/after-boot.ts'
 import { bootProbe, powerProbe, type PowerSample } from '../leases/boot.ts'
 import type { FencedNodes } from '../leases/fenced-nodes.ts'
 import { noted } from '../leases/journal.ts'
-import { isActive, returnedEarlyAmong, type NodeWatch, type WatchedFault } from '../leases/power-watch.ts'
+import { isActive, returnedEarlyAmong, type BootWatch, type WatchedFault } from '../leases/power-watch.ts'
 
 const lookEveryMs = 500
 /** A kubelet lists its containers every second, and then has to report an exit to the API server. */
@@ -30,7 +30,7 @@ interface Member {
 
 type Parts = FencedNodes & { history: HistoryWriter }
 
-export class RestartWatch implements NodeWatch {
+export class RestartWatch implements BootWatch {
   readonly afterBoot: AfterBoot
   readonly #parts: Parts
   readonly #members = new Map<string, Member>()

@@ -20,7 +20,7 @@ import type { FaultEvent, FaultPhase, HistoryWriter } from '../history/history.t
 import { noted, type Journal } from './journal.ts'
 import { defaultDeadlineMs, faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
-import type { NodeWatch, WatchedFault } from './power-watch.ts'
+import type { BootWatch, WatchedFault } from './power-watch.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
@@ -74,7 +74,7 @@ export interface LeaseOptions {
   /** lets a presenter pause the scenario before each fault and each heal */
   pace?: LeasePace
   /** set if the cluster may fence its nodes */
-  power?: NodeWatch
+  power?: BootWatch
 }
 
 export interface LeasePace {

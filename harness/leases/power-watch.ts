@@ -64,7 +64,7 @@ interface WatchedNode {
 type WatchParts = FencedNodes & { history: HistoryWriter; silentMs?: number }
 
 /** What leases and the runner need of a watch. Pods have another one. */
-export type NodeWatch = Pick<PowerWatch, keyof PowerWatch>
+export type BootWatch = Pick<PowerWatch, keyof PowerWatch>
 
 export class PowerWatch implements Disposable {
   readonly afterBoot: AfterBoot

@@ -19,7 +19,7 @@ import type { TargetNode } from '../../../harness/target/target.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { pair } from '../../harness/systems/generic/pair.ts'
-import { complete, onMachines } from './target-for.ts'
+import { complete, onMachines, podKeysFor } from './target-for.ts'
 import { releasedChecks } from '../../harness/checks/released-checks.ts'
 import { displayIds } from '../../../harness/history/stored-ids.ts'
 
@@ -62,7 +62,7 @@ test.each(all.map(scenario => [scenario.id, scenario] as const))(
   (_, { system, promises: checks, needs, bounds: limits, title }) => {
     expect(checks.filter(name => !checksOf(system).includes(name))).toEqual([])
     expect(new Set(checks).size).toBe(checks.length)
-    const target = { ...able, system, ...(needs.includes('own-kernel') && onMachines) }
+    const target = { ...able, system, ...(needs.includes('own-kernel') && onMachines), ...podKeysFor({ needs }) }
     // Some want many nodes, and some just three.
     const lacking = [6, 3].map(count => lackingFor({ ...target, nodes: able.nodes.slice(0, count) }, { needs }))
     expect(lacking).toContain(undefined)

@@ -25,8 +25,18 @@ export const onMachines = {
   databaseDisk: { path: '/data', user: 'root', largestGiB: 1 },
 }
 
+/** The keys for a scenario that needs pods. */
+export function podKeysFor({ needs }: Pick<CatalogueEntry, 'needs'>): Partial<Target> {
+  const kubernetes = { context: 'test', namespace: 'db', selector: 'app=db', workers: ['worker-1'] }
+  return needs.some(need => /^(?:pod|worker)-/.test(need)) ? { kubernetes } : {}
+}
+
 export function targetFor(scenario: CatalogueEntry): Target {
-  return { ...inContainers(scenario), ...(scenario.needs.includes('own-kernel') && onMachines) }
+  return {
+    ...inContainers(scenario),
+    ...(scenario.needs.includes('own-kernel') && onMachines),
+    ...podKeysFor(scenario),
+  }
 }
 
 /** The variant of the twin that has what the scenario needs. A generic cluster has no twin. */

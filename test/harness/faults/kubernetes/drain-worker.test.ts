@@ -1,8 +1,9 @@
 // A drain destroys nothing, and its heal lifts only its own cordon.
 import { expect, test } from 'vitest'
-import { drainWorker } from '../../../../harness/faults/kubernetes/drain-worker.ts'
+import { drainWorker, drainWorkerKind } from '../../../../harness/faults/kubernetes/drain-worker.ts'
 import { attachmentLabel } from '../../../../harness/kubernetes/objects.ts'
 import { healRun } from '../../../../harness/leases/heal.ts'
+import { untilEnd } from '../../../until-end.ts'
 import { fakePod } from '../../kubernetes/fake-kubectl.ts'
 import { ownedBy, podCluster, type PodChanges } from './cluster.ts'
 
@@ -36,6 +37,16 @@ test("someone else's cordon is neither lifted nor taken over", async () => {
   expect((await healRun({ ...parts, by: 'heal' })).left).toEqual([])
   await expect(leases.inject(drainWorker('db-0'))).rejects.toThrow('the worker worker-0 is already cordoned')
   expect(changes()).toEqual(before)
+})
+
+test('the heal of an interrupted drain changes the worker, so that a late cordon conflicts', async () => {
+  const { parts, changes } = podCluster()
+  const context = { ...parts, lease: 'a', deadlineMs: 0, signal: untilEnd(), armed: () => undefined }
+  await drainWorkerKind.heal({ worker: 'worker-0' }, 'db-0', { ...context, unproven: 'interrupted' })
+  expect(changes().map(call => /"annotations":(.*)}}/.exec(call)?.[1])).toEqual([
+    '{"io.haywire.cordon-cancelled":"a"}',
+    '{"io.haywire.cordon-cancelled":null}',
+  ])
 })
 
 test.for<[string, PodChanges, PodChanges]>([
