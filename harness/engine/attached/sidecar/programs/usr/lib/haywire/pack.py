@@ -16,7 +16,7 @@ STAGE = Path('/stage')
 # Where a sidecar has the tools. The cache of the libraries needs that path.
 FOLDER = '.haywire'
 PACKAGES = 'bash busybox-static coreutils curl dash diffutils findutils grep hostname iputils-ping jq procps sed'
-PROGRAMS = 'awk flock getent gzip ip ld.so nft openssl python3 setpriv setsid sh ss tar tc unshare which'
+PROGRAMS = 'awk flock getent gzip ip ld.so nft openssl pidof python3 setpriv setsid sh ss tar tc unshare which'
 # Threads load this library only when they exit.
 DATA = (f'/{CERTIFICATES}', '/usr/lib/haywire', f'{LOADER.parent}/tc', f'{LOADER.parent}/libgcc_s.so.1')
 MODULES = Path(os.__file__).parent
