@@ -69,14 +69,15 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
   }))
 }
 
+/** If `untimed`, a good answer counts even if the way to the client pod has delayed it. */
 export function commandSampler(
   { name, node, command, expect = '', env }: EndpointCommand,
   target: ClientSettings,
-  { signal, ...recording }: Recording & { signal?: AbortSignal },
+  { signal, untimed, ...recording }: Recording & { signal?: AbortSignal; untimed?: true },
 ): Sampler {
   const run = async (): Promise<RequestOutcome | undefined> => {
     const ended = await runAsClient(target, command, { env, limitMs: answerMs, ...(signal ? { signal } : {}) })
-    if (signal?.aborted || ended.relayFailed) return undefined
+    if (signal?.aborted || (ended.relayFailed && !(untimed && ended.code === 0))) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
     return shows(ended.stdout, expect) ? replied : wrongReply('without the expected text')
   }

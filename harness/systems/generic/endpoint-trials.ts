@@ -31,7 +31,11 @@ export function endpointTrials(target: GenericTarget): EndpointTrial[] {
       trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint.via, endpoint),
     ),
     ...commandsOf(target).map(command =>
-      trial(command, to => commandSampler(command, target, to), runsInClientPod(target) ? target : undefined),
+      trial(
+        command,
+        to => commandSampler(command, target, { ...to, untimed: true }),
+        runsInClientPod(target) ? target : undefined,
+      ),
     ),
   ]
 }
