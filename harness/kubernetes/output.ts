@@ -2,16 +2,18 @@
 import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { OutputLine } from '../access.ts'
-import { kubernetesOf, type Target } from '../target/target.ts'
+import { kubernetesOf, type PodTarget } from '../target/target.ts'
 import { kubectl, spawnKubectl } from './kubectl.ts'
 import { membersOf, type MemberPod } from './members.ts'
 
 /** Protects this host's memory from a member that floods its log. */
 const mostLines = 500_000
 const reconnectMs = 2000
+/** Without a timeout, the kubectl of a quiet member would outlive a killed Haywire for hours. */
+const following = ['--follow', '--request-timeout=10m']
 
 export class PodOutput {
-  readonly #target: Pick<Target, 'kubernetes' | 'nodes'>
+  readonly #target: PodTarget
   readonly #node: string
   /** By the line with its time in nanoseconds, so that one that is read twice counts once. */
   readonly #lines = new Map<string, OutputLine>()
@@ -22,7 +24,7 @@ export class PodOutput {
   #current: MemberPod | undefined
   #sinceMs = 0
 
-  constructor(target: Pick<Target, 'kubernetes' | 'nodes'>, node: string) {
+  constructor(target: PodTarget, node: string) {
     this.#target = target
     this.#node = node
   }
@@ -66,7 +68,8 @@ export class PodOutput {
   async #follow(pod: MemberPod, state: { isRead: boolean }): Promise<void> {
     const { signal } = this.#over
     do {
-      const child = spawnKubectl(kubernetesOf(this.#target), [...this.#words(pod), '--follow'])
+      const nextAtMs = performance.now() + reconnectMs
+      const child = spawnKubectl(kubernetesOf(this.#target), [...this.#words(pod), ...following])
       child.stderr.resume()
       let rest = ''
       child.stdout.setEncoding('utf8').on('data', (text: string) => {
@@ -78,7 +81,7 @@ export class PodOutput {
       state.isRead = true
       await once(child, 'close', { signal }).finally(() => child.kill('SIGKILL'))
       state.isRead = wasRead || child.exitCode === 0 || child.stdout.readableDidRead
-      await pause(reconnectMs, undefined, { signal })
+      await pause(Math.max(0, nextAtMs - performance.now()), undefined, { signal })
     } while (this.#current?.running && this.#current.containerId === pod.containerId)
     // After a worker's power loss the stream breaks, but the worker still has the output.
     if (this.#current?.uid !== pod.uid || this.#current.restarts > pod.restarts + 1 || state.isRead) return

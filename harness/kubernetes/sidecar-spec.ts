@@ -89,7 +89,8 @@ export function healthCheckOf(pod: MemberPod): string | undefined {
   if (!httpGet) return undefined
   const { scheme = 'HTTP', host = pod.address ?? '', port, path = '', httpHeaders = [] } = httpGet
   const number = ports.find(({ name }) => name === port)?.containerPort ?? port
-  const url = `${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${number}/${path.replace(/^\//, '')}`
+  const address = host.includes(':') ? `[${host}]` : host
+  const url = `${scheme.toLowerCase()}://${address}:${number}/${path.replace(/^\//, '')}`
   const headers = httpHeaders.flatMap(({ name, value }) => ['-H', `${name}: ${value}`])
   return `curl -fgksS -o /dev/null ${[...headers, url].map(quote).join(' ')}`
 }

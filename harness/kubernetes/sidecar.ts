@@ -2,7 +2,7 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { kubernetesOf, type KubernetesAccess, type Target } from '../target/target.ts'
+import { kubernetesOf, type KubernetesAccess, type PodTarget } from '../target/target.ts'
 import { aborted, either } from '../time/deadline.ts'
 import { kubectl } from './kubectl.ts'
 import { membersOf, type MemberPod } from './members.ts'
@@ -18,7 +18,7 @@ const dismissLimitMs = 10_000
 
 /** Resolves with the name of a running sidecar in that pod, which it adds if there is none. */
 export async function ensureSidecar(
-  target: Pick<Target, 'kubernetes' | 'nodes'>,
+  target: PodTarget,
   pod: MemberPod,
   role: SidecarRole,
   signal: AbortSignal,

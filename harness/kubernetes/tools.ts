@@ -12,10 +12,8 @@ import { ensureBase } from '../engine/base.ts'
 import { ensureImage, imageOf } from '../engine/images.ts'
 import { openEngine } from '../engine/open.ts'
 import { stateDir } from '../host/state.ts'
-import type { PodTools as Tools } from '../target/target.ts'
+import type { PodTools } from '../target/target.ts'
 import { kubectl, type KubectlAccess } from './kubectl.ts'
-
-export type { Tools }
 
 export interface InPod {
   pod: string
@@ -26,16 +24,16 @@ export interface InPod {
 export const uploadLimitMs = 180_000
 
 /** Needs a container engine only the first time. */
-export async function ensureTools(say: (line: string) => void): Promise<Tools> {
+export async function ensureTools(say: (line: string) => void): Promise<PodTools> {
   const file = join(stateDir(), 'pod-tools', folderDigest(sidecarImageFolder, process.arch))
   if (!existsSync(file)) await pack(file, say)
-  return { ...(JSON.parse(await readFile(`${file}.json`, 'utf8')) as Omit<Tools, 'file'>), file }
+  return { ...(JSON.parse(await readFile(`${file}.json`, 'utf8')) as Omit<PodTools, 'file'>), file }
 }
 
 /** Afterwards `FOLDER/bin` has the tools. Does nothing if the folder exists: another process is then uploading them. */
 export async function uploadTools(
   access: KubectlAccess,
-  { file, offset, machine }: Tools,
+  { file, offset, machine }: PodTools,
   { folder, ...place }: InPod & { folder: string },
   signal?: AbortSignal,
 ): Promise<void> {

@@ -1,10 +1,8 @@
 // Finds the pod in which a member's commands can run now, and reports when they no longer can.
 import { membersOf, type MemberPod } from '../../kubernetes/members.ts'
 import type { SidecarRole } from '../../kubernetes/sidecar-spec.ts'
-import type { Target } from '../../target/target.ts'
+import type { PodTarget } from '../../target/target.ts'
 import type { Link } from '../session-transport.ts'
-
-export type PodTarget = Pick<Target, 'kubernetes' | 'nodes'>
 
 /** Ends the link when the pod is gone, or for the role `member` when its container has exited. */
 export async function followPod(

@@ -4,13 +4,13 @@ import { AccessError } from '../../access.ts'
 import { spawnKubectl } from '../../kubernetes/kubectl.ts'
 import { healthCheckOf } from '../../kubernetes/sidecar-spec.ts'
 import { execWords } from '../../kubernetes/tools.ts'
-import { kubernetesOf } from '../../target/target.ts'
+import { kubernetesOf, type PodTarget } from '../../target/target.ts'
 import { aborted, either } from '../../time/deadline.ts'
 import { exporting } from '../../user-environment.ts'
 import type { Channel, Transport } from '../transport.ts'
 import { asAccessError } from '../session-transport.ts'
 import { execFailure } from './exec-session.ts'
-import { followPod, type PodTarget } from './follow-pod.ts'
+import { followPod } from './follow-pod.ts'
 
 /**
  * The command is the first line of the input, because audit logs record the arguments. The first byte of the output

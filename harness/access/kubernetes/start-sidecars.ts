@@ -2,11 +2,10 @@
 import { membersOf } from '../../kubernetes/members.ts'
 import { lackOfRoom } from '../../kubernetes/sidecar-room.ts'
 import { dismissSidecars } from '../../kubernetes/sidecar.ts'
-import { ensureTools, uploadLimitMs, type Tools } from '../../kubernetes/tools.ts'
-import { kubernetesOf, type TargetNode } from '../../target/target.ts'
+import { ensureTools, uploadLimitMs } from '../../kubernetes/tools.ts'
+import { kubernetesOf, type PodTarget, type PodTools, type TargetNode } from '../../target/target.ts'
 import { textOf } from '../../text/error-text.ts'
 import { plainShell } from '../shell.ts'
-import type { PodTarget } from './follow-pod.ts'
 import { sidecarTransport } from './transport.ts'
 
 interface Options {
@@ -36,8 +35,8 @@ async function startSidecars(target: PodTarget, { say, signal }: Options): Promi
     if (lack) throw new Error(lack)
     if (pod?.running && !pod.terminating) running.push(name)
   }
-  let packed: Promise<Tools> | undefined
-  const tools = (): Promise<Tools> => (packed ??= ensureTools(say))
+  let packed: Promise<PodTools> | undefined
+  const tools = (): Promise<PodTools> => (packed ??= ensureTools(say))
   if (uploads) await tools()
   const starts = target.nodes.map(async (node): Promise<TargetNode> => {
     if (!node.pod || !running.includes(node.name)) return node

@@ -3,13 +3,13 @@ import { AccessError } from '../../access.ts'
 import { lackOfRoom } from '../../kubernetes/sidecar-room.ts'
 import { sessionWords, toolsFolder, wantsTools, type SidecarRole } from '../../kubernetes/sidecar-spec.ts'
 import { ensureSidecar } from '../../kubernetes/sidecar.ts'
-import { uploadLimitMs, uploadTools, type Tools } from '../../kubernetes/tools.ts'
-import { kubernetesOf } from '../../target/target.ts'
+import { uploadLimitMs, uploadTools } from '../../kubernetes/tools.ts'
+import { kubernetesOf, type PodTarget, type PodTools } from '../../target/target.ts'
 import { textOf } from '../../text/error-text.ts'
 import { SessionTransport, type Link } from '../session-transport.ts'
 import type { Transport } from '../transport.ts'
 import { execSession } from './exec-session.ts'
-import { followPod, type PodTarget } from './follow-pod.ts'
+import { followPod } from './follow-pod.ts'
 import { PlainExecTransport } from './plain-exec.ts'
 
 /** Runs commands in a sidecar of the member's current pod, or in its own container if it can have no sidecar. */
@@ -27,7 +27,7 @@ export function sidecarTransport(
   target: PodTarget,
   node: string,
   role: SidecarRole,
-  tools: () => Promise<Tools>,
+  tools: () => Promise<PodTools>,
 ): Transport {
   const access = kubernetesOf(target)
   // The member itself may be well, so it is not `unreachable`.

@@ -1,7 +1,7 @@
 // Signals in a pod. The container may exit because of a kill, or be restarted by its liveness probe during a pause.
 import type { FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { membersOf } from '../../kubernetes/members.ts'
-import { eventually } from '../../time/eventually.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
 import { isCalled, whyNotFirstInPod } from './processes.ts'
 
@@ -18,10 +18,11 @@ export interface SignalledInPod {
 
 /** The same fault, but it also works if the node is a pod. */
 export function alsoInPods<P extends SignalledInPod>(kind: FaultKind<P>): FaultKind<P> {
+  const isKill = kind.returnsBy === 'restart'
   const proving =
-    (prove: FaultKind<P>['prove']): FaultKind<P>['prove'] =>
+    (prove: FaultKind<P>['prove'], { ifExited }: { ifExited: boolean }): FaultKind<P>['prove'] =>
     async (...call) =>
-      (await unlessExited(...call, () => prove(...call))) ?? exited(call[1])
+      (await unlessExited(...call, () => prove(...call))) ?? exited(call[1], ifExited)
   return {
     ...kind,
 
@@ -37,45 +38,58 @@ export function alsoInPods<P extends SignalledInPod>(kind: FaultKind<P>): FaultK
       return pod?.containerId ? { ...prepared, containerId: pod.containerId } : prepared
     },
 
-    inject: (...call) => unlessExited(...call, () => kind.inject(...call)),
-    prove: proving(kind.prove.bind(kind)),
-    ...(kind.inForce && { inForce: proving(kind.inForce.bind(kind)) }),
+    async inject(...call) {
+      if (await hasExited(...call)) throw new Error(`the container of ${call[1]} has exited before the fault`)
+      return isKill ? unlessExited(...call, () => kind.inject(...call)) : kind.inject(...call)
+    },
+
+    prove: proving(kind.prove.bind(kind), { ifExited: isKill }),
+    ...(kind.inForce && { inForce: proving(kind.inForce.bind(kind), { ifExited: false }) }),
 
     async heal(parameters, node, context) {
       await unlessExited(parameters, node, context, () => kind.heal(parameters, node, context))
       if (parameters.containerId !== undefined) await untilAnswering(node, context)
     },
 
-    proveHealed: proving(kind.proveHealed.bind(kind)),
+    proveHealed: proving(kind.proveHealed.bind(kind), { ifExited: true }),
   }
 }
 
 /** A member that stays down is for the checks to judge: nothing is left to undo. */
 async function untilAnswering(node: string, { access, signal }: FaultContext): Promise<void> {
-  const observe = async (): Promise<{ value: undefined; satisfied: boolean; observed: string }> => {
+  const observe = async (): Promise<PollResult<undefined>> => {
     const knock = await access.knock(node, { withinMs: 5000, signal })
     return { value: undefined, satisfied: knock === 'accepts', observed: knock }
   }
   await proofOf(eventually(`${node} runs commands`, observe, { within: restartedWithin, every: '250ms', signal }))
 }
 
-function exited(node: string): Proof {
-  return { proven: true, evidence: `the container of ${node} has exited, and restarting it is left to Kubernetes` }
+function exited(node: string, proven: boolean): Proof {
+  const seen = `the container of ${node} has exited, and restarting it is left to Kubernetes`
+  return proven ? { proven, evidence: seen } : { proven, why: seen }
+}
+
+async function hasExited({ containerId }: SignalledInPod, node: string, context: FaultContext): Promise<boolean> {
+  if (containerId === undefined) return false
+  const pod = await membersOf(context.access.target).podOf(node, context.signal)
+  return !pod?.running || pod.containerId !== containerId
 }
 
 /** Undefined if the container has exited. Its sidecar ends with it, a moment before the API server reports that. */
 async function unlessExited<T>(
-  { containerId }: SignalledInPod,
+  parameters: SignalledInPod,
   node: string,
-  { access, signal }: FaultContext,
+  context: FaultContext,
   work: () => Promise<T>,
 ): Promise<T | undefined> {
-  if (containerId === undefined) return work()
-  const observe = async (): Promise<{ value: undefined; satisfied: boolean; observed: string }> => {
-    const pod = await membersOf(access.target).podOf(node, signal)
-    return { value: undefined, satisfied: !pod?.running || pod.containerId !== containerId, observed: 'it runs' }
-  }
-  if ((await observe()).satisfied) return undefined
+  if (parameters.containerId === undefined) return work()
+  if (await hasExited(parameters, node, context)) return undefined
+  const { signal } = context
+  const observe = async (): Promise<PollResult<undefined>> => ({
+    value: undefined,
+    satisfied: await hasExited(parameters, node, context),
+    observed: 'it runs',
+  })
   try {
     return await work()
   } catch (error) {
