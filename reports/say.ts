@@ -9,7 +9,7 @@ export function sayOutage(ms: number, errorMs: number): string {
   return `${precise(ms)} ± ${precise(errorMs)}`
 }
 
-/** The suffix for an outage that is partial, is not counted from its first failure, or began or ended after the heal. */
+/** The suffix for an outage that is partial, is counted from a later time, or began or ended after the heal. */
 export function sayCounted({
   countedFrom,
   beforeHealMs,

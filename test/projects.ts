@@ -7,8 +7,10 @@ export type Project = 'unit' | 'integration' | 'exhaustive'
 const root = dirname(import.meta.dirname)
 
 /** Modules that start processes, open sockets, drive a browser or look for installed programs. */
-const reachesOutside =
-  /^(?:node:(?:child_process|net|tls|dgram|https?)|zx(?:\/core)?|ssh2|playwright-core)$|\/(?:browser|test-programs|fake-kubectl)\.ts$/
+const reachesOutside = [
+  /^(?:node:(?:child_process|net|tls|dgram|https?)|zx(?:\/core)?|ssh2|playwright-core)$/,
+  /\/(?:browser|test-programs|fake-kubectl)\.ts$/,
+]
 
 /** These go through every recording, release, scenario, defect or example. They take long, but only use the CPU. */
 const exhaustive = [
@@ -27,7 +29,7 @@ export function filesByProject(): Partial<Record<Project, string[]>> {
 
 export function projectOf(file: string): Project {
   if (exhaustive.some(pattern => matchesGlob(file, pattern))) return 'exhaustive'
-  return importsOf(file).some(name => reachesOutside.test(name)) ? 'integration' : 'unit'
+  return importsOf(file).some(name => reachesOutside.some(pattern => pattern.test(name))) ? 'integration' : 'unit'
 }
 
 /** What the file and its helpers in test/ import, except for types. */
