@@ -7,6 +7,7 @@ import {
   deviceOf,
   hasShell,
   machinesOf,
+  noAddress,
   type OwnCommand,
   type SecretRef,
   type Target,
@@ -14,6 +15,8 @@ import {
 } from './target/target.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
+
+export const addressVariable = /\bHAYWIRE_(?:\w*ADDRESS|ADDRESSES|ENDPOINTS)\b/
 
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
 export const actionLimitMs = 180_000
@@ -31,7 +34,12 @@ export async function runFor(
   const known = nodeOf(access.target, node)
   if (typeof command !== 'string') {
     const { here, folder } = command
-    const ended = await runHere(here, { env: known ? introduction(known) : {}, folder, limitMs, signal })
+    const ended = await runHere(here, {
+      env: known ? forTestHost(introduction(known), { nodes: [known] }) : {},
+      folder,
+      limitMs,
+      signal,
+    })
     if (ended.code === 0) return ended.stdout.trim()
     throw new Error(`\`${called}\` for ${node}: ${withoutSecrets(sayEnded(ended))}`)
   }
@@ -114,6 +122,17 @@ export function clientVariables({
   onThisHost,
 }: Partial<Pick<Target, 'nodes'>> & { onThisHost?: { env?: NodeEnv } }): Record<string, string> {
   return { ...valuesOf(onThisHost?.env), HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') }
+}
+
+/** On the test host, the address of a pod or the name of a Service may lead to another machine, so it gets neither. */
+export function forTestHost(
+  env: Record<string, string>,
+  { nodes = [] }: Partial<Pick<Target, 'nodes'>>,
+): Record<string, string> {
+  if (!nodes.some(({ pod }) => pod)) return env
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [name, addressVariable.test(name) ? noAddress : value]),
+  )
 }
 
 /** The node or device with this name. */

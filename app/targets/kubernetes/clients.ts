@@ -19,6 +19,7 @@ import { kubernetesOf, type ClientPodSettings, type Target } from '../../../harn
 import { textOf } from '../../../harness/text/error-text.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { endpointsWithServices } from './service-endpoints.ts'
+import { execWords } from '../../../harness/kubernetes/tools.ts'
 
 interface Options {
   say: (text: string) => void
@@ -66,8 +67,8 @@ function settingsFor(target: GenericTarget): ClientPodSettings {
 }
 
 async function membersHaveShell(target: Target, signal: AbortSignal): Promise<boolean> {
-  const { name = '', container } = target.nodes[0]?.pod ?? {}
-  return kubectl(kubernetesOf(target), ['exec', name, `--container=${container}`, '--', 'sh', '-c', ':'], {
+  const { name: pod = '', container = '' } = target.nodes[0]?.pod ?? {}
+  return kubectl(kubernetesOf(target), execWords({ pod, container }, ['sh', '-c', ':']), {
     signal,
   }).then(
     () => true,

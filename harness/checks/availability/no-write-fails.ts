@@ -4,7 +4,7 @@ import { sayMs } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import { faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
-import { attemptsOf, type Operation } from '../analysis/ledger.ts'
+import { attemptsOf, operationsOf, type Operation } from '../analysis/ledger.ts'
 import { waitOf } from '../analysis/refusals.ts'
 import { limitOf, fromTo, one } from '../analysis/say.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
@@ -15,6 +15,7 @@ import { faultedNode } from '../tolerances/outages.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { primaryStays } from '../rules.ts'
+import { firstFault } from '../analysis/surfaces.ts'
 
 const writesMayWait: Tolerance = {
   name: 'writes-may-wait',
@@ -42,6 +43,10 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
       const onLostNode = new Set([...runs, ...misrouted].flatMap(run => run.attempts.map(({ t }) => t)))
       const attempts = attemptsOf(view, writes).filter(({ invoked }) => !onLostNode.has(invoked))
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok')
+      const unseen = operationsOf(view).find(
+        ({ f, outcome, relayFailed, completed }) =>
+          f === writes.create && relayFailed && outcome !== 'ok' && completed >= firstFault(view),
+      )
       const unfinished = attempts.filter(({ completed }) => completed === Infinity)
       // A timeout while all writes wait is a stall, which another check limits. A timeout before a connection was made
       // is a lost packet or an overloaded host.
@@ -83,6 +88,9 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
               ]
             : []),
           ...(faultsOf(view).length === 0 ? [finding('no fault was injected')] : []),
+          ...(unseen
+            ? [finding('a write failed while the connection to the client pod was slow or broken', unseen.invoked)]
+            : []),
           ...unfinished.map(({ invoked }) =>
             finding(`the attempt ${fromTo(invoked, view.events.at(-1)?.t ?? invoked)} has no recorded result`, invoked),
           ),

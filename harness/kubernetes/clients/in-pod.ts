@@ -3,7 +3,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process'
 import type { KubernetesAccess } from '../../target/target.ts'
 import { textOf } from '../../text/error-text.ts'
 import { kubectl, spawnKubectl } from '../kubectl.ts'
-import { ensureTools, uploadTools } from '../tools.ts'
+import { ensureTools, execWords, uploadTools } from '../tools.ts'
 import { relayArguments } from './relay-stream.ts'
 
 export const clientContainer = 'client'
@@ -46,7 +46,7 @@ while [ -e "$file" ] && kill -0 "\${file##*.}"; do sleep 0.1 || sleep 1; done; d
 }
 
 function exec(pod: string, script: string, words: string[] = []): string[] {
-  return ['exec', '--stdin', pod, `--container=${clientContainer}`, '--', ...shell(script), ...words]
+  return execWords({ pod, container: clientContainer }, [...shell(script), ...words])
 }
 
 function shell(script: string): string[] {

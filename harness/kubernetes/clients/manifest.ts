@@ -23,6 +23,8 @@ export interface PodManifest {
   spec: object
 }
 
+/** For an abandoned pod that never starts, or that the proxy of a service mesh keeps running. */
+const longestLifeS = 7 * 24 * 3600
 const nobody = 65_534
 /** A quota rejects a pod that does not state all of these. */
 const usualResources = {
@@ -89,7 +91,7 @@ export function jobManifest({ metadata, spec }: PodManifest): object {
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata,
-    spec: { backoffLimit: 0, ttlSecondsAfterFinished: 5, template },
+    spec: { backoffLimit: 0, activeDeadlineSeconds: longestLifeS, ttlSecondsAfterFinished: 5, template },
   }
 }
 

@@ -83,7 +83,8 @@ export class Relay {
     const stream = await Promise.race([aborted(wait.signal), this.#current()]).catch(textOf)
     if (typeof stream === 'string') return { code: null, stdout: '', printed: '', cutShort: stream, relayFailed: true }
     const ended = await runOver(stream, { command, env }, limits)
-    return (await this.hasSpoiled(began, ended.code === 0)) ? { ...ended, relayFailed: true } : ended
+    // A command that exited ran wholly in the pod, so the relay can only have delayed it.
+    return (await this.hasSpoiled(began, ended.cutShort === undefined)) ? { ...ended, relayFailed: true } : ended
   }
 
   /** Whether the relay may be why an attempt that has just ended failed, or succeeded late. */

@@ -1,8 +1,8 @@
-// Runs a command that acts as the cluster's client: in the client container or pod if there is one, or else on this host.
+// Runs a command that acts as the cluster's client: in the client container or pod, or else on this host.
 import { runInClient } from '../../access/container/client.ts'
 import { runHere, type CommandExit, type CommandLimits } from '../../host/commands.ts'
 import { knownAddressOf } from '../../host/host-names.ts'
-import { clientVariables } from '../../own-commands.ts'
+import { clientVariables, forTestHost } from '../../own-commands.ts'
 import { hasContainers } from '../../target/target.ts'
 import { isOnEachNode } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
@@ -24,7 +24,7 @@ export async function runAsClient(
     return relayOf({ kubernetes, nodes }).run(command, { ...options, env })
   return clientContainer
     ? runInClient(clientContainer, command, { ...options, env })
-    : runHere(command, { ...options, env, folder: onThisHost.folder })
+    : runHere(command, { ...options, env: forTestHost(env, { nodes }), folder: onThisHost.folder })
 }
 
 export function needsClientContainer({ nodes = [], onThisHost }: Partial<GenericTarget>): boolean {

@@ -3,10 +3,10 @@ import { clientCommandsOf, runsInClientPod } from './client-command.ts'
 import { clientPodFor } from './endpoint-route.ts'
 import { eachNode } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
+import { addressVariable } from '../../own-commands.ts'
 
 type Wrong = (path: string[], message: string) => void
 
-const addressVariable = /\bHAYWIRE_(?:(?:PRIMARY_)?ADDRESS|ADDRESSES|ENDPOINTS)\b/
 const onTestHost = "runs on the test host, which cannot reach a pod's address"
 
 export function validatePodRoutes(target: GenericTarget, wrong: Wrong): void {
@@ -24,7 +24,7 @@ export function validatePodRoutes(target: GenericTarget, wrong: Wrong): void {
 
 /** For an endpoint or a source. Undefined if it can work. */
 export function whyUnroutable(
-  { url = '', via, clientCommand = '' }: Partial<Record<'url' | 'via' | 'clientCommand', string>>,
+  { page = '', url = page, via, clientCommand = '' }: Partial<Record<'page' | 'url' | 'via' | 'clientCommand', string>>,
   target: GenericTarget,
 ): string | undefined {
   if (!target.kubernetes) return undefined

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto'
 import { quote, type Access } from '../../../access.ts'
 import { runHere } from '../../../host/commands.ts'
-import { clientVariables, userShellOn } from '../../../own-commands.ts'
+import { clientVariables, forTestHost, userShellOn } from '../../../own-commands.ts'
 import type { GenericTarget } from '../target.ts'
 import type { Source } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
@@ -70,7 +70,7 @@ export async function readOnThisHost(
   { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
-    env: { ...clientVariables(target), ...variablesAt(place) },
+    env: forTestHost({ ...clientVariables(target), ...variablesAt(place) }, target),
     folder: folderOf(target),
     limitMs: limitS * 1000,
     characters: mostCharacters,

@@ -5,6 +5,7 @@ import { writeStallWithinLimit } from '../../../../harness/checks/availability/w
 import type { OpEvent } from '../../../../harness/history/history.ts'
 import { records } from '../../../../harness/systems/generic/writes.ts'
 import { fault, heal, viewOf } from '../literal.ts'
+import { noWriteFails } from '../../../../harness/checks/availability/no-write-fails.ts'
 
 test.for([
   { verdict: 'fail', mark: {} },
@@ -21,5 +22,6 @@ test.for([
   })
   const view = viewOf({ writeStallMs: 3000 }, ...writes, fault(5, 'power-off'), heal(25, 'power-off'))
   expect(writeStallWithinLimit({ statement: '', writes: records }).judge(view).verdict).toBe(verdict)
+  expect(noWriteFails(records).judge(view).verdict).toBe(verdict)
   expect(ledgerOf(view, records).made.get('r30')).toMatchObject({ refused: false })
 })

@@ -13,7 +13,7 @@ import { fakeKubectl, fakePod, type FakeKubectl } from '../fake-kubectl.ts'
 export function localRelay(): FakeKubectl & { target: GenericTarget; latest: () => { pid: number; folder: string } } {
   const fake = fakeKubectl([fakePod('db-0')])
   fake.on('get pods --selector', { json: { items: [fakePod('client-1')] } })
-  fake.on('exec --stdin client-1', {
+  fake.on('exec *client-1', {
     script: 'shift 9; mkdir "$here/$$"; echo $$ >"$here/pid"; exec python3 "$@" "$here/$$"',
   })
   onTestFinished(() => closeRelay(fake.access.attachment))

@@ -73,3 +73,11 @@ test('nor is one while the API server is unreachable', async () => {
     relayFailed: true,
   })
 })
+
+test("a script on the test host does not get a pod's address", async () => {
+  const { target, folder } = localRelay()
+  const onThisHost = { inImage: false, folder }
+  expect((await runAsClient({ ...target, onThisHost }, 'echo $HAYWIRE_ADDRESSES', { limitMs })).printed).toBe(
+    '255.255.255.255',
+  )
+})
