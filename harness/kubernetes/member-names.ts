@@ -1,9 +1,10 @@
 // Finds the Services and DNS names by which members may reach each other.
 import { isIP } from 'node:net'
 import { kubernetesOf, type PodAccess, type Target } from '../target/target.ts'
-import { failedAs, kubectlJson } from './kubectl.ts'
+import { failedAs } from './kubectl.ts'
 import { membersOf } from './members.ts'
-import type { List, Pod, Service } from './objects.ts'
+import type { Pod, Service } from './objects.ts'
+import { listServices, portsOf } from './clients/services.ts'
 
 /** Adds `aliases` and `sharedAddresses` to each node's `pod`. */
 export async function withMemberNames<T extends Target>(
@@ -12,14 +13,17 @@ export async function withMemberNames<T extends Target>(
 ): Promise<T> {
   const pods = await Promise.all(target.nodes.map(({ name }) => membersOf(target).podOf(name, signal)))
   const all = pods.flatMap(pod => pod?.object ?? [])
-  const listing = kubectlJson<List<Service>>(kubernetesOf(target), ['get', 'services'], { signal })
-  const { items } = await listing.catch((error: unknown) => {
+  const { services, slices } = await listServices(kubernetesOf(target), signal).catch((error: unknown) => {
     if (!failedAs(error, 'forbidden')) throw error
     say('you may not list Services, so a network fault between members misses what they send to a Service')
-    return { items: [] }
+    return { services: [], slices: [] }
   })
+  const ofMembers = services.filter(
+    service =>
+      all.some(pod => selects(service, pod)) || portsOf(service, slices, all).some(({ backends }) => backends > 0),
+  )
   const nodes = target.nodes.map((node, index) =>
-    pods[index] ? { ...node, pod: { ...node.pod, ...namesFor(pods[index].object, all, items) } } : node,
+    pods[index] ? { ...node, pod: { ...node.pod, ...namesFor(pods[index].object, all, ofMembers) } } : node,
   )
   return { ...target, nodes }
 }
@@ -32,14 +36,13 @@ export function withoutNamespace(host: string, { kubernetes }: Pick<Target, 'kub
 
 function namesFor(pod: Pod, all: Pod[], services: Service[]): Pick<PodAccess, 'aliases' | 'sharedAddresses'> {
   const { hostname, subdomain } = pod.spec
-  const ofAny = services.filter(service => all.some(one => selects(service, one)))
-  const own = ofAny.filter(service => ownerOf(service, all) === pod)
+  const own = services.filter(service => ownerOf(service, all) === pod)
   return {
     aliases: [
       ...(hostname && subdomain ? [`${hostname}.${subdomain}`] : []),
       ...own.flatMap(service => [service.metadata.name, ...addressesOf(service)]),
     ],
-    sharedAddresses: ofAny.filter(service => !ownerOf(service, all)).flatMap(addressesOf),
+    sharedAddresses: services.filter(service => !ownerOf(service, all)).flatMap(addressesOf),
   }
 }
 

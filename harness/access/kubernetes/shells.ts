@@ -26,7 +26,7 @@ export function withPodShells<A extends Access>(access: A): A {
   const replaced: Partial<Access> = {
     console: node => (deviceOf(target, node) ? access.console(node) : shellIn(node, 'member')),
     root: node => (deviceOf(target, node) ? access.root(node) : shellIn(node, 'member')),
-    podNetwork: node => shellIn(node, 'network'),
+    podNetwork: node => (deviceOf(target, node) ? undefined : shellIn(node, 'network')),
     podOutput(node) {
       const output = outputs.get(node) ?? new PodOutput(target, node)
       outputs.set(node, output)

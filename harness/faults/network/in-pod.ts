@@ -118,7 +118,8 @@ async function unlessGone<T>(
 async function hasEnded({ name, uid }: PodIdentity, { access, signal }: FaultContext): Promise<boolean> {
   try {
     const { metadata, status } = await kubectlJson<Pod>(kubernetesOf(access.target), ['get', `pod/${name}`], { signal })
-    return metadata.uid !== uid || metadata.deletionTimestamp !== undefined || status.phase === 'Failed'
+    const isRunning = status.containerStatuses?.some(({ state }) => state?.running)
+    return metadata.uid !== uid || (metadata.deletionTimestamp !== undefined && !isRunning) || status.phase === 'Failed'
   } catch (error) {
     if (failedAs(error, 'not-found')) return true
     throw error

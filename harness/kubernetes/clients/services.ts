@@ -29,11 +29,19 @@ export async function listServicePorts(
   members: Pod[],
   signal: AbortSignal,
 ): Promise<ServicePort[]> {
+  const { services, slices } = await listServices(access, signal)
+  return services.flatMap(service => portsOf(service, slices, members))
+}
+
+export async function listServices(
+  access: KubernetesAccess,
+  signal: AbortSignal,
+): Promise<{ services: Service[]; slices: EndpointSlice[] }> {
   const [services, slices] = await Promise.all([
     kubectlJson<List<Service>>(access, ['get', 'services'], { signal }),
     kubectlJson<List<EndpointSlice>>(access, ['get', 'endpointslices'], { signal }),
   ])
-  return services.items.flatMap(service => portsOf(service, slices.items, members))
+  return { services: services.items, slices: slices.items }
 }
 
 /** The best Services for the clients of this port on the members. If there are several, the user has to choose. */

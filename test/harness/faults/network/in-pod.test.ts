@@ -54,6 +54,8 @@ test('a pod that has only lost its label is not healed, nor is one that the API 
   await seen(noAddress)
   on('get pod/db-0', { json: fakePod('db-0') })
   await expect(kind.heal(...fault)).rejects.toThrow('the pod db-0 no longer matches the selector')
+  on('get pod/db-0', { json: fakePod('db-0', { metadata: { deletionTimestamp: '2030-01-01T00:00:00Z' } }) })
+  await expect(kind.heal(...fault)).rejects.toThrow('no longer matches')
   on('get pod/db-0', { error: 'Unable to connect to the server' })
   await expect(kind.heal(...fault)).rejects.toThrow('cannot be reached')
   on('get pod/db-0', { error: 'Error from server (NotFound)' })
