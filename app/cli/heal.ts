@@ -25,6 +25,7 @@ import { hideSecretsOf } from '../targets/console-secrets.ts'
 import { removeAbandoned } from '../targets/abandoned.ts'
 import { extraTimeOf } from '../../harness/fault.ts'
 import { fleetUrl } from '../fleet/database.ts'
+import { healWorkers, workerTasks } from '../targets/kubernetes/heal-workers.ts'
 
 export function healCommand(): Command {
   return new Command('heal')
@@ -163,12 +164,14 @@ async function healFromFolder({ run, contextPath }: RegisteredRun, say: (line: s
     }
     if (!(await readyForHealing(context.target))) {
       say(`${run}: the containers of ${context.target.name} were removed, so their faults are gone too`)
+      for (const task of workerTasks({ journal, kinds: faultKinds })) say(`${run}: if its workers still exist, ${task}`)
       return await endProcesses({ journal, access, by: 'heal' }, { only: ({ node }) => node === undefined })
     }
     say(`${run}: healing the active faults in ${context.journalPath}`)
     return await healRun(healingOf(context, access, 'heal'))
   } catch (error) {
-    return { healed: [], left: [`${run}: ${messageOf(error)}`] }
+    const workers = context.target.kubernetes && (await healWorkers(healingOf(context, access, 'heal')))
+    return { healed: workers?.healed ?? [], left: [`${run}: ${messageOf(error)}`, ...(workers?.left ?? [])] }
   } finally {
     await access.close()
   }

@@ -141,16 +141,9 @@ async function run(typed: string[], asked: Options): Promise<void> {
     return
   }
   if (options.plan) {
+    const print = (line: string): void => void process.stdout.write(`${line}\n`)
     for (const part of parts)
-      await printPlan(
-        await surveyed(part.target.described),
-        part.scenarios,
-        line => process.stdout.write(`${line}\n`),
-        {
-          ...options,
-          without,
-        },
-      )
+      await printPlan(await surveyed(part.target.described), part.scenarios, print, { ...options, without })
     return
   }
   const attended = await isAttended(parts, options)

@@ -15,7 +15,7 @@ rules:
   # The client pod. As a Job, it deletes itself even if the Haywire host is lost.
   - { apiGroups: [''], resources: [pods], verbs: [create, delete] }
   - { apiGroups: [batch], resources: [jobs], verbs: [create, list, delete] }
-  # Optional: explain a blocked client, and find volumes that are deleted with their pod.
+  # Optional: explain a blocked client, and refuse a deletion that would start a pending update.
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
   # Without one of these, the scenarios that need it are skipped: network and process faults, and eviction.

@@ -1,6 +1,7 @@
 // Keeps the addresses in a target current while its pods are replaced.
 import { noAddress, type PodTarget, type TargetNode } from '../target/target.ts'
 import { membersOf, type MemberPod } from './members.ts'
+import { hasEnded } from './objects.ts'
 
 const followed = new WeakSet<TargetNode[]>()
 
@@ -22,7 +23,6 @@ export async function followAddresses(target: PodTarget): Promise<void> {
 
 function update(node: TargetNode, pod: MemberPod | undefined): void {
   // A pod that has ended still shows its address, which is free for any other pod.
-  const hasEnded = ['Succeeded', 'Failed'].includes(pod?.object.status.phase ?? '')
-  node.addresses.public = hasEnded ? noAddress : (pod?.address ?? noAddress)
+  node.addresses.public = pod && hasEnded(pod.object) ? noAddress : (pod?.address ?? noAddress)
   if (pod && node.pod?.replacedBy) node.pod.currentName = pod.name
 }

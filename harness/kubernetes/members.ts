@@ -3,7 +3,7 @@ import { kubernetesOf, type PodTarget } from '../target/target.ts'
 import { aborted, either } from '../time/deadline.ts'
 import { KubectlError } from './kubectl.ts'
 import { whyUnsafe } from './membership.ts'
-import type { Pod } from './objects.ts'
+import { isReady, type Pod } from './objects.ts'
 import { PodWatch, type PodList } from './pod-watch.ts'
 import { podNamesOf } from './successors.ts'
 
@@ -98,7 +98,7 @@ export function memberPod(object: Pod, container: string): MemberPod {
     container,
     containerId: own?.containerID,
     running: own?.state?.running !== undefined,
-    ready: status.conditions?.some(each => each.type === 'Ready' && each.status === 'True') ?? false,
+    ready: isReady(object),
     restarts: own?.restartCount ?? 0,
     terminating: metadata.deletionTimestamp !== undefined,
     object,

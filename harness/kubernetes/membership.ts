@@ -1,12 +1,11 @@
 // Decides which of a selector's pods can be members.
-import type { Pod } from './objects.ts'
+import { hasEnded, type Pod } from './objects.ts'
 
 /** Backup and setup Jobs often have the members' labels. A pod with a generated name never returns once it ends. */
 export function mayBeMember(pod: Pod): boolean {
   const controller = controllerOf(pod)
-  const hasEnded = pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed'
   const returns = controller !== undefined && !hasGeneratedName(pod)
-  return controller?.kind !== 'Job' && (returns || (!hasEnded && pod.metadata.deletionTimestamp === undefined))
+  return controller?.kind !== 'Job' && (returns || (!hasEnded(pod) && pod.metadata.deletionTimestamp === undefined))
 }
 
 /** Why a fault in this pod would hit its worker, if so. */

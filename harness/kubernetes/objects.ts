@@ -126,3 +126,12 @@ export interface Service {
     ports?: { name?: string; port: number; targetPort?: number | string; protocol?: string }[]
   }
 }
+
+/** For a pod or a worker. */
+export function isReady({ status }: { status: Pick<Pod['status'], 'conditions'> }): boolean {
+  return status.conditions?.some(each => each.type === 'Ready' && each.status === 'True') ?? false
+}
+
+export function hasEnded({ status: { phase } }: Pod): boolean {
+  return phase === 'Succeeded' || phase === 'Failed'
+}

@@ -21,6 +21,7 @@ export const rightsFor: Record<Exclude<KubernetesAbility, 'delete'> | 'run', Rig
     ...on('namespaces', 'get'),
     ...on('pods', 'get', 'list', 'watch', 'create', 'delete'),
     ...on('pods/exec', 'create'),
+    ...on('pods/log', 'get'),
   ],
   sidecar: on('pods/ephemeralcontainers', 'get', 'patch'),
   evict: on('pods/eviction', 'create'),

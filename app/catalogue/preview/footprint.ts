@@ -14,14 +14,16 @@ export function footprintOf({ kubernetes, nodes, power }: Target): string[] {
   const { context, namespace, selector, workers = [], lacks = {} } = kubernetes
   const ofWorkers = [...(lacks.drain ? [] : ['drain']), ...(power ? ['power off'] : [])].join(' or ')
   const sidecars = "adds: sidecars (ephemeral containers), which stop afterwards, but stay in a pod's spec for its life"
+  const emptyDirs = [...new Set(nodes.flatMap(({ pod }) => pod?.emptyDirs ?? []))].join(', ')
   return [
     `kubernetes: context ${context}, namespace ${namespace}`,
     `touches: the pods with ${selector}: ${nodes.map(({ name }) => name).join(', ')}`,
+    ...(emptyDirs ? [`warning: a deleted or evicted pod loses the data in its emptyDir volumes: ${emptyDirs}`] : []),
     workers.length > 0 && ofWorkers
       ? `workers: a run may ${ofWorkers} ${workers.join(', ')}, with all pods on them, of any namespace`
       : 'workers: none is drained or powered off',
     ...(lacks.sidecar ? [] : [sidecars]),
-    'adds: a client pod, which is deleted afterwards',
+    "adds: a client pod, which is deleted afterwards; client commands in it get a member's variables and Secrets",
     ...Object.entries(lacks)
       .filter(([ability]) => ability !== 'drain' || workers.length > 0)
       .map(([ability, why]) => `cannot ${abilities[ability as KubernetesAbility]}: ${why}`),

@@ -19,7 +19,7 @@ import { askWorkload } from './workload.ts'
 import { addWhatRuns } from './what-runs.ts'
 import { describeFinding } from './check.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
-import { missingKeysOf, textOf } from './short-file.ts'
+import { missingKeysOf, shortYaml } from './short-file.ts'
 
 interface FromCompose {
   file: string
@@ -62,7 +62,7 @@ export async function newFromCompose(
   const usualDataDirectories = answers.effective('usualDataDirectories')
   const bare = { ...head, dataDirectories, usualDataDirectories, endpoints: { none: { command: ':' } } }
   const confirm = answers.asker?.confirm.bind(answers.asker)
-  await using attached = await attach(read(textOf(bare)), { say, signal, confirm })
+  await using attached = await attach(read(shortYaml(bare)), { say, signal, confirm })
   const access = accessTo(attached.target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }
   const notes = await addWhatRuns(answers, { access, proxies, signal })
@@ -75,7 +75,7 @@ export async function newFromCompose(
   const isEvident = hasPreset && services.length === 0 && 'nodes' in chooseNodes(all, pattern.safeParse(recognize).data)
   const { extends: _, ...own } = answers.content
   const place = { compose: head.compose, ...(!isEvident && { nodes }) }
-  const keys = textOf({ name, ...softwareKeys(answers, head.system, path), ...place, ...own })
+  const keys = shortYaml({ name, ...softwareKeys(answers, head.system, path), ...place, ...own })
   const comments = notes.map(note => `# ${note}\n`).join('')
   const text = `# Each key is explained in docs/clusters/containers.md.\n${advice}${comments}${keys}${offer}`
   const target = await withClients({ ...read(text), nodes: attached.target.nodes, power: attached.target.power })

@@ -15,7 +15,7 @@ import { schemaComment } from '../../targets/schema-comment.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 import { offerPreset, softwareKeys } from './preset.ts'
-import { missingKeysOf, textOf } from './short-file.ts'
+import { missingKeysOf, shortYaml } from './short-file.ts'
 import { askWorkload } from './workload.ts'
 
 const questions = {
@@ -44,7 +44,7 @@ export async function newFromKubernetes(
   await askWorkload(answers, { allowed: workload, thing: 'record', head: { name, system: 'generic' } })
 
   const { extends: _preset, kubernetes: _place, ...own } = answers.content
-  const keys = textOf({ name, ...softwareKeys(answers, 'generic', path), kubernetes, ...own })
+  const keys = shortYaml({ name, ...softwareKeys(answers, 'generic', path), kubernetes, ...own })
   const text = `# Each key is explained in docs/clusters/kubernetes.md.\n${keys}`
   for (const line of footprintOf(await surveyed(readTargetText(Buffer.from(text), path)))) say(line)
   writeFileSync(path, schemaComment(path) + text)

@@ -3,7 +3,7 @@ import { Document, isCollection } from 'yaml'
 import type { Answers } from './answers.ts'
 
 /** Lists, and the little that a preset leaves to say, are written on one line. */
-export function textOf(content: object): string {
+export function shortYaml(content: object): string {
   const document = new Document(content)
   const short = ['nodes', 'kubernetes', 'onNodes.services', ...('extends' in content ? ['endpoints', 'workload'] : [])]
   for (const part of short.map(key => document.getIn(key.split('.')))) if (isCollection(part)) part.flow = true

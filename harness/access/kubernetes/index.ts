@@ -7,11 +7,5 @@ import { withPodShells } from './shells.ts'
 /** Replaces the parts of `access` that need SSH or a machine. Devices keep theirs. */
 export function throughPods<A extends Access>(access: A): A {
   void followAddresses(access.target)
-  const replaced: Partial<Access> = {
-    ...powerOfPods(access),
-    close() {
-      return access.close()
-    },
-  }
-  return withPodShells({ ...access, ...replaced })
+  return withPodShells({ ...access, ...powerOfPods(access) })
 }

@@ -24,6 +24,9 @@ import { kindsForPods } from '../../../../harness/target/pod-faults.ts'
 import { fakeKubectl, fakePod, type FakeKubectl } from '../../../harness/kubernetes/fake-kubectl.ts'
 import { ran } from '../../../reports/verdict/commands.ts'
 import { runFiles } from '../../../run-files.ts'
+import { healWorkers } from '../../../../app/targets/kubernetes/heal-workers.ts'
+import type { FaultKind, Proof } from '../../../../harness/fault.ts'
+import { MemoryCluster } from '../../../memory-cluster.ts'
 
 afterEach(() => vi.unstubAllEnvs())
 
@@ -164,4 +167,25 @@ test('another cluster is not healed, and deleting the attachment gives up the ol
   await expect(release(attachment)).rejects.toThrow('now leads to another cluster')
   rmSync(join(attachmentsFolder(), 'db.json'))
   expect([await readyForHealing(stored), changes(calls())]).toEqual([false, []])
+})
+
+test('without its namespace, a worker is still powered on, and a cordon is reported', async () => {
+  const proof = async (): Promise<Proof> => ({ proven: true, evidence: 'seen' })
+  const heal = vi.fn<FaultKind['heal']>()
+  const stages = { prepare: undefined, inject: vi.fn<FaultKind['inject']>(), prove: proof, heal, proveHealed: proof }
+  const kinds = Object.fromEntries(
+    ['power-off', 'drain-worker'].map(name => [name, { ...faultKinds[name], ...stages }]),
+  )
+  const parts = { access: new MemoryCluster(), ...runFiles(), kinds }
+  const leases = new Leases(parts)
+  for (const [index, kind] of Object.keys(kinds).entries())
+    await leases.inject({
+      kind,
+      node: parts.access.target.nodes[index].name,
+      parameters: { worker: `w${index}` },
+      title: kind,
+    })
+  const { left } = await healWorkers({ ...parts, by: 'heal' })
+  expect(heal.mock.calls.map(([parameters]) => parameters)).toEqual([{ worker: 'w0' }])
+  expect(left).toEqual([expect.stringContaining('kubectl uncordon w1')])
 })
