@@ -87,10 +87,12 @@ export function userShellOn(access: Access, name: string): Pick<Shell, 'run'> {
 /** `onNodes.env`: each variable has a value, or refers to a secret. */
 export type NodeEnv = Record<string, string | { secret: SecretRef }>
 
-/** `onNodes.env`, and HAYWIRE_NODES if `onNodes` uses it. Throws an AccessError if a secret cannot be read. */
-export function nodeEnvOf({ nodes, onNodes = {} }: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
-  const usesNodes = JSON.stringify(onNodes).includes('HAYWIRE_NODES')
-  return { ...valuesOf(onNodes.env), ...(usesNodes && { HAYWIRE_NODES: nodes.map(({ name }) => name).join(' ') }) }
+/** `onNodes.env`, and the facts of the target that `onNodes` uses. Throws an AccessError if a secret cannot be read. */
+export function nodeEnvOf(target: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
+  const { nodes, workload, onNodes = {} } = target
+  const facts = { HAYWIRE_NODES: nodes.map(({ name }) => name).join(' '), ...(workload && { HAYWIRE_WORKLOAD: '1' }) }
+  const used = Object.entries(facts).filter(([name]) => JSON.stringify(onNodes).includes(name))
+  return { ...valuesOf(onNodes.env), ...Object.fromEntries(used) }
 }
 
 function valuesOf(env: NodeEnv = {}): Record<string, string> {

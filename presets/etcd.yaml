@@ -45,7 +45,7 @@ faults:
       eval "$ETCD_FUNCTIONS"
       on_node move-leader "$(page metrics "$HAYWIRE_CANDIDATE_ADDRESS" | grep '^etcd_server_id{' | cut -d '"' -f 2)"
 guarantees: [no-primary-without-quorum, no-automatic-failback, no-stale-reads, reads-are-durable, linearizable]
-usualDataDirectories: [/var/lib/etcd, /etcd-data, /data, /bitnami/etcd]
+dataDirectories: [/var/lib/etcd, /etcd-data, /data, /bitnami/etcd]
 workload: { module: clients/etcd.mjs, perSecond: 9, connections: 12, cleanUp: remove }
 # A leader notices that it has lost quorum within two election timeouts, by default of 1 s each.
 limits: { leaderOverlap: 2s }

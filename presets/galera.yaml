@@ -79,6 +79,6 @@ clientCommands:
   remove: eval "$SQL_FUNCTIONS"; on_any "delete from $records $ours; delete from $registers $ours"
 guarantees: [no-primary-without-quorum, no-record-stored-twice, no-stale-reads, reads-are-durable]
 workload: { perSecond: 2, cleanUp: remove }
-usualDataDirectories: [/var/lib/mysql, /bitnami/mariadb]
+dataDirectories: [/var/lib/mysql, /bitnami/mariadb]
 # When a node returns, queries wait up to 7.5 s for the members to agree (evs.install_timeout).
 limits: { recoveryGap: 7500ms }

@@ -1,10 +1,11 @@
 # PostgreSQL with Patroni. docs/clusters/presets.md says what it needs, and how to give it credentials.
 extends: postgres
-recognize: patroni
+recognize: patroni|spilo
 onNodes:
   env:
     SQL_LOGIN: &login |
       : "${PGUSER:=$PATRONI_SUPERUSER_USERNAME}" "${PGPASSWORD:=$PATRONI_SUPERUSER_PASSWORD}"
+      : "${PGUSER:=$PGUSER_SUPERUSER}" "${PGPASSWORD:=$PGPASSWORD_SUPERUSER}" # Spilo
       case $PATRONI_POSTGRESQL_LISTEN in *:*) : "${PGPORT:=${PATRONI_POSTGRESQL_LISTEN##*:}}" ;; esac
     # api PATH [OPTION...] asks the node's own Patroni, whose certificate need not name its address. curl exits 35 if
     # the server has no TLS. The login stays off the command line.
@@ -57,6 +58,7 @@ faults:
       [ "$status" = 200 ] || fail "Patroni answered the switchover with status $status"
 lockServicePorts: [2181, 2379, 8500] # ZooKeeper, etcd, Consul
 guarantees: [no-automatic-failback, no-record-stored-twice, records-keep-their-order]
-usualDataDirectories: [/home/postgres/pgdata, /home/postgres/data, /var/lib/postgresql, /var/lib/postgresql/data]
+dataDirectories:
+  [/home/postgres/pgdata, /home/postgres/pgroot, /home/postgres/data, /var/lib/postgresql, /var/lib/postgresql/data]
 # If the synchronous standby is lost, writes stall until Patroni has chosen another.
 limits: { writeStall: 90s, leaderOverlap: 0s }

@@ -9,11 +9,15 @@ endpoints:
     expect: served
 onNodes:
   env:
-    # The variables of the official image, then Bitnami's.
+    # The variables of the official image and Bitnami's. In Bitnami's, only postgres is a superuser.
     SQL_LOGIN: &login |
+      password_from() {
+        eval "value=\${POSTGRES_$1:-\$POSTGRESQL_$1} file=\${POSTGRES_$1_FILE:-\$POSTGRESQL_$1_FILE}"
+        [ -z "$PGPASSWORD" ] && [ -n "${PGPASSWORD:=${value:-${file:+$(cat "$file")}}}" ]
+      }
+      if [ "${PGUSER:-postgres}" = postgres ] && password_from POSTGRES_PASSWORD; then PGUSER=postgres; fi
+      password_from PASSWORD || :
       : "${PGUSER:=$POSTGRES_USER}" "${PGPORT:=$POSTGRESQL_PORT_NUMBER}"
-      : "${PGPASSWORD:=${POSTGRES_PASSWORD:-${POSTGRES_PASSWORD_FILE:+$(cat "$POSTGRES_PASSWORD_FILE")}}}"
-      : "${PGPASSWORD:=${POSTGRESQL_POSTGRES_PASSWORD:-$POSTGRESQL_PASSWORD}}"
     # Each function runs the SQL on its input. psql quotes the variables.
     SQL_FUNCTIONS: &sql |
       eval "$SQL_LOGIN"
@@ -78,5 +82,5 @@ clientCommands:
       delete from haywire_registers where strpos(name, :'prefix') = 1" | on_primary
 guarantees: [no-record-stored-twice, records-keep-their-order]
 workload: { perSecond: 2, cleanUp: remove }
-# The official image's volume is the first since version 18, and the second before.
-usualDataDirectories: [/var/lib/postgresql, /var/lib/postgresql/data, /bitnami/postgresql]
+# The official image's volume is the first since version 18, and the second before. The last is Percona's.
+dataDirectories: [/var/lib/postgresql, /var/lib/postgresql/data, /bitnami/postgresql, /data/db]

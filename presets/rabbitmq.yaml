@@ -20,11 +20,13 @@ onNodes:
       }
       holds() {
         said=$(evaluate "
-          Name = $(bytes "$RABBITMQ_QUEUE"), Vhost = $(bytes "${RABBITMQ_DEFAULT_VHOST:-/}"),
+          Name = $(bytes "${RABBITMQ_QUEUE:-${HAYWIRE_WORKLOAD:+haywire}}"),
+          IsGiven = ${#RABBITMQ_QUEUE} > 0, Vhost = $(bytes "${RABBITMQ_DEFAULT_VHOST:-/}"),
           case rabbit:is_running() of false -> not_running; true -> $ERLANG_DEFINITIONS, $1 end.")
         case $said in ok | '{ok, ok}') ;; *) echo "$said" >&2; return 1 ;; esac
       }
-    # The primary leads the queue $RABBITMQ_QUEUE, or else the metadata store Khepri. Leaders lists each node's view.
+    # The primary leads the queue $RABBITMQ_QUEUE, or else that of the test data, or else the metadata store Khepri.
+    # Until the client has declared its queue, the first member stands in. Leaders lists each node's view.
     ERLANG_DEFINITIONS: |
       Members = try rabbit_nodes:list_members() catch error:undef -> rabbit_nodes:all() end,
       Connected = [N || N <- Members, lists:member(N, [node() | nodes()])],
@@ -33,8 +35,11 @@ onNodes:
         (Nodes) when Name == <<>> ->
           [L || L = {rabbitmq_metadata, _} <- Ask(Nodes, ra_leaderboard, lookup_leader, [rabbitmq_metadata])];
         (Nodes) ->
-          [case amqqueue:get_pid(Q) of P when is_pid(P) -> {classic, node(P)}; L -> L end
-            || {ok, Q} <- Ask(Nodes, rabbit_amqqueue, lookup, [rabbit_misc:r(Vhost, queue, Name)])]
+          lists:flatmap(fun
+            ({ok, Q}) -> [case amqqueue:get_pid(Q) of P when is_pid(P) -> {classic, node(P)}; L -> L end];
+            ({error, not_found}) when not IsGiven -> [{undeclared, lists:min(Members)}];
+            (_) -> []
+          end, Ask(Nodes, rabbit_amqqueue, lookup, [rabbit_misc:r(Vhost, queue, Name)]))
       end
   # A majority must name this node, because a partitioned leader goes on naming itself.
   isPrimary: |
@@ -42,7 +47,7 @@ onNodes:
     holds 'Votes = fun(Nodes) -> length([N || {_, N} <- Leaders(Nodes), N == node()]) end,
       case Votes([node()]) == 1 andalso 2 * Votes(Connected) > length(Members) of
         true -> ok;
-        false when Name == <<>> -> "does not lead Khepri; without Khepri, set RABBITMQ_QUEUE in onNodes.env";
+        false when Name == <<>> -> "does not lead Khepri; without Khepri, add workload or onNodes.env.RABBITMQ_QUEUE";
         false -> "does not lead the queue"
       end'
   healthCheck: |
@@ -69,6 +74,6 @@ faults:
           lists:any(fun({_, Link}) -> lists:member({addr, Address}, Link) end, Links)],
         [{Group, _} = Leader] = Leaders([node()]),
         ra:transfer_leadership(Leader, {Group, Next})"
-usualDataDirectories: [/var/lib/rabbitmq, /var/lib/rabbitmq/mnesia]
+dataDirectories: [/var/lib/rabbitmq, /var/lib/rabbitmq/mnesia]
 workload: { module: clients/rabbitmq.mjs, perSecond: 5, cleanUp: remove }
 limits: { leaderOverlap: 0s }

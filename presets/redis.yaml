@@ -48,9 +48,9 @@ onNodes:
         fail 'No Sentinel with quorum names a master'
       }
       on_master() { find_sentinel $HAYWIRE_ADDRESSES; cli 5 "$master" "$master_port" -e "$@"; }
-      # store KEY VALUE [OPTIONS] succeeds once enough replicas have the value. In hexadecimal, it needs no quoting.
+      # store KEY VALUE [OPTIONS] by default waits for no replica, like a stock client. Hexadecimal needs no quoting.
       store() {
-        value=$(printf %s "$2" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g') replicas=${REDIS_WAIT_REPLICAS:-1}
+        value=$(printf %s "$2" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g') replicas=${REDIS_WAIT_REPLICAS:-0}
         set -- $(printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value" "$3" "$replicas" | on_master)
         echo "$*"
         [ "$1" = OK ] && [ "$2" -ge "$replicas" ]
@@ -97,6 +97,6 @@ faults:
       said=$(on_sentinel "sentinel failover $name")
       [ "$said" = OK ] || fail "Sentinel answered: $said"
 guarantees: [no-automatic-failback]
-usualDataDirectories: [/data, /bitnami/redis/data]
+dataDirectories: [/data, /bitnami/redis/data]
 workload: { perSecond: 5, cleanUp: remove }
 limits: { leaderOverlap: 0s }

@@ -28,7 +28,7 @@ import { Leftovers } from './leftovers.ts'
 import { Holds } from './holds.ts'
 import { LiveView } from './live-view.ts'
 import { Losses } from './losses.ts'
-import { becomesSteady, readInPeace, resultIfNotStarted } from './may-begin.ts'
+import { becomesSteady, readInPeace, resultIfNotStarted, setUpClients } from './may-begin.ts'
 import { scenarioResultOf } from './outcome.ts'
 import { Packets } from './packets.ts'
 import { outlookOf } from './outlook.ts'
@@ -154,6 +154,8 @@ export async function conduct(
   const known = session.readInPeace
   const blind = await readInPeace(scenario, session, signal)
   if (blind) return blind
+  const unsettled = await setUpClients(scenario, session, { writer, opened, facts }, signal)
+  if (unsettled) return unsettled
   await noteProductVersions(session, signal)
   const { checks, limits } = announce(scenario, session, performance.now() - asked)
   history.append(...(session.calibrated?.samples ?? []).map(sample => ({ type: 'sample' as const, ...sample })))

@@ -1,4 +1,5 @@
 // The conditions for starting a scenario. If one is not met, nothing is done to the cluster.
+import type { Facts } from '../../harness/history/facts.ts'
 import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { hostTooLate } from '../../harness/checks/tolerances/overloaded-host.ts'
@@ -9,14 +10,15 @@ import type { Reading } from '../../harness/systems/contract/reading.ts'
 import type { Opened } from '../../harness/systems/contract/system.ts'
 import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
-import { lackingFor } from '../catalogue/capabilities.ts'
+import type { Writer } from '../../harness/workload/workload.ts'
+import { asksFor, lackingFor } from '../catalogue/capabilities.ts'
 import { damageOf } from '../catalogue/choose.ts'
 import { refusedBy } from '../catalogue/dry-run.ts'
 import { earlierLeftovers, nodesThatAreOff } from './preconditions.ts'
 import { readAll, uncheckedBy, type ReadingFound } from './readings.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
-import { steadyWithinFor } from './steady.ts'
+import { probesCatchUp, steadyWithinFor } from './steady.ts'
 
 /** The result of a scenario that does not start. */
 export async function resultIfNotStarted(
@@ -95,6 +97,25 @@ export async function becomesSteady(
       clusterInDoubt: true,
     }
   }
+}
+
+/**
+ * The clients' setup can create a replicated group, whose leader is then the primary. That is no failover, so it comes
+ * before the scenario. Returns the scenario's result if the cluster is not healthy afterwards.
+ */
+export async function setUpClients(
+  scenario: Scenario,
+  session: Session,
+  { writer, opened, facts }: { writer: Writer | undefined; opened: Opened<unknown>; facts: Facts },
+  signal: AbortSignal,
+): Promise<ScenarioResult | undefined> {
+  if (!session.context.target.workload || !asksFor(scenario, 'workload')) return undefined
+  // The scenario itself reports a failed setup and a silent probe.
+  if (!(await writer?.setUp?.(signal).catch(() => false))) return undefined
+  const unfit = await becomesSteady(scenario, session, opened, signal)
+  if (unfit) await writer?.close?.()
+  else await probesCatchUp(session, facts, signal).catch(() => undefined)
+  return unfit
 }
 
 /**

@@ -35,15 +35,12 @@ export async function isSteady(
 /** Waits until the probes have seen the healthy cluster too, then writes the step that ends the observation. */
 export async function recordSettled(
   scenario: Scenario,
-  { context: { target }, system, history }: Session,
+  session: Session,
   facts: Facts,
   { steadyAfterMs, signal }: { steadyAfterMs: number; signal: AbortSignal },
 ): Promise<void> {
-  const awaited = system
-    .watch(target)
-    .flatMap(({ probe, node, awaited }) => (awaited ? [{ probe, who: node ?? 'harness' }] : []))
-  await probesPast(facts, now(history.clock), awaited, signal)
-  history.append({
+  await probesCatchUp(session, facts, signal)
+  session.history.append({
     type: 'step',
     step: `${scenario.id}#settled`,
     phase: 'end',
@@ -52,6 +49,14 @@ export async function recordSettled(
       time: sayMs(steadyAfterMs),
     }),
   })
+}
+
+/** Waits until the probes have seen the cluster as it is now. */
+export function probesCatchUp({ context, system, history }: Session, facts: Facts, signal: AbortSignal): Promise<void> {
+  const awaited = system
+    .watch(context.target)
+    .flatMap(({ probe, node, awaited }) => (awaited ? [{ probe, who: node ?? 'harness' }] : []))
+  return probesPast(facts, now(history.clock), awaited, signal)
 }
 
 export function steadyWithinFor(scenario: Scenario, { activeAtFirst, context: { target } }: Session): Duration {

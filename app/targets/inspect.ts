@@ -168,7 +168,7 @@ async function healthOf(access: Access, browser: KeptBrowser, signal: AbortSigna
 /** Directories that only a preset suggested are no mistake of the target file. */
 function inspectDataDisks(access: Access): Promise<string> {
   return inspectDisks(access).catch((error: unknown) => {
-    if (!('usualDataDirectories' in access.target)) throw error
+    if (!access.target.inheritsDataDirectories) throw error
     return `warning: durability will not be tested: ${messageOf(error)}`
   })
 }

@@ -19,7 +19,7 @@ import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { chainOf, type Chain } from './presets/chain.ts'
 import { mergedContentOf } from './presets/merge.ts'
-import { withUsualDirectories } from './presets/data-directories.ts'
+import { candidatesIn, withDirectoriesAmong } from './presets/data-directories.ts'
 import { fittedToNodes } from './presets/unusable.ts'
 import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
 import { chosenNodes, composeFileOf, type Chosen } from './compose/nodes.ts'
@@ -76,7 +76,8 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
-  return withModuleFound(withUsualDirectories(withComposeFound(read.value, path, chosen), chosen?.from), path)
+  const target = withComposeFound(read.value, path, chosen)
+  return withModuleFound(withDirectoriesAmong(read.directories, target, chosen?.from), path)
 }
 
 function withComposeFound(target: Target, path: string, chosen: Chosen | undefined): Target {
@@ -101,14 +102,21 @@ export function readTargetContent(content: unknown): ParseResult<Target> {
   )
 }
 
-function readChain(chain: Chain, completed?: (content: unknown) => unknown): ParseResult<Target> {
+/** `directories` are the presets' candidates for `dataDirectories`. */
+function readChain(
+  chain: Chain,
+  completed?: (content: unknown) => unknown,
+): { value: Target; directories: string[] } | { mistakes: string } {
   const format = formatFor(chain)
   const content = mergedContentOf(chain, format)
   // Until `system` is known, no key can be matched with that of a preset.
   const isOutline = chain.length > 1 && Object.is(format, outlineFormat)
-  return validated(isOutline ? { ...content, doubts: [] } : content, format, written =>
+  const read = validated(isOutline ? { ...content, doubts: [] } : content, format, written =>
     fittedToNodes(completed?.(written) ?? written, content),
   )
+  if ('mistakes' in read) return read
+  const candidates = candidatesIn(content, format)
+  return 'mistakes' in candidates ? candidates : { ...read, directories: candidates.value }
 }
 
 /** The keys of a target file and its presets, with their current names. They are not validated. */

@@ -8,8 +8,9 @@ onNodes:
   stop: systemctl stop redis-server
   start: systemctl start redis-server redis-sentinel
   services: [redis-server, redis-sentinel]
-# An application's sessions, made with the preset's functions.
 clientCommands:
+  env: { REDIS_WAIT_REPLICAS: '1' }
+  # An application's sessions, made with the preset's functions.
   logIn: eval "$REDIS_FUNCTIONS"; session=session-$(date +%s%N); store $session haywire 'ex 7200' >&2 && echo $session
   useLogin: |
     eval "$REDIS_FUNCTIONS"

@@ -247,6 +247,8 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   kubernetes?: KubernetesAccess
   /** all services of the compose file, if the target file lists no nodes */
   nodesChosenFrom?: string[]
+  /** set if `dataDirectories` were chosen among those of a preset */
+  inheritsDataDirectories?: true
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }
   /** once Haywire has attached to containers: their names, and where `clientCommands.inImage` runs commands */

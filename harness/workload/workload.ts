@@ -59,6 +59,8 @@ export interface Writer {
   writes: Writes
   /** how many records to write at the same time, if not the usual number */
   readonly clients?: number | undefined
+  /** Does early what `logIn` would change on the cluster. Resolves with whether there was anything to do. */
+  setUp?(signal: AbortSignal): Promise<boolean>
   logIn(signal: AbortSignal): Promise<void>
   /** For a user's client: writes on the healthy cluster, and returns the records if none of them can be read. */
   unlistedTrialWrites?(prefix: string, signal: AbortSignal): Promise<string[]>

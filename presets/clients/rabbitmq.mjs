@@ -19,6 +19,8 @@ let /** @type {Promise<unknown>} */ lastRead = Promise.resolve()
 export default defineWorkload({
   async connect({ shell, ...places }) {
     const { port, tls, login } = await settingsIn(shell)
+    // With the default of three replicas, a minority of five nodes could take the queue down.
+    queueOptions['x-quorum-initial-group-size'] = Math.max(places.nodes.length, 3)
     return new Client(serversAmong(places, port), async wire => {
       if (tls) await wire.startTls(tls)
       return new Channel(wire).open(login)

@@ -25,3 +25,18 @@ test.for<[object, string, string]>([
   for (const NATS_STREAM of ['', 'OURS'])
     expect(['isPrimary', 'healthCheck'].map(key => run(key, page, { PAGES, NATS_STREAM }))).toEqual(expected)
 })
+
+test.for<[string, Record<string, string>, string]>([
+  ['HAYWIRE', {}, '1'],
+  ['OTHER', {}, '0'],
+  ['OTHER', { NATS_STREAM: 'MISSING' }, '1'],
+  ['HAYWIRE', { HAYWIRE_WORKLOAD: '' }, '0'],
+  ['HAYWIRE', { HAYWIRE_NODES: 'a b c d e f' }, '0'],
+])('the meta leader follows in the stream %s, with %o', ([name, variables, expected]) => {
+  const PAGES = JSON.stringify({
+    server_name: 'a',
+    meta_cluster: { leader: 'a', replicas: peers(true) },
+    stream_detail: [{ name, cluster: { leader: 'b', replicas: peers(true) } }],
+  })
+  expect(run('isPrimary', 'page() { echo "$PAGES"; }', { PAGES, HAYWIRE_WORKLOAD: '1', ...variables })).toBe(expected)
+})

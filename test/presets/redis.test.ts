@@ -1,4 +1,4 @@
-// The Redis preset finds a Sentinel on another host, and counts a write only if a replica has it.
+// The Redis preset finds a Sentinel on another host, and waits for a replica only if asked to.
 import { expect, test } from 'vitest'
 import { commandsOf } from './mocked-commands.ts'
 
@@ -14,9 +14,9 @@ const cli = `cli() {
 }`
 
 test.for<[Record<string, string>, string]>([
-  [{ ANSWER: 'OK 1' }, '0 OK 1'],
-  [{ ANSWER: 'OK 0' }, '1 OK 0'],
-  [{ ANSWER: 'OK 0', REDIS_WAIT_REPLICAS: '0' }, '0 OK 0'],
+  [{ ANSWER: 'OK 0' }, '0 OK 0'],
+  [{ ANSWER: 'OK 0', REDIS_WAIT_REPLICAS: '1' }, '1 OK 0'],
+  [{ ANSWER: 'OK 1', REDIS_WAIT_REPLICAS: '1' }, '0 OK 1'],
   [{ ANSWER: 'READONLY 2' }, '1 READONLY 2'],
   [{ QUORUM: 'NOQUORUM' }, '1 No Sentinel with quorum names a master'],
   [{ MORE: 'master1:name=theirs' }, '1 Sentinel has several masters; set REDIS_MASTER_SET'],

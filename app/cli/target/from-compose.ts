@@ -11,6 +11,7 @@ import { servicesOf } from '../../targets/compose/project.ts'
 import { attach, untilFormed } from '../../targets/containers/attach.ts'
 import { withClients } from '../../targets/containers/clients.ts'
 import { inspectTarget } from '../../targets/inspect.ts'
+import { withDirectoriesAmong } from '../../targets/presets/data-directories.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
 import { askServices } from './ask-services.ts'
@@ -58,11 +59,11 @@ export async function newFromCompose(
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
   const hasPreset = answers.get('extends') !== undefined
   if (hasPreset) await askWorkload(answers, { allowed: workload, thing: 'record', head })
-  const dataDirectories = answers.effective('dataDirectories')
-  const usualDataDirectories = answers.effective('usualDataDirectories')
-  const bare = { ...head, dataDirectories, usualDataDirectories, endpoints: { none: { command: ':' } } }
+  const bare = { ...head, dataDirectories: answers.get('dataDirectories'), endpoints: { none: { command: ':' } } }
+  const candidates = [answers.inherited.dataDirectories ?? []].flat().map(String)
   const confirm = answers.asker?.confirm.bind(answers.asker)
-  await using attached = await attach(read(shortYaml(bare)), { say, signal, confirm })
+  const withDisks = withDirectoriesAmong(candidates, read(shortYaml(bare)), all)
+  await using attached = await attach(withDisks, { say, signal, confirm })
   const access = accessTo(attached.target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }
   const notes = await addWhatRuns(answers, { access, proxies, signal })

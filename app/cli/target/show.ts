@@ -23,7 +23,9 @@ function show(target: string, { json = false }: { json?: boolean }): void {
   const file = isFolder ? targetFileIn(target) : target
   const { name, system, compose, nodes, ...rest } = mergedKeysOf(readLimited(file), file)
   const chosen = read?.kubernetes ? undefined : read?.nodes.map(({ container }) => container)
-  const keys = { name, system, compose, nodes: nodes ?? chosen, ...rest }
+  // In a copy of the output, a preset's other candidates would count as the user's own.
+  const { dataDirectories } = read ?? rest
+  const keys = { name, system, compose, nodes: nodes ?? chosen, ...rest, dataDirectories }
   const redact = redactor(textsIn(keys).flatMap(passwordsIn))
   const shown = (key: unknown, value: unknown): unknown => {
     if (typeof value !== 'string') return value

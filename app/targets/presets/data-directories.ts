@@ -1,20 +1,33 @@
-// Chooses among `usualDataDirectories`. A disk replaces only a volume that would start empty, so it hides no data.
+// Chooses among a preset's `dataDirectories`. A disk replaces only a volume that starts empty, so it hides no data.
+import { z } from 'zod'
+import { dataDirectory } from '../../../harness/target/keys/common.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { ExitError } from '../../exit.ts'
+import type { Content, Format } from '../../input/content.ts'
+import { validated, type ParseResult } from '../../input/read.ts'
 import { servicesOf, type Service } from '../compose/project.ts'
 
-/** The result keeps `usualDataDirectories` only if its `dataDirectories` come from there. */
-export function withUsualDirectories(given: Target & { usualDataDirectories?: string[] }, known?: Service[]): Target {
-  const { usualDataDirectories: usual, ...target } = given
-  if (!usual || target.dataDirectories || target.compose === undefined) return target
+/** Candidates may be many, and inside each other. */
+const schema = z
+  .object({ dataDirectories: z.array(dataDirectory).default([]) })
+  .transform(({ dataDirectories }) => dataDirectories)
+
+/** The inherited directories. There are none if the target file has its own. */
+export function candidatesIn(merged: Content, format: Format): ParseResult<string[]> {
+  if (!merged.fileOf?.(['dataDirectories'])) return { value: [] }
+  return validated({ ...merged, doubts: [] }, { ...format, schema })
+}
+
+export function withDirectoriesAmong(candidates: string[], target: Target, known?: Service[]): Target {
+  if (candidates.length === 0 || target.dataDirectories || target.compose === undefined) return target
   const services = known ?? servicesIfReadable(target.compose)
   const volumes = target.nodes.map(({ container = {} }) =>
     services.flatMap(({ name, replicas, newVolumes }) =>
       'service' in container && container.service === name && replicas === 1 ? newVolumes : [],
     ),
   )
-  const dataDirectories = [...new Set(usual)].filter(directory => volumes.every(own => own.includes(directory)))
-  return dataDirectories.length > 0 ? { ...given, dataDirectories } : target
+  const dataDirectories = [...new Set(candidates)].filter(directory => volumes.every(own => own.includes(directory)))
+  return dataDirectories.length > 0 ? { ...target, dataDirectories, inheritsDataDirectories: true } : target
 }
 
 /** A target that lists its nodes can attach to a running project without Compose. */

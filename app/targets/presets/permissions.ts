@@ -20,7 +20,7 @@ const presetKeys = [
   'checks',
   'faults',
   'workload',
-  'usualDataDirectories',
+  'dataDirectories',
   'clocks',
   'versionCommand',
   'ignoreFirewallRules',

@@ -20,7 +20,7 @@ export function dropUnusable(merged: Keys, own: unknown): void {
     drop(['onNodes', 'logs'], 'units')
     for (const key of ['stop', 'start']) if (String(onNodes(key)).startsWith('systemctl ')) drop(['onNodes'], key)
   } else if (!onNodes('logs', 'units') && !onNodes('logs', 'files')) drop(['onNodes'], 'logs')
-  if (namesPods(own)) drop([], 'dataDirectories')
+  if (merged.nodes !== undefined && merged.compose === undefined) drop([], 'dataDirectories')
   if (merged.services !== undefined) drop(['onNodes'], 'holds')
   if (valueAt(merged, ['workload', 'module']) !== undefined)
     for (const [key] of replacedByModule) drop(['onThisHost'], key)
@@ -38,6 +38,8 @@ export function fittedToNodes(target: unknown, merged: Content): unknown {
   const nodes: unknown[] = Array.isArray(target.nodes) ? target.nodes : []
   const witnesses = nodes.filter(node => valueAt(node, ['role']) === 'witness').length
   const fitted = { ...target }
+  // These are only candidates: see data-directories.ts.
+  if (merged.fileOf?.(['dataDirectories'])) delete fitted.dataDirectories
   if (witnesses === 0 && merged.fileOf?.(['onWitnesses'])) delete fitted.onWitnesses
   if (nodes.length - witnesses === 1 && merged.fileOf?.(upstreamKey) && isKeys(target.onNodes)) {
     const { replicatesFrom: _, ...onNodes } = target.onNodes

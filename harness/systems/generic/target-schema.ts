@@ -1,6 +1,5 @@
 // The schema of a generic cluster's target file. Of its own keys, only `endpoints` is required.
 import { z } from 'zod'
-import { dataDirectory } from '../../target/keys/common.ts'
 import { name, pattern } from '../../target/keys/fields.ts'
 import { nodes, targetSchema } from '../../target/schema/common.ts'
 import { containerKeys, requireComposeForServices } from './container-schema.ts'
@@ -66,10 +65,6 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
     recognize: pattern
       .optional()
       .describe('A regular expression that marks the containers of the nodes, by program, variable name or image.'),
-    usualDataDirectories: z
-      .array(dataDirectory)
-      .optional()
-      .describe('Defaults for `dataDirectories`. Each applies if a compose file gives every node a new volume there.'),
     doors: endpointsSchema.meta({
       writtenAs: 'endpoints',
       description: 'Where clients connect, by name. Each is a URL, or has a `url` or a `command`.',

@@ -95,6 +95,24 @@ test('a body that comes to its end, and a fault that its scope undoes: a pass', 
   expect(run.activeAtFirst).toBe('primary-node')
 })
 
+test('setup comes before the scenario, which does not begin if the cluster is then unhealthy', async () => {
+  const done = []
+  const run = session({
+    healthy: () => {
+      if (done.length > 0) run.interrupt.abort()
+      return done.length === 0
+    },
+  })
+  run.context.target = { ...target, workload: { prefix: 'hw', perSecond: 1 } }
+  run.system.writer = () => ({ setUp: async () => done.push('setup') > 0, close: async () => done.push('close') })
+  await conduct(
+    scenario(async () => done.push('body'), { uses: ['workload'] }),
+    run,
+  )
+  expect(done).toEqual(['setup', 'close'])
+  expect(readHistory(run.context.historyPath).map(({ type }) => type)).toEqual(['run'])
+})
+
 test('a body that breaks off: its fault is healed, and it is no pass', async () => {
   const run = session()
   const result = await conduct(

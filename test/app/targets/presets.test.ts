@@ -44,6 +44,15 @@ function write(own = '', inherited = '', nodes = machines) {
 }
 const read = (...texts) => readTargetFile(write(...texts))
 
+test("a preset's data directories are only candidates, and the target's own are not", () => {
+  const candidates = 'dataDirectories: [/db, /db/data]'
+  expect(read('', candidates).dataDirectories).toBeUndefined()
+  expect(read('dataDirectories: null', candidates).dataDirectories).toBeUndefined()
+  expect(read('dataDirectories: [/own]', candidates).dataDirectories).toEqual(['/own'])
+  const services = '[{ service: a }, { service: b }]'
+  expect(() => read('compose: c.yml', 'dataDirectories: [db]', services)).toThrow(`${preset}, line 2: dataDirectories`)
+})
+
 test('maps merge under any spelling, lists and sources replace, and null removes', () => {
   const target = read(
     `ONNODES: { isPrimary: { url: 'http://NODE/primary' }, whole: null }
@@ -92,7 +101,6 @@ test.for([
   ['limits: { outage: 3s }', 'limits: { outage: 3 }', `${preset}, line 2: limits.outage: `],
   ['limits: { outage: 3 }', '', '\n  line 4: limits.outage: '],
   ['', 'notApplicable: { no-split-brain: never }', 'line 2: notApplicable: belongs in the target file'],
-  ['', 'dataDirectories: [/data]', 'line 2: dataDirectories: belongs in the target file'],
   ['workload: {}', '', '\n  line 4: workload.prefix: is missing'],
   ['onNodes:', '', '\n  line 4: onNodes: must be'],
   ['onNodes: { isPrimery: null }', '', '\n  line 4: onNodes.isPrimery: is null, but the preset has no such key'],

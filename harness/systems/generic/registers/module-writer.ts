@@ -19,6 +19,7 @@ export class ModuleWriter implements Writer {
   readonly #thread: ModuleThread
   /** known after the login */
   #outline: ModuleOutline | undefined
+  #setup: Promise<unknown> | undefined
 
   constructor(target: GenericTarget, path: string) {
     this.#target = target
@@ -41,9 +42,15 @@ export class ModuleWriter implements Writer {
     return { longest: this.#outline?.maxContentLength ?? usualLongestContent }
   }
 
+  async setUp(signal: AbortSignal): Promise<boolean> {
+    const { hasSetup } = await this.#thread.outline()
+    if (hasSetup) await this.logIn(signal)
+    return hasSetup
+  }
+
   async logIn(signal: AbortSignal): Promise<void> {
     this.#outline = await this.#thread.outline()
-    await this.#required({ f: 'setup' }, signal)
+    await (this.#setup ??= this.#required({ f: 'setup' }, signal))
   }
 
   unlistedTrialWrites(prefix: string, signal: AbortSignal): Promise<string[]> {

@@ -1,7 +1,7 @@
-// A preset's usual data directory gets a disk only where that hides nothing.
+// A preset's data directory gets a disk only where that hides nothing.
 import { expect, test } from 'vitest'
 import { servicesIn } from '../../../../app/targets/compose/project.ts'
-import { withUsualDirectories } from '../../../../app/targets/presets/data-directories.ts'
+import { withDirectoriesAmong } from '../../../../app/targets/presets/data-directories.ts'
 import type { Target } from '../../../../harness/target/target.ts'
 
 test.for<[string, string, string[]?]>([
@@ -23,6 +23,6 @@ test.for<[string, string, string[]?]>([
 services: { a: { volumes: ['a:/data'] }, b: { ${service} } }
 volumes: { a: {}, b: ${volume} }`
   const nodes = [{ container: { service: 'a' } }, { container: { service: 'b' } }]
-  const target = { compose: 'compose.yml', nodes, usualDataDirectories: ['/db', '/data'] } as unknown as Target
-  expect(withUsualDirectories(target, servicesIn(config, '/')).dataDirectories).toEqual(expected)
+  const target = { compose: 'compose.yml', nodes } as unknown as Target
+  expect(withDirectoriesAmong(['/db', '/data'], target, servicesIn(config, '/')).dataDirectories).toEqual(expected)
 })
