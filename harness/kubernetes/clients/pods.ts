@@ -3,7 +3,7 @@ import { kubernetesOf, type KubernetesAccess, type PodTarget } from '../../targe
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { failedAs, kubectl, kubectlJson } from '../kubectl.ts'
 import { membersOf, type MemberPod } from '../members.ts'
-import { attachmentLabel, type List, type Pod } from '../objects.ts'
+import { attachmentLabel, isReady, type List, type Pod } from '../objects.ts'
 import { equip } from './in-pod.ts'
 import { clientLabel, jobManifest, podManifest, type ClientPlan } from './manifest.ts'
 
@@ -67,9 +67,9 @@ export function numberOf({ metadata }: Pod): number {
 }
 
 /** On a lost worker, a pod stays in the phase Running, and its containers stay ready, but it is not ready itself. */
-export function isUsable({ metadata, status: { phase, conditions = [], containerStatuses = [] } }: Pod): boolean {
-  const isReady = conditions.some(({ type, status }) => type === 'Ready' && status === 'True')
-  const isLost = !isReady && containerStatuses.every(({ ready }) => ready)
+export function isUsable({ metadata, status }: Pod): boolean {
+  const { phase, containerStatuses = [] } = status
+  const isLost = !isReady({ status }) && containerStatuses.every(({ ready }) => ready)
   const hasEnded = metadata.deletionTimestamp !== undefined || containerStatuses.some(({ state }) => state?.terminated)
   return !hasEnded && (phase === 'Pending' || (phase === 'Running' && !isLost))
 }

@@ -54,7 +54,7 @@ const stallMs = 200
 /** A probe is done with a new connection by then. */
 const youngMs = 1000
 /** These say that the pod is out of resources. */
-const ownErrors = new Set(['EMFILE', 'ENFILE', 'ENOMEM', 'ENOBUFS', 'EAGAIN'])
+const ownErrors = new Set(['EMFILE', 'ENFILE', 'ENOMEM', 'ENOBUFS', 'EAGAIN', 'EADDRINUSE'])
 
 export class RelayStream {
   /** resolves with the reason */

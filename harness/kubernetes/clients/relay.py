@@ -23,6 +23,9 @@ from typing import Any
 FOLDER = Path(sys.argv[1])
 # The stream may stay open after Haywire's host has vanished.
 SILENCE_S = 60
+# A worker's conntrack remembers an unanswered connection attempt for 120 s.
+REMEMBERED_S = 130
+MOST_PORTS = 100
 
 
 def send(**message: object) -> None:
@@ -50,8 +53,39 @@ async def open_connection(host: str, port: int) -> tuple[asyncio.StreamReader, a
     *others, last = await addresses_of(host)
     for address in others:
         with contextlib.suppress(OSError):
-            return await asyncio.open_connection(address, port)
-    return await asyncio.open_connection(last, port)
+            return await connect(address, port)
+    return await connect(last, port)
+
+
+async def connect(address: str, port: int) -> tuple[asyncio.StreamReader, asyncio.StreamWriter]:
+    own = fresh_socket(socket.AF_INET6 if ':' in address else socket.AF_INET)
+    mark = mark_of(own)
+    try:
+        await asyncio.get_running_loop().sock_connect(own, (address, port))
+    except BaseException as error:
+        own.close()
+        if not isinstance(error, ConnectionRefusedError):
+            mark.touch()
+        raise
+    return await asyncio.open_connection(sock=own)
+
+
+def fresh_socket(family: int) -> socket.socket:
+    """From the port of an unanswered attempt, a connection would go to the same pod, even if the Service dropped it."""
+    for _ in range(MOST_PORTS):
+        own = socket.socket(family, socket.SOCK_STREAM, socket.IPPROTO_TCP)
+        own.setblocking(False)
+        own.bind(('', 0))
+        mark = mark_of(own)
+        if not mark.exists() or time.time() - mark.stat().st_mtime > REMEMBERED_S:
+            return own
+        own.close()
+    raise OSError(errno.EADDRINUSE, 'no fresh port')
+
+
+def mark_of(own: socket.socket) -> Path:
+    """A file, because each of Haywire's processes has its own relay."""
+    return FOLDER / f'unanswered.{own.getsockname()[1]}'
 
 
 def apply(message: dict[str, Any], writer: asyncio.StreamWriter) -> None:
