@@ -21,8 +21,8 @@ onNodes:
     # Each function runs the SQL on its input. psql quotes the variables.
     SQL_FUNCTIONS: &sql |
       eval "$SQL_LOGIN"
-      : "${PGUSER:=postgres}" "${PGDATABASE:=postgres}" "${PGCONNECT_TIMEOUT:=2}"
-      export PGUSER PGPASSWORD PGDATABASE PGCONNECT_TIMEOUT PGPORT
+      : "${PGUSER:=postgres}" "${PGDATABASE:=postgres}"
+      export PGUSER PGPASSWORD PGDATABASE PGPORT
       sql() {
         $as_owner psql -XwAtqF ' ' -v ON_ERROR_STOP=1 -v prefix="$HAYWIRE_PREFIX" -v name="$HAYWIRE_NAME" -f - "$@"
       }
@@ -39,7 +39,9 @@ onNodes:
           case $host in *]) host=$host:${PGPORT:-5432} ;; *:*) ;; *) host=$host:${PGPORT:-5432} ;; esac
           hosts=${hosts:+$hosts,}$host
         done
-        sql "$@" -d "postgresql://$hosts?target_session_attrs=read-write"
+        # A slow login is no failure, so it is given up only if there is another host to try.
+        case $hosts in *,*) limit=connect_timeout=${PGCONNECT_TIMEOUT:-2} ;; *) limit=tcp_user_timeout=2000 ;; esac
+        sql "$@" -d "postgresql://$hosts?target_session_attrs=read-write&$limit"
       }
       records="from haywire where strpos(name, :'prefix') = 1"
   # Ask PostgreSQL itself, because a cluster manager may hang while the database keeps running.
