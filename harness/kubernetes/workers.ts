@@ -3,7 +3,7 @@ import { kubernetesOf, type Target } from '../target/target.ts'
 import { limited } from '../time/deadline.ts'
 import { failedAs, kubectl, kubectlJson } from './kubectl.ts'
 import { membersOf, type MemberPod } from './members.ts'
-import type { Metadata } from './objects.ts'
+import { isReady, type List, type Metadata, type Pod } from './objects.ts'
 
 export interface Worker {
   metadata: Metadata
@@ -11,13 +11,15 @@ export interface Worker {
   status: { conditions?: { type: string; status: string }[]; addresses?: { address: string }[] }
 }
 
+/** A worker stays ready for about 50 s after it has lost power. */
 export function readWorker(target: Target, worker: string, signal: AbortSignal): Promise<Worker> {
   return kubectlJson<Worker>(kubernetesOf(target), ['get', '--raw', `/api/v1/nodes/${worker}`], { signal })
 }
 
-/** It stays true for about 50 s after the worker has lost power. */
-export function isReady({ status }: Worker): boolean {
-  return status.conditions?.some(each => each.type === 'Ready' && each.status === 'True') ?? false
+/** The worker's pods in all namespaces. */
+export async function podsOn(target: Target, worker: string, signal: AbortSignal): Promise<Pod[]> {
+  const path = `/api/v1/pods?fieldSelector=spec.nodeName=${worker}`
+  return (await kubectlJson<List<Pod>>(kubernetesOf(target), ['get', '--raw', path], { signal })).items
 }
 
 /** The pods of the members that are on the worker now, by the members' names. */

@@ -1,11 +1,12 @@
 // Drains a member's worker: cordons it, and evicts the pods that their controllers will bring back with all their data.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
-import { failedAs, kubectlJson } from '../../kubernetes/kubectl.ts'
+import { failedAs } from '../../kubernetes/kubectl.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
-import { attachmentLabel, type List, type Pod } from '../../kubernetes/objects.ts'
+import { attachmentLabel, hasEnded, type Pod } from '../../kubernetes/objects.ts'
+import { podsOn } from '../../kubernetes/workers.ts'
 import { message } from '../../message.ts'
-import { kubernetesOf, plannedWorkerOf } from '../../target/target.ts'
+import { plannedWorkerOf } from '../../target/target.ts'
 import { cordon, cordonMark, isCordoned, requireSchedulable, uncordon } from './cordon.ts'
 import {
   awaitReturn,
@@ -19,7 +20,7 @@ import {
   type OnCluster,
   type PodReference,
 } from './pods.ts'
-import { asHazard, ownWorker, replaceablePod } from './refusals.ts'
+import { asHazard, isOwnAddress, ownWorker, replaceablePod } from './refusals.ts'
 
 /** An operator may answer the cordon with a switchover, after which its budget allows the eviction. */
 const allowedWithin = '60s'
@@ -95,9 +96,13 @@ export const drainWorkerKind: FaultKind<Drain> = {
     }
   },
 
-  undo: ({ worker = 'WORKER' }, node) =>
-    `for the worker of ${node}, in the target's context: kubectl uncordon ${worker}; ` +
-    `kubectl annotate node ${worker} ${cordonMark}-`,
+  undo(found, node, _lease, target) {
+    const worker = found.worker ?? plannedWorkerOf(target ?? { nodes: [] }, node)
+    return (
+      `for the worker of ${node}, in the target's context: kubectl uncordon ${worker}; ` +
+      `kubectl annotate node ${worker} ${cordonMark}-`
+    )
+  },
 }
 
 /** Rejects with the reason if the drain would destroy something. */
@@ -107,9 +112,7 @@ async function surveyDrain(node: string, context: OnCluster): Promise<Drain> {
   requireSchedulable(found)
   const worker = found.metadata.name
   const own = await replaceablePod(node, context)
-  const path = `/api/v1/pods?fieldSelector=spec.nodeName=${worker}`
-  const { items } = await kubectlJson<List<Pod>>(kubernetesOf(access.target), ['get', '--raw', path], { signal })
-  const evicted = items.filter(isDrained)
+  const evicted = (await podsOn(access.target, worker, signal)).filter(isDrained)
   const others = evicted.filter(({ metadata }) => metadata.uid !== own.uid)
   if (others.length === evicted.length) throw new Error(`a drain of ${worker} would leave the pod ${own.name} running`)
   const losses = others.flatMap(lossOf)
@@ -120,13 +123,14 @@ async function surveyDrain(node: string, context: OnCluster): Promise<Drain> {
 /** Haywire's client pods stay, so that their connections do. */
 function isDrained(pod: Pod): boolean {
   const { labels, deletionTimestamp } = pod.metadata
-  const isOver = deletionTimestamp !== undefined || pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed'
+  const isOver = deletionTimestamp !== undefined || hasEnded(pod)
   const isTiedToWorker = ['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? '')
   return !isOver && !isTiedToWorker && labels?.[attachmentLabel] === undefined
 }
 
 function lossOf(pod: Pod): string[] {
   const name = `${pod.metadata.namespace}/${pod.metadata.name}`
+  if (isOwnAddress(pod.status.podIP)) return [`the pod ${name}, in which Haywire runs`]
   if (!controllerOf(pod)) return [`the pod ${name}, which has no controller`]
   const hasOwnData = pod.spec.volumes?.some(({ emptyDir, ephemeral }) => emptyDir ?? ephemeral)
   return hasOwnData ? [`the emptyDir or ephemeral volumes of ${name}`] : []

@@ -99,11 +99,12 @@ export function proveGone(pods: PodReference[], { access, signal }: OnCluster): 
  * checks to judge: Haywire has nothing left to undo.
  */
 export async function awaitReturn(node: string, { access, signal, mayBeLate }: FaultContext): Promise<string> {
+  if (mayBeLate) return `its controller brings ${node} back`
   let state = `the state of ${node} is unknown`
   const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
     const pod = await membersOf(access.target).podOf(node, until)
     state = sayState(node, pod)
-    const final = mayBeLate === true || (pod !== undefined && isCrashLooping(pod))
+    const final = pod !== undefined && isCrashLooping(pod)
     const runs = !final && pod?.running === true && !pod.terminating
     const satisfied = runs && (await access.knock(node, { withinMs: 5000, signal: until })) === 'accepts'
     return { value: undefined, satisfied, final, observed: state }
@@ -143,5 +144,6 @@ function sayState(node: string, pod: MemberPod | undefined): string {
   if (!pod) return `${node} has no pod`
   if (pod.terminating) return `the pod ${pod.name} is terminating`
   if (pod.running) return `the pod ${pod.name} runs on ${pod.worker}`
-  return `the pod ${pod.name} does not run (${stateOf(pod).waiting?.reason ?? (pod.containerId ? 'exited' : 'Pending')})`
+  const reason = stateOf(pod).waiting?.reason ?? (pod.containerId ? 'exited' : 'Pending')
+  return `the pod ${pod.name} does not run (${reason})`
 }

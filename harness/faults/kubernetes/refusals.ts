@@ -1,10 +1,11 @@
 // Refuses a member whose pod would not return as it was, or whose worker must not be touched.
+import { networkInterfaces } from 'node:os'
 import type { WhyNot } from '../../fault.ts'
 import { failedAs, kubectlJson } from '../../kubernetes/kubectl.ts'
 import { membersOf } from '../../kubernetes/members.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
-import type { Pod } from '../../kubernetes/objects.ts'
-import { isReady, membersOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
+import { isReady, type Pod } from '../../kubernetes/objects.ts'
+import { membersOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
 import { kubernetesOf } from '../../target/target.ts'
 import { referenceTo, runningPod, type OnCluster, type PodReference } from './pods.ts'
 
@@ -40,6 +41,11 @@ export async function ownWorker(node: string, context: OnCluster): Promise<Worke
   const found = await readWorker(access.target, worker, signal)
   if (!isReady(found)) throw new Error(`the worker ${worker} is not ready`)
   return found
+}
+
+/** Whether Haywire runs at this address. A fault there would also end the guardian, which has to undo it. */
+export function isOwnAddress(address: string | undefined): boolean {
+  return Object.values(networkInterfaces()).some(links => links?.some(link => link.address === address))
 }
 
 /** A hazard that is what `look` rejects with. A missing right skips the fault too, and does not end the run. */

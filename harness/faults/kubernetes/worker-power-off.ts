@@ -1,29 +1,31 @@
 // The power loss of a node that is a pod: its worker goes off. Pods move, so the journal names that worker.
-import { networkInterfaces } from 'node:os'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, Power } from '../../access.ts'
 import type { FaultKind, Proof } from '../../fault.ts'
 import { allowClientsOn, moveClientsOff } from '../../kubernetes/clients/move.ts'
 import { kubectl } from '../../kubernetes/kubectl.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
-import { isReady, kubeletAnswers, readWorker, type Worker } from '../../kubernetes/workers.ts'
+import { isReady } from '../../kubernetes/objects.ts'
+import { kubeletAnswers, podsOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
 import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
 import { awaitReturn, prepared, runningPod, type OnCluster } from './pods.ts'
-import { asHazard, ownWorker } from './refusals.ts'
+import { asHazard, isOwnAddress, ownWorker } from './refusals.ts'
 
 export interface PowerOff {
   /** found by `prepare`, if the node is a pod */
   worker?: string
+  /** how long its kubelet took to answer before the fault */
+  answerMs?: number
 }
 
 type Stages = Required<
   Pick<FaultKind<PowerOff>, 'prepare' | 'inject' | 'prove' | 'inForce' | 'heal' | 'proveHealed' | 'plan'>
 >
 
-/** A kubelet answers within a few hundred ms, including the start of kubectl. */
+/** A kubelet counts as silent after this time, or three times as long as it took to answer if that is more. */
 const silentForMs = 2000
 const answersWithinMs = 10_000
 /** More than twice the default of `--node-monitor-grace-period`. */
@@ -66,9 +68,15 @@ export function withWorkers(ofMachine: FaultKind<PowerOff> & Stages): FaultKind<
 
 const ofWorker: Stages = {
   async prepare(_parameters, node, context) {
-    const worker = await dispensableWorker(node, context)
-    await requireSwitchable(worker, context)
-    return { worker }
+    const { worker = '' } = await runningPod(node, context)
+    try {
+      const found = await dispensableWorker(node, context)
+      await requireSwitchable(found.worker, context)
+      return found
+    } catch (error) {
+      allowClientsOn(context.access.target, worker)
+      throw error
+    }
   },
 
   async inject({ worker }, node, context) {
@@ -76,20 +84,20 @@ const ofWorker: Stages = {
     if (isSwitchedByHand(context.access.target, node)) context.doneByHand?.()
   },
 
-  async prove({ worker }, _node, context) {
+  async prove({ worker, answerMs = 0 }, _node, context) {
     const power = workerPower(context.access, prepared(worker))
     const observe = async (signal: AbortSignal): Promise<PollResult<string>> => {
       const value = await power.status(signal)
       return { value, satisfied: value === 'off', observed: `power is ${value}` }
     }
     const off = await proofOf(eventually(`${worker} is off`, observe, { within: offWithin, signal: context.signal }))
-    return off.proven ? proveSilent(prepared(worker), context) : off
+    return off.proven ? proveSilent(prepared(worker), Math.max(silentForMs, 3 * answerMs), context) : off
   },
 
   async inForce({ worker }, _node, context) {
     const state = await workerPower(context.access, prepared(worker)).status(context.signal)
     if (state === 'on') return { proven: false, why: `something else powered ${worker} on` }
-    return proveSilent(prepared(worker), context)
+    return { proven: true, evidence: `${worker} is off` }
   },
 
   async heal({ worker }, _node, { access, signal }) {
@@ -104,7 +112,11 @@ const ofWorker: Stages = {
       const value = await power.status(signal)
       // It was still powering off when the command to power on arrived.
       if (value === 'off') await power.on(signal)
-      const satisfied = value === 'on' && (await isUp(worker, target, { withinMs: answersWithinMs, signal }))
+      // Days later, the members and the right to ask for them may be gone.
+      const runs = context.mayBeLate
+        ? isReady(await readWorker(target, worker, signal))
+        : await isUp(worker, target, { withinMs: answersWithinMs, signal })
+      const satisfied = value === 'on' && runs
       return { value, satisfied, observed: `${worker} is ${value} and ${satisfied ? 'ready' : 'not ready'}` }
     }
     const wait = { within: `${bootLimitMs(target)}ms`, every: '1s', signal: context.signal } as const
@@ -142,8 +154,8 @@ async function makeWay(node: string, context: OnCluster): Promise<void> {
   await Promise.allSettled(moves)
 }
 
-/** The name of the member's worker. Rejects with the reason if it must keep its power. */
-async function dispensableWorker(node: string, context: OnCluster): Promise<string> {
+/** The member's worker. Rejects with the reason if it must keep its power. */
+async function dispensableWorker(node: string, context: OnCluster): Promise<Required<PowerOff>> {
   const { access, signal } = context
   const found = await ownWorker(node, context)
   const worker = found.metadata.name
@@ -152,9 +164,10 @@ async function dispensableWorker(node: string, context: OnCluster): Promise<stri
   const { name, object } = await runningPod(node, context)
   if (!controllerOf(object))
     throw new Error(`the pod ${name} has no controller, and Kubernetes deletes the pods of a worker that stays off`)
+  const askedMs = performance.now()
   if (!(await kubeletAnswers(access.target, worker, { withinMs: answersWithinMs, signal })))
     throw new Error(`the kubelet of ${worker} does not answer, so its silence could not prove a power loss`)
-  return worker
+  return { worker, answerMs: Math.ceil(performance.now() - askedMs) }
 }
 
 async function requireSwitchable(worker: string, { access, signal }: OnCluster): Promise<void> {
@@ -165,8 +178,9 @@ async function requireSwitchable(worker: string, { access, signal }: OnCluster):
 
 async function whatNeeds({ metadata, status }: Worker, { access, signal }: OnCluster): Promise<string | undefined> {
   const addresses = status.addresses?.map(({ address }) => address) ?? []
-  const own = Object.values(networkInterfaces()).flatMap(links => links ?? [])
-  if (own.some(({ address }) => addresses.includes(address))) return 'Haywire itself'
+  // Every pod has this variable, such as that of a CI job.
+  const pods = process.env.KUBERNETES_SERVICE_HOST ? await podsOn(access.target, metadata.name, signal) : []
+  if ([...addresses, ...pods.map(pod => pod.status.podIP)].some(isOwnAddress)) return 'Haywire itself'
   const words = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}']
   const server = URL.parse(await kubectl(kubernetesOf(access.target), words, { signal }))?.hostname
   const isServer = addresses.some(address => server === address || server === `[${address}]`)
@@ -175,8 +189,8 @@ async function whatNeeds({ metadata, status }: Worker, { access, signal }: OnClu
 }
 
 /** The driver's word alone would not show that its machine is this worker. */
-async function proveSilent(worker: string, { access, signal }: OnCluster): Promise<Proof> {
-  return (await isUp(worker, access.target, { withinMs: silentForMs, signal }))
+async function proveSilent(worker: string, withinMs: number, { access, signal }: OnCluster): Promise<Proof> {
+  return (await isUp(worker, access.target, { withinMs, signal }))
     ? { proven: false, why: sayWrongMachine(worker) }
     : { proven: true, evidence: `${worker} is off, and its kubelet is silent` }
 }

@@ -100,8 +100,8 @@ export class NodeWatch {
     this.#silentAt = t + silenceMs
     for (const probe of this.#live) this.#emit({ t, probe, tookMs: 0, error: this.#failure ?? 'timeout' })
     if (this.#failure !== undefined) this.#unreachableAt = t
-    // After a broken connection, the next login may only be slow.
-    if (this.#failure === 'reset') this.#failure = undefined
+    // After a broken connection, the next login may only be slow. A pod may run again while its sidecar starts.
+    if (this.#failure === 'reset' || this.#access.target.kubernetes) this.#failure = undefined
   }
 
   #replied(samples: NodeSample[]): void {

@@ -52,6 +52,7 @@ test('the heal of an interrupted drain changes the worker, so that a late cordon
 test.for<[string, PodChanges, PodChanges]>([
   ['destroy the pod shop/web, which has no controller', {}, { metadata: { ownerReferences: [] } }],
   ['ephemeral volumes of shop/web', {}, { spec: { volumes: [{ name: 'cache', emptyDir: {} }] } }],
+  ['shop/web, in which Haywire runs', {}, { status: { podIP: '127.0.0.1' } }],
   ['db-0 runs on worker-9, which is not in', { spec: { nodeName: 'worker-9' } }, {}],
   ['db-0 and db-1 share the worker worker-1', { spec: { nodeName: 'worker-1' } }, {}],
   ['would leave the pod db-0 running', { metadata: ownedBy('DaemonSet') }, {}],

@@ -12,7 +12,7 @@ test('the journalled worker is powered on, even if the pod has moved', async () 
   expect(isOff('worker-0')).toBe(true)
   put(fakePod('db-0', { spec: { nodeName: 'worker-1' } }))
   await expect.poll(() => membersOf(target).podOf('db-0')).toMatchObject({ worker: 'worker-1' })
-  expect(await healRun({ ...parts, by: 'heal' })).toEqual({
+  expect(await healRun({ ...parts, by: 'guardian' })).toEqual({
     healed: ['power off db-0: worker-0 is on and ready; the pod db-0 runs on worker-1'],
     left: [],
   })
