@@ -2,13 +2,17 @@
 import type { ScenarioView } from '../../check.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import type { FailureRun, Stream } from '../analysis/streams.ts'
+import { lacks } from '../analysis/evidence.ts'
+import { windowsOf } from '../analysis/phases.ts'
+import { exceeds } from '../analysis/shares.ts'
+import { during } from '../analysis/sorted.ts'
+import { probeStreams, type FailureRun, type Stream } from '../analysis/streams.ts'
 import { faultedNodesIn, isBadLuck } from './faulted-node.ts'
 
 export const lostBackend: Tolerance = {
   name: 'lost-backend',
   allows:
-    'a partial outage when a standby is lost, at a Kubernetes Service that leads to several members; ' +
+    "the failure of a lost standby's share of the requests, at a Kubernetes Service that leads to several members; " +
     'it must end before the heal, and within `limits.outage`',
   reason: 'A Service sends connections to a lost pod until Kubernetes notices. Unlike a proxy, it cannot retry them.',
 }
@@ -16,9 +20,10 @@ export const lostBackend: Tolerance = {
 /** Over how many members a Service spreads the stream's connections; 1 if none does. */
 export function backendsOf(view: ScenarioView, { node, surface, endpoints }: Stream): number {
   if (node !== undefined) return 1
-  // Commands and the workload are told to use the Service.
-  const used = surface && surface.door.request !== 'command' ? [surface.door] : endpoints.doorsIn(view)
-  return Math.max(1, ...used.map(({ backends = 1 }) => backends))
+  if (surface && surface.door.request !== 'command') return surface.door.backends ?? 1
+  // Commands and the workload may use any shared endpoint, and need the primary if the others only replicate from it.
+  const shared = endpoints.doorsIn(view).filter(one => one.node === undefined && one.request !== 'command')
+  return shared.length > 0 && lacks(view, 'upstream') ? Math.min(...shared.map(({ backends = 1 }) => backends)) : 1
 }
 
 /** Whether the scenario allows no outage, and the stream goes through such a Service. */
@@ -29,8 +34,22 @@ export function mayLoseBackend(view: ScenarioView, stream: Stream): boolean {
 /** The failures that it may have sent to a faulted member. A kept connection stays with its member. */
 export function onLostBackend(view: ScenarioView, stream: Stream): FailureRun[] {
   if (!mayLoseBackend(view, stream)) return []
-  const isAnyFaulted = (t: number): boolean => faultedNodesIn(view, { from: t, to: t }).length > 0
-  return stream.failures
-    .filter(({ from, attempts }) => isAnyFaulted(from) || isAnyFaulted(attempts[0]?.end ?? from))
-    .filter(run => stream.kind === 'kept' || isBadLuck(stream, run))
+  const probes = probeStreams(view, stream.endpoints).filter(one => one.kind !== 'kept' && backendsOf(view, one) > 1)
+  return windowsOf(view, ['faulted', 'failed-over', 'rejoining']).flatMap(window => {
+    const isInside = ({ from, attempts }: FailureRun): boolean =>
+      from <= window.to && (attempts[0]?.end ?? from) >= window.from
+    const runs = stream.failures.filter(isInside)
+    const lost = Math.max(0, ...runs.map(run => faultedAt(view, Math.max(run.from, window.from))))
+    if (lost === 0) return []
+    if (stream.kind === 'kept') return runs
+    // A pool's failures come in a burst, so their share is taken over the whole time in which the Service failed.
+    const all = [stream, ...probes].flatMap(({ failures }) => failures.filter(isInside))
+    const span = { from: Math.min(...all.map(({ from }) => from)), to: Math.max(...all.map(({ to }) => to)) }
+    const share = { failed: runs.flatMap(run => run.attempts).length, attempts: during(span, stream.attempts).length }
+    return exceeds(share, lost / backendsOf(view, stream)) ? [] : runs.filter(run => isBadLuck(stream, run))
+  })
+}
+
+function faultedAt(view: ScenarioView, t: number): number {
+  return faultedNodesIn(view, { from: t, to: t }).length
 }

@@ -1,6 +1,6 @@
 // Whether a generic cluster is healthy: every health check passes, one node is primary, and every endpoint answers.
 import type { Access } from '../../access.ts'
-import { normalAfter } from '../../checks/analysis/shares.ts'
+import { deadBackendShare, normalAfter } from '../../checks/analysis/shares.ts'
 import { unlike } from '../../scenario/steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import { lacking } from './checks/health.ts'
@@ -9,7 +9,7 @@ import { adviceOnPrimaries, holdsService, withFailures, type NodeWord } from './
 import { answersOf, askedStatus, noAnswer } from './sampler/status.ts'
 import type { GenericTarget } from './target.ts'
 
-/** A slow endpoint gets fewer tries. The checks judge all of its probe's samples anyway. */
+/** A slow endpoint gets fewer tries, unless one fails. The checks judge all of its probe's samples anyway. */
 const triesMs = 500
 
 /** Rejects if nothing is known to be wrong, but a node gave no answer. */
@@ -63,11 +63,14 @@ export async function closedEverywhere(target: GenericTarget, of: readonly { nam
 /** One good answer proves little if a load balancer still has a dead backend. */
 async function whyUnsteady(trial: EndpointTrial): Promise<string | undefined> {
   const until = performance.now() + triesMs
-  for (let tries = 1; ; tries++) {
+  const first = await trial.whyClosed()
+  if (first !== undefined || !trial.isShared) return first
+  let failed = 0
+  for (let tries = 1; tries < normalAfter && (failed > 0 || performance.now() < until); tries++) {
     const why = await trial.whyClosed()
-    if (why !== undefined) return tries === 1 ? why : `some requests succeed, but ${why}`
-    if (!trial.isShared || tries === normalAfter || performance.now() > until) return undefined
+    if (why !== undefined && ++failed > deadBackendShare * normalAfter) return `some requests succeed, but ${why}`
   }
+  return undefined
 }
 
 function isComplete({ holds, whole: healthy, services = {} }: NodeWord): boolean {

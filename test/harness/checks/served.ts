@@ -32,6 +32,8 @@ export interface Served {
   eachNode?: true
   /** the endpoint is a Kubernetes Service that leads to this many members */
   backends?: number
+  /** the target has `replicatesFrom` */
+  replicates?: true
   seed?: number
   faults?: (Span & { effect: Effect; node: string; peers?: string[] })[]
   requests?: Trouble[]
@@ -78,6 +80,7 @@ export function viewOf(served: Served): ScenarioView {
         name: 'lab',
         system: 'described',
         twin: false,
+        ...(backends && !served.replicates && { lacks: ['upstream'] }),
         nodes: nodes.map((name, index) => ({ name, addresses: { public: `192.0.2.${index + 1}` } })),
         doors: owners.map(node => ({
           name: 'web',

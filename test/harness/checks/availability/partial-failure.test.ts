@@ -158,7 +158,7 @@ test('a partial outage is shown with its share', () => {
 })
 
 test('the cluster has neither failed over nor recovered while a share of the requests fails', () => {
-  const { episodes } = timelineOf(viewOf({ requests: [third(10, 40), third(60, 80)] }))
+  const { episodes } = timelineOf(viewOf({ requests: [{ from: 2, to: 2.05 }, third(10, 40), third(60, 80)] }))
   expect(episodes.flatMap(one => [one.failedOver, one.recovered]).map(t => Math.round(t / 1000))).toEqual([40, 80])
 })
 

@@ -25,6 +25,9 @@ test.each<[string, Trouble[], Served, failing: string[]]>([
   ['it does so too late', [third], { limits: { outageMs: 20_000 } }, [outage, stall]],
   ['it never does', [{ ...third, to: 60 }], {}, [reads, writes]],
   ['for a while, no request succeeds', [third, { from: 20, to: 25 }], {}, [gap, reads, write, stall]],
+  ['a healthy member fails too', [{ ...third, share: 0.6 }], {}, [gap, reads, write]],
+  ['all members fail briefly', [{ from: 10, to: 11.4, error: 'refused' }], {}, [reads, write]],
+  ['writes fail although they need only the primary', [third], { replicates: true }, [write, stall]],
   ['the Service leads only to the primary', [third], { backends: 1 }, [reads, write, stall]],
 ])('%s', (_, troubles, more, failing) => {
   const verdicts = judge(troubles, more).filter(({ verdict }) => verdict !== 'pass')

@@ -24,13 +24,16 @@ test('clients are served where one of the nodes answers', async () => {
   expect(await closedEverywhere(target, [closed])).toEqual([expect.stringContaining('service of closed')])
 })
 
-test('a shared endpoint that fails every third request is not healthy', async () => {
+test.each([
+  [3, ['some requests succeed, but the endpoint web answers 503']],
+  [10, []],
+])('a shared endpoint that fails one request in %d', async (every, reasons) => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   let requests = 0
-  await using server = createWebServer((_, response) => response.writeHead(++requests % 3 === 0 ? 503 : 200).end())
+  await using server = createWebServer((_, response) => response.writeHead(++requests % every === 0 ? 503 : 200).end())
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
   const target = { nodes: [], doors: { web: { url, serves: [200] } } } as unknown as GenericTarget
-  expect(await closedEndpoints(target)).toEqual(['some requests succeed, but the endpoint web answers 503'])
+  expect(await closedEndpoints(target)).toEqual(reasons)
 })
