@@ -12,7 +12,7 @@ import { registeredRuns, type RegisteredRun } from '../../../harness/host/run-re
 import { stateDir } from '../../../harness/host/state.ts'
 import { requireSameCluster } from '../../../harness/kubernetes/identity.ts'
 import type { KubernetesAccess } from '../../../harness/target/target.ts'
-import { messageOf } from '../../../harness/text/error-text.ts'
+import { textOf } from '../../../harness/text/error-text.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { detachPods } from '../kubernetes/detach.ts'
 
@@ -103,7 +103,7 @@ export async function release(attachment: Attachment): Promise<boolean> {
 export async function requireItsCluster(target: string, kubernetes: KubernetesAccess): Promise<void> {
   await requireSameCluster(kubernetes).catch((cause: unknown) => {
     const advice = `Restore the access, or delete ${pathOf(target)} if the namespace is gone for good`
-    throw new Error(`${messageOf(cause)}. ${advice}`, { cause })
+    throw new Error(`${textOf(cause)}. ${advice}`, { cause })
   })
 }
 
