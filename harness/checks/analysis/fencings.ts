@@ -66,7 +66,8 @@ export const faultsAndFencingsOf = memoized((view): FaultTimeline[] =>
 export function sayFencing({ node, action, after, by, crashed, lostPod }: Fencing): string {
   const how = lostPod ? 'its pod was removed' : 'its container exited'
   const what = crashed ? `crashed: ${how}` : action === 'off' ? 'was powered off' : 'rebooted'
-  return `${node} ${what} between ${sayMs(after)} and ${sayMs(by)}`
+  const [from, to] = [sayMs(after), sayMs(by)]
+  return `${node} ${what} ${from === to ? `at ${to}` : `between ${from} and ${to}`}`
 }
 
 /** Why no node took over, if the partitioned primary won the race to fence and kept its role. */

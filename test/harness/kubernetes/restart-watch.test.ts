@@ -42,6 +42,6 @@ test.for<{ title: string; fault?: Fault; pods: Pod[]; crashes: string[]; cutShor
   await expect.poll(() => membersOf(target).podOf('db-0')).toMatchObject({ containerId: 'last' })
   await power.stop()
   const view = { ...viewOf({}), events: readHistory(join(parts.folder, 'history.jsonl')) }
-  expect(fencingsOf(view).map(one => sayFencing(one).replace(/ between .*/, ''))).toEqual(crashes)
+  expect(fencingsOf(view).map(one => sayFencing(one).replace(/ (?:between|at) .*/, ''))).toEqual(crashes)
   expect(faultsOf(view)[0]?.cutShort).toBe(cutShort)
 })

@@ -1,6 +1,6 @@
 // A node is powered off or rebooted only if a fault gave the cluster a reason.
 import type { ScenarioView } from '../../../check.ts'
-import { ended, named, sinceFault } from '../../../checks/analysis/faults.ts'
+import { ended, named, sinceFault, wasHit } from '../../../checks/analysis/faults.ts'
 import { faultsBefore, fencingsOf, sayFencing, type Fencing } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import { timelineOf } from '../../../checks/analysis/phases.ts'
@@ -52,7 +52,8 @@ export const noHealthyNodeFenced: ReactiveCheck = {
 
 function sayHealth(view: ScenarioView, fencing: Fencing): string {
   const own = faultsBefore(view, fencing).filter(({ node }) => node === fencing.node)
-  if (own.length === 0) return 'no fault had hit it'
+  const hadFault = wasHit(view, { node: fencing.node, from: -Infinity, to: fencing.by }, 0)
+  if (own.length === 0) return fencing.crashed && hadFault ? 'its fault was over' : 'no fault had hit it'
   return own.every(({ effect }) => effect === 'redundancy-lost')
     ? 'it had lost only a redundant part'
     : 'it had already returned from its fault'
