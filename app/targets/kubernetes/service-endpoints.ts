@@ -1,5 +1,10 @@
 // Marks the endpoints that are Services. If the target names no shared URL, it adds the Service before the members.
-import { serviceAt, servicesFor, type ServicePort } from '../../../harness/kubernetes/clients/services.ts'
+import {
+  pinnedServices,
+  serviceAt,
+  servicesFor,
+  type ServicePort,
+} from '../../../harness/kubernetes/clients/services.ts'
 import { isOnEachNode, type GenericEndpoint, type NetworkEndpoint } from '../../../harness/systems/generic/endpoint.ts'
 import { hostAndPortOf } from '../../../harness/systems/generic/probed-endpoints.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
@@ -8,7 +13,7 @@ import { ExitError, exitCodes } from '../../exit.ts'
 
 type Endpoints = GenericTarget['doors']
 
-/** Throws ExitError 2 if several Services fit. */
+/** Throws ExitError 2 if several Services fit, or only one that is pinned to a member. */
 export function endpointsWithServices(
   target: GenericTarget,
   all: ServicePort[],
@@ -30,7 +35,10 @@ function counterpart(target: GenericTarget, all: ServicePort[], say: (text: stri
   if (!urls[0] || urls.some(([, endpoint]) => !isOnEachNode(endpoint))) return {}
   const [ofNodes, { nodes: _nodes, ports: _ports, serverName, ...endpoint }] = urls[0]
   const name = `${ofNodes}-service`
+  if (name in target.doors) return {}
   const urlOf = (host: string, port: number): string => endpoint.url.replace(/NODE(?::\d+)?/, `${host}:${port}`)
+  const choice = (url: string): string => `\n  endpoints: { ${name}: '${url}' }`
+  const choices = (services: ServicePort[]): string => services.map(one => choice(urlOf(one.name, one.port))).join('')
   const { port: targetPort } = hostAndPortOf(new URL(endpoint.url))
   const needsPrimary = target.onNodes.replicatesFrom !== undefined && !target.activeActive
   const found = servicesFor(all, { targetPort, needsPrimary })
@@ -38,10 +46,18 @@ function counterpart(target: GenericTarget, all: ServicePort[], say: (text: stri
     throw new ExitError(
       exitCodes.usage,
       `several Services lead to port ${targetPort} of the members. Add the one that your application uses:` +
-        found.map(one => `\n  endpoints: { ${name}: '${urlOf(one.name, one.port)}' }`).join(''),
+        choices(found),
     )
   const [service] = found
   if (!service) {
+    // Clients that bypass it would pass a failover that the application does not survive.
+    const pinned = pinnedServices(all, targetPort, target.nodes.length)
+    if (pinned[0])
+      throw new ExitError(
+        exitCodes.usage,
+        `the Service ${pinned[0].name} selects one fixed pod, so it cannot follow a failover. ` +
+          `If your application uses it, add:${choices(pinned)}\nIf it connects to the pods, add:${choice(endpoint.url)}`,
+      )
     const whose = needsPrimary ? 'only the primary' : 'the members'
     say(
       `found no Service for port ${targetPort} of ${whose}, so clients connect to the pods. Name one in \`endpoints\``,

@@ -18,8 +18,8 @@ export interface ServicePort {
   targetPort: number | undefined
   /** how many members it sends connections to */
   backends: number
-  /** `other`: it leads to one fixed pod, to standbys, to pods that are no members, or nowhere */
-  leadsTo: 'primary' | 'any-member' | 'other'
+  /** `other`: it leads to standbys, to pods that are no members, or nowhere */
+  leadsTo: 'primary' | 'any-member' | 'fixed-member' | 'other'
 }
 
 const standbyWords = /^(?:repl|replicas?|standbys?|slaves?|secondary|secondaries|followers?|r|ro|read|readonly)$/i
@@ -52,6 +52,12 @@ export function servicesFor(
   const leadingTo = (kind: ServicePort['leadsTo']): ServicePort[] =>
     all.filter(one => one.targetPort === targetPort && one.leadsTo === kind && !one.name.endsWith('-metrics'))
   return needsPrimary || leadingTo('any-member').length === 0 ? leadingTo('primary') : leadingTo('any-member')
+}
+
+/** The Services that always lead to the same member. None if every member has one, because clients then choose. */
+export function pinnedServices(all: ServicePort[], targetPort: number, memberCount: number): ServicePort[] {
+  const fixed = all.filter(one => one.targetPort === targetPort && one.leadsTo === 'fixed-member')
+  return fixed.length < memberCount ? fixed : []
 }
 
 /** The Service that a URL names, by its address or by any of its names in the cluster's DNS. */
@@ -99,8 +105,8 @@ function destinationOf(
   )
   const words = [metadata.name.split('-').at(-1) ?? '', ...selector.map(([, value]) => value)]
   const backends = members.filter(pod => ready.has(pod)).length
-  if (all.has(undefined) || isPerPod || words.some(word => standbyWords.test(word)))
-    return { backends, leadsTo: 'other' }
+  if (all.has(undefined) || words.some(word => standbyWords.test(word))) return { backends, leadsTo: 'other' }
+  if (isPerPod) return { backends, leadsTo: 'fixed-member' }
   if (backends === 1) return { backends, leadsTo: 'primary' }
   return { backends, leadsTo: all.size === members.length ? 'any-member' : 'other' }
 }

@@ -18,9 +18,11 @@ function service(name: string, pods: number[], spec: Service['spec'] = {}, targe
   return portsOf({ metadata: { name, uid: name }, spec: { clusterIP: '192.0.2.1', ports, ...spec } }, [slice], members)
 }
 
+const perPod = members.flatMap(({ metadata: { name } }, index) =>
+  service(name, [index], { selector: { 'statefulset.kubernetes.io/pod-name': name } }),
+)
 const unfit = [
   service('headless', [0, 1, 2], { clusterIP: 'None' }),
-  service('first', [0], { selector: { 'statefulset.kubernetes.io/pod-name': 'db-0' } }),
   service('others', [1, 2]),
   service('other', [1], { selector: { role: 'replica' } }),
   service('db-repl', [1]),
@@ -30,8 +32,9 @@ const unfit = [
 const [primary, all] = [service('db', [0]), service('all', [0, 1, 2])]
 const replicated = { replicatesFrom: 'ask' }
 
-function endpoints(services: ServicePort[], onNodes = {}, url = 'tcp://NODE:5432'): GenericTarget['doors'] {
-  const target = { kubernetes: { namespace: 'ns' }, onNodes, doors: { sql: { url } } } as unknown as GenericTarget
+function endpoints(services: ServicePort[], onNodes = {}, url = 'tcp://NODE:5432', more = {}): GenericTarget['doors'] {
+  const doors = { sql: { url }, ...more }
+  const target = { kubernetes: { namespace: 'ns' }, nodes: members, onNodes, doors } as unknown as GenericTarget
   return endpointsWithServices(target, [...unfit, ...services], () => undefined)
 }
 
@@ -45,6 +48,23 @@ test('standbys take no writes, so only a Service to the primary fits, even witho
 
 test('otherwise the Service to all members is the endpoint', () => {
   expect(endpoints([...all, ...primary])['sql-service']).toMatchObject({ service: { name: 'all', backends: 3 } })
+})
+
+test('a Service that is pinned to one pod is bypassed only if the user says so, or another fits', () => {
+  const pinned = perPod.slice(0, 1)
+  const url = 'tcp://NODE:5432'
+  expect(() => endpoints(pinned, replicated)).toThrow(
+    `the Service db-0 selects one fixed pod, so it cannot follow a failover. If your application uses it, add:
+  endpoints: { sql-service: 'tcp://db-0:5000' }
+If it connects to the pods, add:
+  endpoints: { sql-service: '${url}' }`,
+  )
+  expect(endpoints(pinned, replicated, url, { 'sql-service': { url } })['sql-service']).toEqual({ url })
+  expect(endpoints([...pinned, ...primary], replicated)['sql-service']).toMatchObject({ url: 'tcp://db:5000' })
+})
+
+test('with a Service for each member, clients connect to the pods', () => {
+  expect(Object.keys(endpoints(perPod, replicated))).toEqual(['sql'])
 })
 
 test('the user chooses between equal Services', () => {
