@@ -20,7 +20,7 @@ export const kubernetesSchema = z.strictObject({
   namespace: text(/^[a-z\d](?:[a-z\d-]*[a-z\d])?$/, 'must be the name of a namespace').describe(
     'The namespace of the pods.',
   ),
-  selector: text(requiresLabel, 'must require a label that all members have, such as `app=db`').describe(
+  selector: text(requiresLabel, 'must be written as for `kubectl -l` and require a label, such as `app=db`').describe(
     'The labels of the pods that are the nodes, as for `kubectl get pods -l`.',
   ),
   container: name

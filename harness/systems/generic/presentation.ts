@@ -25,7 +25,7 @@ function calledIn({ probe }: SampleEvent): Record<string, string> {
 
 const presenters: Record<string, (sample: SampleEvent) => Lane> = {
   flight: sample => told(sample, ''),
-  word: sample => told(sample, 'by SSH'),
+  word: sample => told(sample, 'by command'),
   ...merged(feature => feature.presenters),
 }
 

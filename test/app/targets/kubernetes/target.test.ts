@@ -58,6 +58,10 @@ test.for([
   expect(calls()).toEqual([])
 })
 
+test.for([{ app: 'db' }, 'app: db'])('the selector %j, copied from a manifest, is told the right form', selector => {
+  expect(() => readTargetFile(cluster({ kubernetes: { ...place, selector } }).file)).toThrow('as for `kubectl -l`')
+})
+
 test('a preset cannot name a cluster', () => {
   const { file, folder, calls } = cluster({ extends: './preset.yaml', kubernetes: undefined })
   writeFileSync(join(folder, 'preset.yaml'), stringify({ extends: 'patroni', kubernetes: place }))

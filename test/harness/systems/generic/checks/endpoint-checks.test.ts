@@ -123,3 +123,8 @@ test.each([
     ...lane,
   })
 })
+
+test("a node's row does not name SSH, which containers and pods lack", () => {
+  const lane = presentation.present({ type: 'sample', t: 0, probe: 'word', node: 'db-0', value: { holds: true } })
+  expect(lane).toMatchObject({ name: 'db-0', by: 'by command' })
+})
