@@ -34,7 +34,8 @@ const systems = Object.keys(definitions).filter(name => name !== 'source' && !(n
 
 export function keyTables(): string {
   const generic = keysOf('generic')
-  const common = generic.filter(row => systems.every(system => includes(keysOf(system), row)))
+  const ofEachSystem = systems.map(keysOf)
+  const common = generic.filter(row => ofEachSystem.every(rows => includes(rows, row)))
   return [
     section('every system', common, []),
     section('a generic cluster', generic, common),
