@@ -1,6 +1,6 @@
 // Where nodes keep their new version only the first scenario of a run can upgrade them.
 import { expect, test } from 'vitest'
-import { catalogue } from '../../../app/catalogue/catalogue.ts'
+import { catalogue, type CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { resultIfNotStarted } from '../../../app/scenario/may-begin.ts'
 import type { Session } from '../../../app/scenario/session.ts'
 import { upgrade, upgradeKind } from '../../../harness/faults/node/upgrade.ts'
@@ -8,7 +8,7 @@ import { Leases } from '../../../harness/leases/lease.ts'
 import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
-import { complete } from '../catalogue/target-for.ts'
+import { complete, podKeysFor } from '../catalogue/target-for.ts'
 import { untilEnd } from '../../until-end.ts'
 
 test('a second upgrade is skipped where there is no way back from the first', async () => {
@@ -20,9 +20,10 @@ test('a second upgrade is skipped where there is no way back from the first', as
     ({ system, destroys, needs }) => system === complete.system && !destroys && !needs.includes('own-kernel'),
   )
   const skipped = async (target: typeof complete): Promise<string[]> => {
-    const session = { context: { target }, interrupted: untilEnd(), journal } as never as Session
+    const sessionFor = (scenario: CatalogueEntry): Session =>
+      ({ context: { target: { ...target, ...podKeysFor(scenario) } }, interrupted: untilEnd(), journal }) as never
     const all = await Promise.all(
-      scenarios.map(async scenario => [scenario.id, await resultIfNotStarted(scenario, session)] as const),
+      scenarios.map(async scenario => [scenario.id, await resultIfNotStarted(scenario, sessionFor(scenario))] as const),
     )
     return all.flatMap(([id, result]) => (result === undefined ? [] : [`${id}: ${result.why}`]))
   }
