@@ -18,7 +18,7 @@ import { AfterBoot, afterBootOf, sayAfterBootByHand } from './after-boot.ts'
 import { awaitBoot, fencedNodesOf, powerOn, sayNotBack } from './fenced-nodes.ts'
 import { putInForce } from './in-force.ts'
 import { noted, openLeases, type Healer, type Journal, type JournalLease, type JournalProcess } from './journal.ts'
-import { bootLimitMs, faultLimitMs } from './limits.ts'
+import { bootLimitMs, faultLimitMs, servesAgainWithinMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
@@ -27,6 +27,8 @@ import type { Writer } from '../workload/workload.ts'
 
 /** Give up deleting test data after this many passes in a row that delete nothing. */
 const maxIdlePasses = 10
+/** The same for passes that fail, once the cluster has had its time to recover. */
+const maxFailedPasses = 5
 /** The timeout for killing one leftover process. */
 const endLimitMs = 20_000
 
@@ -208,10 +210,13 @@ export async function removeMade(
 ): Promise<HealReport> {
   const report: HealReport = { healed: [], left: [] }
   let product: Awaited<ReturnType<typeof writer>> | undefined
-  for (const prefix of journal.read().made) {
+  const { made, disturbedMs = Infinity } = journal.read()
+  // It counts from the last heal, so that the guardian does not repeat the run's wait.
+  const dueMs = access ? disturbedMs + servesAgainWithinMs(access.target) : Infinity
+  for (const prefix of made) {
     try {
       const making = (product ??= await writer())
-      const removed = await removeCalled(prefix, making, { within, every, signal })
+      const removed = await removeCalled(prefix, making, { within, every, dueMs, signal })
       noted(() => journal.append({ type: 'accounts', phase: 'removed', by, prefix }))
       report.healed.push(`removed ${removed} test records of the workload: ${prefix}…`)
     } catch (error) {
@@ -229,7 +234,7 @@ export async function removeMade(
 async function removeCalled(
   prefix: string,
   making: Pick<Writer, 'remove'>,
-  { within, every, signal }: { within: Duration; every: Duration; signal: AbortSignal },
+  { within, every, dueMs, signal }: { within: Duration; every: Duration; dueMs: number; signal: AbortSignal },
 ): Promise<number> {
   const stuck = new AbortController()
   using ended = either(signal, stuck.signal)
@@ -238,10 +243,18 @@ async function removeCalled(
   let deletedInPass = 0
   let left = Infinity
   let idlePasses = 0
+  let failedPasses = 0
+  const gone = (): void => {
+    deletedInPass += 1
+    failedPasses = 0
+  }
   const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
-    const pass = await making.remove(prefix, until, () => {
-      deletedInPass += 1
+    const pass = await making.remove(prefix, until, gone).catch((error: unknown) => {
+      failedPasses += 1
+      if (failedPasses >= maxFailedPasses && Date.now() > dueMs) stuck.abort(error)
+      throw error
     })
+    failedPasses = 0
     removed += pass.removed
     deletedInPass = 0
     idlePasses = pass.left < left ? 0 : idlePasses + 1

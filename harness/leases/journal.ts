@@ -111,6 +111,8 @@ export interface JournalState {
   powered: string[]
   /** the nodes that need `afterBoot` if they boot; absent if there are none */
   boots?: JournalBoot[]
+  /** when a fault or a node's power last changed, in ms since 1970 */
+  disturbedMs?: number
   /** the latest configuration entry, if any */
   configuration?: { phase: ConfigurationPhase; by: Healer; path: string; text?: string }
   /** malformed lines, left by a writer that was killed or by a full disk */
@@ -205,6 +207,7 @@ export function parseJournal(text: string): JournalState {
   const power = new Map<string, PowerPhase>()
   const boots = new Map<string, Pick<JournalBoot, 'boot' | 'isOwed'>>()
   let faultsEndMs = 0
+  let disturbedMs = 0
   const unreadable: string[] = []
   let configuration: JournalState['configuration']
   for (const line of text.split('\n').filter(line => line.trim() !== '')) {
@@ -225,11 +228,13 @@ export function parseJournal(text: string): JournalState {
     fenced: nodesThatAre('fenced'),
     powered: nodesThatAre('on'),
     ...(boots.size > 0 && { boots: Array.from(boots, ([node, boot]) => ({ node, ...boot, faultsEndMs })) }),
+    ...(disturbedMs > 0 && { disturbedMs }),
     ...(configuration ? { configuration } : {}),
     unreadable,
   }
 
-  function takePower({ node, phase }: JournalEntry & { type: 'power' }): void {
+  function takePower({ node, phase, utc }: JournalEntry & { type: 'power' }): void {
+    if (power.get(node) === 'fenced') disturbedMs = Date.parse(utc)
     power.set(node, phase)
     // A node that was switched off outside a fault is left to whoever did that.
     if (phase !== 'on' && boots.has(node)) takeBoot({ node, phase: phase === 'fenced' ? 'owed' : 'left' })
@@ -255,6 +260,7 @@ export function parseJournal(text: string): JournalState {
     const lease = leases.get(entry.id)
     if (!lease) return
     lease.phase = entry.phase
+    disturbedMs = Date.parse(entry.utc)
     if (entry.phase === 'injecting') lease.fault = { ...lease.fault, parameters: entry.parameters }
     if (entry.phase === 'proven') lease.wasProven = true
     if (entry.phase === 'healing') lease.healer = entry.by

@@ -18,6 +18,11 @@ export function bootLimitMs({ power }: Pick<Target, 'power'>): number {
   return power?.driver === 'engine' ? 150_000 : 900_000
 }
 
+/** How long after a heal the cleanup waits for the cluster to serve. Without `power`, no pod waits for a boot. */
+export function servesAgainWithinMs(target: Pick<Target, 'power' | 'kubernetes'>): number {
+  return target.kubernetes && !target.power ? 90_000 : bootLimitMs(target)
+}
+
 /** The timeout for injecting or healing one fault and proving it: one boot, plus the work around it. */
 export function faultLimitMs(target: Pick<Target, 'power'>): number {
   return bootLimitMs(target) + 30_000

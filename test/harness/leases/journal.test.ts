@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process'
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, onTestFinished, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { Fault } from '../../../harness/fault.ts'
 import { healRun, removeMade } from '../../../harness/leases/heal.ts'
 import { openLeases, type Journal, type LeasePhase } from '../../../harness/leases/journal.ts'
@@ -193,6 +193,34 @@ test('test data is deleted once, and data that cannot be deleted is reported wit
     /^the workload's test data is left: not within 77s: all records named hw-3-… are deleted\n.*the password was changed\n {2}by hand: delete all records whose names begin with hw-3-$/s,
   )
   expect(files.journal.read().made).toEqual(['hw-3-'])
+})
+
+const pods = { kubernetes: { context: 'test', namespace: 'db', selector: 'app=db' } }
+
+test.for([
+  ['waits for pods that were just healed', pods, 60, 9, []],
+  ['gives up on pods that had their time', pods, 100, 9, ['hw-6-']],
+  ['still outlasts a few errors then', pods, 100, 4, []],
+  ['waits for a machine that may be booting', {}, 800, 9, []],
+  ["does not repeat the run's wait for a machine", {}, 910, 9, ['hw-6-']],
+] as const)('deletion that fails %s', async ([, keys, secondsSinceHeal, failures, left]) => {
+  const { journal } = runFiles()
+  const access = new MemoryCluster()
+  Object.assign(access, { target: { ...access.target, power: undefined, ...keys } })
+  journal.append({ type: 'accounts', phase: 'begun', by: 'harness', prefix: 'hw-6-' })
+  request(journal, 'over', 'proven-healed')
+  vi.setSystemTime(Date.now() + secondsSinceHeal * 1000)
+  onTestFinished(() => void vi.useRealTimers())
+  let passes = 0
+  const remove: Writer['remove'] = async () => {
+    passes += 1
+    if (passes <= failures) throw new Error('read-only')
+    return { removed: 1, left: 0 }
+  }
+  const writer = async (): Promise<Pick<Writer, 'remove'>> => ({ remove })
+  const report = await removeMade({ journal, access, writer, by: 'guardian' }, { every: '1ms' })
+  expect(report.left).toEqual(left.map(() => expect.stringContaining('is left: read-only')))
+  expect(journal.read().made).toEqual(left)
 })
 
 test('deleting thousands of records continues while there is progress', async () => {
