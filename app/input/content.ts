@@ -50,8 +50,13 @@ export function documentContentOf(source: YamlSource, format: Format): Content {
   return new Reader(source, format).content()
 }
 
+const jsonSchemas = new WeakMap<z.ZodType, JsonSchema>()
+
+/** The conversion is slow, so callers share its result and must not change it. */
 export function jsonSchemaOf(schema: z.ZodType): JsonSchema {
-  return z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' })
+  const converted = jsonSchemas.get(schema) ?? z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' })
+  jsonSchemas.set(schema, converted)
+  return converted
 }
 
 /** Aliases can make a small file expand without end. */

@@ -167,31 +167,40 @@ function attachedSchemaFor(content: unknown): z.ZodType<Target> | undefined {
   return namesContainers(content) ? containerTargetSchema : undefined
 }
 
+/** By the schema that each is built from, because building one takes longer than reading a file. */
+const formats = new Map<z.ZodType, Format<Target>>()
+
 function formatFor(chain: Chain): Format<Target> {
   const { value: content } = mergedContentOf(chain, outlineFormat)
   const outline = outlineFormat.schema.safeParse(content)
   if (!outline.success) return outlineFormat as unknown as Format<Target>
-  const { name, targetSchema, checks, words } = systemOf(outline.data)
+  const { name, targetSchema } = systemOf(outline.data)
+  const base = (name === 'described' && attachedSchemaFor(content)) || targetSchema
+  const format = formats.get(base) ?? buildFormat(base, outline.data)
+  formats.set(base, format)
+  return format
+}
+
+function buildFormat(base: z.ZodType<Target>, outline: Pick<Target, 'system'>): Format<Target> {
+  const { name, checks, words } = systemOf(outline)
   const labels = Object.keys(words)
   // A misspelt label would be ignored silently. An unknown name under `notChecked` is allowed, because the target may
   // have lost that reading, for example together with its root shell.
-  const schema = ((name === 'described' && attachedSchemaFor(content)) || targetSchema).superRefine(
-    (target, context) => {
-      for (const label of Object.keys(target.words ?? {}).filter(key => !labels.includes(key)))
-        context.addIssue({
-          code: 'custom',
-          path: ['words', label],
-          message: `${displayId('system', name)} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
-        })
-      for (const check of Object.keys(target.notApplicable ?? {})) {
-        const path = ['notApplicable', check]
-        if (check === everyFaultProvenAndHealed.name)
-          context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
-        else if (!checks.some(known => known.name === check))
-          context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
-      }
-    },
-  )
+  const schema = base.superRefine((target, context) => {
+    for (const label of Object.keys(target.words ?? {}).filter(key => !labels.includes(key)))
+      context.addIssue({
+        code: 'custom',
+        path: ['words', label],
+        message: `${displayId('system', name)} has no such label; valid labels: ${labels.join(', ') || 'none'}`,
+      })
+    for (const check of Object.keys(target.notApplicable ?? {})) {
+      const path = ['notApplicable', check]
+      if (check === everyFaultProvenAndHealed.name)
+        context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
+      else if (!checks.some(known => known.name === check))
+        context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
+    }
+  })
   const limits = [...new Set(checks.flatMap(({ bounds: limits }) => limits))]
-  return { schema, aliases: aliasesFor(outline.data), kindOf: textKindsOf(schema), keysOf: { bounds: limits } }
+  return { schema, aliases: aliasesFor(outline), kindOf: textKindsOf(schema), keysOf: { bounds: limits } }
 }
