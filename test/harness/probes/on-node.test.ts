@@ -37,11 +37,19 @@ test.skipIf(today === '')('what runs on a machine among the clients is written i
   execFileSync(today, ['-c', parse, ...programs], { stdio: 'pipe' })
 })
 
+/** Runs only in the client pod, where Haywire uploads its own Python if the image's is older than 3.8. */
+const relay = 'harness/kubernetes/clients/relay.py'
+
+test('the relay is written in Python 3.8', () => {
+  const parse = 'import ast, sys; ast.parse(open(sys.argv[1], "rb").read(), feature_version=(3, 8))'
+  execFileSync(today, ['-c', parse, relay], { stdio: 'pipe' })
+})
+
 describe.each(pythons)('on a machine that has $called', ({ program = '' }) => {
   test.skipIf(program === '')('each program is written in its language', () => {
     // A sidecar's own programs run only in Haywire's image, which has Python 3.
     const programs = globSync('harness/**/*.py').filter(
-      path => !ofClients.includes(basename(path)) && !path.includes('/sidecar/programs/'),
+      path => !ofClients.includes(basename(path)) && !path.includes('/sidecar/programs/') && path !== relay,
     )
     expect(programs.length).toBeGreaterThan(4)
     const parse = 'import sys\nfor path in sys.argv[1:]: compile(open(path, "rb").read(), path, "exec")'
