@@ -7,7 +7,8 @@ import { expanded, readOnce, tlsFrom } from './settings.mjs'
 
 /** @typedef {import('./wire.mjs').Wire} Wire */
 /** @typedef {{ first_seq: number, last_seq: number }} State */
-/** @typedef {{ error?: { err_code: number, description: string }, state?: State, message?: { data: string } }} Answer */
+/** @typedef {{ err_code: number, description: string }} Refusal */
+/** @typedef {{ error?: Refusal, state?: State, message?: { data: string } }} Answer */
 /** @typedef {{ subject: string, body?: object, id?: string, acceptedError?: number }} Request */
 /** @typedef {{ port: number, login: object } & Awaited<ReturnType<typeof tlsFrom>>} Settings */
 

@@ -67,7 +67,8 @@ describe('Pacemaker', () => {
   test("a switchover moves the promoted role, and uses Pacemaker's name of the node", () => {
     const script = `set -e\ncibadmin() { echo "$5"; }\n${status}\n${faults.switchover.do}`
     expect(run(script, { RESOURCE: 'db-clone', HAYWIRE_CANDIDATE: 'db-1' }).stdout).toBe(
-      '<rsc_location id="haywire-switchover" rsc="db-clone" role="Promoted" node="db-1.example.org" score="INFINITY"/>\n',
+      '<rsc_location id="haywire-switchover" rsc="db-clone" role="Promoted" ' +
+        'node="db-1.example.org" score="INFINITY"/>\n',
     )
   })
 })

@@ -56,7 +56,8 @@ function counterpart(target: GenericTarget, all: ServicePort[], say: (text: stri
       throw new ExitError(
         exitCodes.usage,
         `the Service ${pinned[0].name} selects one fixed pod, so it cannot follow a failover. ` +
-          `If your application uses it, add:${choices(pinned)}\nIf it connects to the pods, add:${choice(endpoint.url)}`,
+          `If your application uses it, add:${choices(pinned)}\n` +
+          `If it connects to the pods, add:${choice(endpoint.url)}`,
       )
     const whose = needsPrimary ? 'only the primary' : 'the members'
     say(
