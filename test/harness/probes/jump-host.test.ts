@@ -66,13 +66,14 @@ describe.skipIf(missing)(`an endpoint behind a jump host${missing ? ` (skipped: 
     lab.behind.set('vip:80', await portOf(server))
     const target = targetWith({ web: 'http://vip/' })
     await closedEndpoints(target)
+    ports.length = 0
     const samples: Sample[] = []
     const probe = probesOf(target, samples)
     for (const round of [1, 2]) {
       await probe()
       await expect.poll(() => samples.filter(({ probe, value }) => probe === 'web-kept' && value).length).toBe(round)
     }
-    expect([ports.length, new Set(ports).size]).toEqual([5, 4])
+    expect([ports.length, new Set(ports).size]).toEqual([4, 3])
   })
 
   test.each(['hangUp', 'freeze'] as const)('is down if it fails, but not if the jump host does: %s', async fail => {
