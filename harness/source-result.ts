@@ -40,6 +40,10 @@ export interface Output {
   masked?: string
   /** the text with the capitals that a page's styles add */
   styled?: string
+  /** the pieces of `text` that are an unticked box with its label, such as `[ ] Sync enabled` */
+  unchecked?: string[]
+  /** a page's fields, boxes, buttons and links, by the names that steps accept, without secrets */
+  controls?: { kind: string; name: string; value?: string }[]
   /** the text of a login page that was shown instead of the content, or before it */
   loginPage?: string | undefined
   /** why a page may lack some of its content */

@@ -49,6 +49,7 @@ const library = [
   'harness/probes',
   'harness/checks',
   'harness/target/schema',
+  'harness/sources',
   'harness/systems',
   'harness/custom',
 ]
@@ -64,7 +65,9 @@ const mayImport: Record<string, string[]> = {
   'harness/probes': ['harness core', 'harness/access', 'harness/kubernetes'],
   'harness/checks': ['harness core'],
   'harness/target/schema': ['harness core', 'harness/access'],
+  'harness/sources': ['harness core', 'harness/access', 'harness/checks', 'harness/kubernetes', 'harness/probes'],
   'harness/systems': [
+    'harness/sources',
     'harness core',
     'harness/target/schema',
     'harness/access',
@@ -79,7 +82,7 @@ const mayImport: Record<string, string[]> = {
   'app/compat': ['app/run', ...library],
   'harness/custom': ['harness core', 'harness/faults', 'harness/systems'],
   scenarios: [],
-  containers: ['harness core', 'harness/engine', 'harness/systems'],
+  containers: ['harness core', 'harness/engine', 'harness/sources', 'harness/systems'],
   reports: ['harness core'],
   app: ['harness core'],
   'app/input': ['app', 'harness core'],

@@ -4,7 +4,7 @@ import { closedEndpoints, health } from '../../harness/systems/generic/health.ts
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import type { Forming, Lab, Progress } from '../twin.ts'
-import { withSources } from '../../harness/systems/generic/inspections/with-sources.ts'
+import { withSources } from '../../harness/sources/with-sources.ts'
 
 /** How often to check for failed systemd units while an endpoint is down. */
 const pollEveryMs = 10_000

@@ -1,6 +1,6 @@
 // Adapts the `inSync` and `checks` of a cluster folder to its running containers.
-import type { InspectionKeys, Source } from '../../harness/systems/generic/inspections/keys.ts'
-import { withPipefail } from '../../harness/systems/generic/inspections/read-command.ts'
+import type { InspectionKeys, Source } from '../../harness/sources/keys.ts'
+import { withPipefail } from '../../harness/sources/read-command.ts'
 import { withPathsIn } from './paths.ts'
 
 /** Client commands run on the client machine, and relative paths start at the folder. */

@@ -21,7 +21,7 @@ import { ssm } from './ssm/system.ts'
 import type { System } from './contract/system.ts'
 import { zstack } from './zstack/system.ts'
 import { displayIds } from '../history/stored-ids.ts'
-import { withSources } from './generic/inspections/with-sources.ts'
+import { withSources } from '../sources/with-sources.ts'
 
 export const systems: Readonly<Record<string, System>> = {
   ssm,

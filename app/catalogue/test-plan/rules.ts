@@ -1,7 +1,7 @@
 // The rules of a test plan that its schema cannot express.
 import { expectsText, longForm } from '../../../harness/source.ts'
-import { absentIsText, looksLikePattern } from '../../../harness/systems/generic/inspections/near-misses.ts'
-import { endsInTest } from '../../../harness/systems/generic/inspections/read-command.ts'
+import { absentIsText, looksLikePattern } from '../../../harness/sources/near-misses.ts'
+import { endsInTest } from '../../../harness/sources/read-command.ts'
 import type { Mistake } from '../../input/content.ts'
 import { allNeeds } from '../mistakes.ts'
 import { unknownName } from './mistake.ts'

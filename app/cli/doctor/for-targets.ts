@@ -1,5 +1,5 @@
 // The prerequisites of `haywire doctor --target`: only what those clusters need.
-import type { InspectionKeys } from '../../../harness/systems/generic/inspections/keys.ts'
+import type { InspectionKeys } from '../../../harness/sources/keys.ts'
 import type { OperationKeys } from '../../../harness/systems/generic/operations/keys.ts'
 import { hasContainers, type Target } from '../../../harness/target/target.ts'
 import { readTargetFile } from '../../targets/target-file.ts'

@@ -13,13 +13,14 @@ import type { Pod } from '../../../harness/kubernetes/objects.ts'
 import { listPods } from '../../../harness/kubernetes/pod-watch.ts'
 import { connectTo, isClientPod } from '../../../harness/probes/connect.ts'
 import { clientCommandsOf, runsInClientPod } from '../../../harness/systems/generic/client-command.ts'
-import { hostAndPortOf, probedEndpointsOf } from '../../../harness/systems/generic/probed-endpoints.ts'
+import { probedEndpointsOf } from '../../../harness/systems/generic/probed-endpoints.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { kubernetesOf, type ClientPodSettings, type Target } from '../../../harness/target/target.ts'
 import { textOf } from '../../../harness/text/error-text.ts'
 import { limited } from '../../../harness/time/deadline.ts'
 import { endpointsWithServices } from './service-endpoints.ts'
 import { execWords } from '../../../harness/kubernetes/tools.ts'
+import { hostAndPortOf } from '../../../harness/endpoints/addresses.ts'
 
 interface Options {
   say: (text: string) => void

@@ -6,10 +6,10 @@ import {
   type ServicePort,
 } from '../../../harness/kubernetes/clients/services.ts'
 import { isOnEachNode, type GenericEndpoint, type NetworkEndpoint } from '../../../harness/systems/generic/endpoint.ts'
-import { hostAndPortOf } from '../../../harness/systems/generic/probed-endpoints.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { kubernetesOf } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
+import { hostAndPortOf } from '../../../harness/endpoints/addresses.ts'
 
 type Endpoints = GenericTarget['doors']
 

@@ -19,14 +19,3 @@ export function wordingOf<W extends Words>(words: W, { words: own = {} }: Pick<T
     Object.entries(words).map(([key, { is }]) => [key, own[key] === undefined ? [is].flat() : [own[key]]]),
   ) as unknown as Wording<W>
 }
-
-/**
- * The source of a pattern that matches any of them. The longest comes first, since one may be a prefix of another. The
- * pattern appears in messages, where the output of RegExp.escape would be unreadable.
- */
-export function alternatives(all: readonly string[]): string {
-  return all
-    .toSorted((a, b) => b.length - a.length)
-    .map(word => word.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`).replaceAll(/\s+/g, String.raw`\s+`))
-    .join('|')
-}

@@ -1,6 +1,7 @@
 // The labels by which Haywire finds things in Expressway's web UI and console output, each with its source.
-import { alternatives, wordingOf, type Wording, type Words } from '../contract/labels.ts'
+import { wordingOf, type Wording, type Words } from '../contract/labels.ts'
 import type { ExpresswayTarget } from './target.ts'
+import { alternatives } from '../../text/words.ts'
 
 const interfaces = 'Administrator Guide X15.0, Expressway Interfaces'
 const alarms = 'Administrator Guide X14.0, Status > Alarms'

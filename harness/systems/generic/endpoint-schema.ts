@@ -2,9 +2,10 @@
 import { isIP } from 'node:net'
 import { z } from 'zod'
 import { longestMs, tooLong } from '../../time/duration.ts'
-import { eachNode, type GenericEndpoint } from './endpoint.ts'
+import type { GenericEndpoint } from './endpoint.ts'
 import { command, maybeSecret, pattern, type Mistake } from '../../target/keys/fields.ts'
 import { headerMistakes, hostName, httpFields } from '../../target/keys/http.ts'
+import { eachNode } from '../../endpoints/addresses.ts'
 
 const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, udp://HOST:PORT, or ping://HOST'
 

@@ -13,7 +13,7 @@ import { probedEndpointsOf } from './probed-endpoints.ts'
 import { adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
 import type { GenericTarget } from './target.ts'
 import { isClientPod } from '../../probes/connect.ts'
-import { relayFailure, unlessRelayFailed } from './endpoint-route.ts'
+import { relayFailure, unlessRelayFailed } from '../../probes/endpoint-route.ts'
 import { runsInClientPod } from './client-command.ts'
 
 export interface EndpointTrial {

@@ -2,6 +2,7 @@
 import { dataNodesOf, type TargetNode } from '../../target/target.ts'
 import type { EndpointKeys } from './endpoint-schema.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
+import { eachNode, namesItsNode } from '../../endpoints/addresses.ts'
 
 export type GenericEndpoint = NetworkEndpoint | CommandEndpoint
 
@@ -24,9 +25,6 @@ export type Payload = NonNullable<EndpointKeys['send']>
 
 export type MaybeSecret = NonNullable<EndpointKeys['body']>
 
-/** What stands for a node's own address in a URL. */
-export const eachNode = /^(\w+:\/\/)NODE(?=[:/]|$)/
-
 /** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
 export function isOnEachNode(endpoint: GenericEndpoint): boolean {
   return 'url' in endpoint ? eachNode.test(endpoint.url) : namesItsNode(endpoint.command)
@@ -35,11 +33,6 @@ export function isOnEachNode(endpoint: GenericEndpoint): boolean {
 /** Whether its request may be repeated on one connection. */
 export function isKeptAlive(endpoint: GenericEndpoint): boolean {
   return 'url' in endpoint && (endpoint.keepAlive ?? endpoint.url.startsWith('http'))
-}
-
-/** Whether a command or URL refers to a node, and so is used once for each. */
-export function namesItsNode(text: string): boolean {
-  return /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(text)
 }
 
 /** The nodes that have an endpoint of which each node has its own. */

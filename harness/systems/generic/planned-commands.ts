@@ -1,10 +1,10 @@
 // For `--plan`: the commands of a target file that run alongside the scenarios, and not as one of their steps.
 import { describeSource } from '../../source.ts'
 import type { PlannedCommand } from '../contract/system.ts'
-import { momentsOf } from './inspections/placeholders.ts'
+import { momentsOf } from '../../sources/placeholders.ts'
 import { statusSourcesOn } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
-import type { NamedCheck } from './inspections/keys.ts'
+import type { NamedCheck } from '../../sources/keys.ts'
 import { needsClientContainer, runsInClientPod } from './client-command.ts'
 
 export function plannedCommands(target: GenericTarget): PlannedCommand[] {

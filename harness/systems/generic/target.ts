@@ -1,7 +1,7 @@
 // The target of a generic cluster: its endpoints, and the user's commands that query it, write to it and read from it.
 import type { Target } from '../../target/target.ts'
 import type { GenericEndpoint, NetworkEndpoint } from './endpoint.ts'
-import type { InspectionKeys } from './inspections/keys.ts'
+import type { InspectionKeys } from '../../sources/keys.ts'
 import type { OperationKeys } from './operations/keys.ts'
 import type { QuorumKeys } from './quorum/keys.ts'
 import type { RegisterKeys } from './registers/keys.ts'

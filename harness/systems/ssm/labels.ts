@@ -1,7 +1,8 @@
 // The labels that Haywire looks for on SSM On-Prem's pages, each with its source.
 import type { TextPattern } from '../../access/browser/page-query.ts'
-import { alternatives, wordingOf, type Wording, type Words } from '../contract/labels.ts'
+import { wordingOf, type Wording, type Words } from '../contract/labels.ts'
 import type { SsmTarget } from './target.ts'
+import { alternatives } from '../../text/words.ts'
 
 const article = 'Cisco document 217212, SSM On-Prem 8.x High Availability Cluster'
 const page = `${article}, High Availability`

@@ -1,6 +1,7 @@
 // The labels, headings and paths that Haywire relies on to read ZStack, each with its source.
 import type { Target } from '../../target/target.ts'
-import { alternatives, wordingOf, type Wording, type Words } from '../contract/labels.ts'
+import { wordingOf, type Wording, type Words } from '../contract/labels.ts'
+import { alternatives } from '../../text/words.ts'
 
 const manual = 'ZStack, high availability of the management VM on shared file systems'
 const zstack = 'zstackio/zstack 3.0.0'

@@ -4,9 +4,9 @@ import { expectsText, goesToShell, longForm, saySource } from '../../../source.t
 import type { SourceLike } from '../../../target/keys/source.ts'
 import { dataNodesOf, hasConsole, hasShell, type TargetNode } from '../../../target/target.ts'
 import type { Feature } from '../feature.ts'
-import type { NamedCheck, SyncedItem } from '../inspections/keys.ts'
-import { serverOf } from '../inspections/paths.ts'
-import { isOnEachNode, usesPrimary } from '../inspections/placeholders.ts'
+import type { NamedCheck, SyncedItem } from '../../../sources/keys.ts'
+import { serverOf } from '../../../sources/paths.ts'
+import { isOnEachNode, usesPrimary } from '../../../sources/placeholders.ts'
 import type { GenericTarget } from '../target.ts'
 
 interface Use {

@@ -14,8 +14,9 @@ import { mostTimeoutMs } from '../sampler/pace.ts'
 import type { GenericTarget } from '../target.ts'
 import { statusLag } from './checks.ts'
 import { mismatchesOf, type Fingerprint, type ItemReader } from './fingerprint.ts'
-import type { ItemChange } from './keys.ts'
-import { placesOf, Sources } from './sources.ts'
+import type { ItemChange } from '../../../sources/keys.ts'
+import { Sources } from './sources.ts'
+import { placesOf } from '../../../sources/where.ts'
 
 export interface Change extends ItemChange {
   item: string

@@ -2,10 +2,12 @@
 import { randomUUID, scrypt } from 'node:crypto'
 import { promisify } from 'node:util'
 import { messageOf } from '../../../text/error-text.ts'
-import type { SyncedItem } from './keys.ts'
-import type { Place } from './placeholders.ts'
-import { placeName, placesOf, readEach, type Sources } from './sources.ts'
-import { linesOf } from './synced-lines.ts'
+import type { SyncedItem } from '../../../sources/keys.ts'
+import type { Place } from '../../../sources/placeholders.ts'
+import type { Sources } from './sources.ts'
+import { linesOf } from '../../../sources/synced-lines.ts'
+import { placeName, placesOf } from '../../../sources/where.ts'
+import { readEach } from '../../../sources/read.ts'
 
 export interface Fingerprint {
   salt: string

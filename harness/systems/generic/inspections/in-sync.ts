@@ -2,13 +2,15 @@
 import { listed } from '../../../checks/analysis/say.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import type { PollResult } from '../../../time/eventually.ts'
-import type { ItemChange, SyncedItem } from './keys.ts'
-import { NoEvidence, OnlyTimeouts, picturedNow } from './output.ts'
-import type { Place } from './placeholders.ts'
-import { placeName, readEach, type Sources } from './sources.ts'
-import { changesBetween, digestOf, linesOf } from './synced-lines.ts'
-import { quotedAgainst } from './text.ts'
-import { nothingChecked, whyEmptyProof } from './empty-proof.ts'
+import type { ItemChange, SyncedItem } from '../../../sources/keys.ts'
+import { NoEvidence, OnlyTimeouts, picturedNow } from '../../../sources/output.ts'
+import type { Place } from '../../../sources/placeholders.ts'
+import type { Sources } from './sources.ts'
+import { changesBetween, digestOf, linesOf } from '../../../sources/synced-lines.ts'
+import { quotedAgainst } from '../../../sources/text.ts'
+import { nothingChecked, whyEmptyProof } from '../../../sources/empty-proof.ts'
+import { placeName } from '../../../sources/where.ts'
+import { readEach } from '../../../sources/read.ts'
 
 /** The lines that one or more places gave. */
 export interface Copy {

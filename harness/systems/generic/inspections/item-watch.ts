@@ -9,9 +9,11 @@ import { changeOf, undoInScenario, type Change } from './change.ts'
 import { nodesStayInSync } from './checks.ts'
 import { fingerprintOf, type Fingerprint } from './fingerprint.ts'
 import { lookAtItem, type Comparison } from './in-sync.ts'
-import type { Source, SyncedItem } from './keys.ts'
-import { placesOf, readEach, type Sources } from './sources.ts'
-import { changesBetween, linesOf } from './synced-lines.ts'
+import type { Source, SyncedItem } from '../../../sources/keys.ts'
+import type { Sources } from './sources.ts'
+import { changesBetween, linesOf } from '../../../sources/synced-lines.ts'
+import { placesOf } from '../../../sources/where.ts'
+import { readEach } from '../../../sources/read.ts'
 
 export interface WatchParts {
   access: Access

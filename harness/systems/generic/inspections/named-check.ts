@@ -2,28 +2,19 @@
 import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { listed } from '../../../checks/analysis/say.ts'
 import { note } from '../../../scenario/steps/notes.ts'
-import type { TargetNode } from '../../../target/target.ts'
 import type { PollResult } from '../../../time/eventually.ts'
-import type { NamedCheck } from './keys.ts'
-import { OnlyTimeouts, picturedNow } from './output.ts'
-import { filledIn, refersToPrimary, type Place } from './placeholders.ts'
-import { placeName, placesOf, readEach, type Sources } from './sources.ts'
-import { quoted } from './text.ts'
+import type { NamedCheck } from '../../../sources/keys.ts'
+import { OnlyTimeouts, picturedNow } from '../../../sources/output.ts'
+import { filledIn, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
+import type { Sources } from './sources.ts'
+import { quoted } from '../../../sources/text.ts'
 import { displayed } from '../../../text/displayed-text.ts'
-import { nothingChecked, whyEmptyProof } from './empty-proof.ts'
-import { problemIn } from './judge.ts'
-import { judgedOutput, sayEach } from './judged-lines.ts'
+import { nothingChecked, whyEmptyProof } from '../../../sources/empty-proof.ts'
+import { problemIn } from '../../../sources/judge.ts'
+import { judgedOutput, sayEach } from '../../../sources/judged-lines.ts'
 import { message } from '../../../message.ts'
-
-/** The nodes that can be asked. */
-export interface Reach {
-  /** no fault affects them */
-  intact: TargetNode[]
-  /** a fault affects them, but they run and may still be the primary */
-  impaired: TargetNode[]
-  /** those of `impaired` that are cut off from the clients or the majority, and cannot show the cluster's state */
-  sidelined?: string[]
-}
+import { placeName, placesOf, type Reach } from '../../../sources/where.ts'
+import { readEach } from '../../../sources/read.ts'
 
 /** The nodes are known only when the check is read. */
 const inWords = {

@@ -1,8 +1,8 @@
 // The schemas of `inSync` and `checks`, and the mistakes that show only in the whole target file.
 import { z } from 'zod'
 import type { GenericTarget } from '../target.ts'
-import { namedCheck, syncedItem, type NamedCheck, type SyncedItem } from './keys.ts'
-import { isOnEachNode, refersToPrimary, usesPrimary } from './placeholders.ts'
+import { namedCheck, syncedItem, type NamedCheck, type SyncedItem } from '../../../sources/keys.ts'
+import { isOnEachNode, refersToPrimary, usesPrimary } from '../../../sources/placeholders.ts'
 import { hasGroup, sourceMistakes } from '../../../target/keys/source.ts'
 import { mistakeIf, type Mistake } from '../../../target/keys/fields.ts'
 

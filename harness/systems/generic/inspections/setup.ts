@@ -6,12 +6,13 @@ import type { CommandInspection } from '../../contract/setup.ts'
 import { mostTimeoutMs } from '../sampler/pace.ts'
 import type { GenericTarget } from '../target.ts'
 import { lookAtItem } from './in-sync.ts'
-import type { NamedCheck, Source, SyncedItem } from './keys.ts'
+import type { NamedCheck, Source, SyncedItem } from '../../../sources/keys.ts'
 import { lookAtCheck } from './named-check.ts'
-import { NoEvidence, readLimitS } from './output.ts'
-import { isOnEachNode, momentsOf } from './placeholders.ts'
-import { placesOf, Sources } from './sources.ts'
+import { NoEvidence, readLimitS } from '../../../sources/output.ts'
+import { isOnEachNode, momentsOf } from '../../../sources/placeholders.ts'
+import { Sources } from './sources.ts'
 import { requireValidSyntax } from './change.ts'
+import { placesOf } from '../../../sources/where.ts'
 
 type Trial = CommandInspection<GenericTarget>['see']
 

@@ -1,7 +1,7 @@
 // What `target new` asks about `inSync` and `checks`.
 import type { Dialogue, SetupTopic } from '../../contract/setup.ts'
 import { listed } from '../../../target/keys/fields.ts'
-import { moments, type PageStep } from './keys.ts'
+import { moments, type PageStep } from '../../../sources/keys.ts'
 
 export const topics: SetupTopic[] = [
   {

@@ -2,11 +2,11 @@
 import { sayEnded, type CommandExit } from '../../../host/commands.ts'
 import { answerWith, type Place, type RegisterStore } from '../../../workload/register-store.ts'
 import { BaselineTimeout } from '../baseline-timeout.ts'
-import { namesItsNode } from '../endpoint.ts'
 import { writeAnswerOf, writeMs } from '../records.ts'
 import type { GenericTarget } from '../target.ts'
 import { endpointPlaces, nodePlaces } from './places.ts'
 import { runAsClient } from '../client-command.ts'
+import { namesItsNode } from '../../../endpoints/addresses.ts'
 
 /** Undefined if the target has no such commands. */
 export function commandRegisters(target: GenericTarget): RegisterStore | undefined {

@@ -3,8 +3,8 @@ import { addressOf, dataNodesOf, type TargetNode } from '../../../target/target.
 import type { WorkloadEndpoint } from '../../../workload/module-definition.ts'
 import type { NamedPlace } from '../../../workload/register-store.ts'
 import { isOnEachNode } from '../endpoint.ts'
-import { hostAndPortOf } from '../probed-endpoints.ts'
 import type { GenericTarget } from '../target.ts'
+import { hostAndPortOf } from '../../../endpoints/addresses.ts'
 
 export function nodePlaces({ nodes }: GenericTarget, locate: (node: TargetNode) => string = addressOf): NamedPlace[] {
   return dataNodesOf(nodes).map(node => ({

@@ -5,10 +5,11 @@ import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { longForm, readSource, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../target/keys/source.ts'
-import { answerIn, roleIn, valueIn } from '../inspections/judge.ts'
-import { hasWords, printable, quoted } from '../inspections/text.ts'
+import { answerIn, roleIn, valueIn } from '../../../sources/judge.ts'
+import { printable, quoted } from '../../../sources/text.ts'
 import type { Ran } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
+import { hasWords } from '../../../text/words.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
 export type Reads = Map<string, Promise<SourceResult>>

@@ -17,11 +17,11 @@ import { addressOf } from '../../../target/target.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { AfterChange } from '../../contract/observer.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
-import { confirmed } from '../../generic/inspections/confirmed.ts'
-import { quotedLines } from '../../generic/inspections/judged-lines.ts'
-import { expectationOf, type Reach } from '../../generic/inspections/named-check.ts'
-import { readLimitS } from '../../generic/inspections/output.ts'
-import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../generic/inspections/placeholders.ts'
+import { confirmed } from '../../../sources/confirmed.ts'
+import { quotedLines } from '../../../sources/judged-lines.ts'
+import { expectationOf } from '../../generic/inspections/named-check.ts'
+import { readLimitS } from '../../../sources/output.ts'
+import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed, parseOn, sayOn, type On } from './places.ts'
 import { noPrimary, StepReader } from './step-reader.ts'
 import {
@@ -33,6 +33,7 @@ import {
   type Use,
 } from './step-source.ts'
 import { comparedWith, withValue, type Value } from './values.ts'
+import type { Reach } from '../../../sources/where.ts'
 
 /** What a run gives these steps. A dry run has no `reach` and no `beforeChange`. */
 export interface StepParts {

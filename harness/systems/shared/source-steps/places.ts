@@ -9,8 +9,8 @@ import { message } from '../../../message.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import type { SourceOptions } from '../../../scenario/source-steps.ts'
 import { addressOf, type Target, type TargetNode } from '../../../target/target.ts'
-import type { NamedCheck } from '../../generic/inspections/keys.ts'
-import type { Reach } from '../../generic/inspections/named-check.ts'
+import type { NamedCheck } from '../../../sources/keys.ts'
+import type { Reach } from '../../../sources/where.ts'
 
 export type On = NonNullable<NamedCheck['on']>
 

@@ -5,15 +5,9 @@ import { expectsText, goesToConsole } from '../../../source.ts'
 import { placeholderNames, sourceFields, sourceMistakes } from '../../../target/keys/source.ts'
 import { dataNodesOf, type Target } from '../../../target/target.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
-import {
-  namedCheck,
-  syncedItem,
-  type InspectionKeys,
-  type NamedCheck,
-  type SyncedItem,
-} from '../../generic/inspections/keys.ts'
-import type { LabelledStep } from '../../generic/inspections/page-steps.ts'
-import { withServer } from '../../generic/inspections/paths.ts'
+import { namedCheck, syncedItem, type InspectionKeys, type NamedCheck, type SyncedItem } from '../../../sources/keys.ts'
+import type { LabelledStep } from '../../../sources/page/page-steps.ts'
+import { withServer } from '../../../sources/paths.ts'
 import { checkMistakes } from '../../generic/inspections/schema.ts'
 import { machineNamed } from './places.ts'
 

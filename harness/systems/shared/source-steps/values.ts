@@ -1,11 +1,11 @@
 // Turns answers into values that can be remembered and compared. An empty or failed answer is never a value.
 import { displayed } from '../../../text/displayed-text.ts'
-import { whyEmptyProof } from '../../generic/inspections/empty-proof.ts'
+import { whyEmptyProof } from '../../../sources/empty-proof.ts'
 import { differencesAmong } from '../../generic/inspections/in-sync.ts'
-import { valueIn } from '../../generic/inspections/judge.ts'
-import { quotedLines } from '../../generic/inspections/judged-lines.ts'
-import type { Output } from '../../generic/inspections/output.ts'
-import { linesOf } from '../../generic/inspections/synced-lines.ts'
+import { valueIn } from '../../../sources/judge.ts'
+import { quotedLines } from '../../../sources/judged-lines.ts'
+import type { Output } from '../../../sources/output.ts'
+import { linesOf } from '../../../sources/synced-lines.ts'
 import type { Answer, StepReader } from './step-reader.ts'
 
 export interface Value {

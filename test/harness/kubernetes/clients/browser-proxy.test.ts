@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
 import { openAccess } from '../../../../harness/access/index.ts'
-import type { Source } from '../../../../harness/systems/generic/inspections/keys.ts'
+import type { Source } from '../../../../harness/sources/keys.ts'
 import { Sources } from '../../../../harness/systems/generic/inspections/sources.ts'
 import { localRelay, serve } from './local-relay.ts'
 

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { findBrowser, KeptBrowser } from '../../../../../harness/access/browser/browser.ts'
-import type { Source } from '../../../../../harness/systems/generic/inspections/keys.ts'
-import { PageSession } from '../../../../../harness/systems/generic/inspections/read-page.ts'
+import type { Source } from '../../../../../harness/sources/keys.ts'
+import { PageSession } from '../../../../../harness/sources/page/read-page.ts'
 import { untilEnd } from '../../../../until-end.ts'
 
 describe.skipIf(!findBrowser())('with a browser', () => {

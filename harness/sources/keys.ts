@@ -1,13 +1,22 @@
 // The keys of a target file that read the product through its GUI and CLI: `inSync` and `checks`.
 import { z } from 'zod'
-import { command, oneOrMore, pattern } from '../../../target/keys/fields.ts'
-import { readingFields, sourceFields, type PageStep, type Source } from '../../../target/keys/source.ts'
+import { command, oneOrMore, pattern } from '../target/keys/fields.ts'
+import { readingFields, sourceFields, type PageStep, type Source } from '../target/keys/source.ts'
+import type { Target } from '../target/target.ts'
+import type { NodeEnv } from '../own-commands.ts'
 
 export interface InspectionKeys {
   /** things that must be equal on all nodes, and equal before and after the faults */
   inSync?: Record<string, SyncedItem>
   /** the user's GUI and CLI checks, by name */
   checks?: Record<string, NamedCheck>
+}
+
+/** What a source may use of a target. Only a generic cluster has the optional keys, and only a product has `gui`. */
+export interface SourceTarget extends Target, InspectionKeys {
+  doors?: Record<string, (Omit<Source, 'expect'> & { url: string }) | { command: string }>
+  onThisHost?: { folder?: string | undefined; env?: NodeEnv | undefined }
+  gui?: { url?: string }
 }
 
 export const moments = ['before', 'during', 'after', 'no-quorum'] as const

@@ -1,9 +1,8 @@
 // The node and the primary that a command, a URL or an expected text may refer to.
-import { addressOf, hostOf, type TargetNode } from '../../../target/target.ts'
-import { eachNode, namesItsNode } from '../endpoint.ts'
-import { inUrl } from '../probed-endpoints.ts'
+import { addressOf, hostOf, type TargetNode } from '../target/target.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
-import { withVariables } from '../../../text/variables.ts'
+import { withVariables } from '../text/variables.ts'
+import { eachNode, namesItsNode, inUrl } from '../endpoints/addresses.ts'
 
 /** Where and when a source is read. */
 export interface Place {
@@ -14,7 +13,7 @@ export interface Place {
   variables?: Record<string, string> | undefined
 }
 
-export { placeholderNames } from '../../../target/keys/source.ts'
+export { placeholderNames } from '../target/keys/source.ts'
 
 export function variablesAt({ node, primary, variables }: Place): Record<string, string> {
   return {

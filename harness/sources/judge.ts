@@ -1,12 +1,13 @@
 // Says whether the output of a source is as expected.
-import type { SourceResult } from '../../../source-result.ts'
-import type { TargetNode } from '../../../target/target.ts'
-import { displayed } from '../../../text/displayed-text.ts'
+import type { SourceResult } from '../source-result.ts'
+import type { TargetNode } from '../target/target.ts'
+import { displayed } from '../text/displayed-text.ts'
 import { whyEmptyProof } from './empty-proof.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
-import { affirms, hasWords, nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+import { nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+import { affirms, hasWords } from '../text/words.ts'
 
 export interface Judging {
   place: Place

@@ -1,5 +1,5 @@
 // Confirms a good reading, because a command that mostly fails would also give one if it is repeated often enough.
-import type { PollResult } from '../../../time/eventually.ts'
+import type { PollResult } from '../time/eventually.ts'
 
 type Look<T> = (signal: AbortSignal) => Promise<PollResult<T>>
 

@@ -1,10 +1,9 @@
 // Runs the command of a source, on a node or on this host, and returns what it printed.
 import { randomUUID } from 'node:crypto'
-import { quote, type Access } from '../../../access.ts'
-import { runHere } from '../../../host/commands.ts'
-import { clientVariables, forTestHost, userShellOn } from '../../../own-commands.ts'
-import type { GenericTarget } from '../target.ts'
-import type { Source } from './keys.ts'
+import { quote, type Access } from '../access.ts'
+import { runHere } from '../host/commands.ts'
+import { clientVariables, forTestHost, userShellOn } from '../own-commands.ts'
+import type { Source, SourceTarget } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
 
@@ -66,7 +65,7 @@ export function endsInTest({ command, clientCommand }: Source): boolean {
 export async function readOnThisHost(
   { clientCommand = '', exitCode }: Source,
   place: Place,
-  target: GenericTarget,
+  target: SourceTarget,
   { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
@@ -89,7 +88,7 @@ export async function readOnThisHost(
 }
 
 /** Where commands on this host run. A product's target has no such key. */
-export function folderOf({ onThisHost }: Partial<GenericTarget>): string {
+export function folderOf({ onThisHost }: Partial<SourceTarget>): string {
   return onThisHost?.folder ?? process.cwd()
 }
 

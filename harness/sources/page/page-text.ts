@@ -1,10 +1,10 @@
 // The text of a page as it is displayed, which its phrases alone do not give.
 import type { Page } from 'playwright-core'
-import type { Phrase } from '../../../access/browser/phrases.ts'
-import { wordsOf } from '../../../access/browser/secrets-on-page.ts'
-import { Seen } from '../../../access/browser/page-query.ts'
-import { loginWords } from './empty-proof.ts'
-import type { Output } from './output.ts'
+import type { Phrase } from '../../access/browser/phrases.ts'
+import { wordsOf } from '../../access/browser/secrets-on-page.ts'
+import { Seen } from '../../access/browser/page-query.ts'
+import { loginWords } from '../empty-proof.ts'
+import type { Output } from '../output.ts'
 
 export async function displayedOn(
   page: Page,

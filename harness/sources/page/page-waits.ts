@@ -1,8 +1,8 @@
 // Waits until a page has finished loading and changing.
 import type { Page } from 'playwright-core'
-import type { PageReader } from '../../../access/browser/page-reader.ts'
-import type { Seen } from '../../../access/browser/page-query.ts'
-import { NotObserved } from '../../../time/eventually.ts'
+import type { PageReader } from '../../access/browser/page-reader.ts'
+import type { Seen } from '../../access/browser/page-query.ts'
+import { NotObserved } from '../../time/eventually.ts'
 
 /** How long to wait for a page's network to be quiet. */
 const idleLimitMs = 3000

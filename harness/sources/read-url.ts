@@ -1,11 +1,13 @@
 // Requests the URL of a source as an endpoint's probe would, and returns the body.
-import { responseAt } from '../../../probes/http.ts'
-import type { PodTarget, TargetNode } from '../../../target/target.ts'
-import { probedEndpointsOf } from '../probed-endpoints.ts'
+import { responseAt } from '../probes/http.ts'
+import { type PodTarget, type TargetNode, dataNodesOf } from '../target/target.ts'
 import type { Source } from './keys.ts'
 import { failedBy, readLimitS, type Output } from './output.ts'
 import { filledIn, urlAt, type Place } from './placeholders.ts'
 import { loginWords } from './empty-proof.ts'
+import { httpAt } from '../probes/written-request.ts'
+import { jumpHostOf } from '../probes/endpoint-route.ts'
+import { hostAndPortOf } from '../endpoints/addresses.ts'
 
 export async function readUrl(
   source: Source,
@@ -22,9 +24,9 @@ export async function readUrl(
     serves: acceptStatus,
     ...(serverName && { serverName: serverName.replace(/\bNODE\b/, place.node?.name ?? 'NODE') }),
   }
-  const [endpoint] = probedEndpointsOf({ doors: { [url]: written }, nodes: place.node ? [place.node] : nodes })
-  if (!endpoint?.http) throw new Error(`${url} is not an http or https URL`)
-  const response = await responseAt({ ...endpoint, via: pods ?? endpoint.via }, endpoint.http, limitS * 1000)
+  const address = new URL(written.url)
+  const via = pods ?? jumpHostOf(written, place.node ? [place.node] : dataNodesOf(nodes))
+  const response = await responseAt({ ...hostAndPortOf(address), via }, httpAt(url, address, written), limitS * 1000)
   if ('error' in response)
     return {
       text: '',

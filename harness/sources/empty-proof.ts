@@ -1,12 +1,12 @@
 // Recognizes output that satisfies a check without showing the cluster: a login page, an error, or half a page.
-import type { TargetNode } from '../../../target/target.ts'
-import { displayed } from '../../../text/displayed-text.ts'
+import type { TargetNode } from '../target/target.ts'
+import { displayed } from '../text/displayed-text.ts'
 import type { NamedCheck, SyncedItem } from './keys.ts'
 import { missedAsPattern } from './near-misses.ts'
 import { NoEvidence, type Output } from './output.ts'
 import type { Place } from './placeholders.ts'
 import { nodeIn, quoted } from './text.ts'
-import { withoutSecrets } from '../../../text/secrets-in-text.ts'
+import { withoutSecrets } from '../text/secrets-in-text.ts'
 
 export const loginWords = /\b(?:log|sign)[ -]?[io]n\b|登录|anmeld|connexion|accedi/i
 

@@ -1,35 +1,9 @@
 // Finds words and nodes in what a command or page shows, and prepares that text for messages and evidence.
-import { namesOf, type TargetNode } from '../../../target/target.ts'
-import { displayed } from '../../../text/displayed-text.ts'
+import { namesOf, type TargetNode } from '../target/target.ts'
+import { displayed } from '../text/displayed-text.ts'
+import { hasWords, inOneLine } from '../text/words.ts'
 
 export { displayed as printable }
-
-/** Of the scripts that put spaces between words. */
-const letter = String.raw`[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}]`
-const [startsWord, endsWord] = [new RegExp(`^${letter}`, 'u'), new RegExp(`${letter}$`, 'u')]
-
-/** Matches whole words only: `node-1` is not in `node-10`, nor `active` in `inactive`. Any whitespace is one space. */
-export function hasWords(text: string, words: string): boolean {
-  const wanted = inOneLine(words)
-  const before = startsWord.test(wanted) ? String.raw`(?<!${letter}-?|\d\.(?=\d))` : ''
-  const after = endsWord.test(wanted) ? String.raw`(?!-?${letter}|(?<=\d)\.\d)` : ''
-  return new RegExp(before + RegExp.escape(wanted) + after, 'u').test(inOneLine(text))
-}
-
-const negation = [
-  String.raw`(?:\bnot|n['’]t|\bno longer)[ \t]+(?:yet[ \t]+)?`,
-  String.raw`\b(?:non(?: è)?|pas|n['’]est plus|nicht) (?:(?:ancora|più|encore|mehr) )?`,
-  '[不未非无無没沒][是再能可有法在]?',
-].join('|')
-
-/** Like `hasWords`, but `healthy` is not in `not healthy`, nor `正常` in `不正常`. */
-export function affirms(text: string, words: string): boolean {
-  const wanted = inOneLine(words)
-    .split(' ')
-    .map(RegExp.escape)
-    .join(String.raw`\s+`)
-  return hasWords(displayed(text).replaceAll(new RegExp(`(?:${negation})${wanted}`, 'gi'), '_'), words)
-}
 
 type NamedNode = Pick<TargetNode, 'name' | 'addresses' | 'pod'>
 
@@ -83,8 +57,4 @@ export function nearestLine(text: string, wanted: string): string {
   const shared = lines.map(line => words.filter(word => line.toLowerCase().includes(word)).length)
   const most = shared.reduce((a, b) => Math.max(a, b), 0)
   return most === 0 ? text : (lines[shared.indexOf(most)] ?? text)
-}
-
-function inOneLine(text: string): string {
-  return displayed(text).replaceAll(/\s+/g, ' ').trim()
 }

@@ -1,10 +1,9 @@
 // Completes a source whose `page` or `url` is only a path, so that a test plan need name no address and no login.
-import { AccessError } from '../../../access.ts'
-import { eachNode } from '../endpoint.ts'
-import type { GenericTarget } from '../target.ts'
-import type { Source } from './keys.ts'
+import { AccessError } from '../access.ts'
+import type { Source, SourceTarget } from './keys.ts'
+import { eachNode } from '../endpoints/addresses.ts'
 
-type AnyTarget = Partial<GenericTarget> & { gui?: { url?: string } }
+type AnyTarget = Partial<SourceTarget>
 
 /** The server is that of the first web endpoint. A page has the login of the target's first page on that server. */
 export function withServer(source: Source, target: AnyTarget): Source {

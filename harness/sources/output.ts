@@ -1,6 +1,6 @@
 // What reading a command, a URL or a page gives, and the limits of a read.
-import { AccessError } from '../../../access.ts'
-import type { Output } from '../../../source-result.ts'
+import { AccessError } from '../access.ts'
+import type { Output } from '../source-result.ts'
 
 export type { Output }
 
@@ -20,6 +20,11 @@ export class NoEvidence extends AccessError {
 /** Thrown by a poll that saw nothing but timeouts. */
 export class OnlyTimeouts extends NoEvidence {
   override name = 'OnlyTimeouts'
+}
+
+/** Thrown by a poll to which the product answered with an error message. */
+export class ProductError extends NoEvidence {
+  override name = 'ProductError'
 }
 
 /**

@@ -1,12 +1,11 @@
 // Performs a source's `steps` and `loginSteps` on a page.
-import type { PageReader } from '../../../access/browser/page-reader.ts'
-import { readSecret } from '../../../access/secrets.ts'
-import type { Seen } from '../../../access/browser/page-query.ts'
-import type { PageStep } from './keys.ts'
-import { filledIn, type Place } from './placeholders.ts'
-import { hasWords } from './text.ts'
+import type { PageReader } from '../../access/browser/page-reader.ts'
+import { readSecret } from '../../access/secrets.ts'
+import type { Seen } from '../../access/browser/page-query.ts'
+import type { PageStep } from '../keys.ts'
+import { filledIn, type Place } from '../placeholders.ts'
 import { textOf } from './page-text.ts'
-import { alternatives } from '../../contract/labels.ts'
+import { hasWords, alternatives } from '../../text/words.ts'
 
 /** A step of a built-in product's login, whose field or button has one of these labels. */
 export type LabelledStep = PageStep & { labels?: readonly string[] }

@@ -1,12 +1,13 @@
 // Finds the lines of an output that decide a check, for the evidence and for the words of the report.
-import { listed } from '../../../checks/analysis/say.ts'
-import type { Note } from '../../../scenario/steps/notes.ts'
-import { displayed } from '../../../text/displayed-text.ts'
-import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
+import { listed } from '../checks/analysis/say.ts'
+import type { Note } from '../scenario/steps/notes.ts'
+import { displayed } from '../text/displayed-text.ts'
+import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
 import type { NamedCheck } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
-import { hasWords, nearestLine, quoted } from './text.ts'
+import { nearestLine, quoted } from './text.ts'
+import { hasWords } from '../text/words.ts'
 
 /** How many lines a sentence quotes, and how many are rescued from the middle of a long output. */
 const most = { quoted: 4, rescued: 50 }

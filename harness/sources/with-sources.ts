@@ -1,17 +1,16 @@
 // Lets an `Access` read sources, on any system and in any process.
-import { AccessError, type Access } from '../../../access.ts'
-import { KeptBrowser } from '../../../access/browser/browser.ts'
-import { nodeOf } from '../../../own-commands.ts'
-import type { SourceOptions } from '../../../source-result.ts'
-import type { TargetNode } from '../../../target/target.ts'
-import { displayed } from '../../../text/displayed-text.ts'
-import { asEvidence, withoutSecrets } from '../../../text/secrets-in-text.ts'
-import type { GenericTarget } from '../target.ts'
+import { AccessError, type Access } from '../access.ts'
+import { KeptBrowser } from '../access/browser/browser.ts'
+import { nodeOf } from '../own-commands.ts'
+import type { SourceOptions } from '../source-result.ts'
+import type { TargetNode } from '../target/target.ts'
+import { displayed } from '../text/displayed-text.ts'
+import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
 import { answerIn, roleIn, valueIn } from './judge.ts'
 import { readLimitS } from './output.ts'
-import { Sources } from './sources.ts'
 import { variablesAt } from './placeholders.ts'
-import { redactorFor } from '../../../access/secrets.ts'
+import { redactorFor } from '../access/secrets.ts'
+import { read } from './read.ts'
 
 /** Without a `shared` browser, the first page starts one, which closes with the access. */
 export function withSources(access: Access, shared?: KeptBrowser): Access {
@@ -25,10 +24,10 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
       source,
       { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction, isRole },
     ) {
-      const sources = new Sources(access as Access<GenericTarget>, browser, undefined, () => limitMs / 1000)
+      const reading = { key: called, access, browser, signal, isAction, limitS: limitMs / 1000 }
       const meant = { node: known(node), primary: known(primary), variables }
       const place = runsOn === undefined ? meant : { ...meant, node: known(runsOn), variables: variablesAt(meant) }
-      const output = await sources.read(called, source, place, signal, isAction).catch((error: unknown) => {
+      const output = await read(source, place, reading).catch((error: unknown) => {
         // Samples and heals tell an unreachable node from a broken connection.
         throw error instanceof AccessError && error.cause instanceof AccessError ? error.cause : error
       })

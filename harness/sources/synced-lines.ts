@@ -1,12 +1,13 @@
 // Turns the output of an `inSync` item into lines that can be compared and shown, and shows how two of them differ.
 import { createHash, createHmac, randomBytes } from 'node:crypto'
 import { diff } from 'node:util'
-import { withoutSecrets } from '../../../text/secrets-in-text.ts'
+import { withoutSecrets } from '../text/secrets-in-text.ts'
 import type { SyncedItem } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
-import { affirms, quoted } from './text.ts'
-import { displayed } from '../../../text/displayed-text.ts'
+import { quoted } from './text.ts'
+import { displayed } from '../text/displayed-text.ts'
+import { affirms } from '../text/words.ts'
 
 /** A diff needs memory for the square of this. */
 const mostLines = 2000

@@ -1,6 +1,6 @@
 // Follows the requests that a page makes itself, because what it shows without their answers is incomplete.
 import type { Page, Request, Response } from 'playwright-core'
-import { dropped } from '../../../access/browser/tab.ts'
+import { dropped } from '../../access/browser/tab.ts'
 
 export class PageRequests implements Disposable {
   readonly #page: Page

@@ -1,9 +1,10 @@
 // Recognizes an `absent` text that is missing from an output only because of how it is written.
-import { displayed } from '../../../text/displayed-text.ts'
+import { displayed } from '../text/displayed-text.ts'
 import type { NamedCheck } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
-import { hasWords, quoted } from './text.ts'
+import { quoted } from './text.ts'
+import { hasWords } from '../text/words.ts'
 
 export const absentIsText = 'is plain text, not a pattern; write alternatives as a list, such as [OFFLINE, Stopped]'
 

@@ -1,0 +1,82 @@
+// Reads a source of any kind. No browser starts until a page is read.
+import { AccessError, type Access } from '../access.ts'
+import type { KeptBrowser } from '../access/browser/browser.ts'
+import { clientPodFor, unlessRelayFailed, whyUnroutable } from '../probes/endpoint-route.ts'
+import { unnoted } from '../scenario/steps/notes.ts'
+import { goesToShell, timeoutOf } from '../source.ts'
+import { withComplaintJudged } from './judge.ts'
+import type { Source } from './keys.ts'
+import { mostCharacters, tooMuch, type Output } from './output.ts'
+import { readPage } from './page/sessions.ts'
+import { withServer } from './paths.ts'
+import type { Place } from './placeholders.ts'
+import { readOnNode, readOnThisHost, type ReadLimits } from './read-command.ts'
+import { readVerbatim } from './read-console.ts'
+import { readUrl } from './read-url.ts'
+
+interface Reading extends ReadLimits {
+  /** its name in messages, such as its place in the target file */
+  key: string
+  access: Access
+  browser: KeptBrowser
+}
+
+/** The source's own `timeout` replaces `limitS`. Rejects only if Haywire's own access fails, or if it is aborted. */
+export async function read(source: Source, place: Place, reading: Reading): Promise<Output> {
+  const limitS = Math.ceil((timeoutOf(source) ?? 1000 * reading.limitS) / 1000)
+  const output = await untilAbort(
+    () => readByKind(withServer(source, reading.access.target), place, { ...reading, limitS }),
+    reading.signal,
+  )
+  if (output.text.length > mostCharacters) return { text: '', failure: tooMuch, unanswered: true }
+  return withComplaintJudged(output, source, place)
+}
+
+/** Pages share one browser, and are read in turn. If all loaded at once on a small host, each would time out. */
+export async function readEach<T>({ page }: Source, places: Place[], read: (place: Place) => Promise<T>): Promise<T[]> {
+  if (page === undefined) return Promise.all(places.map(read))
+  const results: T[] = []
+  for (const place of places) results.push(await read(place))
+  return results
+}
+
+/**
+ * Keeps the raw output out of the step's evidence, and stops waiting at the abort, which a user's module may ignore.
+ * Any failure of Haywire's own access makes an assertion unknown.
+ */
+export async function untilAbort<T>(read: () => Promise<T>, signal: AbortSignal): Promise<T> {
+  signal.throwIfAborted()
+  const { promise: aborted, reject } = Promise.withResolvers<never>()
+  const abort = (): void => reject(signal.reason)
+  signal.addEventListener('abort', abort)
+  try {
+    return await Promise.race([aborted, unnoted(read)])
+  } catch (error) {
+    if (!(error instanceof AccessError) || error.kind === 'host-changed') throw error
+    throw new AccessError('broken', error.message, { cause: error })
+  } finally {
+    signal.removeEventListener('abort', abort)
+  }
+}
+
+function readByKind(source: Source, place: Place, reading: Reading): Promise<Output> {
+  const [{ node }, { key, access }] = [place, reading]
+  const unroutable = whyUnroutable(source, access.target)
+  if (unroutable !== undefined) throw new AccessError('missing', `\`${key}\`: ${unroutable}`)
+  if (source.clientCommand !== undefined) return readOnThisHost(source, place, access.target, reading)
+  if ((source.url ?? source.page) !== undefined) return readOverHttp(source, place, reading)
+  if (!node) throw new AccessError('missing', `\`${key}\` is a command, so it needs a node`)
+  return goesToShell(source, access.target, node) && !source.answers
+    ? readOnNode(source, place, access, reading)
+    : readVerbatim(source, { ...place, node }, access, reading)
+}
+
+function readOverHttp(source: Source, place: Place, reading: Reading): Promise<Output> {
+  const { target } = reading.access
+  const pods = clientPodFor({ url: source.url ?? source.page ?? '', via: source.via }, target)
+  const request = (): Promise<Output> =>
+    source.url === undefined
+      ? readPage(source, place, { ...reading, target, pods })
+      : readUrl(source, place, target.nodes, reading.limitS, pods)
+  return unlessRelayFailed(pods, request, ({ failure }) => failure !== undefined)
+}

@@ -1,0 +1,30 @@
+// Finds the nodes on which a source is read.
+import { dataNodesOf, type TargetNode } from '../target/target.ts'
+import type { NamedCheck, Source } from './keys.ts'
+import { isOnEachNode, urlAt, type Place } from './placeholders.ts'
+
+/** The nodes that can be asked. */
+export interface Reach {
+  /** no fault affects them */
+  intact: TargetNode[]
+  /** a fault affects them, but they run and may still be the primary */
+  impaired: TargetNode[]
+  /** those of `impaired` that are cut off from the clients or the majority, and cannot show the cluster's state */
+  sidelined?: string[]
+}
+
+/** Where a source is read, if these nodes can be asked. */
+export function placesOf(source: NamedCheck, nodes: readonly TargetNode[], primary?: TargetNode): Place[] {
+  if (!isOnEachNode(source)) return [{ primary }]
+  const { on = 'all' } = source
+  const chosen = Array.isArray(on)
+    ? nodes.filter(({ name }) => on.includes(name))
+    : dataNodesOf(nodes).filter(node => on === 'all' || (on === 'primary') === (node.name === primary?.name))
+  return chosen.map(node => ({ node, primary }))
+}
+
+/** `node-1`, or what is read if that belongs to no node. */
+export function placeName({ url, page }: Source, place: Place): string {
+  const address = url ?? page
+  return place.node?.name ?? (address === undefined ? 'the command' : urlAt(address, place))
+}
