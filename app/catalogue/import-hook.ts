@@ -22,7 +22,7 @@ registerHooks({
   resolve(specifier, context, next) {
     const path = byPackageName(specifier) ?? byFilePath(specifier, context.parentURL)
     if (path !== undefined)
-      return Object.hasOwn(releasedPaths, path)
+      return Object.hasOwn(releasedPaths, path) && !Object.hasOwn(importable, specifier)
         ? { url: forwarded + path, format: 'module', shortCircuit: true }
         : next(urlOf(path), context)
     const found = next(specifier, context)

@@ -1,4 +1,5 @@
 // What each import path of the library leads to: an entry point, or a released path that is forwarded to today's code.
+import names from '../../harness/compat/released-exports.json' with { type: 'json' }
 import table from '../../harness/compat/released-paths.json' with { type: 'json' }
 
 /**
@@ -17,6 +18,9 @@ export interface Forwarding {
 /** Every released path. The list is closed: newer modules are public only through the entry points. */
 export const releasedPaths: Readonly<Record<string, Forwarding>> = table
 
+/** All that each of those paths has exported in a release. This list is closed too. */
+export const releasedNames: Readonly<Record<string, { values: string[]; types: string[] }>> = names
+
 /** The module under harness/ of each entry point. package.json and tsconfig.json list them too. */
 export const entryPoints: Readonly<Record<string, string>> = {
   haywire: 'api/index',
@@ -28,24 +32,26 @@ export const entryPoints: Readonly<Record<string, string>> = {
 }
 
 /**
- * The source of a module that exports all that `path` exports today, and all that it exported in any release.
+ * The source of a module that exports all that `path` exported in any release, and nothing else.
  * `specifierOf` says how that source imports a module of harness/.
  */
 export function forwardingModule(
   path: string,
   { specifierOf, withTypes }: { specifierOf: (path: string) => string; withTypes: boolean },
 ): string {
-  const { movedTo = path, values = {}, types = {} } = releasedPaths[path] ?? {}
-  const from = (module: string): string => `from ${JSON.stringify(specifierOf(module))}\n`
-  const named = (keyword: string, places: Record<string, string>): string[] =>
-    Object.entries(places).map(([released, place]) => {
-      const [name, module = movedTo ?? path] = place.split('#').reverse()
-      return `${keyword} { ${name} as ${released} } ${from(module)}`
+  const forwarding = releasedPaths[path] ?? {}
+  const home = forwarding.movedTo ?? path
+  const exported = (keyword: string, kind: 'values' | 'types'): string[] => {
+    const places = new Map(Object.entries(forwarding[kind] ?? {}))
+    return (releasedNames[path]?.[kind] ?? []).map(released => {
+      const [name, module = home] = (places.get(released) ?? released).split('#').reverse()
+      return `${keyword} { ${name} as ${released} } from ${JSON.stringify(specifierOf(module))}\n`
     })
-  // A named export hides one of the same name in `export *`, so a released name keeps its meaning if it is used again.
+  }
   return [
-    movedTo === null ? 'export {}\n' : `export * ${from(movedTo)}`,
-    ...named('export', values),
-    ...(withTypes ? named('export type', types) : []),
+    // A module without exports is imported for what it does.
+    forwarding.movedTo === null ? 'export {}\n' : `export {} from ${JSON.stringify(specifierOf(home))}\n`,
+    ...exported('export', 'values'),
+    ...(withTypes ? exported('export type', 'types') : []),
   ].join('')
 }

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
-import { forwardingModule, releasedPaths } from '../../app/catalogue/library-paths.ts'
+import { entryPoints, forwardingModule, releasedPaths } from '../../app/catalogue/library-paths.ts'
 import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
 import { writeForwarding } from '../../scripts/write-forwarding.ts'
 import { importsOfReleases, releasedExports, withValues } from './exports.ts'
@@ -21,13 +21,20 @@ function write(path: string, text: string): string {
   return file
 }
 
-test('every value is there', async () => {
-  const missing: string[] = []
+test('every path exports its released values, and no others', async () => {
   for (const [path, { values }] of withValues) {
-    const module = await import(`haywire/${path}`)
-    missing.push(...values.filter(name => module[name] === undefined).map(name => `${path}: ${name}`))
+    const found = await import(`haywire/${path}`).then(Object.keys, error => [error.message])
+    expect.soft(found.toSorted(), `haywire/${path}`).toEqual(values.toSorted())
   }
-  expect(missing).toEqual([])
+})
+
+test('the table forwards only released names', () => {
+  const unreleased = releasedExports.flatMap(([path, names]) =>
+    ['values', 'types']
+      .flatMap(kind => Object.keys(releasedPaths[path][kind] ?? {}).filter(name => !names[kind].includes(name)))
+      .map(name => `${path}: ${name}`),
+  )
+  expect(unreleased).toEqual([])
 })
 
 // The compiler reads the whole library for it.
@@ -67,9 +74,12 @@ test.each(['haywire/history/stored-ids', 'haywire/history/stored-ids.ts', 'haywi
   },
 )
 
-test('haywire/vitest is the running module', async () => {
-  expect(await import('haywire/vitest')).toBe(await import('../../app/vitest/index.ts'))
-})
+test.each(Object.entries({ ...entryPoints, 'haywire/vitest': '../app/vitest/index' }))(
+  '%s is the running module, so it can gain exports',
+  async (specifier, path) => {
+    expect(await import(specifier)).toBe(await import(join(root, 'harness', `${path}.ts`)))
+  },
+)
 
 symlinkSync(join(root, 'harness'), join(folder, 'harness'))
 

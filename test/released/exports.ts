@@ -1,7 +1,7 @@
-// Every path and export that the library had in ca32285, da75a98, 143cb9ca or 3dfa6047.
-import released from './exports.json' with { type: 'json' }
+// Every path and export that the library had in ca32285, da75a98, 143cb9ca, 3dfa6047 or 9ea6d4a4.
+import { releasedNames } from '../../app/catalogue/library-paths.ts'
 
-export const releasedExports: [string, { values: string[]; types: string[] }][] = Object.entries(released)
+export const releasedExports: [string, { values: string[]; types: string[] }][] = Object.entries(releasedNames)
 
 /** A module without values may be the program of a thread, which cannot be imported. */
 export const withValues = releasedExports.filter(([, { values }]) => values.length > 0)
