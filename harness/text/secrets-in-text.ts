@@ -1,7 +1,8 @@
 // Redacts secrets from commands and their output, as consoles also print passphrases and option keys.
+import { notSecret, qualifier, secretSettings } from './secrets-in-settings.ts'
 
-const word = '(?:passw(?:or)?d|passphrase|passcode|secret|token|community(?:name)?|credentials?|key)'
-const name = String.raw`[\w-]*${word}`
+const word = '(?:passw(?:or)?d|passphrase|passcode|secret|token|community(?:name|-string)?|credentials?|key|phash)'
+const name = String.raw`[\w-]{0,80}${word}`
 const quoted = String.raw`\\"[^"\\\n]*\\"|"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?`
 const value = String.raw`(?:${quoted}|[^\s"'<>,;&|]+)`
 
@@ -31,27 +32,33 @@ const beforePassword = [
   String.raw`\b[Aa]uthorization: (?:Bearer|Basic) `,
 ].join('|')
 
-/** Secrets that are recognized by the text before them. */
-const named: [RegExp, string][] = [
-  [/(-----BEGIN [A-Z ]*PRIVATE KEY-----)[^-]*/g, '$1…'],
+/** Secrets that are recognized by the text before them, which is the first group. */
+const named: RegExp[] = [
+  /(-----BEGIN [A-Z ]*PRIVATE KEY-----)[^]*?(?=-----|$)/g,
+  ...secretSettings,
   // Pacemaker's fencing devices: name="passwd" value="…"
-  [new RegExp(String.raw`(name="${name}"\s+value=)"[^"\n]*"?`, 'gi'), '$1…'],
+  new RegExp(String.raw`(name="${name}"\s+value=)"[^"\n]*"?`, 'gi'),
   // <Password item="1">…
-  [new RegExp(String.raw`(<${name}\b[^<>]*>)[^<]+`, 'gi'), '$1…'],
+  new RegExp(String.raw`(<${name}\b[^<>]*>)[^<]+`, 'gi'),
   // Key: "…", "password":"…", PASSWORD=…
-  [new RegExp(String.raw`(${word}(?:\\?["'])?[ \t]*[:=][ \t]*)${value}`, 'gi'), '$1…'],
+  new RegExp(String.raw`(${word}(?:\\?["'])?[ \t]*[:=][ \t]*)${value}`, 'gi'),
   // --password …, idtoken …, install -p '…'; not a remark in parentheses
-  [new RegExp(String.raw`((?:${word}(?<=-[\w-]*)|token)[ \t]+)(?!\([a-z]+ )${value}`, 'gi'), '$1…'],
-  [new RegExp(String.raw`( -p[ \t]*)(?:${quoted})`, 'g'), '$1…'],
-  [new RegExp(`(${beforePassword})${value}`, 'g'), '$1…'],
+  new RegExp(
+    String.raw`((?:${word}(?<=-[\w-]{0,80})|token)[ \t]+)(?!\([a-z]+ |\{\s|${notSecret}|(?:${qualifier}){1,4}…)${value}`,
+    'gi',
+  ),
+  new RegExp(String.raw`( -p[ \t]*)(?:${quoted})`, 'g'),
+  new RegExp(`(${beforePassword})${value}`, 'g'),
   // redis-cli config get requirepass
-  [/^((?:requirepass|masterauth)\r?\n).+/gm, '$1…'],
+  /^((?: *\d+\) )?"?(?:requirepass|masterauth)"?\r?\n).+/gm,
   // https://user:…@host
-  [/(:\/\/[^\s/:@]*:)[^\s/@]+(?=@)/g, '$1…'],
+  /(:\/\/[^\s/:@]*:)[^\s/@]+(?=@)/g,
 ]
 
+/** Every line keeps its number, so that the lines that were judged can be marked in what is shown. */
 export function withoutSecrets(text: string): string {
-  const known = named.reduce((rest, [pattern, instead]) => rest.replace(pattern, instead), text)
+  const masked = (match: string, kept: string): string => kept + match.slice(kept.length).replace(/\S.*/g, '…')
+  const known = named.reduce((rest, pattern) => rest.replace(pattern, masked), text)
   return known.replace(/[\w+/=-]{24,}/g, word =>
     isSecret(word) && /[A-Z]/.test(word) && /[a-z]/.test(word) ? '…' : word,
   )

@@ -44,7 +44,7 @@ test.each([
   ['it made X2fKq9_vT-4mZp1LrB7sNc0dYw8uHjE5aGiO6tRk', 'it made …'],
   [
     '-----BEGIN PRIVATE KEY-----\nMIIE\n-----END PRIVATE KEY-----',
-    '-----BEGIN PRIVATE KEY-----…-----END PRIVATE KEY-----',
+    '-----BEGIN PRIVATE KEY-----\n…\n-----END PRIVATE KEY-----',
   ],
 ])('%s is kept as %s', (printed, kept) => {
   expect(withoutSecrets(printed)).toBe(kept)
