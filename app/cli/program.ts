@@ -29,6 +29,10 @@ const groups: Record<string, Record<string, Entry>> = {
             ),
           ),
     },
+    try: {
+      summary: "try one check, or a plan's checks, and show what Haywire reads",
+      load: async () => (await import('./try.ts')).tryCommand(),
+    },
     container: {
       summary: 'run a command in a container: for remote engines, CI and macOS',
       load: async () =>
@@ -138,7 +142,7 @@ const entries = Object.entries(groups).flatMap(([heading, commands]) =>
 )
 
 /** The other commands, and `explore report`, only read and write files. */
-const needLinux = ['run', 'lab', 'doctor', 'engine', 'target', 'stop', 'heal', 'test-checks', 'explore', 'fleet']
+const needLinux = ['run', 'try', 'lab', 'doctor', 'engine', 'target', 'stop', 'heal', 'test-checks', 'explore', 'fleet']
 
 /**
  * Builds the program. With `args`, it loads only the command that they name and merely lists the others, because

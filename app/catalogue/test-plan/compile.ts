@@ -99,7 +99,7 @@ async function rehearsals(plan: TestPlan, chain: Chain, target: Target): Promise
   return found
 }
 
-function scenarioOn(
+export function scenarioOn(
   { system }: Target,
   options: Omit<ScenarioOptions, 'title'>,
   body: ScenarioDefinition['body'],

@@ -7,6 +7,7 @@ import type { Lease } from '../../../harness/leases/lease.ts'
 import type { ScenarioContext } from '../../../harness/scenario/context.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import type { Need } from '../../../harness/target/needs.ts'
+import type { Target } from '../../../harness/target/target.ts'
 import { lackingFor } from '../capabilities.ts'
 import { faultNamed, readParameters } from './faults.ts'
 import { impactOf, type Impact } from './impact.ts'
@@ -139,7 +140,7 @@ export class Injections {
     const t = this.#t
     const away = this.#away
     if (atKey('on', () => this.names.needPrimary(on))) this.findings.needs.add('holder')
-    else if (!wantsPrimary || !tellsPrimary(t)) return { away, primary: undefined }
+    else if (!wantsPrimary || !tellsPrimary(t.cluster.target)) return { away, primary: undefined }
     return { away, primary: t.dryRun ? this.#assumePrimary(this.present) : await t.primary(this.present) }
   }
 
@@ -206,6 +207,6 @@ export class Injections {
   }
 }
 
-function tellsPrimary({ cluster: { target } }: ScenarioContext): boolean {
+export function tellsPrimary(target: Target): boolean {
   return target.system !== 'described' || lackingFor(target, { needs: ['holder'] }) === undefined
 }

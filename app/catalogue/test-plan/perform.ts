@@ -34,7 +34,7 @@ export async function perform(
   return injections.findings
 }
 
-class Steps {
+export class Steps {
   readonly #t: ScenarioContext
   readonly #injections: Injections
   readonly #values = new Map<string, Remembered>()

@@ -60,7 +60,7 @@ function chainMistakes(testCase: Case, earlier: Case[], plan: TestPlan): Mistake
   )
 }
 
-function stepMistakes(step: Step): Mistake[] {
+export function stepMistakes(step: Step): Mistake[] {
   const [first, second] = Object.entries(keysByAction).filter(([action]) => action in step)
   if (!first) return [{ path: [], what: `needs one of: ${Object.keys(keysByAction).join(', ')}` }]
   const [action, own] = first

@@ -1,20 +1,29 @@
-// Asks whether a cluster is healthy outside a scenario, for `target check` and `haywire heal`.
+// Reads a cluster and its health outside a scenario, for `target check`, `haywire try` and `haywire heal`.
 import type { Access } from '../../access.ts'
 import type { KeptBrowser } from '../../access/browser/browser.ts'
 import { Cluster } from '../../cluster.ts'
 import { RehearsedStory } from '../../scenario/steps/dry-run.ts'
-import type { Opened, System } from '../contract/system.ts'
+import type { Opened, Parts, System } from '../contract/system.ts'
 
 /** The same test as before a run's first fault. It cannot change the cluster. */
 export async function openHealth(
   system: Pick<System, 'open'>,
   { access, browser }: { access: Access; browser: KeptBrowser },
 ): Promise<Pick<Opened<unknown>, 'health'> & AsyncDisposable> {
+  const opened = await openForReading(system, { access, browser, story: new RehearsedStory('look', () => undefined) })
+  return { health: signal => opened.health(signal), [Symbol.asyncDispose]: () => opened.close() }
+}
+
+/** Opens the system without faults and without a workload. */
+export function openForReading(
+  system: Pick<System, 'open'>,
+  { access, browser, story }: { access: Access } & Pick<Parts, 'browser' | 'story'>,
+): Promise<Opened<unknown>> {
   const never = (): Promise<never> => Promise.reject(new Error('a health check must not change the cluster'))
   const nothing = (): undefined => undefined
-  const opened = await system.open({
+  return system.open({
     cluster: new Cluster(access.target, access, { inject: never }),
-    story: new RehearsedStory('look', nothing),
+    story,
     browser,
     workload: { acknowledgedOnce: never, unlisted: never },
     alsoWrite: never,
@@ -24,5 +33,4 @@ export async function openHealth(
     willDestroy: nothing,
     destroyed: nothing,
   })
-  return { health: signal => opened.health(signal), [Symbol.asyncDispose]: () => opened.close() }
 }

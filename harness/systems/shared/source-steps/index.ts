@@ -254,7 +254,7 @@ function titleOn(what: string, on: On | undefined): string {
   return on ? message('step.on-nodes', '{step} on {nodes}', { step: nested(what), nodes: nested(sayOn(on)) }) : what
 }
 
-function variableOf(kind: string, name: string): string {
+export function variableOf(kind: string, name: string): string {
   return `HAYWIRE_${kind}_${name.toUpperCase().replaceAll(/\W/g, '_')}`
 }
 

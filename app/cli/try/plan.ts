@@ -1,0 +1,82 @@
+// Decides which steps of a test plan can be tried without its faults and actions, and which of those can be judged.
+import { existsSync } from 'node:fs'
+import { variableOf } from '../../../harness/systems/shared/source-steps/index.ts'
+import type { Source } from '../../../harness/target/keys/source.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { chainsOf, type Chain } from '../../catalogue/test-plan/chains.ts'
+import { isPlanFile, testPlanOf } from '../../catalogue/test-plan/in-run.ts'
+import { loadTestPlan } from '../../catalogue/test-plan/load.ts'
+import type { Case, Step, TestPlan } from '../../catalogue/test-plan/schema.ts'
+import { titleOf } from '../../catalogue/test-plan/titles.ts'
+import { isDeclaredReading } from './consent.ts'
+import { sourceOf, type Trial } from './trial.ts'
+
+/** `command: cat /etc/patroni.yml` is no file name. */
+export function namesPlan(typed: string): boolean {
+  return isPlanFile(typed) && (existsSync(typed) || !/\s/.test(typed))
+}
+
+/** The trials of one list share their names and values. Throws ExitError 2. */
+export async function trialsOfPlan(path: string, target: Target, asked?: string[]): Promise<Trial[][]> {
+  const planned = testPlanOf(await loadTestPlan(path, target, asked))
+  if (!planned) return []
+  const inapplicable = asked ? [] : planned.plan.cases.filter(({ notApplicable }) => notApplicable !== undefined)
+  return [
+    ...chainsOf(planned.plan, planned.cases).map(chain => trialsOfChain(chain, planned.plan, target)),
+    ...inapplicable.map(testCase => [skippedCase(testCase, 'it is not applicable')]),
+  ]
+}
+
+function trialsOfChain(chain: Chain, { faults }: TestPlan, target: Target): Trial[] {
+  const trials: Trial[] = []
+  for (const testCase of chain) {
+    const { id, steps } = testCase
+    if (!steps) trials.push(skippedCase(testCase, 'it is a scenario'))
+    for (const [index, step] of (steps ?? []).entries()) {
+      const missed = trials.findLast(earlier => earlier.skipped && leavesTraces(earlier.step))
+      trials.push({
+        title: titleOf(step),
+        case: id,
+        number: index + 1,
+        step,
+        faults,
+        skipped: whySkipped(step, trials, target),
+        notJudged: missed && `in a run it follows ${missed.case} step ${missed.number}, which was skipped`,
+      })
+    }
+  }
+  return trials
+}
+
+function skippedCase({ id, title, scenario }: Case, skipped: string): Trial {
+  return { title: title ?? scenario ?? id, case: id, step: {}, skipped }
+}
+
+function whySkipped(step: Step, earlier: Trial[], target: Target): string | undefined {
+  if (step.manual ?? step.task) return 'it needs a person'
+  if (step.wait) return 'it only waits'
+  if (!(step.check ?? step.remember ?? step.compare)) return 'it changes the cluster'
+  const source = sourceOf(step, target) ?? {}
+  if (submits(source) && !isDeclaredReading(source, target)) return 'it sends input or runs a module; try it by itself'
+  if (typeof source.exitCode === 'number' && source.exitCode > 0 && earlier.some(({ step: { fault } }) => fault))
+    return 'it is meant to fail, and may take effect without the fault'
+  const written = JSON.stringify(source)
+  const unread = earlier.find(
+    ({ skipped, step: { remember } }) =>
+      skipped &&
+      remember !== undefined &&
+      (remember.toLowerCase() === step.compare?.toLowerCase() || written.includes(variableOf('VALUE', remember))),
+  )
+  return unread && `it needs ${unread.step.remember}, which was not read`
+}
+
+/** A check may send a request that the cluster refuses during a fault, but carries out when it is healthy. */
+function submits({ answers, body, method = 'GET', module, steps = [] }: Source): boolean {
+  const onlyNavigates = steps.every(step => 'waitFor' in step || ('click' in step && !step.confirm && !step.beside))
+  return (answers ?? body ?? module) !== undefined || !['GET', 'HEAD'].includes(method) || !onlyNavigates
+}
+
+/** Whether later steps may see something else because of it. Counters move during a timed wait. */
+function leavesTraces({ manual, wait }: Step): boolean {
+  return manual === undefined && wait !== 'healthy' && wait !== 'served'
+}
