@@ -13,6 +13,7 @@ import {
   type Target,
   type TargetNode,
 } from '../target/target.ts'
+import { confirmedShell } from './confirmed-shell.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './ssh/login-shell.ts'
 import { notedShell } from './noted-shell.ts'
@@ -77,9 +78,14 @@ export function openAccess<T extends Target>(
 
   function shell(kind: string, name: string, make: () => Shell): Shell {
     const key = `${kind} ${name}`
-    const kept = shells.get(key) ?? notedShell(make(), name)
+    const kept = shells.get(key) ?? notedShell(guarded(make(), name), name)
     shells.set(key, kept)
     return kept
+  }
+
+  function guarded(opened: Shell, name: string): Shell {
+    const { ssh, mayBeConsole } = nodeOf(target, name) ?? {}
+    return ssh && mayBeConsole ? confirmedShell(opened, plainShell(connection(name, ssh)), name) : opened
   }
 
   function hangUp(name: string): void {

@@ -166,6 +166,8 @@ export interface TargetNode {
   console: NodeConsole
   /** its login runs commands, but not those of a Unix shell, as on Windows */
   unwrapped?: boolean
+  /** the file has shell commands for it but also a `console`, so its login must show that it is a shell */
+  mayBeConsole?: true
   /** a root shell; without one, scenarios that need it are skipped */
   root?: RootAccess
 }

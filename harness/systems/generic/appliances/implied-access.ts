@@ -1,13 +1,10 @@
 // Works out from a generic target file which logins give a Unix shell, and which of those are root.
-import { hasShell, shellPrompt, type TargetNode } from '../../../target/target.ts'
+import { hasConsole, hasShell, shellPrompt, type TargetNode } from '../../../target/target.ts'
 import type { GenericTarget } from '../target.ts'
+import { isWrittenForShell } from './index.ts'
 
-/** Earlier releases ignored a `console` that has only a `prompt`. It is still ignored if the login is a shell. */
 export function withImpliedLogins(target: GenericTarget): GenericTarget {
-  const nodes = target.nodes.map(node =>
-    withImpliedAccess(isPromptOfShell(node, target) ? { ...node, console: { prompt: shellPrompt } } : node),
-  )
-  return { ...target, nodes }
+  return { ...target, nodes: target.nodes.map(node => withImpliedAccess(withShellIfMeant(node, target))) }
 }
 
 /** A Unix login as root is also a root shell. Any other login cannot be asked for the node's address. */
@@ -18,8 +15,25 @@ export function withImpliedAccess(node: TargetNode): TargetNode {
   return discoverAddress ? { ...known, addresses: { public: node.ssh.openSsh?.hostName ?? node.ssh.host } } : node
 }
 
+/**
+ * Releases up to 3dfa6047 ran commands in the login's shell if `console` had only a `prompt`, or if the user was root.
+ * That still holds for a file that could not work with a console.
+ */
+function withShellIfMeant(node: TargetNode, target: GenericTarget): TargetNode {
+  const { ssh, console } = node
+  if (!ssh || Object.keys(console).some(key => key !== 'prompt' && key !== 'entry')) return node
+  const withoutConsole = { ...node, console: { prompt: shellPrompt } }
+  const looksLikeShell = isPromptOfShell(node, target)
+  if (node.root || node.unwrapped || !hasConsole(node)) return looksLikeShell ? withoutConsole : node
+  if (!looksLikeShell && !isWrittenForShell(node, target)) return node
+  if (console.entry === undefined) return { ...withoutConsole, mayBeConsole: true }
+  // If nodes share a login, its shell is on a console server, and only `entry` leads to the node.
+  const sharing = target.nodes.filter(other => other.ssh?.host === ssh.host && other.ssh.port === ssh.port)
+  return ssh.user === 'root' && sharing.length === 1 ? { ...node, root: ssh, mayBeConsole: true } : node
+}
+
 function isPromptOfShell({ ssh, root, console }: TargetNode, { onNodes }: GenericTarget): boolean {
-  if (!ssh || (console.entry ?? console.answers ?? console.errors) !== undefined) return false
+  if (!ssh || console.entry !== undefined) return false
   const prompt = console.prompt.trim()
   // The files that `lab up` of earlier releases wrote have the default prompt.
   if (root)

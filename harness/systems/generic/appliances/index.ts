@@ -41,6 +41,15 @@ export const appliances: Feature = {
     }),
 }
 
+/** Whether the file has commands that this node's console could not serve, and none in a form that is meant for one. */
+export function isWrittenForShell(node: TargetNode, target: GenericTarget): boolean {
+  const uses = usesIn(target).filter(({ nodes, source }) => nodes.includes(node) && source.command !== undefined)
+  const isPlain = ({ purpose, source }: Use): boolean =>
+    purpose === 'check' ? (source.in ?? source.answers) === undefined : Object.keys(source).length === 1
+  const hasScripts = node.role !== 'witness' && scriptsIn(target).length > 0
+  return uses.every(isPlain) && (hasScripts || uses.some(use => mistakeOn(node, use, target)))
+}
+
 function usesIn({ nodes, onNodes, onWitnesses, services, versionCommand, checks, inSync }: GenericTarget): Use[] {
   const members = dataNodesOf(nodes)
   const witnesses = nodes.filter(node => !members.includes(node))

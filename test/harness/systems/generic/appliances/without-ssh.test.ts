@@ -62,7 +62,7 @@ test.skipIf(!findBrowser())(
 )
 
 const ssh = { host: '127.0.0.1', user: 'admin', hostKey: 'ssh-ed25519 AAAA', password: passwordRef }
-const withConsole = { ssh, console: { prompt: '$' } }
+const withConsole = { ssh, console: { prompt: '$', errors: '^Oops' } }
 
 test.for([
   [withConsole, { isPrimary: 'ha_status | grep -q master' }, 'isPrimary: the `console` of a has no exit codes'],
@@ -87,14 +87,5 @@ test.for([
 ] as const)('the prompt of a shell is ignored, as in earlier releases: %s %j', ([user, keys]) => {
   const node = { ssh: { ...ssh, user }, addresses: undefined, ...keys }
   const more = { onNodes: { isPrimary: 'test -e /run/primary' } }
-  expect(targetWith([node], more)).toEqual(targetWith([{ ...node, console: undefined }], more))
-})
-
-test.for([
-  ['admin', { prompt: '#' }],
-  ['root', { prompt: 'fw#' }],
-  ['root', { prompt: '#', entry: 'cli' }],
-] as const)('a shell command is refused for what may be a console: %s %j', ([user, console]) => {
-  const node = { ssh: { ...ssh, user }, console }
-  expect(() => targetWith([node], { onNodes: { isPrimary: 'true' } })).toThrow('remove its `console`')
+  expect(targetWith([node], more)).toMatchObject(targetWith([{ ...node, console: undefined }], more))
 })
