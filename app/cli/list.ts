@@ -5,6 +5,7 @@ import { join } from 'node:path'
 import { Command, Option } from 'commander'
 import { checkTitle } from '../../harness/check.ts'
 import type { FaultKind } from '../../harness/fault.ts'
+import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
 import { knownChecks, mergedByName, tolerancesOf, type KnownCheck } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import type { System } from '../../harness/systems/contract/system.ts'
@@ -78,13 +79,14 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
     needs,
   }))
   const tolerances = tolerancesOf((only ? [only] : Object.values(systems)).flatMap(system => system.checks))
+  const retired = retiredTolerances.filter(one => checks.some(({ name }) => one.checks.includes(name)))
   if (json) {
     print(
       jsonText({
         scenarios,
         faults: faults.map(fault => ({ ...fault, displayId: displayId('fault', fault.name) })),
         checks: checks.map(check => ({ ...check, displayId: displayId('check', check.name) })),
-        tolerances,
+        tolerances: [...tolerances, ...retired.map(one => ({ ...one, checks: [], retired: true }))],
       }),
     )
     return
@@ -116,6 +118,8 @@ function showCatalogue(entries: CatalogueEntry[], only: System | undefined, json
       `  ${displayId('tolerance', name)} (${displayIds('check', by).join(', ') || 'any check with a time limit'})\n` +
         `      Allows: ${allows}.\n      Why: ${reason}`,
     )
+  print('\nRetired tolerances: only runs of earlier releases name them')
+  for (const { name } of retired) print(`  ${displayId('tolerance', name)}`)
 }
 
 function showCoverage(scenarios: CatalogueEntry[], run: string, json: boolean): void {

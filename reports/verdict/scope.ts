@@ -2,6 +2,7 @@
 import { customChecksIn, type Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
+import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
 import { count, roughly, sayFirst } from '../say.ts'
@@ -153,9 +154,14 @@ export function countedScope(verdicts: CheckVerdict[], known: readonly Tolerance
     noLimit: [],
     caveats: [],
     tolerances: verdicts.flatMap(({ check, tolerances = [] }) =>
-      tolerances.map(name => ({ name, allows: '', reason: '', ...known.find(one => one.name === name), check })),
+      tolerances.map(name => ({ ...toleranceNamed(name, known), check })),
     ),
   }
+}
+
+function toleranceNamed(name: string, known: readonly Tolerance[]): Tolerance {
+  const { allows = '', reason = '' } = [...known, ...retiredTolerances].find(one => one.name === name) ?? {}
+  return { name, allows, reason }
 }
 
 export function tolerancesOfChecks(checks: readonly GlossaryCheck[]): Tolerance[] {

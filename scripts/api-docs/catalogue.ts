@@ -2,6 +2,7 @@
 import { checkTitle } from '../../harness/check.ts'
 import type { FaultAsStep } from '../../harness/fault-step.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
 import { tolerancesOf } from '../../harness/systems/checks.ts'
 import { faultKinds, systems } from '../../harness/systems/index.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
@@ -49,7 +50,13 @@ export function toleranceTable(): string {
     reason,
     code(...checks.map(check => displayId('check', check))) || 'Any with a time limit',
   ])
-  return table(['Id', 'Allows', 'Why', 'Checks'], sorted(rows))
+  const retired = retiredTolerances.map(({ name, allows }) => [code(displayId('tolerance', name)), capitalized(allows)])
+  return [
+    table(['Id', 'Allows', 'Why', 'Checks'], sorted(rows)),
+    '### Retired tolerances',
+    'No check applies these, but runs of earlier releases name them. `list --json` marks them with `"retired": true`.',
+    table(['Id', 'Allowed'], sorted(retired)),
+  ].join('\n\n')
 }
 
 function inPlans({ alias, parameters = {} }: FaultAsStep): string {

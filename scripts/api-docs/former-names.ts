@@ -1,12 +1,18 @@
 // Tabulates the ids, commands, flags and keys of earlier releases beside their current names.
 import { commandAliases, defectAliases, detailsAliases, flagAliases } from '../../app/aliases.ts'
 import { targetAliases } from '../../app/targets/target-file.ts'
+import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
 import { plainIds } from '../../harness/history/stored-ids.ts'
 import { code, table } from './markdown.ts'
 
 export function formerIdTable(): string {
+  const isRetired = (id: string): boolean => retiredTolerances.some(({ name }) => name === id)
   const rows = Object.entries(plainIds).flatMap(([kind, ids]) =>
-    Object.entries(ids).map(([stored, plain]) => [kind, code(stored), code(plain)]),
+    Object.entries(ids).map(([stored, plain]) => [
+      kind,
+      code(stored),
+      code(plain) + (isRetired(stored) ? ' (retired)' : ''),
+    ]),
   )
   return table(['Kind', 'Former id', 'Id'], rows)
 }
