@@ -4,7 +4,7 @@ import type { ScenarioView } from '../check.ts'
 import * as availability from '../checks/analysis/availability.ts'
 import type { Finding } from '../checks/analysis/findings.ts'
 import * as latency from '../checks/analysis/latency.ts'
-import { probeStreams } from '../checks/analysis/streams.ts'
+import { probeStreams, type Stream } from '../checks/analysis/streams.ts'
 import type { Source } from '../sources/keys.ts'
 import { readLimitS, type Output } from '../sources/output.ts'
 import type { Place } from '../sources/placeholders.ts'
@@ -13,8 +13,9 @@ import type { GenericTarget } from '../systems/generic/target.ts'
 
 export type Latency = Required<latency.Latency>
 
-export function latencyOf(view: ScenarioView, endpoints: availability.EndpointAnalysis): Latency {
-  const all = probeStreams(view, endpoints).map(stream => latency.latencyOf(view, stream))
+export function latencyOf(view: ScenarioView, of: availability.EndpointAnalysis | Stream): Latency {
+  const streams = 'attempts' in of ? [of] : probeStreams(view, of)
+  const all = streams.map(stream => latency.latencyOf(view, stream))
   return {
     broken: all.flatMap(({ broken = [] }) => broken),
     missing: all.flatMap(({ missing = [] }) => missing),

@@ -1,14 +1,13 @@
-// Every library path of every release can still be imported, with all the values and types that it exported.
-import { spawnSync } from 'node:child_process'
+// Every library path of every release can still be imported, with its values. signatures.test.ts covers the types.
 import { globSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { afterAll, expect, test } from 'vitest'
-import { entryPoints, forwardingModule, releasedPaths } from '../../app/catalogue/library-paths.ts'
+import { entryPoints, releasedPaths } from '../../app/catalogue/library-paths.ts'
 import { haStop } from '../../harness/systems/ssm/faults/ha-stop.ts'
 import { writeForwarding } from '../../scripts/write-forwarding.ts'
-import { importsOfReleases, releasedExports, withValues } from './exports.ts'
+import { releasedExports, withValues } from './exports.ts'
 
 const root = resolve(import.meta.dirname, '../..')
 const folder = mkdtempSync(join(tmpdir(), 'haywire-exports-'))
@@ -35,22 +34,6 @@ test('the table forwards only released names', () => {
       .map(name => `${path}: ${name}`),
   )
   expect(unreleased).toEqual([])
-})
-
-// The compiler reads the whole library for it.
-test('every type is there', { timeout: 300_000 }, () => {
-  const specifierOf = (module: string): string => join(root, 'harness', `${module}.ts`)
-  for (const [path] of releasedExports)
-    write(`forwarding/${path}.ts`, forwardingModule(path, { specifierOf, withTypes: true }))
-  write('package.json', JSON.stringify({ type: 'module' }))
-  const compilerOptions = {
-    typeRoots: [join(root, 'node_modules/@types')],
-    paths: { 'haywire/*': ['./forwarding/*.ts'] },
-  }
-  const files = [write('all.ts', importsOfReleases({ withTypes: true }))]
-  write('tsconfig.json', JSON.stringify({ extends: join(root, 'tsconfig.json'), compilerOptions, files, include: [] }))
-  const { status, stdout } = spawnSync(join(root, 'node_modules/.bin/tsc'), ['--project', folder], { encoding: 'utf8' })
-  expect({ status, stdout }).toEqual({ status: 0, stdout: '' })
 })
 
 test('the table lists exactly the released paths', () => {

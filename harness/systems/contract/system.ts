@@ -104,6 +104,8 @@ export interface Parts<T extends Target = Target> {
   destroyed(node: string): void
   /** the nodes that the cluster has rebooted or powered on, which has ended their fault before its heal */
   returnedEarly?: () => string[]
+  /** @deprecated Always absent. Use `story.ask()`. */
+  askOperator?: (task: string) => Promise<boolean>
 }
 
 export interface System<Given = unknown, T extends Target = Target> extends Presentation {

@@ -37,6 +37,8 @@ export interface Feature {
   observers?(parts: ObserverParts<GenericTarget>): Observer[]
   faults?: FaultKind[]
   checks?: Check[]
+  /** @deprecated Ignored. Each check has its own rule, in `judges`. */
+  rules?: Record<string, NonNullable<Check['judges']>>
   /** the defaults of its limits */
   limits?: Record<string, ScenarioLimit>
 }

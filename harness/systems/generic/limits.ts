@@ -44,13 +44,15 @@ export const usualNoticeMs = 30_000
 const slackMs = 10_000
 
 export function timeoutsFor(target: TargetLimits) {
-  const { outageMs = 0, convergenceMs = 0 } = limitsFor({ bounds: limits }, target).bounds
+  const { outageMs = 0, convergenceMs = 0, stepDownMs = 0, letGoMs = 0 } = limitsFor({ bounds: limits }, target).bounds
   const noticeMs = Math.max(target.bounds.giveUpMs ?? 0, target.bounds.toldMs ?? 0)
   return {
     held: atLeast('30s', outageMs + slackMs),
     /** without a limit of their own, writes have the outage limit */
     writing: atLeast('30s', (target.bounds.writeStallMs ?? outageMs) + slackMs),
     whole: atLeast('30s', convergenceMs + slackMs),
+    /** for users' scenarios: two primaries for this long are a split brain, whatever the target file tolerates */
+    twoPrimaries: atLeast('30s', Math.max(stepDownMs, letGoMs) + slackMs),
     /** most clusters detect a dead node by then; a slower one says so in `limits.demotion` */
     noticed: atLeast('30s', noticeMs + slackMs),
   }
