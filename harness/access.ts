@@ -52,6 +52,8 @@ export type PowerAction = 'off' | 'on' | 'status' | 'freeze' | 'thaw' | 'frozen'
 
 export interface Power {
   status(signal: AbortSignal): Promise<PowerState>
+  /** Names the outlets that are off while another one keeps the machine on. Absent if it has only one. */
+  partlyOff?(signal: AbortSignal): Promise<string | undefined>
   /**
    * Rejects, with advice, if the machine could not be powered on again after a power loss. `off` checks this too.
    * Absent if the driver cannot tell.

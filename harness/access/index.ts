@@ -182,7 +182,7 @@ export function openAccess<T extends Target>(
  * command would hang.
  */
 function hangingUp(power: Power, hangUp: () => void): Power {
-  const { reinstall, freezer, cards, disks, requireReturn, finishReboot } = power
+  const { reinstall, freezer, cards, disks, requireReturn, partlyOff, finishReboot } = power
   return {
     status: signal => power.status(signal),
     on: signal => power.on(signal),
@@ -191,6 +191,7 @@ function hangingUp(power: Power, hangUp: () => void): Power {
       hangUp()
     },
     ...(requireReturn === undefined ? {} : { requireReturn }),
+    ...(partlyOff === undefined ? {} : { partlyOff }),
     ...(finishReboot === undefined ? {} : { finishReboot }),
     ...(freezer === undefined ? {} : { freezer }),
     ...(disks === undefined ? {} : { disks }),

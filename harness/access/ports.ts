@@ -7,13 +7,14 @@ import type { NetworkDriver } from '../target/target.ts'
 import { eventually, NotObserved, type PollResult } from '../time/eventually.ts'
 import { folder, shellCommand } from '../target/keys/fields.ts'
 import { ordered, ownCommand } from './power/own-command.ts'
+import { affirms } from '../text/words.ts'
 
 /** How long a port may take to change state after the command has returned. */
 const settlesWithin: Duration = '30s'
 
 export const networkSchema = z.strictObject({
   driver: z.literal('commands').describe('Always `commands`.'),
-  status: shellCommand.describe('Prints `up` or `cut`.'),
+  status: shellCommand.describe('Prints `up` or `cut`, on one line for each port.'),
   cut: shellCommand.meta({ writtenAs: 'disconnect', description: "Takes the node's link down." }),
   mend: shellCommand.meta({ writtenAs: 'reconnect', description: "Brings the node's link up again." }),
   folder,
@@ -31,9 +32,14 @@ export function commandPorts(commands: NetworkDriver, node: string, within = set
 
   async function isCut(network: string, signal: AbortSignal): Promise<boolean> {
     const printed = (await sh('status', network, signal)).trim()
-    // `virsh domif-getlink` prints the card's name as well: `vnet0 down`.
-    const word = /^(?:\S+ )?(up|cut|down)$/.exec(printed)?.[1]
-    if (word !== undefined) return word !== 'up'
+    const ports = printed.split(/\s*\n\s*/).map(isCutIn)
+    if (ports.every(port => port === true)) return true
+    if (ports.every(port => port === false)) return false
+    if (!ports.includes(undefined))
+      throw new AccessError(
+        'broken',
+        `${called(network)} shows that only some ports are up: ${JSON.stringify(printed)}`,
+      )
     throw new AccessError(
       'broken',
       `${called(network)} must print up or cut, but printed ${JSON.stringify(printed)}: ${commands.status}`,
@@ -65,4 +71,10 @@ export function commandPorts(commands: NetworkDriver, node: string, within = set
     cut: (network, signal) => order('cut', network, signal),
     mend: (network, signal) => order('mend', network, signal),
   }
+}
+
+/** `virsh domif-getlink` prints the card's name as well: `vnet0 down`. */
+function isCutIn(line: string): boolean | undefined {
+  const word = /^(?:\S+ )?(up|cut|down)$/.exec(line)?.[1]
+  return word !== undefined && affirms(line, word) ? word !== 'up' : undefined
 }

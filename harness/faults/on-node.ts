@@ -1,5 +1,5 @@
 // Helpers for all faults: run a root command on a node, and handle a node that is powered off.
-import { AccessError, type Access, type CommandOptions } from '../access.ts'
+import { type Power, AccessError, type Access, type CommandOptions } from '../access.ts'
 import type { Duration } from '../time/duration.ts'
 import { NotObserved } from '../time/eventually.ts'
 import type { FaultContext, Proof } from '../fault.ts'
@@ -65,4 +65,15 @@ export async function proofOf(wait: Promise<{ observed: string }>): Promise<Proo
     if (error instanceof NotObserved) return { proven: false, why: error.message }
     throw error
   }
+}
+
+/** Rejects unless powering the machine off and on would leave it as it is now. */
+export async function requireRestorable(machine: string, power: Power, signal: AbortSignal): Promise<void> {
+  await power.requireReturn?.(signal)
+  const outlet = await power.partlyOff?.(signal)
+  if (outlet !== undefined)
+    throw new Error(
+      `${machine} has no power from ${outlet}, which a heal would switch on. ` +
+        'Switch it on, or remove it from the target file',
+    )
 }

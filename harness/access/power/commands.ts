@@ -5,10 +5,15 @@ import type { Driver } from './driver.ts'
 import { domainStates, requireDefined } from './libvirt.ts'
 import { folder, shellCommand } from '../../target/keys/fields.ts'
 import { ordered, ownCommand } from './own-command.ts'
+import { stoppingAtFailure } from '../../text/strict-script.ts'
+import { eventually, type PollResult } from '../../time/eventually.ts'
+import { usualSettleMs } from './switching.ts'
 
 const schema = z.strictObject({
   driver: z.literal('commands').describe('`commands` runs your commands on the Haywire host, with `$HAYWIRE_NODE`.'),
-  status: shellCommand.describe('Prints `on`, `off`, or the output of `virsh domstate`.'),
+  status: shellCommand.describe(
+    'Prints `on` or `off`, on one line for each outlet, or the output of `virsh domstate`.',
+  ),
   on: shellCommand.describe('Powers the node on.'),
   off: shellCommand.describe("Cuts the node's power, without a shutdown."),
   freezer: z
@@ -39,14 +44,40 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
   const sh: Run = (what, command, signal) =>
     ownCommand(command, { called: `the ${what} command for ${node}`, env: { HAYWIRE_NODE: node }, folder, signal })
 
-  async function status(signal: AbortSignal): Promise<PowerState> {
+  async function outlets(signal: AbortSignal): Promise<PowerState[]> {
     const printed = (await sh('power', commands.status, signal)).trim()
-    const state = stateIn(printed)
-    if (state) return state
+    const states = printed.split(/\s*\n\s*/).map(stateIn)
+    if (states.every(state => state !== undefined)) return states
     throw new AccessError(
       'broken',
       `the power command for ${node} must print on or off, but printed ${JSON.stringify(printed)}: ${commands.status}`,
     )
+  }
+
+  async function status(signal: AbortSignal): Promise<PowerState> {
+    return (await outlets(signal)).includes('on') ? 'on' : 'off'
+  }
+
+  async function partlyOff(signal: AbortSignal): Promise<string | undefined> {
+    const states = await outlets(signal)
+    return new Set(states).size > 1 ? `the outlet on line ${states.indexOf('off') + 1} of \`power.status\`` : undefined
+  }
+
+  async function on(signal: AbortSignal): Promise<void> {
+    const before = await outlets(signal).catch((): PowerState[] => [])
+    // A script may have failed between two outlets, which a single state does not show.
+    const mayBeHalfDone = stoppingAtFailure(commands.on) !== commands.on && before.join() === 'off'
+    const observe = async (signal: AbortSignal): Promise<PollResult<undefined>> => {
+      const states = await outlets(signal)
+      return { value: undefined, satisfied: !states.includes('off'), observed: states.join(', ') }
+    }
+    await ordered(sh('power', commands.on, signal), async () => !mayBeHalfDone && (await observe(signal)).satisfied)
+    if (before.length > 1)
+      await eventually(`every outlet of ${node} is on`, observe, {
+        within: `${usualSettleMs}ms`,
+        every: '500ms',
+        signal,
+      })
   }
 
   const dominfo = dominfoFor(commands.off)
@@ -64,9 +95,8 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
         }),
     ...(freezer === undefined ? {} : { freezer: commandFreezer(freezer, node, sh) }),
     status,
-    on: async signal => {
-      await ordered(sh('power', commands.on, signal), async () => (await status(signal)) === 'on')
-    },
+    partlyOff,
+    on,
     off: async signal => {
       await ordered(sh('power', commands.off, signal), async () => (await status(signal)) === 'off')
     },

@@ -14,6 +14,8 @@ export interface Driver<Settings extends { driver: string }> {
   can(settings: Settings): PowerAbility[]
   /** The machine that it controls for a node, as named in messages; undefined if the settings have none. */
   machineOf(settings: Settings, node: string): string | undefined
+  /** The same for each of the machine's outlets, if it can have several. */
+  outletsOf?(settings: Settings, node: string): string[]
   /** For `--plan`: where it would run what. */
   plan(settings: Settings, node: string, action: PowerAction): string
   open(settings: Settings, node: string, knock?: Knocker): Power

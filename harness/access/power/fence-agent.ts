@@ -8,6 +8,8 @@ import { readSecret } from '../secrets.ts'
 import type { Driver } from './driver.ts'
 import { runProgram, type ProgramResult } from './program.ts'
 import { settleMs, switchedBy } from './switching.ts'
+import { throughOutlets } from './outlets.ts'
+import { noAnswerIn } from '../../text/no-answer.ts'
 
 /** The options whose values are secrets. One such as `password_script` only names a file. */
 export const secretOption = /(?:passwd|password|secret|secret.key|token|api.?key)$/i
@@ -53,11 +55,14 @@ export const fenceAgent = {
   can: () => [],
   machineOf(settings, node) {
     const own = ownOptions(settings, node)
-    return own && `machine (${sayOptions(own) || 'no options of its own'})`
+    return own && sayMachine(own)
   },
+  outletsOf: (settings, node) => Array.from(plugsOf(settings, node).values(), sayMachine),
   plan: (settings, node, action) =>
     `on this host: ${settings.agent}, with the input ` +
-    sayOptions({ ...settings.options, ...ownOptions(settings, node), action }),
+    Array.from(plugsOf(settings, node).values(), own => sayOptions({ ...settings.options, ...own, action })).join(
+      ', then with ',
+    ),
   open: agentPower,
 } satisfies Driver<Settings>
 
@@ -79,10 +84,36 @@ export async function runAgent(
 }
 
 function agentPower(settings: Settings, node: string): Power {
+  const plugs = [...plugsOf(settings, node)]
+  const [first] = plugs
+  if (!first) throw new AccessError('missing', `the power driver has no plug for ${node}`)
+  if (plugs.length === 1) return plugPower(settings, first[1], node)
+  return throughOutlets(
+    new Map(plugs.map(([plug, own]) => [plug, plugPower(settings, own, `outlet ${plug} of ${node}`)])),
+  )
+}
+
+/**
+ * The node's own options for each of its plugs. An agent that gets a list reports ON if any plug is on, and then
+ * switches none on (`get_multi_power_fn` in fencing.py).
+ */
+function plugsOf(settings: Settings, node: string): Map<string, Options> {
   const own = ownOptions(settings, node)
-  if (!own) throw new AccessError('missing', `the power driver has no plug for ${node}`)
+  if (!own) return new Map()
+  const all = { ...settings.options, ...own }
+  // `port` is the older name of `plug`.
+  const key = Object.keys(all).findLast(name => name === 'plug' || name === 'port') ?? 'plug'
+  const [list, separator = ','] = [all[key], all.plug_separator ?? all['plug-separator']]
+  const plugs =
+    typeof list === 'string' && typeof separator === 'string'
+      ? list.split(separator).flatMap(plug => plug.trim() || [])
+      : []
+  return new Map(plugs.length > 1 ? plugs.map(plug => [plug, { ...own, [key]: plug }]) : [['', own]])
+}
+
+function plugPower(settings: Settings, own: Options, switched: string): Power {
   const all = Object.entries({ ...settings.options, ...own })
-  const called = `${settings.agent} for ${node}`
+  const called = `${settings.agent} for ${switched}`
 
   async function run(action: PowerState | 'status', signal: AbortSignal): Promise<{ isOff: boolean; said: string }> {
     const input = Object.fromEntries(
@@ -104,7 +135,7 @@ function agentPower(settings: Settings, node: string): Power {
       .slice(-500)
     // Shells and Python also exit 2 on a usage error.
     const isOff = action === 'status' && code === 2 && (said === '' || /\boff\b/i.test(stdout))
-    const isUnsure = action === 'status' && /^Status: (?!ON$)/m.test(stdout)
+    const isUnsure = action === 'status' && (/^Status: (?!ON$)/m.test(stdout) || noAnswerIn(stdout) !== undefined)
     if (isOff || (code === 0 && !isUnsure)) return { isOff, said }
     throw new AccessError(
       /timed out|Connection lost/i.test(said) ? 'timeout' : 'broken',
@@ -125,6 +156,10 @@ function agentPower(settings: Settings, node: string): Power {
 function ownOptions({ plugs }: Settings, node: string): Options | undefined {
   const own = Object.hasOwn(plugs, node) ? plugs[node] : undefined
   return typeof own === 'string' ? { plug: own } : own
+}
+
+function sayMachine(own: Options): string {
+  return `machine (${sayOptions(own) || 'no options of its own'})`
 }
 
 /** A secret appears as its reference. */

@@ -55,6 +55,11 @@ export function machineOf(settings: PowerDriver, node: string): string | undefin
   return driverOf(settings).machineOf(settings, node)
 }
 
+/** Everything that is switched for a node: each of its outlets, or else its machine. */
+export function switchedFor(settings: PowerDriver, node: string): string[] {
+  return driverOf(settings).outletsOf?.(settings, node) ?? [machineOf(settings, node) ?? []].flat()
+}
+
 function driverOf({ driver }: PowerDriver): Driver<PowerDriver> {
   const found = drivers[driver]
   if (!found) throw new Error(`unknown power driver ${driver}; the drivers are: ${Object.keys(drivers).join(', ')}`)

@@ -1,6 +1,7 @@
 // Runs the user's power and network commands with `sh -c`, and reports their output if they fail.
 import { AccessError } from '../../access.ts'
 import { runProgram } from './program.ts'
+import { stoppingAtFailure } from '../../text/strict-script.ts'
 
 /** Returns the command's stdout. `called` names it in errors: `the power command for node-1`. */
 export async function ownCommand(
@@ -12,7 +13,7 @@ export async function ownCommand(
     signal,
   }: { called: string; env: NodeJS.ProcessEnv; folder: string | undefined; signal: AbortSignal },
 ): Promise<string> {
-  const { code, killedBy, stdout, stderr } = await runProgram(['sh', '-c', command], {
+  const { code, killedBy, stdout, stderr } = await runProgram(['sh', '-c', stoppingAtFailure(command)], {
     called: `${called} (${command})`,
     // virsh would otherwise translate the names of states.
     env: { ...env, LC_ALL: 'C' },

@@ -13,7 +13,7 @@ import {
   type DatabaseDisk,
   type WriteEnd,
 } from './database-disk.ts'
-import { asRoot, proofOf, unlessOff } from '../on-node.ts'
+import { requireRestorable, asRoot, proofOf, unlessOff } from '../on-node.ts'
 import { anyLease, rootRuns } from '../planned.ts'
 import { isSwitchedByHand } from '../../target/target.ts'
 
@@ -66,7 +66,7 @@ export const diskReadOnlyKind: FaultKind<DiskReadOnly> = {
       throw new Error(`${disk.mountPoint} of ${node} already rejects writes before the fault (${end})`)
     if ((await context.access.power(node).status(context.signal)) !== 'on')
       throw new Error(`the power driver reports ${node} as off, so a power cycle could not heal its disk`)
-    await context.access.power(node).requireReturn?.(context.signal)
+    await requireRestorable(node, context.access.power(node), context.signal)
     return { found: { ...disk, device } }
   },
 

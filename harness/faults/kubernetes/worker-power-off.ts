@@ -10,7 +10,7 @@ import { kubeletAnswers, podsOn, readWorker, type Worker } from '../../kubernete
 import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
-import { proofOf } from '../on-node.ts'
+import { requireRestorable, proofOf } from '../on-node.ts'
 import { awaitReturn, prepared, runningPod, type OnCluster } from './pods.ts'
 import { asHazard, isOwnAddress, ownWorker } from './refusals.ts'
 
@@ -173,7 +173,7 @@ async function dispensableWorker(node: string, context: OnCluster): Promise<Requ
 async function requireSwitchable(worker: string, { access, signal }: OnCluster): Promise<void> {
   const power = workerPower(access, worker)
   if ((await power.status(signal)) !== 'on') throw new Error(sayWrongMachine(worker))
-  await power.requireReturn?.(signal)
+  await requireRestorable(worker, power, signal)
 }
 
 async function whatNeeds({ metadata, status }: Worker, { access, signal }: OnCluster): Promise<string | undefined> {

@@ -8,7 +8,7 @@ import { bootLimitMs } from '../../leases/limits.ts'
 import { message } from '../../message.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { inspectKdump, sayNewDumps, type Kdump } from './kdump.ts'
-import { asRoot, proofOf } from '../on-node.ts'
+import { requireRestorable, asRoot, proofOf } from '../on-node.ts'
 import { inspected, kernelHazards, onlyInBoot, requireOwnKernel } from '../own-kernel.ts'
 import { rootRuns } from '../planned.ts'
 import { isSwitchedByHand } from '../../target/target.ts'
@@ -66,7 +66,7 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
     const boot = await requireOwnKernel(node, context)
     const { access, signal } = context
     await asRoot(node, `[ -w ${trigger} ] || { echo 'its kernel has no ${trigger}' >&2; exit 1; }`, context)
-    if (access.target.power) await access.power(node).requireReturn?.(signal)
+    if (access.target.power) await requireRestorable(node, access.power(node), signal)
     const kdump = await inspectKdump(node, context)
     return { boot, ...(kdump && { kdump }) }
   },
@@ -104,7 +104,11 @@ export const kernelCrashKind: FaultKind<KernelCrash> = {
     if (boot === undefined || !access.target.power) return
     const power = access.power(node)
     if ((await power.status(signal)) === 'on') {
-      if ((await access.knock(node, { withinMs: lastChanceMs, signal })) !== 'silent') return
+      if ((await access.knock(node, { withinMs: lastChanceMs, signal })) !== 'silent') {
+        // An earlier heal may have ended between two outlets.
+        if (await power.partlyOff?.(signal)) await power.on(signal)
+        return
+      }
       if (context.mayBeLate) await requireOthersAnswer(node, context)
       await power.off(signal)
     }

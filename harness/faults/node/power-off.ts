@@ -7,7 +7,7 @@ import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { inspectWorkerPower, withWorkers, type PowerOff } from '../kubernetes/worker-power-off.ts'
-import { proofOf } from '../on-node.ts'
+import { requireRestorable, proofOf } from '../on-node.ts'
 import { deviceOf, isPod, isSwitchedByHand, type Target } from '../../target/target.ts'
 
 /** How long a node must not answer to count as silent, in ms: a hundred times what a LAN needs. */
@@ -73,7 +73,7 @@ export const powerOffKind: FaultKind<PowerOff> = withWorkers({
 
   async prepare(parameters, node, { access, signal }) {
     if ((await access.power(node).status(signal)) !== 'on') throw new Error(`${node} is already powered off`)
-    await access.power(node).requireReturn?.(signal)
+    await requireRestorable(node, access.power(node), signal)
     await requireProvable(node, access, signal)
     return parameters
   },
@@ -107,9 +107,11 @@ export const powerOffKind: FaultKind<PowerOff> = withWorkers({
     const observe = async (signal: AbortSignal) => {
       const { power, knock, observed } = await inspect(node, access, { withinMs: 500, signal })
       signal.throwIfAborted()
+      const isUp = power === 'on' && (knock ?? 'accepts') === 'accepts'
+      const outlet = isUp ? await access.power(node).partlyOff?.(signal) : undefined
       // It was still powering off when the command to power on arrived.
-      if (power === 'off') await access.power(node).on(signal)
-      return { value: power, satisfied: power === 'on' && (knock ?? 'accepts') === 'accepts', observed }
+      if (power === 'off' || outlet) await access.power(node).on(signal)
+      return { value: power, satisfied: isUp && !outlet, observed: outlet ? `no power from ${outlet}` : observed }
     }
     return proofOf(
       eventually(`${node} is on, and its ${access.container?.(node) ? 'sidecar' : 'SSH server'} runs`, observe, {
@@ -139,7 +141,7 @@ export function plannedPowerOff(node: string, target: Target): FaultPlan {
 export async function inspectPower(node: string, access: Access, signal: AbortSignal): Promise<string> {
   if (isPod(access.target, node)) return inspectWorkerPower(node, { access, signal })
   const state = await access.power(node).status(signal)
-  await access.power(node).requireReturn?.(signal)
+  await requireRestorable(node, access.power(node), signal)
   await requireProvable(node, access, signal)
   return `is ${state}${isSwitchedByHand(access.target, node) ? ', and a person switches it' : ''}`
 }

@@ -2,7 +2,7 @@
 // current names and units to them, so messages must name the current keys.
 import { z } from 'zod'
 import { networkSchema } from '../../access/ports.ts'
-import { machineOf, powerSchema } from '../../access/power/index.ts'
+import { switchedFor, powerSchema } from '../../access/power/index.ts'
 import { shellCommand, name } from '../keys/fields.ts'
 import { secretRef } from '../../access/secrets.ts'
 import type { Target, TargetNode } from '../target.ts'
@@ -168,7 +168,8 @@ export function targetSchema<T extends Target>(roams: string[], own: z.core.$Zod
           `${roaming as string} is the address of ${owner.name}; ` + `expected the virtual IP that moves between nodes`,
       })
     if (!power) return
-    for (const [first, second, machine] of alike(nodes, ({ name }) => machineOf(power, name)))
+    const switched = nodes.flatMap(({ name }) => switchedFor(power, name).map(machine => ({ name, machine })))
+    for (const [first, second, machine] of alike(switched, one => one.machine))
       context.addIssue({
         code: 'custom',
         path: [

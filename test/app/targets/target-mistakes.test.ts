@@ -59,6 +59,11 @@ test.each([
     'power.bmcs.nfs-3: nfs-2 and nfs-3 have the same BMC 192.0.2.12, so powering off one would power off the other',
   ],
   [
+    'an outlet',
+    { power: { driver: 'fence-agent', agent: 'fence_apc', plugs: bmcs('1,2', '3,4', '4,5') } },
+    'power.plugs.nfs-3: nfs-2 and nfs-3 have the same machine (plug=4), so powering off one would power off the other',
+  ],
+  [
     'a system of a chassis',
     {
       power: redfish({ url: chassis, system: '1' }, { url: chassis, system: '2' }, { url: `${chassis}/`, system: '1' }),

@@ -57,3 +57,17 @@ test.concurrent.each([
   const soon = AbortSignal.timeout(how === 'hangs' ? 5000 : 60_000)
   await expect(ports(commands).cut('public', soon)).rejects.toThrow(message)
 })
+
+test.for([
+  ['eth1 up\neth2 up', false],
+  ['cut\ncut', true],
+  ['eth1 up\neth2 down', 'unknown'],
+  ['not up', 'unknown'],
+  ['', 'unknown'],
+])('every port counts: %j', async ([printed, cut]) => {
+  expect(
+    await ports({ status: `echo '${printed}'` })
+      .isCut('public', signal)
+      .catch(() => 'unknown'),
+  ).toBe(cut)
+})

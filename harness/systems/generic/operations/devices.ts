@@ -1,6 +1,6 @@
 // The `devices` of a target file: machines that run commands and can be faulted, but are no members of the cluster.
 import type { Access } from '../../../access.ts'
-import { machineOf, powerSchema } from '../../../access/power/index.ts'
+import { switchedFor, powerSchema } from '../../../access/power/index.ts'
 import { inspectPower } from '../../../faults/node/power-off.ts'
 import { requireAnswer, shellOn } from '../../../own-commands.ts'
 import { name, oneOrMore } from '../../../target/keys/fields.ts'
@@ -56,14 +56,16 @@ function* mistakesIn(device: Device, target: Target): Generator<[key: string, me
     yield ['neededBy', `must list nodes: ${members.join(', ')}`]
   if (!device.ssh && (hasConsole(device) || device.unwrapped)) yield ['ssh', 'must be a host as you give it to `ssh`']
   if (!device.power) return
-  const switched = (machine: string): string | undefined => {
+  const switched = (machine: string): string[] => {
     const power = powerOf(target, machine)
-    const found = power && machineOf(power, machine)
-    return found && JSON.stringify([power.driver, power.agent, power.options, found])
+    if (!power) return []
+    return switchedFor(power, machine).map(found => JSON.stringify([power.driver, power.agent, power.options, found]))
   }
   const own = switched(device.name)
-  const other = machinesOf(target).find(machine => machine !== device && switched(machine.name) === own)
-  if (own === undefined) yield ['power', `has no entry for ${device.name}`]
+  const other = machinesOf(target).find(
+    machine => machine !== device && switched(machine.name).some(found => own.includes(found)),
+  )
+  if (own.length === 0) yield ['power', `has no entry for ${device.name}`]
   else if (other) yield ['power', `would switch ${other.name}`]
 }
 

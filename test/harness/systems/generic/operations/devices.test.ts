@@ -27,6 +27,7 @@ test.for([
   ['{ name: san, neededBy: n2 }', 'must list nodes: n1'],
   [`{ name: san, ${pdu('sun: 2')} }`, 'has no entry for san'],
   [`{ name: san, ${pdu('san: 1')} }`, 'would switch n1'],
+  [`{ name: san, ${pdu('san: "2,1"')} }`, 'would switch n1'],
 ] as const)('%s is refused', ([device, message]) => {
   expect(() => read(device, pdu('n1: 1'))).toThrow(message)
 })
