@@ -15,6 +15,8 @@ import {
 } from './target/target.ts'
 import { readSecret } from './host/read-secret.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
+import { stoppingAtFailure } from './text/strict-script.ts'
+import { noAnswerIn } from './text/no-answer.ts'
 
 export const addressVariable = /\bHAYWIRE_(?:\w*ADDRESS|ADDRESSES|ENDPOINTS)\b/
 
@@ -34,23 +36,30 @@ export async function runFor(
   const known = nodeOf(access.target, node)
   if (typeof command !== 'string') {
     const { here, folder } = command
-    const ended = await runHere(here, {
+    const ended = await runHere(stoppingAtFailure(here), {
       env: known ? forTestHost(introduction(known), { nodes: [known] }) : {},
       folder,
       limitMs,
       signal,
     })
-    if (ended.code === 0) return ended.stdout.trim()
+    if (ended.code === 0) return unlessDeclined(`\`${called}\` for ${node}`, ended.stdout)
     throw new Error(`\`${called}\` for ${node}: ${withoutSecrets(sayEnded(ended))}`)
   }
   const { code, stdout } = await userShellOn(access, node).run(
-    `said=$(mktemp -d); sh -c ${quote(command)} </dev/null >"$said/out" 2>"$said/errors"; code=$?
+    `said=$(mktemp -d); sh -c ${quote(stoppingAtFailure(command))} </dev/null >"$said/out" 2>"$said/errors"; code=$?
 [ $code = 0 ] || cat "$said/errors" >>"$said/out"
 tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
     { signal, evidence: { name: called }, timeoutMs: limitMs },
   )
-  if (code === 0) return stdout.trim()
+  if (code === 0) return unlessDeclined(`\`${called}\` on ${node}`, stdout)
   throw new Error(`\`${called}\` on ${node} exited with ${code}: ${withoutSecrets(stdout.trim() || command)}`)
+}
+
+/** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */
+function unlessDeclined(called: string, stdout: string): string {
+  const declined = noAnswerIn(stdout.trim().split('\n').at(-1) ?? '')
+  if (declined !== undefined) throw new Error(`${called} exited 0, but printed: ${withoutSecrets(declined)}`)
+  return stdout.trim()
 }
 
 /** The node's root shell if it has one, otherwise its console. */

@@ -88,7 +88,11 @@ async function changeSince(
     await eventually(
       'the configuration is unchanged',
       async signal => {
-        const is = await read(signal)
+        // Earlier releases saved a masked secret without its fingerprint.
+        const is = (await read(signal)).map(line => {
+          const masked = line.replace(/…#\w+/, '…')
+          return was.includes(masked) ? masked : line
+        })
         change = { came: is.filter(line => !was.includes(line)), went: was.filter(line => !is.includes(line)) }
         return { value: change, satisfied: change.came.length + change.went.length === 0, observed: 'it differs' }
       },

@@ -1,5 +1,5 @@
 // Powers on the nodes that were switched off during a fault, as the journal lists them.
-import type { Access } from '../access.ts'
+import { AccessError, type Freezer, type Access } from '../access.ts'
 import type { FaultKind } from '../fault.ts'
 import { messageOf } from '../text/error-text.ts'
 import { limited } from '../time/deadline.ts'
@@ -8,6 +8,7 @@ import { noted, openFaults, type Healer, type Journal } from './journal.ts'
 import { bootLimitMs, faultLimitMs, inspectionTimeoutMs, powerEveryMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { powerOf } from '../target/target.ts'
+import { noAnswerIn } from '../text/no-answer.ts'
 
 /** A fence action that was still under way may switch a booting node off again, and so may its retry. */
 const mostRepeats = 2
@@ -87,7 +88,15 @@ export async function isOff(node: string, access: Access, signal: AbortSignal): 
   if (!powerOf(access.target, node)) return false
   const { status, freezer } = access.power(node)
   // A suspended machine keeps its memory, even if its driver reports it as off.
-  return (await status(signal)) === 'off' && !(await freezer?.frozen(signal).catch(() => false))
+  return (await status(signal)) === 'off' && !(freezer && (await isSuspended(freezer, signal)))
+}
+
+/** For a machine that is reported as off. The query may fail for one that really is, but it must get an answer. */
+export function isSuspended(freezer: Freezer, signal: AbortSignal): Promise<boolean> {
+  return freezer.frozen(signal).catch((error: unknown) => {
+    if ((error instanceof AccessError && error.kind === 'timeout') || noAnswerIn(messageOf(error))) throw error
+    return false
+  })
 }
 
 export function sayNotBack(node: string, error: unknown): string {

@@ -95,7 +95,7 @@ async function expectListObeyed(expressway: Expressway, primary: ClusterNode): P
   const { sip, workload } = cluster.target
   const [mode] = await console.settings(primary, policy, story.signal)
   const others = (await deniedOn(console, primary, story.signal)).filter(
-    ({ name }) => !name.startsWith(workload?.prefix ?? 'hw'),
+    ({ name }) => !name.startsWith(`${workload?.prefix ?? 'hw'}-`),
   )
   // Do not override an administrator's restriction policy or activate their deny list entries.
   if (!sip || (mode && mode.value !== 'None') || others.length > 0) return

@@ -7,6 +7,7 @@ import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { proofOf } from '../on-node.ts'
 import { catchUpClock, clockLagMs, readClock, type ClockReading } from '../clock/thawed-clock.ts'
 import { rootRuns } from '../planned.ts'
+import { isSuspended } from '../../leases/fenced-nodes.ts'
 
 /** A hypervisor answers only when it is done. */
 const frozenWithin = '10s'
@@ -90,14 +91,14 @@ export const freezeNodeKind: FaultKind<FreezeNode> = {
     const freezer = freezerOf(access, node)
     // Thaw even if it is not frozen: the injection may have died halfway. Many drivers report a suspended machine as
     // off.
-    if ((await access.power(node).status(signal)) === 'off' && !(await suspended(freezer, signal))) return
+    if ((await access.power(node).status(signal)) === 'off' && !(await isSuspended(freezer, signal))) return
     await freezer.thaw(signal)
     if (clock && (await proveThawed(node, { access, signal })).proven)
       await catchUpClock(clock, node, { access, signal })
   },
 
   async proveHealed({ clock }, node, { access, signal }) {
-    if ((await access.power(node).status(signal)) === 'off' && !(await suspended(freezerOf(access, node), signal)))
+    if ((await access.power(node).status(signal)) === 'off' && !(await isSuspended(freezerOf(access, node), signal)))
       return { proven: true, evidence: 'the node is powered off; it will boot again' }
     const thawed = await proveThawed(node, { access, signal })
     if (!thawed.proven || sharesHostClock(access)) return thawed
@@ -144,11 +145,6 @@ function proveThawed(node: string, { access, signal }: Pick<FaultContext, 'acces
       { within: thawedWithin, every: '50ms', signal },
     ),
   )
-}
-
-/** A machine that really is off may not answer this question. */
-async function suspended(freezer: Freezer, signal: AbortSignal): Promise<boolean> {
-  return freezer.frozen(signal).catch(() => false)
 }
 
 function freezerOf(access: FaultContext['access'], node: string): Freezer {

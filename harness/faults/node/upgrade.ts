@@ -8,6 +8,7 @@ import { runFor } from '../../own-commands.ts'
 import type { OwnCommand, OwnUpgrade } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
+import { stoppingAtFailure } from '../../text/strict-script.ts'
 
 /** In ms. An upgrade may download and unpack gigabytes, and migrate a database. */
 export const upgradeLimitMs = 3_600_000
@@ -102,7 +103,10 @@ export async function install(
   context: FaultContext,
 ): Promise<void> {
   // The lease's name among the arguments identifies the command in the process list.
-  const findable = changed(command, text => `sh -c ${quote(`${text}\nexit $?`)} haywire-upgrade-${context.lease}`)
+  const findable = changed(
+    command,
+    text => `sh -c ${quote(`${stoppingAtFailure(text)}\nexit $?`)} haywire-upgrade-${context.lease}`,
+  )
   try {
     await runFor(node, `upgrade.${called}`, findable, { ...context, limitMs: upgradeLimitMs })
   } catch (error) {

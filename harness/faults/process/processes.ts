@@ -168,10 +168,10 @@ async function matching(
 ): Promise<Matches> {
   const listing = await asRoot(
     node,
-    `echo "self $$"; echo "main $HAYWIRE_MAIN_PID"; grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup
+    `echo "self $$"; echo "main $HAYWIRE_MAIN_PID"; grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup; ${unlessGrepFailed}
 ls -l /proc/[0-9]*/ns/pid 2>/dev/null
 grep -lsE ${quote(ownPrograms)} /proc/[0-9]*/cmdline | sed 's/^/own /'
-${argument === undefined ? '' : `grep -lsF -- ${quote(argument)} /proc/[0-9]*/cmdline; `}exit 0`,
+${argument === undefined ? '' : `grep -lsE -- ${quote(asWholeWords(argument))} /proc/[0-9]*/cmdline; `}exit 0`,
     context,
   )
   const pidsIn = (pattern: RegExp): Set<number> => new Set([...listing.matchAll(pattern)].map(([, pid]) => Number(pid)))
@@ -240,7 +240,7 @@ export async function stillThere(
 ): Promise<SeenProcess[]> {
   const listing = await asRoot(
     node,
-    `grep -s '' ${processes.map(({ pid }) => `/proc/${pid}/stat`).join(' ')} /dev/null; exit 0`,
+    `grep -s '' ${processes.map(({ pid }) => `/proc/${pid}/stat`).join(' ')} /dev/null; ${unlessGrepFailed}`,
     context,
   )
   return parseListing(listing).filter(({ pid, startTime }) =>
@@ -303,4 +303,14 @@ done`
 
 function youngestFirst(a: ProcessIdentity, b: ProcessIdentity): number {
   return Number(b.startTime) - Number(a.startTime) || b.pid - a.pid
+}
+
+/** grep exits 2 if a process has ended meanwhile. A higher code means that grep is missing or was killed. */
+const unlessGrepFailed = '[ $? -le 2 ] || exit 1'
+
+/** A pattern for `grep -E` with the borders of `hasWords`: `node-1` is not in `node-10` or `node-1-backup`. */
+function asWholeWords(text: string): string {
+  const before = /^\w/.test(text) ? '(^|[^[:alnum:]_-])-*' : ''
+  const after = /\w$/.test(text) ? '-*($|[^[:alnum:]_-])' : ''
+  return before + text.replaceAll(/[$()*+.?[\\^{|]/g, String.raw`\$&`) + after
 }

@@ -1,6 +1,7 @@
 // Reads a node's operating system settings, which no failure should change.
 import type { Target } from '../../target/target.ts'
 import type { ReadingResult, Reader, Reading } from '../contract/reading.ts'
+import { completed } from '../../access/unanswered.ts'
 
 /**
  * Shell commands by name. Their output has a stable order, and they work in an old /bin/sh. File mounts, which
@@ -49,7 +50,7 @@ export function machineReadings({ nodes }: Pick<Target, 'nodes'>): Reading[] {
 }
 
 async function readMachine(node: string, { access, signal }: Reader): Promise<ReadingResult> {
-  const { stdout } = await access.root(node).run(script, { signal })
+  const { stdout } = completed(`the root shell of ${node}`, await access.root(node).run(script, { signal }))
   const shown = sectionsOf(stdout)
   if (shown['host name'] === undefined || shown['host name'] === '')
     throw new Error(`expected its host name; a root shell printed ${JSON.stringify(stdout.slice(0, 200))}`)

@@ -18,11 +18,7 @@ export const configuration: Configuration<SsmTarget> = {
         const { code, stdout, stderr } = await access.root(node).run(cib, { signal, timeoutMs: limitMs })
         if (code !== 0) throw new Error(`cannot read the cluster configuration on ${node}: ${stderr.trim()}`)
         const { constraints, configuration, maintenance } = nodeState.read(() => stdout.split('\n'), withoutSlots)
-        return [
-          ...(constraints as string[]),
-          ...(configuration as string[]).map(withoutSecret),
-          ...(maintenance ? [inMaintenance] : []),
-        ]
+        return [...(constraints as string[]), ...(configuration as string[]), ...(maintenance ? [inMaintenance] : [])]
       },
       signal,
     )
@@ -41,8 +37,3 @@ export const configuration: Configuration<SsmTarget> = {
 }
 
 const inMaintenance = 'maintenance'
-
-/** The configuration of a fencing device includes its password. */
-function withoutSecret(line: string): string {
-  return line.replace(/(name="[^"]*(?:passw|secret|community)[^"]*" value=")[^"]*/i, '$1…')
-}

@@ -1,5 +1,8 @@
 // Detects Corosync versions that do not recover from a link going down.
 import type { FaultContext } from '../../fault.ts'
+import { completed } from '../../access/unanswered.ts'
+
+const notInstalled = 127
 
 /**
  * Returns why taking a link down would break Corosync permanently; undefined if it would not, or without a root shell.
@@ -11,7 +14,9 @@ export async function brokenByLinkDown(
   { access, signal }: Pick<FaultContext, 'access' | 'signal'>,
 ): Promise<string | undefined> {
   if (!access.target.nodes.find(({ name }) => name === node)?.root) return undefined
-  const { stdout } = await access.root(node).run('corosync -v', { signal })
+  const result = await access.root(node).run('corosync -v', { signal })
+  if (result.code === notInstalled) return undefined
+  const { stdout } = completed(`corosync -v on ${node}`, result)
   const [, version, ...parts] = /version '((\d+)\.(\d+)\.(\d+))/.exec(stdout) ?? []
   const [major = 0, minor = 0, patch = 0] = parts.map(Number)
   return version === undefined || major * 10_000 + minor * 100 + patch >= 20_405

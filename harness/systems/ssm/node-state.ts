@@ -1,4 +1,5 @@
 // The state of an SSM server that a scenario must leave unchanged: Pacemaker's configuration and the replication slots.
+import { scryptSync } from 'node:crypto'
 import type { ProductNodeState } from '../../probes/node-state.ts'
 import type { SsmTarget } from './target.ts'
 
@@ -17,10 +18,11 @@ export const nodeState: ProductNodeState<SsmTarget> = {
   }),
   read(lines, { capabilities }) {
     const cib = lines('cib').join('\n')
+    if (!cib.includes('</cib>')) throw new Error("cibadmin did not print all of Pacemaker's configuration")
     return {
       constraints: constraintsOf(cib),
       maintenance: inMaintenance(cib),
-      configuration: configurationOf(cib),
+      configuration: configurationOf(cib).map(withoutSecret),
       // Null without SQL access.
       slots: capabilities.sql ? lines('slots').sort() : null,
     }
@@ -62,5 +64,14 @@ function inMaintenance(cib: string): boolean {
     /name="(maintenance-mode|maintenance|standby)" value="(true|on|yes|1)"|name="is-managed" value="(false|off|no|0)"/.test(
       pair,
     ),
+  )
+}
+
+/** A fence device's password becomes a fingerprint that shows a change, and is too short to identify the password. */
+function withoutSecret(line: string): string {
+  return line.replace(
+    /(name="[^"]*(?:passw|secret|community)[^"]*" value=")([^"]*)/i,
+    (_, before: string, secret: string) =>
+      `${before}…#${scryptSync(secret, before, 2, { cost: 1024 }).toString('hex')}`,
   )
 }

@@ -1,6 +1,6 @@
 // The product's configuration is on disk before the first fault; what is another in the end is told, once, with the way
 // back.
-import { readFileSync } from 'node:fs'
+import { writeFileSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import { compareConfiguration, configurationLeft, noteConfiguration } from '../../../app/scenario/configuration.ts'
@@ -48,7 +48,8 @@ test('what changed is told with the commands that undo it, and what is as before
   const { folder, now, parts, journal } = cluster()
   await noteConfiguration(parts, folder, signal)
   const path = join(folder, 'configuration.txt')
-  expect(readFileSync(path, 'utf8')).toBe(`<rsc_location id="first" rsc="db" node="a" score="1"/>
+  expect(readFileSync(path, 'utf8').replace(/…#\w{4}/, '…'))
+    .toBe(`<rsc_location id="first" rsc="db" node="a" score="1"/>
 </cluster_property_set>
 <cluster_property_set id="options">
 <nvpair id="fence" name="password" value="…"/>
@@ -106,4 +107,15 @@ test('the consoles of others show it without one', async () => {
     'utf8',
   )
   expect(await read('zstack', { 'zsha status-conf': status })).toContain('  "MemorySizeInGB": 8,')
+})
+
+test('a changed secret is a change, but a copy without fingerprints still matches', async () => {
+  const { folder, now, parts } = cluster()
+  const read = () => systemOf(parts.target).configuration.read(parts.access, signal)
+  const before = await read()
+  await noteConfiguration(parts, folder, signal)
+  writeFileSync(join(folder, 'configuration.txt'), `${before.join('\n').replace(/…#\w+/, '…')}\n`)
+  expect(await compareConfiguration(parts, signal)).toEqual({ healed: [], left: [] })
+  now.text = now.text.replace('sesame', 'barley')
+  expect(await read()).not.toEqual(before)
 })

@@ -10,7 +10,7 @@ import { limited } from '../../../time/deadline.ts'
 import { certifiedName, webAddress, type ExpresswayTarget } from '../target.ts'
 import { productTrial } from '../../../access/password-trial.ts'
 import { exchangeAt, type HttpPlace, type HttpRequest, type HttpResponse } from '../../../access/http/exchange.ts'
-import { errorInXml } from '../parse/xml.ts'
+import { requireValues, errorInXml } from '../parse/xml.ts'
 import { bracketed } from '../../../text/ip-address.ts'
 
 /** A response takes about 10 ms, and up to a second just after another peer has failed. In ms. */
@@ -29,6 +29,7 @@ export function xmlAt(
 /** A short digest of a peer's cluster configuration, which management suites compare between peers. */
 export async function clusterDigest(node: NodeLike, target: ExpresswayTarget, signal: AbortSignal): Promise<string> {
   const xml = await xmlOf('/alternatesconfiguration.xml', node, target, signal)
+  requireValues(xml)
   return createHash('sha256').update(xml.replaceAll(/\s+/g, ' ').trim()).digest('hex').slice(0, 8)
 }
 
@@ -37,7 +38,8 @@ export async function peersByRest(node: NodeLike, target: ExpresswayTarget, sign
   const peers = JSON.parse(
     await getAsAdministrator('/api/v1/provisioning/common/cluster/peers', node, target, signal),
   ) as unknown
-  const addresses = Array.isArray(peers) ? peers.map(peer => (peer as Record<string, unknown>).PeerAddress) : []
+  if (!Array.isArray(peers)) throw new Error(`expected a list of peers; got ${JSON.stringify(peers).slice(0, 200)}`)
+  const addresses = peers.map(peer => (peer as Record<string, unknown>).PeerAddress)
   return addresses.filter(address => typeof address === 'string' && address !== '') as string[]
 }
 

@@ -6,6 +6,7 @@ import { parseXConfiguration, type Setting } from '../parse/xconfiguration.ts'
 import { parseXStatus, type XStatus } from '../parse/xstatus.ts'
 import { alarmsIn, peersIn } from '../peers.ts'
 import { wordingFor } from '../labels.ts'
+import { answered, Unanswered } from '../../../access/unanswered.ts'
 
 /** A console answers within a second, but a full configuration can be several megabytes. In ms. */
 const answerLimitMs = 20_000
@@ -27,11 +28,20 @@ export async function observeWhetherAway(
   const why = await console.enter(node, 'xStatus SystemUnit', signal).then(
     () => undefined,
     (error: unknown) => {
-      if (error instanceof Refused || error instanceof AccessError) return error.message
+      if (error instanceof Refused || isDisconnected(error)) return error.message
       throw error
     },
   )
   return { value: why !== undefined, satisfied: why !== undefined, observed: why ?? 'its console answers' }
+}
+
+/** A console that is busy or refuses the login may well be running. */
+function isDisconnected(error: unknown): error is AccessError {
+  return (
+    error instanceof AccessError &&
+    !(error instanceof Unanswered) &&
+    ['unreachable', 'timeout', 'broken'].includes(error.kind)
+  )
 }
 
 export class ExpresswayConsole {
@@ -64,19 +74,32 @@ export class ExpresswayConsole {
 
   /** `xStatus ELEMENT`; empty if the peer has no such element. */
   async statusOrNone(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<XStatus> {
-    const answer = await this.enter(node, `xStatus ${element}`, signal).catch(async (error: unknown) => {
-      if (!(error instanceof Refused)) throw error
+    const answer = await this.printedStatus(node, element, signal)
+    return answer === '' ? {} : parseXStatus(answer)
+  }
+
+  /** The text of `xStatus ELEMENT`; empty if the peer has no such element. */
+  async printedStatus(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<string> {
+    const command = `xStatus ${element}`
+    const answer = await this.enter(node, command, signal).catch(async (error: unknown) => {
+      if (!(error instanceof Refused && (noElement.test(error.message) || error.message.endsWith(': ERROR'))))
+        throw error
       // A console may reject an empty element. If it rejects this command too, it is not ready.
       await this.enter(node, 'xStatus SystemUnit', signal)
-      return ''
+      return 'OK'
     })
-    return /^\s*\*s\s/im.test(answer) ? parseXStatus(answer) : {}
+    if (/^\s*\*s\s/im.test(answer)) return answer
+    requireEmpty(`${command} on ${nameOf(node)}`, answer)
+    return ''
   }
 
   /** `xConfiguration ELEMENT`; empty if nothing is set. */
   async settings(node: NodeLike, element: string, signal?: AbortSignal): Promise<Setting[]> {
-    const answer = await this.enter(node, `xConfiguration ${element}`.trimEnd(), signal)
-    return /^\*c xConfiguration/im.test(answer) ? parseXConfiguration(answer) : []
+    const command = `xConfiguration ${element}`.trimEnd()
+    const answer = await this.enter(node, command, signal)
+    if (/^\s*\*c xConfiguration/im.test(answer)) return parseXConfiguration(answer)
+    requireEmpty(`${command} on ${nameOf(node)}`, answer)
+    return []
   }
 
   /** Runs a command and returns its output. Rejects with `Refused` if the console answers with an error. */
@@ -84,12 +107,26 @@ export class ExpresswayConsole {
     const { stdout } = await this.#access
       .console(nameOf(node))
       .run(command, { timeoutMs: this.#limitMs, ...(signal ? { signal } : {}) })
-    const refusal = /^ERROR\b.*$/m.exec(stdout)?.[0]
+    // Values and log records may contain any words.
+    if (!/^\s*(?:\*[scr]\s|\d{4}-\d\d-\d\dT)/im.test(stdout)) answered(`${command} on ${nameOf(node)}`, stdout)
+    // A failed xCommand has its own status, and still ends with OK.
+    const refusal = /^ERROR\b.*$|^\*r .*\(status=\w*Error\)[^]*?\*r\/end/m.exec(stdout)?.[0]
     if (refusal === undefined) return stdout
     // The reason follows the word ERROR, or precedes it.
     const reason = refusal.trim() === 'ERROR' ? stdout : refusal
     throw new Refused(`${nameOf(node)} rejected ${command}: ${reason.trim().replaceAll(/\s+/g, ' ')}`)
   }
+}
+
+/** No document says how a console reports an element that is empty, or that its release lacks. */
+const noElement =
+  /\bno (?:match|such|(?:\w+ )?(?:alarm|call|registration|entrie|item|result)s?)\b|\bnot (?:recogni[sz]ed|found)\b|\b(?:unknown|invalid) (?:command|element|path)\b|XPath/i
+
+/** Throws unless an answer without data says that there is none. */
+function requireEmpty(called: string, answer: string): void {
+  const lines = answer.split('\n').flatMap(line => line.trim() || [])
+  const other = lines.find(line => !/^(?:OK|\*[sc]\/end)$/i.test(line) && !noElement.test(line))
+  if (other !== undefined || lines.length === 0) throw new Unanswered(called, other ?? 'it printed nothing')
 }
 
 /** Whether the command may have reached the product despite the error. */

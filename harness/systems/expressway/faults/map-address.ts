@@ -67,7 +67,7 @@ export const mapAddressKind: FaultKind<MapAddress> = {
 
 async function isMapped(fqdn: string, wanted: boolean, node: string, { access, signal }: FaultContext): Promise<Proof> {
   const settings = await new ExpresswayConsole(access).settings(node, 'Cluster', signal)
-  const found = settings.some(({ value }) => value === fqdn)
+  const found = settings.some(({ value }) => value.toLowerCase() === fqdn.toLowerCase())
   const said = `${node} has ${found ? 'a' : 'no'} mapping for ${fqdn}`
   return found === wanted ? { proven: true, evidence: said } : { proven: false, why: said }
 }

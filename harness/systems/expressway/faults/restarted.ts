@@ -10,6 +10,7 @@ import { timeoutsFor } from '../limits.ts'
 import { ExpresswayConsole, observeWhetherAway } from '../access/console.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import { showsLogin } from '../access/api.ts'
+import { Unanswered } from '../../../access/unanswered.ts'
 
 /** The console answers before the restart begins. */
 const goneWithin: Duration = '60s'
@@ -31,7 +32,7 @@ export const restartedKind: FaultKind<Restarted> = {
   async inject(_parameters, node, { access, signal }) {
     await new ExpresswayConsole(access).enter(node, 'xCommand Restart', signal).catch((error: unknown) => {
       // The restart may end the session before the answer arrives.
-      if (!(error instanceof AccessError) || error.kind !== 'broken') throw error
+      if (!(error instanceof AccessError) || error.kind !== 'broken' || error instanceof Unanswered) throw error
     })
   },
 

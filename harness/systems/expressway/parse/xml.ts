@@ -48,6 +48,7 @@ export function deniedInXml(xml: string, names: string[]): string[] {
 
 /** Why the peer has nothing at the requested location. Undefined for any other document. */
 export function errorInXml(xml: string): string | undefined {
+  if (/^\s*(?:<\?[^>]*>\s*)?<error\b/i.test(xml)) return xml.slice(0, 200).trim()
   if (!xml.includes('XPathError')) return undefined
   const elements = elementsOf(xml)
   if (!elements.some(({ name }) => name === 'xpatherror')) return undefined
@@ -87,4 +88,9 @@ function flattened(nodes: ParsedNode[]): XmlElement[] {
       return [{ name: name.toLowerCase(), item: attributes?.['@_item'], text: text.trim() }, ...flattened(children)]
     }),
   )
+}
+
+/** Throws unless the text is a complete XML document with a value in it. */
+export function requireValues(xml: string): void {
+  if (elementsOf(xml).every(({ text }) => text === '')) throw new Error(`expected values; got ${xml.slice(0, 200)}`)
 }

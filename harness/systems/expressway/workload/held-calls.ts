@@ -4,9 +4,10 @@ import type { Access } from '../../../access.ts'
 import type { Held } from '../../../workload/held.ts'
 import { eventually, NotObserved } from '../../../time/eventually.ts'
 import { callName, noStuckCalls, type CallFate } from '../checks/no-stuck-calls.ts'
-import { ExpresswayConsole, Refused } from '../access/console.ts'
+import { ExpresswayConsole } from '../access/console.ts'
 import { LongCall } from './long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
+import { hasWords } from '../../../text/words.ts'
 
 /** Often enough to renew the caller's registration. */
 const pollEveryMs = 10_000
@@ -82,17 +83,13 @@ class HeldCall implements Held {
       )
       return false
     } catch (error) {
-      if (error instanceof NotObserved && !error.blind) return true
+      if (error instanceof NotObserved && !error.unseen) return true
       throw error
     }
   }
 
   async #isListed(signal: AbortSignal): Promise<boolean> {
-    const calls = await this.#console.enter(this.node, 'xStatus Calls', signal).catch((error: unknown) => {
-      // A console may reject an empty list. If it is not ready, it rejects this command too.
-      if (error instanceof Refused) return this.#console.enter(this.node, 'xStatus SystemUnit', signal)
-      throw error
-    })
-    return calls.toLowerCase().includes(this.#call.alias.toLowerCase())
+    const calls = await this.#console.printedStatus(this.node, 'Calls', signal)
+    return hasWords(calls.toLowerCase(), this.#call.alias.toLowerCase())
   }
 }

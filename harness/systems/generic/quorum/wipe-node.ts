@@ -1,6 +1,6 @@
 // Deletes a standby's data with the user's command. That cannot be undone, so it is refused unless the cluster is
 // healthy and another node is the primary.
-import type { Access } from '../../../access.ts'
+import { quote, type Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultContext, FaultKind } from '../../../fault.ts'
 import { message } from '../../../message.ts'
@@ -10,6 +10,8 @@ import { stopNodeKind, stopAndStartMs, type stopNode } from '../faults/stop-node
 import { askNodes, holdsService, withFailures } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { runSource, saySource, describeSource } from '../../../source.ts'
+import { stoppingAtFailure } from '../../../text/strict-script.ts'
+import { answered } from '../../../access/unanswered.ts'
 
 type WipeNode = ReturnType<typeof stopNode>['parameters'] & { wipe: string; isEmpty: string }
 type OnCluster = Pick<FaultContext, 'access' | 'signal'>
@@ -74,8 +76,13 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
 
 /** Rejects if the command gives no answer: exit codes from 124 on come from the shell. */
 export async function isEmptyNode(node: string, command: string, context: OnCluster): Promise<boolean> {
-  const asked = `(\n${command}\n) >&2; code=$?; [ $code -lt 124 ] || exit $code; echo $code`
-  return (await runFor(node, 'isEmpty', asked, context)) === '0'
+  const asked = `code=0; sh -c ${quote(stoppingAtFailure(command))} 2>&1 || code=$?
+[ $code -lt 124 ] || exit $code; echo; echo $code`
+  const said = await runFor(node, 'isEmpty', asked, context)
+  if (said.split('\n').at(-1) !== '0') return false
+  // A folder that cannot be read looks empty.
+  answered(`\`isEmpty\` on ${node}`, said)
+  return true
 }
 
 /** Throws unless the cluster can do without the node's data. Health checks may fail once the node is stopped. */

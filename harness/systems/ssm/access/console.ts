@@ -2,6 +2,7 @@
 import { AccessError, type Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import { parseHaStatus, type HaStatus } from '../parse/ha-status.ts'
+import { answered } from '../../../access/unanswered.ts'
 
 /** A command that takes longer counts as hung. An unreachable peer slows ha_status down but never blocks it. */
 const commandLimitMs = 30_000
@@ -26,7 +27,7 @@ export class SsmConsole {
     const { stdout, stderr } = await this.#access
       .console(nameOf(node))
       .run('ha_status', { signal, timeoutMs: commandLimitMs })
-    const transcript = stdout + stderr
+    const transcript = answered(`ha_status on ${nameOf(node)}`, stdout + stderr)
     return { status: parseHaStatus(transcript), transcript }
   }
 

@@ -6,6 +6,7 @@ import { readSecret } from '../../../access/secrets.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { parseShowLicenseAll, type ProductLicensing } from '../parse/show-license-all.ts'
 import type { OwnProduct, ProductAction, SsmTarget } from '../target.ts'
+import { answered } from '../../../access/unanswered.ts'
 
 /** Cisco's Smart Agent has the same commands on IOS XE, IOS XR, NX-OS and ASA (LIC222992, steps 4 and 5). */
 const smartAgent: Record<ProductAction, string> = {
@@ -31,7 +32,7 @@ export class OwnProductConsole {
   }
 
   async status(signal: AbortSignal): Promise<ProductLicensing> {
-    return parseShowLicenseAll(await this.run('status', signal))
+    return parseShowLicenseAll(answered(this.product.name, await this.run('status', signal)))
   }
 
   /** Returns the output. Neither it nor an error contains the token. */

@@ -16,6 +16,7 @@ import {
   type WebRequest,
 } from './web.ts'
 import { productTrial } from '../../../access/password-trial.ts'
+import { noAnswerIn } from '../../../text/no-answer.ts'
 
 /** Credentials created on the API Toolkit page. */
 export interface ApiClient {
@@ -85,8 +86,8 @@ export class SsmRest {
       use: async signal => {
         const outcome = await this.#ask({ method: 'GET', path, bearer }, longTimeouts, signal)
         if ('error' in outcome) throw new Error(`${path}: ${outcome.error}`)
-        const { status } = outcome.answer
-        const state = status === 200 ? 'works' : refusals.includes(status) ? 'ended' : 'broken'
+        const { status, body } = outcome.answer
+        const state = status === 200 && !isNoResult(body) ? 'works' : refusals.includes(status) ? 'ended' : 'broken'
         return { state, observed: `http ${status}` }
       },
     }
@@ -193,6 +194,15 @@ function isOfApi({ status, body }: WebAnswer): boolean {
 export function bodyOf(path: string, outcome: WebExchange): string {
   if ('error' in outcome) throw new Error(`${path}: ${outcome.error}`)
   const { status, body } = outcome.answer
-  if (status !== 200) throw new Error(`${path}: http ${status}: ${body.slice(0, 200)}`)
+  if (status !== 200 || isNoResult(body)) throw new Error(`${path}: http ${status}: ${body.slice(0, 200)}`)
   return body
+}
+
+/** Whether a body is a web page or an error. A proxy or a login page may send either with status 200. */
+export function isNoResult(body: string): boolean {
+  try {
+    return /^(?:error|failed|failure)$/i.test(String(Object(JSON.parse(body)).status))
+  } catch {
+    return /^\s*</.test(body) || noAnswerIn(body) !== undefined
+  }
 }

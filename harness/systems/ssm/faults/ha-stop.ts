@@ -7,6 +7,7 @@ import { bootLimitMs } from '../../../leases/limits.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { SsmConsole } from '../access/console.ts'
 import { proofOf } from '../../../faults/on-node.ts'
+import { answered } from '../../../access/unanswered.ts'
 
 /** A stop demotes the database and stops each resource in turn. A start may have to copy the database. */
 const commandLimitMs = 120_000
@@ -116,7 +117,7 @@ async function command(
   const { code, stdout, stderr } = await access.console(node).run(name, { signal, timeoutMs: commandLimitMs })
   const said = stdout + stderr
   if (code !== null && code !== 0) throw new Error(`${name} on ${node} exited with code ${code}:\n${said.trim()}`)
-  return said
+  return answered(`${name} on ${node}`, said)
 }
 
 type View = { satisfied: boolean; observed: string }

@@ -36,6 +36,11 @@ export function parseShowLicenseAll(transcript: string): ProductLicensing {
       `expected the sections Registration, License Authorization, Transport and License Usage of \`show license ` +
         `all\`; got ${quoted(transcript)}`,
     )
+  const licences = usageOf(usage)
+  const [name, last] = Object.entries(licences).at(-1) ?? []
+  // An underlined section is complete, because another heading follows it.
+  if (sections['License Usage'] && last?.status === '')
+    throw new NotUnderstood(1, `the transcript ends before the status of ${name}`)
   return {
     status: registration.Status,
     ...optional('failure', registration.Failure),
@@ -46,7 +51,7 @@ export function parseShowLicenseAll(transcript: string): ProductLicensing {
     authorization,
     transport: transport.Type,
     ...optional('url', transport.URL),
-    usage: usageOf(usage),
+    usage: licences,
   }
 }
 

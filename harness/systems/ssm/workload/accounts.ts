@@ -13,7 +13,7 @@ import {
 } from '../../../workload/workload.ts'
 import { accountsInDump, accountsInList, type AccountList } from '../parse/account-lists.ts'
 import { LocalAccounts } from '../access/local-accounts.ts'
-import { bodyOf, SsmRest } from '../access/rest.ts'
+import { isNoResult, bodyOf, SsmRest } from '../access/rest.ts'
 import { replayed } from '../access/sql.ts'
 import type { SsmTarget } from '../target.ts'
 import { accounts } from './writes.ts'
@@ -205,7 +205,8 @@ async function each(names: string[], act: (name: string) => Promise<void>): Prom
 /** Classifies the response to a create request as acknowledged, refused or unknown. */
 export function judgeCreate(outcome: WebExchange): CreateAnswer {
   if ('error' in outcome) return { phase: outcome.sent ? 'info' : 'fail', error: outcome.error }
-  const { status, server } = outcome.answer
+  const { status, server, body } = outcome.answer
+  if (status < 300 && isNoResult(body)) return { phase: 'info', error: `http ${status}, but no result` }
   if (status === 200 || status === 201) return { phase: 'ok', ...(server === undefined ? {} : { node: server }) }
   // A 4xx is a definite refusal. A 5xx may be sent after the account was stored, whatever its body says.
   return { phase: status >= 400 && status < 500 ? 'fail' : 'info', error: `http ${status}` }

@@ -45,9 +45,12 @@ const refusals = new Map<string, ApiError>()
 export class ApiError extends Error {
   override name = 'ApiError'
   readonly code: string | undefined
+  /** the HTTP status, if the platform has sent an error */
+  readonly status?: number | undefined
 
-  constructor(message: string, code?: string) {
+  constructor(message: string, code?: string, status?: number) {
     super(message)
+    this.status = status
     this.code = code
   }
 }
@@ -93,7 +96,7 @@ export class ZstackApi implements AsyncDisposable {
     const asked = await this.#ask('GET', '/hosts?limit=1', undefined, longTimeouts, signal)
     if ('error' in asked) throw new Error(asked.error)
     const { status, body } = asked.answer
-    if (status === 200) return { state: 'works', observed: 'http 200' }
+    if (status === 200 && body.includes('"inventories"')) return { state: 'works', observed: 'http 200' }
     return { state: codeIn(body) === sessionInvalid ? 'ended' : 'broken', observed: saidNo(status, body) }
   }
 
@@ -102,7 +105,10 @@ export class ZstackApi implements AsyncDisposable {
     const answered = async (asking: ReturnType<typeof logInWith> | { method: string; path: string }) => {
       const outcome = await exchangeHttp(this.#place, asking, longTimeouts, signal)
       if ('error' in outcome) throw new Error(outcome.error)
-      return outcome.answer.status < 300
+      const { status, body } = outcome.answer
+      // The platform refuses a login with status 503 too, but then gives a code.
+      if (status >= 500 && codeIn(body) === undefined) throw new Error(`${asking.path}: http ${status}`)
+      return status < 300
     }
     return {
       stranger: await answered({ method: 'GET', path: `${prefix}/hosts` }),
@@ -112,7 +118,9 @@ export class ZstackApi implements AsyncDisposable {
 
   /** Runs a query, which returns at most 1000 results. Rejects on a timeout or an error response. */
   async read<T>(path: string, timeouts: HttpTimeouts, signal?: AbortSignal): Promise<T[]> {
-    return (await this.#get<{ inventories?: T[] }>(path, timeouts, signal)).inventories ?? []
+    const { inventories } = await this.#get<{ inventories?: T[] }>(path, timeouts, signal)
+    if (!Array.isArray(inventories)) throw new ApiError(`${path}: the response has no list`)
+    return inventories
   }
 
   /** Reads all results of a query, page by page. `query` adds conditions such as `q=type=UserVm`. */
@@ -293,8 +301,12 @@ function logInWith(accountName: string, password: string) {
 function answerOf(path: string, outcome: HttpExchange): unknown {
   if ('error' in outcome) throw new Error(`${path}: ${outcome.error}`)
   const { status, body } = outcome.answer
-  if (status !== 200) throw new ApiError(`${path}: ${saidNo(status, body)}`, codeIn(body))
-  return contentOf(body)
+  if (status !== 200 || errorIn(body)) throw new ApiError(`${path}: ${saidNo(status, body)}`, codeIn(body), status)
+  try {
+    return contentOf(body)
+  } catch {
+    throw new ApiError(`${path}: expected JSON; got ${body.slice(0, 200)}`)
+  }
 }
 
 /** Some responses have an empty body, such as that of a finished deletion (`RestServer.sendResponse`). */

@@ -3,9 +3,10 @@ import type { Access } from '../../../access.ts'
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Target } from '../../../target/target.ts'
 import { digestOf } from './cluster-configuration.ts'
-import { parseStatus } from '../parse/status.ts'
+import { errorAboutVm, parseStatus } from '../parse/status.ts'
 import { printedStatus, type StatusCommand } from './printed-status.ts'
 import { wordingFor } from '../labels.ts'
+import { Unanswered } from '../../../access/unanswered.ts'
 
 /** A node's `zsha status`. Lists are in the target's node order; an unknown node comes last, as its address. */
 export interface ZshaWord {
@@ -51,11 +52,15 @@ export async function addressedAs(
 
 export function wordOf(transcript: string, target: Pick<Target, 'nodes' | 'words'>): ZshaWord {
   const wording = wordingFor(target)
-  const { managementVm, services, members, hostIo, configuration } = parseStatus(transcript, target)
+  const { managementVm, services, members, hostIo, configuration, errors } = parseStatus(transcript, target)
+  const running = managementVm.filter(({ state }) => wording.running.includes(state))
+  // A list that is empty because of an error does not mean that nothing runs.
+  const error = running.length === 0 && (errorAboutVm(transcript, target) ?? (services.length === 0 && errors?.[0]))
+  if (error) throw new Unanswered('zsha status', error)
   const alive = members?.filter(({ status }) => status === 'alive')
   return {
     runsOn: called(
-      managementVm.filter(({ state }) => wording.running.includes(state)).map(({ node }) => node),
+      running.map(({ node }) => node),
       target,
     ),
     services: called(

@@ -1,5 +1,6 @@
 // Returns the raw output of `zsha status`, or of `zsha status-conf`, which adds the cluster's configuration.
 import type { Access } from '../../../access.ts'
+import { answered, completed } from '../../../access/unanswered.ts'
 
 /** The timeout for zsha, which waits for unresponsive nodes and for a hung volume. */
 export const consoleLimitMs = 20_000
@@ -12,6 +13,11 @@ export async function printedStatus(
   signal: AbortSignal,
   command: StatusCommand = 'zsha status',
 ): Promise<string> {
-  const { stdout, stderr } = await access.console(node).run(command, { signal, timeoutMs: consoleLimitMs })
-  return stdout + stderr
+  const called = `${command} on ${node}`
+  const result = await access.console(node).run(command, { signal, timeoutMs: consoleLimitMs })
+  // Some versions print fewer sections, so only the exit code shows a cut. Behind an `entry` there is none.
+  const hasPrompt =
+    result.code === null && access.target.nodes.some(({ name, console }) => name === node && console.entry)
+  const { stdout, stderr } = hasPrompt ? result : completed(called, result)
+  return answered(called, stdout + stderr)
 }

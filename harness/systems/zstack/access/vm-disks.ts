@@ -8,6 +8,7 @@ import { withDashes } from '../expectations/business-vms.ts'
 import { businessVmsKeepTheirDisks, disksName, type VmDisks } from '../checks/business-vms-keep-their-disks.ts'
 import { platformOf } from './platform.ts'
 import type { ZstackTarget } from '../target.ts'
+import { completed } from '../../../access/unanswered.ts'
 
 /** Storage that hangs must not hold up the scenario. */
 const timeoutMs = 20_000
@@ -38,7 +39,8 @@ async function ofRunningVms(access: Access<ZstackTarget>, signal: AbortSignal): 
     const found: VmDisks[] = []
     for (const { uuid, name } of vms.filter(vm => vm.state === 'Running' && vm.node === node)) {
       const pid = `pgrep -o -f ${quote(`[-]uuid ${withDashes(uuid)}`)}`
-      const { stdout } = await shell.run(`pid=$(${pid}) && tr '\\0' '\\n' </proc/$pid/cmdline`, { signal, timeoutMs })
+      const result = await shell.run(`pid=$(${pid}) && tr '\\0' '\\n' </proc/$pid/cmdline`, { signal, timeoutMs })
+      const { stdout } = completed(`pgrep on ${node}`, result)
       if (stdout !== '') found.push({ uuid, name, node, disks: await digestsOf(drivesIn(stdout), shell, signal) })
     }
     return found

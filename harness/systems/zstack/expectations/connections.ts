@@ -3,6 +3,7 @@ import { quote } from '../../../access.ts'
 import { message } from '../../../message.ts'
 import { storageNetwork } from '../networks.ts'
 import type { Zstack } from './expectations.ts'
+import { completed } from '../../../access/unanswered.ts'
 
 /** Consul's server and gossip ports (HashiCorp, "Required Ports"). */
 const consulPorts = [8300, 8301]
@@ -22,8 +23,10 @@ export async function expectPeersReached({ cluster, story }: Zstack): Promise<vo
       command: string,
       signal: AbortSignal,
     ): Promise<{ value: string; satisfied: boolean; observed: string }> => {
-      const { code, stdout, stderr } = await cluster.access.root(node.name).run(command, { signal, timeoutMs: 20_000 })
-      if (code === withoutPing) throw new Error(`ping is not installed on ${node}. Install it to test the networks.`)
+      const result = await cluster.access.root(node.name).run(command, { signal, timeoutMs: 20_000 })
+      if (result.code === withoutPing)
+        throw new Error(`ping is not installed on ${node}. Install it to test the networks.`)
+      const { stdout, stderr } = completed(`the root shell of ${node}`, result)
       const missed = (stdout + stderr).trim()
       return { value: missed, satisfied: missed === '', observed: missed || 'all of them' }
     }

@@ -31,7 +31,10 @@ export async function expectImage(
             .run(`cd ${quote(folder)} && ${command}`, { signal, timeoutMs: 20_000 })
           return (stdout + stderr).trim()
         }
-        const file = (await on(first, 'ls mnvm.img && mktemp haywire-XXXXXXXX')).split('\n').at(-1) ?? ''
+        const made = await on(first, 'ls mnvm.img && mktemp haywire-XXXXXXXX')
+        // The file is deleted below, so no other line may be taken for its name.
+        const [file] = /^haywire-\w{8}$/m.exec(made) ?? []
+        if (file === undefined) return { value: [], satisfied: false, observed: `${first} wrote no file: ${made}` }
         const seen = await Promise.all(
           others.map(async node => ({ node, said: await on(node, `ls mnvm.img ${quote(file)}`) })),
         )
@@ -41,8 +44,8 @@ export async function expectImage(
         )
         return {
           value: seen,
-          satisfied: file.startsWith('haywire-') && !blind,
-          observed: blind ? `${blind.node}: ${blind.said}` : file.startsWith('haywire-') ? 'both' : file,
+          satisfied: !blind,
+          observed: blind ? `${blind.node}: ${blind.said}` : 'both',
         }
       },
     },

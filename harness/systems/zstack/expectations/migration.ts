@@ -9,6 +9,7 @@ import { addressedAs, nodeAt } from '../access/console.ts'
 import type { Zstack } from './expectations.ts'
 import { migrate } from '../faults/migrate.ts'
 import { parseMigrate } from '../parse/migrate.ts'
+import { answered, completed } from '../../../access/unanswered.ts'
 
 /** The twin's VM has 128 MB of memory, which takes 5 s to copy. The rest is a margin for a busy test host. */
 const twinMovesMs = 30_000
@@ -73,10 +74,11 @@ export async function expectMigrationRefused(
       rows,
       acts: true,
       async look(signal) {
-        const { code, stdout, stderr } = await cluster.access
+        const result = await cluster.access
           .console(primary.name)
           .run(`zsha migrate ${await target()}`, { signal, timeoutMs: refusalLimitMs })
-        const transcript = stdout + stderr
+        const { code, stdout, stderr } = completed(`zsha migrate on ${primary}`, result)
+        const transcript = answered(`zsha migrate on ${primary}`, stdout + stderr)
         return {
           value: transcript,
           satisfied: code !== 0 && !transcript.includes('[100 %]') && (!words || words.test(transcript)),

@@ -1,5 +1,5 @@
 // Steps that run `zsha` or the installer on a node, and assert what it prints.
-import { quote } from '../../../access.ts'
+import { type CommandResult, quote } from '../../../access.ts'
 import { readSecret } from '../../../access/secrets.ts'
 import type { ClusterNode } from '../../../cluster.ts'
 import { say, shows, type Partially } from '../../../scenario/steps/matching.ts'
@@ -7,6 +7,7 @@ import { message, nested } from '../../../message.ts'
 import { commandOn } from '../../../scenario/titles.ts'
 import { withFile, type ClusterConfiguration } from '../access/cluster-configuration.ts'
 import type { Zstack } from './expectations.ts'
+import { answered, completed } from '../../../access/unanswered.ts'
 
 /** A command with a secret is a function, so that the secret is read only when the command runs. */
 type Command = string | (() => string)
@@ -57,9 +58,6 @@ export async function expectStopped(zstack: Zstack, node: ClusterNode, { rows }:
   })
 }
 
-/** Exit codes which mean that the command never ran, so it did not refuse anything. */
-const notRun: (number | null)[] = [126, 127, null]
-
 /** Expects a command to fail with an error message: once for each of `files`, or once if there are none. */
 export async function expectRefused(
   zstack: Zstack,
@@ -88,9 +86,12 @@ export async function expectRefused(
       look: async signal => {
         const taken: string[] = []
         for (const [what, file] of asked) {
-          const { code, said } = await entered(zstack, node, command, { file, signal })
+          const { said, ...result } = await entered(zstack, node, command, { file, signal })
           answers.push(`${what}: ${said.trim()}`)
-          if (code === 0 || notRun.includes(code) || said.trim() === '') taken.push(what)
+          const { code } = completed(`${called} on ${node}`, result)
+          // A refused login is a reason only for the installer, which logs in to the nodes.
+          if (typeof command === 'string') answered(`${called} on ${node}`, said)
+          if (code === 0 || said.trim() === '') taken.push(what)
         }
         return {
           value: taken,
@@ -108,14 +109,14 @@ async function entered(
   node: ClusterNode,
   command: Command,
   { file, signal }: { file: ClusterConfiguration | undefined; signal: AbortSignal },
-): Promise<{ code: number | null; said: string }> {
+): Promise<CommandResult & { said: string }> {
   const typed = typeof command === 'string' ? command : command()
-  const { code, stdout, stderr } = await cluster.access.console(node.name).run(file ? withFile(typed) : typed, {
+  const result = await cluster.access.console(node.name).run(file ? withFile(typed) : typed, {
     signal,
     timeoutMs: limitMs,
     ...(file ? { stdin: JSON.stringify(file, undefined, 2) } : {}),
   })
-  return { code, said: stdout + stderr }
+  return { ...result, said: result.stdout + result.stderr }
 }
 
 /**

@@ -81,7 +81,7 @@ export function changedPassword({
     inForce: (parameters, node, context) => is('a new', parameters, node, context, '10s'),
 
     async heal(_parameters, node, context) {
-      const putBack = `line=$(cat "$kept")\n${restore} && sync && rm -f "$kept"`
+      const putBack = `line=$(cat "$kept") || exit 1\n${restore} && sync && rm -f "$kept"`
       await eventually(
         `root has the old password ${where(node)}`,
         async () => {

@@ -43,7 +43,7 @@ export const haltVmKind: FaultKind<HaltVm> = {
       await inVm('halt -p', context)
     } catch (error) {
       // The VM may go down before the command returns.
-      if (!(error instanceof AccessError)) throw error
+      if (!(error instanceof AccessError) || !['broken', 'timeout'].includes(error.kind)) throw error
     }
   },
 

@@ -55,7 +55,7 @@ export const importConfigKind: FaultKind<ImportConfig> = {
   inject: ({ change, before }, node, { access, signal }) => importing(access, node, { ...before, ...change }, signal),
 
   prove: ({ change, before }, _node, context) => isShown({ ...before, ...change }, context),
-  inForce: ({ change, before }, _node, context) => isShown({ ...before, ...change }, context, '10s'),
+  inForce: ({ change, before }, _node, context) => isShown({ ...before, ...change }, context, { within: '10s' }),
 
   async heal({ before }, _node, { access, signal }) {
     // Use any node, because the original one may be down by now.
@@ -63,7 +63,9 @@ export const importConfigKind: FaultKind<ImportConfig> = {
   },
 
   proveHealed: ({ before }, _node, context) =>
-    before ? isShown(before, context) : Promise.resolve({ proven: true, evidence: 'nothing was imported' }),
+    before
+      ? isShown(before, context, { byMost: true })
+      : Promise.resolve({ proven: true, evidence: 'nothing was imported' }),
 
   plan: ({ change }, node) => ({
     do: [`on ${node}: zsha import-config FILE, with the current configuration and ${JSON.stringify(change)}`],
@@ -79,17 +81,22 @@ export const importConfigKind: FaultKind<ImportConfig> = {
 function isShown(
   expected: ClusterConfiguration,
   { access, signal }: FaultContext,
-  within: Duration = shownWithin,
+  { within = shownWithin, byMost = false }: { within?: Duration; byMost?: boolean } = {},
 ): Promise<Proof> {
   return proofOf(
     eventually(
       'a node shows the configuration',
       async () => {
         const shown = await Promise.allSettled(access.target.nodes.map(({ name }) => shownBy(access, name, signal)))
-        const found = shown.findIndex(
-          each => each.status === 'fulfilled' && digestOf(each.value) === digestOf(expected),
+        const agrees = shown.map(each =>
+          each.status === 'fulfilled' ? digestOf(each.value) === digestOf(expected) : undefined,
         )
+        const found = agrees.indexOf(true)
         const node = access.target.nodes[found]?.name
+        // A node that was away during the import shows the former configuration, whether or not it was restored.
+        const others = agrees.filter(one => one === false).length
+        if (byMost && others > agrees.filter(Boolean).length)
+          return { value: node, satisfied: false, observed: 'most nodes show another configuration' }
         return { value: node, satisfied: found >= 0, observed: node ? `${node} shows it` : 'no node shows it' }
       },
       { within, every: '500ms', signal },

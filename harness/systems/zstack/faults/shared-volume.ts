@@ -4,7 +4,7 @@ import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault, FaultKind, Proof } from '../../../fault.ts'
 import { faultStep, takes } from '../../../fault-step.ts'
 import { applyWithRollback, disarm, disarmByHand, whetherArmed } from '../../../faults/armed-undo.ts'
-import { deleteTable } from '../../../faults/network/nft-table.ts'
+import { ifTable, deleteTable } from '../../../faults/network/nft-table.ts'
 import { asRoot, goneWithPower, proofOf, unlessOff } from '../../../faults/on-node.ts'
 import { message } from '../../../message.ts'
 import { eventually } from '../../../time/eventually.ts'
@@ -105,7 +105,7 @@ export const sharedVolumeKind: FaultKind<SharedVolume> = {
   async proveHealed(parameters, node, context): Promise<Proof> {
     if (!parameters.found) return { proven: true, evidence: 'it was never injected' }
     const left = await unlessOff(node, context, () =>
-      asRoot(node, `${whetherArmed(context.lease)}\n${inspectionScript(parameters, context.lease)}`, context),
+      asRoot(node, `${whetherArmed(context.lease)}\n${whetherLeft(parameters, context.lease)}`, context),
     )
     if (left === 'off') return goneWithPower
     return left.trim() === ''
@@ -184,4 +184,12 @@ function inspectionScript(parameters: SharedVolume, lease: string): string {
   return parameters.how === 'hangs'
     ? `nft list table inet haywire_${lease} 2>/dev/null | sed -nE 's/.*(saddr|daddr) (\\S+) counter packets ([1-9][0-9]*) .*/\\3 packets lost between this node and \\2/p' | head -n 1`
     : `if [ "$(${countMounts(folder)})" -gt ${mounts} ]; then LC_ALL=C sh -c ': > "$0"' ${quote(`${folder}/haywire-${lease}`)} 2>&1 | sed 's/.*: //'; fi`
+}
+
+/** Prints what is left of the fault, even if it has no effect now. Fails if it cannot look. */
+function whetherLeft(parameters: SharedVolume, lease: string): string {
+  const { folder, mounts } = foundIn(parameters)
+  return parameters.how === 'hangs'
+    ? ifTable(`inet haywire_${lease}`, 'echo the file server is still blocked')
+    : `mounts=$(${countMounts(folder)}) || exit 1\n[ "$mounts" -le ${mounts} ] || echo a mount still covers the folder`
 }

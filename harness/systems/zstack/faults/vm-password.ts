@@ -27,7 +27,7 @@ export const vmPasswordKind: FaultKind<ChangedPassword> = {
     enter: (command, _node, context, given) => inVm(command, context, given),
     change: password => ({ command: 'passwd --stdin root', given: `${password}\n` }),
     // Write in place, so that a symlink stays a symlink.
-    restore: `others=$(grep -v '^root:' /etc/shadow)
+    restore: `others=$(grep -v '^root:' /etc/shadow) || [ $? = 1 ] || exit 1
 { printf '%s\\n' "$line"; [ -z "$others" ] || printf '%s\\n' "$others"; } > /etc/shadow`,
     byKey(_node, { access }) {
       const { ssh } = (access.target as ZstackTarget).managementVm

@@ -54,8 +54,9 @@ export const zshaStopKind: FaultKind<ZshaStop> = {
   },
 
   async heal(_parameters, node, context) {
-    const { satisfied } = await started(node, context)
-    return satisfied ? undefined : command('zsha start', node, context)
+    // Starting is harmless, so do it too if the state is unknown.
+    const state = await started(node, context).catch(() => undefined)
+    return state?.satisfied ? undefined : command('zsha start', node, context)
   },
 
   proveHealed: (_parameters, node, context) =>

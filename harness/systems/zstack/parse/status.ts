@@ -4,6 +4,7 @@ import { outputOf, type Output } from '../../transcripts/prompts.ts'
 import { linesOf, NotUnderstood, quoted, type Line } from '../../transcripts/transcript.ts'
 import type { Target } from '../../../target/target.ts'
 import { wordingFor, type ZstackWording } from '../labels.ts'
+import { noAnswerIn } from '../../../text/no-answer.ts'
 
 /** The output of `zsha status`. A field is null if its section was not printed. */
 export interface ZshaStatus {
@@ -38,6 +39,16 @@ export interface ConsulMember {
 export function parseStatus(printed: string, target: Pick<Target, 'words'> = {}): ZshaStatus {
   const wording = wordingFor(target)
   return statusOf(outputIn(printed, wording), wording)
+}
+
+/** The error, if any, in the section that says where the management VM runs. */
+export function errorAboutVm(printed: string, target: Pick<Target, 'words'>): string | undefined {
+  const wording = wordingFor(target)
+  const lines = outputIn(printed, wording)
+    .lines.slice(1)
+    .map(({ text }) => text)
+  const end = lines.findIndex(text => titleOf(text, wording) !== undefined)
+  return lines.slice(0, end).find(text => complaint.test(text) || noAnswerIn(text))
 }
 
 /** Parses a saved transcript, which may be incomplete. Throws NotUnderstood if it is unexpected or truncated. */

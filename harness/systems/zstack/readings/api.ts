@@ -32,6 +32,8 @@ const lists = [
   'management-nodes',
 ]
 
+const noSuchList: (number | undefined)[] = [400, 403, 404, 405, 501]
+
 export async function readLists(api: ZstackApi, { target, signal }: Found): Promise<ReadingResult> {
   const hosts = (await hostsIn(api, signal)).map(host => hostOf(target, host))
   const { facts, working } = hostsResult(hosts)
@@ -43,7 +45,7 @@ export async function readLists(api: ZstackApi, { target, signal }: Found): Prom
       })
       .catch((error: unknown) => {
         // Not every release has every list.
-        if (error instanceof ApiError) return undefined
+        if (error instanceof ApiError && noSuchList.includes(error.status)) return undefined
         throw error
       })
     if (!rows) continue

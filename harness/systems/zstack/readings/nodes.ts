@@ -7,6 +7,7 @@ import { parseStatus } from '../parse/status.ts'
 import { printedStatus } from '../access/printed-status.ts'
 import { wordingFor } from '../labels.ts'
 import { type Found, lines } from './results.ts'
+import { completed } from '../../../access/unanswered.ts'
 
 export async function readStatus(node: string, { target, access, signal }: Found): Promise<ReadingResult> {
   const printed = await printedStatus(access, node, signal)
@@ -67,6 +68,7 @@ export async function readMounts(node: string, { access, signal }: Found): Promi
 }
 
 async function asRoot(access: Access, node: string, command: string, signal: AbortSignal): Promise<string> {
-  const { stdout } = await access.root(node).run(command, { signal, timeoutMs: 20_000 })
+  const result = await access.root(node).run(command, { signal, timeoutMs: 20_000 })
+  const { stdout } = completed(`the root shell of ${node}`, result)
   return stdout.trim()
 }

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { signalAll } from '../../../../harness/faults/process/processes.ts'
+import { processesOf, signalAll } from '../../../../harness/faults/process/processes.ts'
 import { identityOf } from '../../../../harness/host/process-identity.ts'
 import { localShell } from '../../../local-shell.ts'
 
@@ -48,4 +48,17 @@ test('a child has no time to clean up if the killing shell is slow and a supervi
 
   await Promise.all([closed, supervised])
   expect(existsSync(cleaned)).toBe(false)
+})
+
+test('an argument selects processes by whole words', async () => {
+  const name = `a.(${process.pid})-1`
+  const started = [name, `--name=${name},x`, `${name}0`, `${name}-backup`, `old-${name}`, name.replace('.', 'x')].map(
+    argument => spawn('sh', ['-c', 'read -r _', argument]),
+  )
+  onTestFinished(() => started.forEach(child => child.kill()))
+  const context = {
+    access: { root: () => ({ ...localShell, run: (stdin: string) => localShell.run('sh', { stdin }) }) },
+  }
+  const found = await processesOf({ names: ['sh'], argument: name }, 'node', context as never)
+  expect(new Set(found.map(({ pid }) => pid))).toEqual(new Set(started.slice(0, 2).map(({ pid }) => pid)))
 })

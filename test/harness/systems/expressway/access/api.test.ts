@@ -1,6 +1,6 @@
 // The password goes only to a peer whose certificate is trusted, and only once if it is wrong.
 import { expect, test } from 'vitest'
-import { showsLogin, xmlAt } from '../../../../../harness/systems/expressway/access/api.ts'
+import { clusterDigest, peersByRest, showsLogin, xmlAt } from '../../../../../harness/systems/expressway/access/api.ts'
 import { untilEnd } from '../../../../until-end.ts'
 import { certificate, serve } from '../../../probes/misbehaving-server.ts'
 
@@ -40,4 +40,18 @@ test('an untrusted peer is asked only for its login page', async () => {
   )
   expect(await showsLogin('expc01', server.target, untilEnd())).toBe(true)
   expect(server.requests).toEqual([{ url: '/login', host: `127.0.0.1:${server.port}` }])
+})
+
+test.for([
+  '',
+  'System is busy',
+  '<html><p>Log in</p></html>',
+  '<Configuration><A>1</A>',
+  '<Configuration/>',
+  '<error>Busy</error>',
+  '{"Message":"Busy"}',
+])('%j is neither a configuration nor a list of peers', async body => {
+  await using server = await peer(200, body, 'env:HAYWIRE_TEST_CA')
+  await expect(clusterDigest('expc01', server.target, untilEnd())).rejects.toThrow(/expected|nothing at/)
+  await expect(peersByRest('expc01', server.target, untilEnd())).rejects.toThrow(/expected a list|JSON/)
 })

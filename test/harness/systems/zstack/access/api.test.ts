@@ -4,7 +4,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import { expect, onTestFinished, test } from 'vitest'
 import { longTimeouts } from '../../../../../harness/access/http/exchange.ts'
-import { ZstackApi } from '../../../../../harness/systems/zstack/access/api.ts'
+import { ApiError, ZstackApi } from '../../../../../harness/systems/zstack/access/api.ts'
 import { platformOf } from '../../../../../harness/systems/zstack/access/platform.ts'
 import { ZstackZones } from '../../../../../harness/systems/zstack/workload/zones.ts'
 import { maintenance, maintenanceKind } from '../../../../../harness/systems/zstack/faults/maintenance.ts'
@@ -12,6 +12,7 @@ import { Leases } from '../../../../../harness/leases/lease.ts'
 import { MemoryCluster, memoryTarget } from '../../../../memory-cluster.ts'
 import { runFiles } from '../../../../run-files.ts'
 import { startPlatform } from '../../../../containers/zstack/twin-platform.ts'
+import { readLists } from '../../../../../harness/systems/zstack/readings/api.ts'
 
 const managementVm = await startPlatform()
 const { signal } = new AbortController()
@@ -163,4 +164,18 @@ test('healing maintenance mode restarts the VMs that it stopped', async () => {
   expect(asked.filter(what => what === logIn).length).toBe(
     asked.filter(what => what.startsWith('DELETE /accounts/sessions/')).length,
   )
+})
+
+test.for([
+  [200, ''],
+  [200, '{}'],
+  [200, '<html>Log in</html>'],
+  [200, '{"error":{"code":"SYS.1000"}}'],
+  [503, 'System is busy'],
+] as const)('http %s with %j is a response, but no empty or missing list', async ([status, body]) => {
+  const { vm } = await answering(asked =>
+    asked.includes('/zones') ? [status, body] : [200, { inventory: { uuid: 'session' }, inventories: [] }],
+  )
+  await using api = new ZstackApi({ managementVm: vm } as never)
+  await expect(readLists(api, { target: memoryTarget, signal } as never)).rejects.toThrow(ApiError)
 })

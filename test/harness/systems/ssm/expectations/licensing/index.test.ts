@@ -62,6 +62,7 @@ describe('show license all', () => {
 
   test.each([
     ['nothing', ''],
+    ['a transcript that ends in a count', registered.slice(0, registered.indexOf('4\n    Status'))],
     ['another command', 'Report sent, contact 2021-Jun-20 18:39:00\n'],
     ['a transcript that ends before the usage', registered.slice(0, registered.indexOf('License Usage'))],
     ['a count that is none', registered.replace('Count: 14', 'Count: many')],
