@@ -15,6 +15,8 @@ export interface Fault<P = unknown> {
   parameters: P
   /** for a fault from `defineFault`: its name and description in histories and reports */
   custom?: { name: string; description: string }
+  /** Clients need not be served while it lasts. Their outage counts from its heal, and reports say so. */
+  plannedOutage?: true
   /** one line for the console and reports, such as `power off pg-1` */
   title: string
   /** It only changes data. It is undone after all faults, and is not in the history, where it would excuse outages. */

@@ -321,6 +321,7 @@ class OpenLease implements Lease {
         ...(deviceOf(access.target, fault.node)
           ? { dependents: nodesBrokenBy([fault], kinds, access.target) }
           : kind.drops && { drops: kind.drops(fault.parameters) }),
+        ...(fault.plannedOutage && { plannedOutage: true }),
         ...(fault.custom && { description: fault.custom.description }),
       })
       const unsafe = whyNotOnPod(fault, access.target)
@@ -442,7 +443,10 @@ class OpenLease implements Lease {
   #record(
     phase: FaultPhase,
     detail: string,
-    more: Pick<FaultEvent, 'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore'> = {},
+    more: Pick<
+      FaultEvent,
+      'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore' | 'plannedOutage'
+    > = {},
   ): void {
     const { node, isChange } = this.fault
     if (isChange) return

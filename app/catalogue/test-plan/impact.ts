@@ -67,6 +67,14 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
   return { victims, hitsPrimary, isHarmless, takesAway, isBrief, service, failure: failure() }
 }
 
+/**
+ * Only the plan's own word excuses an outage, because the default is a guess. A fault that the cluster has to repair
+ * has no heal from which its outage could count.
+ */
+export function plansOutage({ service, selfHealing }: Step): boolean {
+  return service === 'may-stop' && !selfHealing
+}
+
 /** A round lasts from a fault until all faults are healed. */
 export function disruptionsIn(rounds: readonly Impact[][], target: Cluster['target']): Disruption[] {
   const all = rounds.map(round => disruptionOf(round, target))

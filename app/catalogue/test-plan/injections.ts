@@ -10,7 +10,7 @@ import type { Need } from '../../../harness/target/needs.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { lackingFor } from '../capabilities.ts'
 import { faultNamed, readParameters } from './faults.ts'
-import { impactOf, type Impact } from './impact.ts'
+import { impactOf, plansOutage, type Impact } from './impact.ts'
 import { atKey, PlanMistake, spelt, unknownName } from './mistake.ts'
 import { NodeNames, type Moment } from './nodes.ts'
 import type { Step, TestPlan } from './schema.ts'
@@ -82,7 +82,9 @@ export class Injections {
       made: kind.make(node, given, { t, group, isStandby: now.primary !== undefined && now.primary !== node }),
     }))
     const faults = parts.flatMap(({ made }) => made)
-    const impact = impactOf(kind.stopsService ? { service: 'may-stop', ...step } : step, faults, {
+    if (plansOutage(step)) for (const fault of faults) fault.plannedOutage = true
+    const mayStop = kind.stopsService ?? this.#open.some(open => plansOutage(open.step))
+    const impact = impactOf(mayStop ? { service: 'may-stop', ...step } : step, faults, {
       ...now,
       t,
       handsOver: kind.handsOver === true,

@@ -24,6 +24,7 @@ import {
 import type { TimeWindow } from './watch.ts'
 import { fromTo } from './say.ts'
 import { sayMs } from '../../time/duration.ts'
+import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
 
 export { takesEndpointAway } from '../tolerances/exclusion-windows.ts'
 export { skewMs } from './joint-faults.ts'
@@ -65,7 +66,7 @@ export function analyzeEndpoints(
   const doorsIn = memoized(facts)
   const surfacesOf = memoized((view): Surface[] => doorsIn(view).flatMap(endpoint => surfacesAt(view, endpoint)))
   const exclusionsOf = (view: ScenarioView, surface: Surface): ExclusionWindow[] => [
-    ...(closed?.when(view).map(({ from, to }) => ({ from, to, tolerance: noMajority, until: closed.until })) ?? []),
+    ...closedPeriods(view, { closed }),
     ...withItsNode(view, surface),
     ...(nodesNeedEachOther ? inMinority(view, surface) : []),
   ]
@@ -117,6 +118,14 @@ export function analyzeEndpoints(
     nodesNeedEachOther,
     usersClients,
   }
+}
+
+/** When no client need be served: by the system's own rules, or in a planned outage. */
+export function closedPeriods(view: ScenarioView, { closed }: Pick<EndpointAnalysis, 'closed'>): ExclusionWindow[] {
+  return [
+    ...(closed?.when(view).map(({ from, to }) => ({ from, to, tolerance: noMajority, until: closed.until })) ?? []),
+    ...plannedOutagesOf(view),
+  ]
 }
 
 /** Pings were sent, and `surfacesAt` has left them out. */

@@ -1,7 +1,7 @@
 // The outage that a run reports for each fault: the longest time in which clients could not read or write.
 import type { Measures, Outage, ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
-import type { EndpointAnalysis } from './availability.ts'
+import { closedPeriods, type EndpointAnalysis } from './availability.ts'
 import { partialOutagesOf, shareOf } from './disturbances.ts'
 import { probeStreams, writeStream, type Stream } from './streams.ts'
 import { during } from './sorted.ts'
@@ -9,6 +9,8 @@ import { mayLoseBackend } from '../tolerances/lost-backend.ts'
 import { isStated } from './say.ts'
 import { longestOfEach, observedOutagesOf, type ObservedInterruption, type Observer } from './observed-outages.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from './write-stalls.ts'
+import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
+import { faultsOf } from './faults.ts'
 
 /** `sightings` has the figure of every observer, `outages` the longest of those that stand for all clients. */
 export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes | undefined): Measures {
@@ -21,7 +23,7 @@ export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, w
     ...(onlyConnects && { connectionsOnly: true as const }),
     interruptions: [service, ...partial.filter(({ name }) => name === service.name)].flatMap(one => one.interruptions),
   }))
-  const served = observedOutagesOf(view, services)
+  const served = observedOutagesOf(view, services).map(outage => withPlannedStart(outage, view, endpoints))
   return {
     outages: longestOfEach([...served, ...stalled.filter(({ ms }) => ms > 0)]),
     sightings: [...observedOutagesOf(view, endpoints.observersOf(view, ofNodes)), ...served, ...stalled],
@@ -57,8 +59,20 @@ export function partialLimitName(view: ScenarioView, stream: Stream): 'writeStal
   return mayLoseBackend(view, stream) ? 'outageMs' : writeLimitName(view)
 }
 
+/** A service that is back at once after a planned outage must not be reported as never interrupted. */
+function withPlannedStart(outage: Outage, view: ScenarioView, endpoints: EndpointAnalysis): Outage {
+  const began = faultsOf(view).find(({ id }) => id === outage.id)?.began ?? -Infinity
+  const planned = plannedOutagesOf(view).find(({ from, to }) => from <= began && began < to)
+  if (!planned || outage.countedFrom !== undefined) return outage
+  const hasStopped = endpoints
+    .surfacesOf(view)
+    .some(({ readings }) => during(planned, readings).some(({ value }) => !value?.ok))
+  return hasStopped ? { ...outage, countedFrom: planned.until } : outage
+}
+
 function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes): Outage[] {
-  const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
+  const closed = closedPeriods(view, endpoints)
+  const found = stallsOf(view, writes, closed)
   const { usualMs, acknowledged } = found
   if (acknowledged.length === 0) return []
   const interruptions = outagesAmong(found).map(({ from, to, ms, afterClosed }): ObservedInterruption => ({
@@ -68,7 +82,7 @@ function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: W
     latestStart: from + longestPauseMs(found),
     ms: afterClosed ? ms : ms - usualMs,
     errorMs: usualMs,
-    ...(afterClosed && endpoints.closed ? { countedFrom: endpoints.closed.until } : {}),
+    ...(afterClosed && { countedFrom: closed.find(period => period.to === from)?.until }),
   }))
   const stream = writeStream(view, endpoints, writes)
   interruptions.push(...partialObservers(view, [stream]).flatMap(one => one.interruptions))

@@ -13,6 +13,7 @@ import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
 import { isGap, isRefused, isTotal, probeStreams, type FailureRun, type Stream } from './streams.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { closedPeriods } from './availability.ts'
 
 /** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
 export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
@@ -48,7 +49,7 @@ export function whileRequestsFailed(view: ScenarioView, stream: Stream, disturba
 export function healedAt(view: ScenarioView, { endpoints }: Pick<Stream, 'endpoints'>, t: number): number {
   return Math.max(
     ...faultsOf(view).flatMap(fault => (fault.began <= t ? ended(fault) : [])),
-    ...(endpoints.closed?.when(view) ?? []).flatMap(({ from, to }) => (from <= t ? to : [])),
+    ...closedPeriods(view, endpoints).flatMap(({ from, to }) => (from <= t ? to : [])),
   )
 }
 

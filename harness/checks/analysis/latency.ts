@@ -9,6 +9,7 @@ import { fromTo } from './say.ts'
 import { during } from './sorted.ts'
 import { hasFailed, medianMs, probeStreams, type Attempt, type Stream } from './streams.ts'
 import { watchOf, type TimeWindow } from './watch.ts'
+import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 
 /** A slowdown counts only if it exceeds all three. A busy host, a cold cache or a more distant site can cause less. */
 const slower = { factor: 10, leastMs: 400, forMs: 10_000 }
@@ -42,7 +43,9 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
   // After the watch, Haywire reads back and deletes records at full speed, which slows answers.
   const watch = watchOf(view)
   const answersIn = ({ from, to }: TimeWindow): Attempt[] =>
-    during({ from, to: Math.min(to, watch.to) }, attempts).filter(one => !hasFailed(one))
+    during({ from, to: Math.min(to, watch.to) }, attempts).filter(
+      one => !hasFailed(one) && !overlapsPlannedOutage(view, { from: one.t, to: one.end }),
+    )
   const beforeMs = medianMs(baseline) || 0
   const lateMs = Math.max(promptMs, slower.factor * beforeMs)
   const recoveredMs = surface ? Math.max(slower.leastMs, slower.factor * beforeMs) : lateMs

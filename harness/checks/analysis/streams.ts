@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { registerOps } from '../../workload/register-ops.ts'
 import { packetMs } from '../tolerances/outages.ts'
-import { promptMs, type EndpointAnalysis, type Interruption, type Surface } from './availability.ts'
+import { closedPeriods, promptMs, type EndpointAnalysis, type Interruption, type Surface } from './availability.ts'
 import { evidenceOf, nodesOf } from './evidence.ts'
 import { attemptsOf } from './ledger.ts'
 import { isRefusal } from './refusals.ts'
@@ -132,7 +132,7 @@ function clientStream(view: ScenarioView, head: Omit<Stream, 'picksNodes' | 'bas
   const { attempts, endpoints } = head
   const baseline = baselineOf(view, attempts)
   const waitedMs = promptMs + (medianMs(baseline) || 0)
-  const closed = endpoints.closed?.when(view) ?? []
+  const closed = closedPeriods(view, endpoints)
   const failures: FailureRun[] = []
   let run: FailureRun | undefined
   for (const attempt of attempts) {

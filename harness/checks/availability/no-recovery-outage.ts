@@ -3,7 +3,14 @@ import { unknown, type Check, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Writes } from '../../presentation.ts'
 import { noOutage } from '../../scenario/scenario.ts'
-import { anybodyAsked, skewMs, unasked, sayInterruption, type EndpointAnalysis } from '../analysis/availability.ts'
+import {
+  anybodyAsked,
+  closedPeriods,
+  skewMs,
+  unasked,
+  sayInterruption,
+  type EndpointAnalysis,
+} from '../analysis/availability.ts'
 import { partialOutagesOf, sayDisturbance } from '../analysis/disturbances.ts'
 import { ended, faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
@@ -161,7 +168,7 @@ function gapsOf(view: ScenarioView, stream: Stream): Gap[] {
 
 function stalledWrites(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes, limitMs: number): LimitedGap[] {
   const stream = writeStream(view, endpoints, writes)
-  const found = stallsOf(view, writes, endpoints.closed?.when(view) ?? [])
+  const found = stallsOf(view, writes, closedPeriods(view, endpoints))
   const gaps = outagesAmong(found).map(({ from, to, ms }): Gap => {
     const runs = stream.failures.filter(run => run.from < to && run.to > from)
     return {

@@ -5,8 +5,10 @@ import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
 import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
 import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
-import type { TimeWindow } from '../analysis/watch.ts'
+import { without, type TimeWindow } from '../analysis/watch.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { plannedOutage } from '../tolerances/outages.ts'
+import { overlapsPlannedOutage, plannedOutagesOf } from '../tolerances/planned-outages.ts'
 
 export interface RunningFacts {
   statement: string
@@ -26,6 +28,7 @@ export function serviceResponds({ statement, what, door: endpoint, told, answere
     topic: 'failed reads',
     statement,
     bounds: ['startMs'],
+    tolerances: [plannedOutage],
     applies: view => limitOf(view, 'startMs') !== undefined && evidenceOf(view).samples.has('console'),
     judge(view) {
       const limit = limitOf(view, 'startMs')
@@ -33,11 +36,16 @@ export function serviceResponds({ statement, what, door: endpoint, told, answere
       const attempts = answered(view).toSorted((a, b) => a.t - b.t)
       const consoles = told(view)
       const lies = consoles.flatMap(({ surface, readings, excused }) => {
-        const [worst] = emptyWords({ readings, excused }, attempts).sort((a, b) => b.to - b.from - (a.to - a.from))
+        const [worst] = emptyWords({ readings, excused }, attempts)
+          .flatMap(period => without(period, plannedOutagesOf(view)))
+          .sort((a, b) => b.to - b.from - (a.to - a.from))
         return worst ? [{ surface, ...worst, ms: worst.to - worst.from }] : []
       })
       const longest = Math.max(0, ...lies.map(({ ms }) => ms))
       return conclude({
+        tolerated: [
+          attempts.some(({ t, end, ok }) => !ok && overlapsPlannedOutage(view, { from: t, to: end })) && plannedOutage,
+        ],
         broken: lies
           .filter(({ ms }) => ms > limit.limit)
           .map(({ surface, from, to, ms }) =>

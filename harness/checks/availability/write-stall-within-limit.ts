@@ -12,13 +12,14 @@ import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
-import { faultedNode, noMajority, presenterPause } from '../tolerances/outages.ts'
+import { faultedNode, noMajority, plannedOutage, presenterPause } from '../tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
 import { watchOf, type TimeWindow } from '../analysis/watch.ts'
 import { stallsOf } from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
 
 export interface StallFacts {
   statement: string
@@ -46,7 +47,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
-    tolerances: [faultedNode, lostBackend, noMajority, presenterPause],
+    tolerances: [faultedNode, lostBackend, noMajority, plannedOutage, presenterPause],
     applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const limit = writeLimitName(view)
@@ -54,7 +55,9 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
       if (!appliedLimit) return unknown(missingLimit(limit))
       const { surely, inDoubt } = nobodyMayServe?.(view) ?? { surely: [], inDoubt: [] }
       const closed = surely.map(time => ('began' in time ? { from: time.began, to: ended(time) } : time))
-      const { stalls, load, acknowledged } = stallsOf(view, writes, closed)
+      const planned = plannedOutagesOf(view)
+      const { stalls, load, acknowledged } = stallsOf(view, writes, [...closed, ...planned])
+      const endsInStall = ({ to }: TimeWindow): boolean => stalls.some(({ from }) => from === to)
       const during = (fault: FaultTimeline, { from, to }: TimeWindow): boolean =>
         fault.began < to && ended(fault) > from
       const faults = faultsOf(view)
@@ -86,7 +89,8 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
         tolerated: [
           overLimit.length > tooLong.length && faultedNode,
           misrouted.length > 0 && lostBackend,
-          stalls.some(({ afterClosed }) => afterClosed) && noMajority,
+          closed.some(endsInStall) && noMajority,
+          planned.some(endsInStall) && plannedOutage,
           stalls.some(({ from, to, ms }) => ms < to - from) && presenterPause,
         ],
         broken: tooLong

@@ -40,6 +40,12 @@ export const noMajority: Tolerance = {
   reason: 'A cluster without a majority, or with only a stale standby, has to refuse clients to protect its data.',
 }
 
+export const plannedOutage: Tolerance = {
+  name: 'planned-outage',
+  allows: 'no service during a fault for which a test plan says `service: may-stop`; the outage counts from its heal',
+  reason: 'The plan stops the service on purpose, and decides for how long.',
+}
+
 export const faultedNode: Tolerance = {
   name: 'faulted-node',
   allows:
@@ -66,4 +72,4 @@ export const blockedPings: Tolerance = {
   reason: 'Many networks drop pings. Connections and requests are judged as usual.',
 }
 
-export const outageTolerances = [noMajority, faultedNode, lateDuringAudits, presenterPause, blockedPings]
+export const outageTolerances = [noMajority, plannedOutage, faultedNode, lateDuringAudits, presenterPause, blockedPings]

@@ -29,6 +29,7 @@ export const faultEvent = z
     tookMs: z.number().optional().describe('With healed: how many milliseconds before this event the heal began.'),
     description: z.string().optional().describe('With requested, for a user-defined fault: what it does.'),
     effect: z.enum(effects).optional().describe('With requested: what it does to its node.'),
+    plannedOutage: z.literal(true).optional().describe('With requested: the service may stop until the heal.'),
     dependents: z
       .array(z.string())
       .optional()

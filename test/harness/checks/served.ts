@@ -35,7 +35,7 @@ export interface Served {
   /** the target has `replicatesFrom` */
   replicates?: true
   seed?: number
-  faults?: (Span & { effect: Effect; node: string; peers?: string[] })[]
+  faults?: (Span & { effect: Effect; node: string; peers?: string[]; plannedOutage?: true })[]
   requests?: Trouble[]
   /** writes time out, are refused, or only take `slowMs` */
   writes?: (Span & { refused?: true; every?: number; share?: number; slowMs?: number })[]
@@ -98,10 +98,17 @@ export function viewOf(served: Served): ScenarioView {
       promises: scenario.promises,
       ...limitsFor({ bounds: { hostCrowdedMs: hostCrowded, ...limitValues } }, { twin: false, bounds: limits }),
     },
-    ...faults.flatMap(({ effect, node, from, to, peers }, index): HistoryEvent[] => {
+    ...faults.flatMap(({ effect, node, from, to, peers, plannedOutage }, index): HistoryEvent[] => {
       const head = { type: 'fault' as const, id: `fault-${index}`, fault: effect, node }
       return [
-        { ...head, t: from * 1000, phase: 'requested', effect, ...(peers && { drops: { direction: 'in', peers } }) },
+        {
+          ...head,
+          t: from * 1000,
+          phase: 'requested',
+          effect,
+          plannedOutage,
+          ...(peers && { drops: { direction: 'in', peers } }),
+        },
         { ...head, t: from * 1000 + 100, phase: 'proven' },
         { ...head, t: to * 1000, phase: 'healed' },
         { ...head, t: to * 1000 + 100, phase: 'proven-healed' },

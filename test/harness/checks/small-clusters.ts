@@ -7,6 +7,7 @@ export interface Fault {
   effect: Effect
   node: string
   title?: string
+  plannedOutage?: true
   /** from the request to the heal, in seconds; both are proven 0.1 s later */
   from: number
   to: number
@@ -50,10 +51,17 @@ export function frame({
       },
     },
     { t: 100, type: 'scenario', phase: 'begin', scenario, promises, bounds, logs: { badNews: [], expected: [] } },
-    ...faults.flatMap(({ fault, effect, node, title, from, to }, index): HistoryEvent[] => {
+    ...faults.flatMap(({ fault, effect, node, title, from, to, plannedOutage }, index): HistoryEvent[] => {
       const head = { type: 'fault' as const, id: `fault-${index}`, fault, node }
       return [
-        { ...head, t: from * 1000, phase: 'requested', effect, ...(title && { detail: title }) },
+        {
+          ...head,
+          t: from * 1000,
+          phase: 'requested',
+          effect,
+          ...(plannedOutage && { plannedOutage }),
+          ...(title && { detail: title }),
+        },
         { ...head, t: from * 1000 + 100, phase: 'proven' },
         { ...head, t: to * 1000, phase: 'healed' },
         { ...head, t: to * 1000 + 100, phase: 'proven-healed' },

@@ -17,6 +17,9 @@ import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { isUntouched } from './untouched.ts'
 import { always } from '../../../checks/rules.ts'
+import { without } from '../../../checks/analysis/watch.ts'
+import { plannedOutage } from '../../../checks/tolerances/outages.ts'
+import { overlapsPlannedOutage, plannedOutagesOf } from '../../../checks/tolerances/planned-outages.ts'
 
 /** One unanswered attempt plus the pause before the next, in ms. Networks lose packets. */
 const oneLostMs = 7500
@@ -82,14 +85,22 @@ function served({
   return {
     ...named,
     bounds: ['endpointsMs'],
-    tolerances: [oneFailedAttempt],
+    tolerances: [oneFailedAttempt, plannedOutage],
     needs: ['sip', 'second-peer', 'registration'],
     applies: view => limitOf(view, 'endpointsMs') !== undefined && evidenceOf(view).samples.has('registration'),
     judge(view) {
       const appliedLimit = limitOf(view, 'endpointsMs')
       if (!appliedLimit) return unknown(missingLimit('endpointsMs'))
       const seen = activitiesOf(view).filter(({ probe }) => probes.includes(probe))
-      const gaps = [...seen.flatMap(gapsOf), ...(probes.includes('call') ? refusedPairs(view, appliedLimit.limit) : [])]
+      const unserved = [
+        ...seen.flatMap(gapsOf),
+        ...(probes.includes('call') ? refusedPairs(view, appliedLimit.limit) : []),
+      ]
+      const gaps = unserved.flatMap(gap =>
+        overlapsPlannedOutage(view, gap)
+          ? without(gap, plannedOutagesOf(view)).map(part => ({ ...gap, ...part }))
+          : gap,
+      )
       const done = evidenceOf(view).faults.map(({ t }) => t)
       const [longest] = gaps.toSorted((a, b) => b.to - b.from - (a.to - a.from))
       const said = ({ what, from, to }: Gap): string =>
@@ -100,10 +111,16 @@ function served({
       const isTolerated = (gap: Gap): boolean => !isExplained(gap) && overMs(gap) <= 0
       const losses = forgotten(view)
       return conclude({
-        tolerated: [gaps.some(isTolerated) && oneFailedAttempt],
+        tolerated: [
+          gaps.some(isTolerated) && oneFailedAttempt,
+          unserved.some(gap => !gaps.includes(gap)) && plannedOutage,
+        ],
         broken: [
           ...losses
-            .filter(({ by, since, t }) => isUntouched(view, by, since, t))
+            .filter(
+              ({ by, since, t }) =>
+                isUntouched(view, by, since, t) && !overlapsPlannedOutage(view, { from: since, to: t }),
+            )
             .map(({ by, node, t }) =>
               finding(
                 `expected ${by} to keep its registrations, as it had no fault; ` +
@@ -116,8 +133,8 @@ function served({
             .map(gap => {
               const { from, to, closed } = gap
               const limit = isExplained(gap) ? `${appliedLimit.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
-              const unserved = finding(`expected every SIP endpoint to be served within ${limit}; ${said(gap)}`, from)
-              return closed ? tooLate({ byMs: overMs(gap), from, to }, unserved) : unserved
+              const found = finding(`expected every SIP endpoint to be served within ${limit}; ${said(gap)}`, from)
+              return closed ? tooLate({ byMs: overMs(gap), from, to }, found) : found
             }),
           ...seen.flatMap(activity => keepsFailing(view, gapsOf(activity).filter(isTolerated))),
         ],

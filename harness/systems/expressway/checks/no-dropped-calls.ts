@@ -7,6 +7,8 @@ import { atTime } from '../../../checks/analysis/say.ts'
 import { isUntouched } from './untouched.ts'
 import { always } from '../../../checks/rules.ts'
 import { storedId } from '../../../history/stored-ids.ts'
+import { plannedOutage } from '../../../checks/tolerances/outages.ts'
+import { overlapsPlannedOutage } from '../../../checks/tolerances/planned-outages.ts'
 
 export const noDroppedCalls: Check = {
   name: storedId('check', 'no-dropped-calls'),
@@ -15,6 +17,7 @@ export const noDroppedCalls: Check = {
   judges: always,
   statement: 'A call is not dropped while its peer has no fault, whatever happens to the other peers.',
   bounds: [],
+  tolerances: [plannedOutage],
   needs: ['sip', 'second-peer', 'registration'],
   applies: view => evidenceOf(view).samples.has('long-call'),
   judge(view) {
@@ -24,19 +27,21 @@ export const noDroppedCalls: Check = {
         isRecord(value) && typeof value.state === 'string' ? { state: value.state, by: String(value.by) } : undefined,
       ).readings,
     }))
+    const dropped = lines.flatMap(({ node, readings }) =>
+      readings.flatMap(({ t, end, value }) => {
+        if (value?.state !== 'over') return []
+        const from = readings.findLast(one => one.t < t && one.value)?.t ?? t
+        return isUntouched(view, node, from, end) ? { node, by: value.by, t, from, to: end } : []
+      }),
+    )
+    const unplanned = dropped.filter(drop => !overlapsPlannedOutage(view, drop))
     return conclude({
-      broken: lines.flatMap(({ node, readings }) =>
-        readings.flatMap(({ t, end, value }) =>
-          value?.state === 'over' &&
-          isUntouched(view, node, readings.findLast(one => one.t < t && one.value)?.t ?? t, end)
-            ? [
-                finding(
-                  `expected the call through ${node} to continue, as that peer had no fault; ` +
-                    `it was dropped ${atTime(t)} (${value.by}; ${sinceFault(view, t)})`,
-                  t,
-                ),
-              ]
-            : [],
+      tolerated: [unplanned.length < dropped.length && plannedOutage],
+      broken: unplanned.map(({ node, by, t }) =>
+        finding(
+          `expected the call through ${node} to continue, as that peer had no fault; ` +
+            `it was dropped ${atTime(t)} (${by}; ${sinceFault(view, t)})`,
+          t,
         ),
       ),
       missing: lines

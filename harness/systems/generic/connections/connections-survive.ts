@@ -11,6 +11,8 @@ import { sayMs } from '../../../time/duration.ts'
 import { endpointsIn } from '../checks/endpoints.ts'
 import { primaries } from '../checks/readings.ts'
 import { answeredWithinMs, connectionProbe, type ConnectionSample } from './samples.ts'
+import { plannedOutage } from '../../../checks/tolerances/outages.ts'
+import { overlapsPlannedOutage, plannedOutagesOf } from '../../../checks/tolerances/planned-outages.ts'
 
 const survivable: readonly string[] = ['node-loss', 'partition', 'blips', 'graceful-stop', 'upgrade', 'degraded']
 
@@ -23,6 +25,7 @@ export const connectionsSurvive: Check = {
   judges: ({ failure, affects }) => survivable.includes(failure) && (affects === 'primary' || affects === 'standby'),
   optIn: 'lasting-connections',
   bounds: [],
+  tolerances: [plannedOutage],
   applies: view => evidenceOf(view).samples.has(connectionProbe),
   judge(view) {
     const { readings, odd } = readingsOf(view, { probe: connectionProbe }, readSample)
@@ -32,6 +35,7 @@ export const connectionsSurvive: Check = {
       .flatMap(endpoint => judgeEndpoint(view, endpoint, uses))
     const seen = found.flatMap(one => one.seen ?? [])
     return conclude({
+      tolerated: [plannedOutagesOf(view).length > 0 && plannedOutage],
       broken: found.flatMap(one => one.broken ?? []),
       missing: [
         ...odd,
@@ -61,12 +65,19 @@ function judgeEndpoint(view: ScenarioView, endpoint: EndpointFacts, uses: Use[])
     .flatMap(({ readings }) => readings.filter(({ from }) => from === 'harness'))
     .map(reading => sampleOf(reading, reading.value?.ok ? undefined : 'not served'))
   const watched = { view, called: endpoint.called, service }
-  const losses = connections.flatMap(connection => silenceOf(connection, watched) ?? lossOf(connection, watched) ?? [])
+  const losses = connections
+    .map(connection => untilPlannedOutage(connection, view))
+    .flatMap(connection => silenceOf(connection, watched) ?? lossOf(connection, watched) ?? [])
   const early = losses.find(({ broken }) => broken?.at.every(t => t < firstFault(view)))
   if (early) return [{ missing: finding(`connections to ${endpoint.called} break without a fault too`) }]
   // One cause ends all connections, so the first stands for them.
   const loss = losses.find(({ broken }) => broken) ?? losses[0]
   return loss ? [loss] : faultsOf(view).map(fault => survivalOf(fault, connections, watched))
+}
+
+/** A connection need not outlast a planned outage. */
+function untilPlannedOutage(connection: Use[], view: ScenarioView): Use[] {
+  return connection.filter(({ t, end }) => !overlapsPlannedOutage(view, { from: connection[0]?.t ?? t, to: end }))
 }
 
 /** An answer that comes only when the old primary is back is too late as well. */
@@ -109,6 +120,8 @@ function broken(what: string, t: number, { view, called }: Watched): Found {
 }
 
 function survivalOf(fault: FaultTimeline, connections: Use[][], watched: Watched): Found {
+  if (overlapsPlannedOutage(watched.view, { from: fault.began, to: fault.began }))
+    return { seen: finding(`no connection had to survive ${named(fault)}, in a planned outage`, fault.began) }
   const after = failedOverAt(fault, watched)
   const open = connections.filter(
     uses => uses.some(({ end }) => end <= fault.began) && uses.some(({ end }) => end > fault.began),

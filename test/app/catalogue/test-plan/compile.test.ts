@@ -139,3 +139,19 @@ test('plans have every fault, except the parts of longer procedures', () => {
   const steps = Object.values(faultKinds).flatMap(({ step }) => step ?? [])
   expect(new Set(steps).size).toBe(steps.length)
 })
+
+test.for([
+  ['fault: power-off, on: switch, service: may-stop', [true]],
+  ['fault: stop, on: standbys, service: may-stop', [true, true]],
+  ['fault: stop, on: all', [false, false, false]],
+  ['fault: stop, on: a, service: may-stop, for: 9s; fault: stop, on: a', [true, false]],
+  ['fault: kill-process, on: a, with: { process: db }, service: may-stop, selfHealing: true', [false]],
+] as const)('which faults are planned outages: %s', async ([steps, planned]) => {
+  const { events } = await compiled(steps)
+  expect(events.flatMap(event => (event.does === 'fault' ? event.fault.plannedOutage === true : []))).toEqual(planned)
+})
+
+test('a further fault in a planned outage does not wait for the service', async () => {
+  const { events } = await compiled('fault: power-off, on: switch, service: may-stop; fault: stop, on: a')
+  expect(outline(events)).toBe('fault switch, fault a, react, heal a, heal switch, healthy')
+})

@@ -6,14 +6,20 @@ import { endpointsStayRegistered } from '../../../../harness/systems/expressway/
 import { noDroppedCalls } from '../../../../harness/systems/expressway/checks/no-dropped-calls.ts'
 import { sample, sampleSeries } from '../literal.ts'
 import { applied } from '../operations.ts'
-import { frame, inOrder } from '../small-clusters.ts'
+import { frame, inOrder, type Fault } from '../small-clusters.ts'
 
 const nodes = ['expc01', 'expc02']
 const until = 120
 
 /** `ofSecond`: what the probe of expc02 sees by the time in seconds, if not the `usual`. */
-function judge(check: Check, probe: string, usual: object, ofSecond: (seconds: number) => object | false): Verdict {
-  const faults = [{ fault: 'power-off', effect: 'off' as const, node: 'expc02', from: 20, to: 40 }]
+function judge(
+  check: Check,
+  probe: string,
+  usual: object,
+  ofSecond: (seconds: number) => object | false,
+  more: Partial<Fault> = {},
+): Verdict {
+  const faults = [{ fault: 'power-off', effect: 'off' as const, node: 'expc02', from: 20, to: 40, ...more }]
   const samples = nodes.flatMap((node): HistoryEvent[] =>
     sampleSeries(1, until, 500, seconds =>
       sample(seconds, probe, (node === 'expc02' && ofSecond(seconds)) || usual, { node }),
@@ -58,4 +64,14 @@ test('after the recovery, an endpoint may not lose an attempt three times in a m
   expect(failsAt(57, 90, 117.5)).toEqual(['pass', 'one-failed-sip-attempt'])
   expect(failsAt(36, 37, 38)).toEqual(['pass', 'one-failed-sip-attempt'])
   expect(failsAt(57, 90, 116)[0]).toBe('fail')
+})
+
+test('in a planned outage calls may drop, and the time to register counts from the heal', () => {
+  const planned = { node: 'switch', plannedOutage: true } as const
+  const backAt = (to: number) =>
+    applied(judge(endpointsStayRegistered, 'registration', { at: 'expc01' }, t => t >= 21 && t < to && {}, planned))
+  const dropAt = (then: number) =>
+    applied(judge(noDroppedCalls, 'long-call', { state: 'goes on' }, t => t === then && { state: 'over' }, planned))
+  for (const inside of [backAt(55), dropAt(30)]) expect(inside).toEqual(['pass', 'planned-outage'])
+  for (const [outside] of [backAt(56), dropAt(50)]) expect(outside).toBe('fail')
 })

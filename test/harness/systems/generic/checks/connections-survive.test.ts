@@ -65,3 +65,12 @@ test('a survivor does not make up for one that a load balancer closed at the fau
       'perhaps of its own accord',
   })
 })
+
+test.for([
+  ['pass', ['answered 9, reset 10-15, idle-kept 15-22']],
+  ['fail', ['answered 64, reset 65, idle-kept 65-68']],
+] as const)('a planned outage excuses only the connections that it hit: %s', ([verdict, connections]) => {
+  const view = viewWith([...connections], 60)
+  const events = view.events.map(event => (event.type === 'fault' ? { ...event, plannedOutage: true as const } : event))
+  expect(connectionsSurvive.judge({ ...view, events }).verdict).toBe(verdict)
+})
