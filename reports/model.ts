@@ -125,7 +125,7 @@ interface StageReport {
   steps: StepReport[]
 }
 
-export interface StepReport extends Pick<StepEvent, 'planStep' | 'attested'> {
+export interface StepReport extends Pick<StepEvent, 'planStep' | 'attested' | 'unseen' | 'productError'> {
   step: string
   title: string
   stage: string
@@ -397,6 +397,8 @@ function stepReport(event: StepEvent, to: number | undefined): StepReport {
     outcome,
     planStep: event.planStep,
     attested: event.attested,
+    unseen: event.unseen,
+    productError: event.productError,
     notChecked: event.unwatched ?? event.messages?.find(({ id }) => id === 'step.taken-out')?.text,
     evidence: evidence ?? [],
   }

@@ -12,6 +12,8 @@ import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
 import type { ExitCode } from '../exit.ts'
 import { asUsage } from './folder.ts'
 import { glossary } from './glossary.ts'
+import { reservationsOf } from '../../reports/test-plan/reservations.ts'
+import { cut } from '../../reports/acceptance/report.ts'
 
 export interface PlanStanding {
   /** the ids of the cases that have no result as they are written now */
@@ -40,6 +42,7 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
   const details = [
     ...caseLines({ cases }),
     ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`),
+    ...reservationsOf(cases).map(({ about, why }) => `reservation: ${cut(`${about}: ${why}`)}`),
     ...targetEdits([...countingRuns(cases), ...runs.slice(-1)].map(targetDigestsIn)).map(note => `note: ${note}`),
   ]
   return {

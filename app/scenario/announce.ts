@@ -9,6 +9,7 @@ import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import type { Session } from './session.ts'
+import { checksOutOfScope } from '../catalogue/test-plan/scope.ts'
 
 export function announce(
   scenario: Scenario,
@@ -23,6 +24,7 @@ export function announce(
   const { bounds, boundSources } = limitsWith(scenario.bounds)
   const inapplicable = inapplicableOn(target, scenario)
   const unseen = unseenOn(target, scenario)
+  const unasked = checksOutOfScope(target, scenario)
   const checks = checksOn(target, scenario).filter(check => !without.includes(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }
   const unused = (scenario.uses ?? []).flatMap(capability => {
@@ -58,7 +60,15 @@ export function announce(
     ...(checks.includes(sameOutputAfterRecovery.name)
       ? { mayDiffer: mayDifferIn(scenario, system, target, uniqueOf(context)) }
       : {}),
-    ...(unseen.size > 0 ? { unseen: [...unseen].map(([check, why]) => ({ check, why })) } : {}),
+    ...(unseen.size > 0
+      ? {
+          unseen: [...unseen].map(([check, why]) => ({
+            check,
+            why,
+            ...(unasked.includes(check) && { outOfScope: true as const }),
+          })),
+        }
+      : {}),
     ...(target.unwatched && Object.keys(target.unwatched).length > 0 ? { unwatched: target.unwatched } : {}),
     faultsMayOverlap: scenario.faultsMayOverlap === true,
     ...(unused.length > 0 ? { lessEvidence: unused.map(({ lacking }) => lacking) } : {}),

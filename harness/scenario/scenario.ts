@@ -95,6 +95,8 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   covers: string[]
   /** names of the checks that judge it */
   promises: string[]
+  /** only for a test case with steps: the checks that those steps ask for */
+  askedChecks?: string[]
   /** the checks among `promises` that a user defined */
   customChecks?: Check[]
   /** checks that do not apply here according to the product's documents, each with the reason for the report */

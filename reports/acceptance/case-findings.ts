@@ -3,10 +3,14 @@ import { message } from '../../harness/message.ts'
 import type { CaseResults } from '../test-plan/results.ts'
 import { caseName } from '../test-plan/words.ts'
 import type { DecisionReason } from './decision.ts'
+import { reservationsOf } from '../test-plan/reservations.ts'
 
 /** Cases that did not run share one reason, so that a long plan does not fill the first page. */
 export function caseFindings(cases: CaseResults[]): DecisionReason[] {
   const notRun = cases.filter(({ result }) => result === 'not run').map(caseName)
+  const reservations = reservationsOf(cases)
+  const isExplained = (one: CaseResults): boolean =>
+    !hasEverFailed(one) && reservations.some(({ about }) => about === caseName(one))
   return [
     ...cases.flatMap(one => {
       const kind = kindOf(one)
@@ -14,7 +18,8 @@ export function caseFindings(cases: CaseResults[]): DecisionReason[] {
     }),
     ...(notRun.length > 0 ? [{ kind: 'cases not run' as const, about: notRun.join('; '), why: '' }] : []),
     ...withoutAnyFault(cases),
-    ...cases.flatMap(repeated),
+    ...reservations,
+    ...cases.filter(one => !isExplained(one)).flatMap(repeated),
   ]
 }
 
@@ -32,9 +37,10 @@ function kindOf({ result, decisive }: CaseResults): DecisionReason['kind'] | und
 
 /** The other cases say nothing about high availability. */
 function withoutAnyFault(cases: CaseResults[]): DecisionReason[] {
-  const planned = cases.filter(({ injects, result }) => injects && result !== 'not applicable')
-  if (planned.length === 0 || planned.some(({ result }) => result !== 'not run')) return []
-  return [{ kind: 'not proven', about: message('case.no-fault-run', 'No case with a fault was run'), why: '' }]
+  const planned = cases.filter(({ injects }) => injects).map(({ result }) => result)
+  if (planned.length === 0 || planned.some(result => result !== 'not run' && result !== 'not applicable')) return []
+  const kind = planned.includes('not run') ? 'not proven' : 'not tested'
+  return [{ kind, about: message('case.no-fault-run', 'No case with a fault was run'), why: '' }]
 }
 
 function repeated(one: CaseResults): DecisionReason[] {

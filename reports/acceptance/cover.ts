@@ -8,7 +8,7 @@ import type { PlanResults } from '../test-plan/results.ts'
 import { lacking } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import type { Decision } from './decision.ts'
-import { findingList } from './findings.ts'
+import { findingList, outOfScopeNote } from './findings.ts'
 import { sayLateStarts } from './late-starts.ts'
 import { lostDataIn, whyNoFailure } from './objectives.ts'
 import type { AcceptancePhrase } from './phrases.ts'
@@ -55,6 +55,7 @@ export function cover(report: AcceptanceReport): Block[] {
         words,
       ),
       ...whyNoFailure(countingIn(report.tested)).map(why => ({ label: t('no-failure-tested'), text: t(why) })),
+      ...outOfScopeNote(report),
       documents.length > 0 &&
         small(t('requirements-those', { documents: documents.map(({ title }) => title).join('; ') })),
     ),

@@ -25,6 +25,7 @@ import { caseFindings, hasEverFailed } from './case-findings.ts'
 import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
+import { outOfScopeIn } from './out-of-scope.ts'
 
 export type Decision = 'accepted' | 'accepted with reservations' | 'refused'
 
@@ -152,12 +153,15 @@ function notVerified(requirements: RequirementResult[]): DecisionReason[] {
 }
 
 /**
- * A later pass does not cancel a failed check, even if the signatories agree to count the later run. An incomplete
- * run may have lost a failure.
+ * A later pass does not cancel a failed check or an error of the product, even if the signatories agree to count the
+ * later run. An incomplete run may have lost a failure.
  */
 function mayHaveFailed({ attempts }: Tested): boolean {
   return attempts.some(
-    ({ run, scenario }) => incomplete(run).length > 0 || scenario.checks.some(({ verdict }) => verdict === 'fail'),
+    ({ run, scenario }) =>
+      incomplete(run).length > 0 ||
+      scenario.checks.some(({ verdict }) => verdict === 'fail') ||
+      scenario.stages.some(({ steps }) => steps.some(({ productError }) => productError)),
   )
 }
 
@@ -216,8 +220,9 @@ function scopeOf(tested: Tested[], runs: AcceptanceRun[]): Scope {
 /** A check that was disabled with `--without` has a reason of its own. */
 function leftOut(scope: Scope, runs: AcceptanceRun[]): DecisionReason[] {
   const takenOut = runs.flatMap(({ report }) => report.without)
+  const outOfScope = outOfScopeIn(scope, runs)
   const titles = lacking(scope.notChecked)
-    .filter(item => !takenOut.includes(notCheckedName(item)))
+    .filter(item => !takenOut.includes(notCheckedName(item)) && !outOfScope.includes(notCheckedTitle(item)))
     .toSorted(byImportance)
     .map(notCheckedTitle)
   return [
@@ -261,6 +266,10 @@ const fromGravest = [
   'taken out',
   'not proven',
   'reservation',
+  'product error',
+  'dropped case',
+  'edited case',
+  'other version',
   'cases not run',
   'cut short',
   'not tested',

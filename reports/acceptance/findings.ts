@@ -3,10 +3,15 @@ import { small, type Block, type Cell } from './blocks.ts'
 import { cut, sayChecks, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
 import { severityPhrase, type AcceptancePhrase } from './phrases.ts'
 import type { DecisionReason } from './decision.ts'
+import { outOfScopeIn } from './out-of-scope.ts'
 
-const kinds: Record<DecisionReason['kind'], AcceptancePhrase> = {
+export const findingLabels: Record<DecisionReason['kind'], AcceptancePhrase> = {
   broken: 'broken-check',
   'failed case': 'failed-case',
+  'product error': 'earlier-error',
+  'dropped case': 'dropped-case',
+  'edited case': 'edited-case',
+  'other version': 'other-version',
   'cases not run': 'cases-not-run',
   'requirements not run': 'requirements-not-run',
   'not healed': 'not-healed',
@@ -30,7 +35,7 @@ export function findingLine(finding: DecisionReason, words: ReportWording): stri
 
 /** No later section lists incomplete runs, so none of them is left off. */
 export function findingList({ verdict: { findings }, words }: AcceptanceReport): Block[] {
-  const shown = findings.filter(({ kind }, index) => index < shownFindings || kinds[kind] === 'incomplete-run')
+  const shown = findings.filter(({ kind }, index) => index < shownFindings || findingLabels[kind] === 'incomplete-run')
   const more = findings.length - shown.length
   const items = shown.map((finding): Cell => {
     const { label, text, scenario } = partsOf(finding, words)
@@ -40,12 +45,18 @@ export function findingList({ verdict: { findings }, words }: AcceptanceReport):
   return items.length === 0 ? [] : [{ kind: 'list', items }]
 }
 
+/** One line, unless nothing is out of scope. */
+export function outOfScopeNote({ verdict, runs, words }: AcceptanceReport): { label: string; text: string }[] {
+  const titles = outOfScopeIn(verdict.scope, runs)
+  return titles.length > 0 ? [{ label: words.t('out-of-scope'), text: sayChecks(titles, words) }] : []
+}
+
 function partsOf(
   { kind, about, why, shortfall, checks, severity }: DecisionReason,
   words: ReportWording,
 ): { label: string; text: string; scenario?: string } {
   const { t, translate } = words
-  const label = severity ? `${t(kinds[kind])} (${t(severityPhrase[severity])})` : t(kinds[kind])
+  const label = severity ? `${t(findingLabels[kind])} (${t(severityPhrase[severity])})` : t(findingLabels[kind])
   if (checks) return { label, text: sayChecks(checks, words) }
   const open = shortfall && sayShortfall(shortfall, words)
   if (open) return { label, text: open, scenario: translate(about) }

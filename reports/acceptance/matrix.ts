@@ -5,6 +5,7 @@ import { sayFirst } from '../say.ts'
 import { blockHtml } from './blocks-html.ts'
 import { small, type Table } from './blocks.ts'
 import { scenarioLabel, stepNumber, type AcceptanceReport, type ReportWording } from './report.ts'
+import { resultWords } from '../test-plan/words.ts'
 
 export function matrix(report: AcceptanceReport, { t }: ReportWording): Markup {
   if (report.verdict.requirements.length === 0) return html`<p>${t('scenarios-of-this-report-name-no')}</p>`
@@ -36,8 +37,17 @@ export function matrixTable(report: AcceptanceReport): Table {
 }
 
 /** `5.10, 5.11` in a test plan, and otherwise `S1: 4, 9` for each scenario. */
-function placesOf(id: string, { plan, tested }: AcceptanceReport): string[] {
-  if (plan) return plan.requirements.filter(row => row.id === id).map(({ provenBy }) => provenBy.join(', '))
+function placesOf(id: string, { plan, tested, words }: AcceptanceReport): string[] {
+  if (plan)
+    return [
+      ...Map.groupBy(
+        plan.cases.filter(({ covers }) => covers.includes(id)),
+        ({ result }) => result,
+      ),
+    ].map(([result, cases]) => {
+      const ids = cases.map(one => one.id).join(', ')
+      return result === 'pass' ? ids : `${ids} (${words.translate(resultWords[result])})`
+    })
   return tested.flatMap(({ decisive }, index) =>
     decisive.scenario.rows
       .filter(row => row.id === id && row.provenBy.length > 0)

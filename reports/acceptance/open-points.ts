@@ -6,8 +6,11 @@ import { lacking, notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import { whyNoFailure } from './objectives.ts'
 import { severityPhrase } from './phrases.ts'
-import { momentIn, type AcceptanceReport } from './report.ts'
+import { cut, momentIn, type AcceptanceReport } from './report.ts'
 import { countingIn, type Attempt } from './runs.ts'
+import { outOfScopeIn } from './out-of-scope.ts'
+import { reservationsOf } from '../test-plan/reservations.ts'
+import { findingLabels } from './findings.ts'
 
 export function deviations({ details, tested, plan, runs, verdict, words }: AcceptanceReport): Block[] {
   const { scope, requirements } = verdict
@@ -36,11 +39,14 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
   // On a generic cluster the reason is a key that the target file lacks, which means nothing to those who sign.
   const inBrief = (why: string, { run }: Attempt): string =>
     run.report.target.system === 'described' ? t('not-in-test-setup') : why
+  const outOfScope = outOfScopeIn(scope, runs)
   const notChecked = countingIn(tested).flatMap(attempt =>
-    lacking(attempt.scenario.scope.notChecked).map(item => ({
-      name: quoted(notCheckedTitle(item)),
-      why: inBrief(item.why, attempt),
-    })),
+    lacking(attempt.scenario.scope.notChecked)
+      .filter(item => !outOfScope.includes(notCheckedTitle(item)))
+      .map(item => ({
+        name: quoted(notCheckedTitle(item)),
+        why: inBrief(item.why, attempt),
+      })),
   )
   // What the target file rules out is someone's decision. What the nature of a test rules out is no deviation.
   const ruledOut = countingIn(tested).flatMap(({ run, scenario }) => {
@@ -50,7 +56,9 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
     )
   })
   const casesThatAre = (result: PlanResult): { name: string; why: string }[] =>
-    (plan?.cases ?? []).filter(one => one.result === result).map(({ id, reasons: [why = ''] }) => ({ name: id, why }))
+    (plan?.cases ?? [])
+      .filter(one => one.result === result && !one.dropped)
+      .map(({ id, reasons: [why = ''] }) => ({ name: id, why }))
   const untested = requirements
     .filter(({ outcome }) => outcome === undefined)
     .map(({ id, optional }) => ({ name: id, why: t(optional ? 'cannot-be-provoked' : 'not-fully-tested') }))
@@ -61,6 +69,9 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
       ...planted.map(({ name, what }) => row(t('defect-planted-on-purpose'), [`${name} (${label})`], what)),
       ...without.map(check => row(t('check-taken-out-on-purpose'), [`${check} (${label})`], '')),
     ]),
+    ...reservationsOf(plan?.cases ?? []).map(({ kind, about, why }) =>
+      row(t(findingLabels[kind]), [translate(about)], cut(translate(why), 400)),
+    ),
     ...byReason(t('cases-not-run'), casesThatAre('not run')),
     ...byReason(translate(resultWords['not applicable']), [...casesThatAre('not applicable'), ...ruledOut]),
     ...byReason(t('requirements-not-run'), untested),

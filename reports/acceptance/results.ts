@@ -9,7 +9,7 @@ import { paragraph, small, type Block, type Cell, type Table } from './blocks.ts
 import { countingChecks, shortfallOf } from './decision.ts'
 import { sayLateStarts } from './late-starts.ts'
 import { checkOf, leadingRecoveryTime, lostDataIn, recoveryTimesIn, type LostData } from './objectives.ts'
-import { sayPrimaries } from './primaries.ts'
+import { keptItsPrimary, sayPrimaries } from './primaries.ts'
 import { sayChecks, sayShortfall, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
 
@@ -112,6 +112,8 @@ export function checkList({ tested, runs, words: { t, translate } }: AcceptanceR
     const tone = worst(checks.map(({ verdict }) => verdict))
     if (tone === 'pass' && checks.some(({ name }) => withoutLimit.includes(name)))
       return [{ tone: 'none', text: `${translate(title)} (${t('not-checked')})` }]
+    if (tone === 'pass' && checks[0]?.topic === 'failover' && countingIn(tested).every(keptItsPrimary))
+      return [{ tone: 'none', text: `${translate(title)} (${t('no-takeover')})` }]
     return [{ tone, text: `${translate(title)}${tone === 'pass' ? '' : ` (${translate(checkWords[tone])})`}` }]
   })
   if (cells.length === 0) return [paragraph(t('no-check-was-judged'))]

@@ -7,7 +7,7 @@ import { resultWords } from '../test-plan/words.ts'
 import { linesIn, type Cell, type Table } from './blocks.ts'
 import { observedIn, remarkOn, sayAttempts } from './cases.ts'
 import { decisionWords } from './cover.ts'
-import { findingLine } from './findings.ts'
+import { findingLine, outOfScopeNote } from './findings.ts'
 import { matrixTable } from './matrix.ts'
 import { scenarioLabel, startOf, stepNumber, type AcceptanceReport, type ReportWording } from './report.ts'
 import { testTable } from './results.ts'
@@ -38,6 +38,7 @@ function summary(report: AcceptanceReport, digest: string): Sheet {
       ...(plan ? [[t('test-plan'), plan.title]] : []),
       [t('result'), decisionWords(report)],
       ...verdict.findings.map(finding => [t('reason'), findingLine(finding, words)]),
+      ...outOfScopeNote(report).map(({ label, text }) => [label, text]),
       ...runs.map(run => [`${t('run')} ${run.label}`, `${run.path}: ${sayTested(run.report)}`]),
       [t('what-signed'), digest],
     ],

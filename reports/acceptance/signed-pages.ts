@@ -9,6 +9,7 @@ import { longestOutageChart, objectiveTable } from './objective-table.ts'
 import { deviations, openIssues } from './open-points.ts'
 import type { AcceptanceReport } from './report.ts'
 import { checkList, testTable } from './results.ts'
+import { outOfScopeIn } from './out-of-scope.ts'
 
 export function signedPages(report: AcceptanceReport): Block[] {
   const { details, plan, words } = report
@@ -19,7 +20,7 @@ export function signedPages(report: AcceptanceReport): Block[] {
     facts([
       [t('purpose'), details.purpose],
       [t('scope'), details.scope],
-      [t('not-in-scope'), details.outOfScope],
+      [t('not-in-scope'), notInScope(report)],
       [t('references'), details.references],
       [t('backup'), details.backup],
       [t('agreed-time'), details.window],
@@ -48,6 +49,17 @@ export function signedPages(report: AcceptanceReport): Block[] {
     subheading(t('what-signed')),
     ...digest(report),
   ]
+}
+
+function notInScope({
+  details,
+  verdict,
+  runs,
+  words: { t, translate },
+}: AcceptanceReport): string | string[] | undefined {
+  const checks = outOfScopeIn(verdict.scope, runs).map(title => t('quoted', { text: translate(title) }))
+  if (checks.length === 0) return details.outOfScope
+  return [details.outOfScope ?? [], t('checks-out-of-scope', { checks: checks.join(', ') })].flat()
 }
 
 function results(report: AcceptanceReport): Block[] {

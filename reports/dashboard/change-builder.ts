@@ -20,6 +20,7 @@ import { titleIn } from '../verdict/check-titles.ts'
 import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { checkedIn } from '../verdict/scope.ts'
 
 export interface DashboardSystem extends Pick<Presentation, 'present' | 'allWrites'> {
   checks: readonly Pick<Check, 'name' | 'title' | 'statement'>[]
@@ -120,7 +121,7 @@ export class ChangeBuilder {
       case 'verdict': {
         const { check, verdict, why, short, undecided } = event
         // A check that the target cannot support is not passed by one assertion under its name.
-        if (verdict === 'pass' && this.#begin?.unseen?.some(one => one.check === check)) return []
+        if (checkedIn({ begin: this.#begin }, [event]).length === 0) return []
         const checks = [...customChecksIn({ begin: this.#begin }), ...(this.#system?.checks ?? [])]
         const statement = checks.find(({ name }) => name === check)?.statement ?? ''
         const title = titleIn(checks, check)

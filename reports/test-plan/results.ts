@@ -7,6 +7,7 @@ import { attemptsIn, planIn, type CaseAttempt } from './attempts.ts'
 import { sayEdited } from './edits.ts'
 import { withoutAttempt, type StepResults } from './steps.ts'
 import type { PlanResult } from './words.ts'
+import { revisedCases, type RevisedCase } from './revisions.ts'
 
 /** The report of a whole run, with the results of its test plan if it followed one. */
 export interface RunReport extends Report {
@@ -15,15 +16,15 @@ export interface RunReport extends Report {
 
 export interface PlanResults {
   title: string
-  /** those of the latest version of the plan, then any that were run and later removed from it */
+  /** those of the latest version of the plan, then any that were removed from it */
   cases: CaseResults[]
   /** `provenBy` has the ids of the cases that cover each */
   requirements: RowReport[]
 }
 
 export interface CaseResults extends Pick<
-  PlannedCase,
-  'id' | 'title' | 'expected' | 'covers' | 'notApplicable' | 'injects'
+  RevisedCase,
+  'id' | 'title' | 'expected' | 'covers' | 'notApplicable' | 'injects' | 'dropped' | 'shortened'
 > {
   result: PlanResult
   /** the result rests on a person's word in at least one step */
@@ -48,12 +49,11 @@ export function planResultsOf(
     runs.flatMap(run => attemptsIn(run, plan)),
     ({ planned }) => planned.id,
   )
-  const removed = [...attempts]
-    .filter(([id]) => !plan.cases.some(one => one.id === id))
-    .flatMap(([, those]) => those.findLast(hasRun)?.planned ?? [])
-    .map(planned => ({ ...planned, notApplicable: message('case.removed', 'It was removed from the plan') }))
-  const cases = [...plan.cases, ...removed].map(one => caseResultsOf(one, attempts.get(one.id) ?? [], retests))
-  return { title: plan.title, cases, requirements: requirementsOf(plan, cases) }
+  const earlier = runs.flatMap(run => planIn(run) ?? [])
+  const cases = revisedCases(plan, earlier, id => attempts.get(id)?.some(hasRun) ?? false).map(one =>
+    caseResultsOf(one, attempts.get(one.id) ?? [], retests),
+  )
+  return { title: plan.title, cases, requirements: requirementsOf(plan, earlier, cases) }
 }
 
 /** Editing a case voids its passes, but a wrong result stays until another attempt replaces it. */
@@ -82,8 +82,8 @@ function wentWrong({ result, scenario }: CaseAttempt): boolean {
 /** An attempt that never began shows nothing, so it does not outweigh a pass. */
 const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
 
-function caseResultsOf(planned: PlannedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
-  const { id, title, expected, covers, notApplicable, injects } = planned
+function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
+  const { id, title, expected, covers, notApplicable, injects, dropped, shortened } = planned
   const ran = made.filter(hasRun)
   // A case that an interrupted run never reached was not attempted. The last such entry says why it is still open.
   const listed = made.filter(one => hasRun(one) || one.scenario.ending !== 'interrupted' || one === made.at(-1))
@@ -102,7 +102,8 @@ function caseResultsOf(planned: PlannedCase, made: CaseAttempt[], retests: Retes
       : message('case.not-chosen', 'It was not selected')
   const reasons = decisive?.reasons ?? [notApplicable ?? whyNot]
   const attested = steps.some(step => step.attested !== undefined)
-  return { id, title, expected, covers, notApplicable, injects, result, attested, reasons, steps, attempts, decisive }
+  const head = { id, title, expected, covers, notApplicable, injects, dropped, shortened }
+  return { ...head, result, attested, reasons, steps, attempts, decisive }
 }
 
 /** Repeating a case replaces an attempt without a result. It replaces a failure only if the case was edited. */
@@ -114,18 +115,31 @@ function repetitionOf(attempt: CaseAttempt, ran: CaseAttempt[], current: Planned
   return { by, reason: message('case.repeated', 'this attempt had no result, so the case was run again') }
 }
 
-/** A requirement is verified only if every applicable case that covers it passed. */
-function requirementsOf({ requirements = {} }: TestPlanEvent, cases: CaseResults[]): RowReport[] {
-  const texts = new Map(Object.entries(requirements))
-  return [...new Set([...texts.keys(), ...cases.flatMap(({ covers }) => covers)])].map(id => {
+function requirementsOf(plan: TestPlanEvent, earlier: TestPlanEvent[], cases: CaseResults[]): RowReport[] {
+  const texts = new Map([...earlier, plan].flatMap(({ requirements = {} }) => Object.entries(requirements)))
+  return [...new Set([...Object.keys(plan.requirements ?? {}), ...cases.flatMap(({ covers }) => covers)])].map(id => {
     const covering = cases.filter(({ covers }) => covers.includes(id))
-    const outcome = outcomeOf(covering.map(({ result }) => result))
-    return { id, statement: texts.get(id) ?? '', source: '', outcome, provenBy: covering.map(one => one.id) }
+    return {
+      id,
+      statement: texts.get(id) ?? '',
+      source: '',
+      outcome: outcomeOf(covering),
+      provenBy: covering.map(one => one.id),
+    }
   })
 }
 
-function outcomeOf(results: PlanResult[]): Outcome | undefined {
+/**
+ * A requirement is verified only if every applicable case that covers it passed, and none was dropped. Cases without
+ * a fault cannot stand in for an inapplicable one that has a fault, or whose steps are not written down.
+ */
+function outcomeOf(covering: CaseResults[]): Outcome | undefined {
+  const results = covering.map(({ result }) => result)
   if (results.includes('fail')) return 'fail'
   if (results.includes('inconclusive')) return 'unknown'
-  return results.includes('pass') && !results.includes('not run') ? 'pass' : undefined
+  if (!results.includes('pass') || results.includes('not run') || covering.some(one => one.dropped)) return undefined
+  const lacksFault = covering.some(
+    ({ result, injects, steps }) => result === 'not applicable' && (injects ?? steps.length === 0),
+  )
+  return lacksFault && !covering.some(({ decisive }) => decisive?.scenario.faults.length) ? undefined : 'pass'
 }

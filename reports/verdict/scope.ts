@@ -39,6 +39,8 @@ export type NotChecked = {
   why: string
   /** the target file or the scenario rules it out, and `--strict` accepts it */
   notApplicable?: true
+  /** the target cannot run it, and the test case does not ask for it */
+  outOfScope?: true
   topic?: Topic
 } & ({ check: string; title?: string } | { assertion: string })
 
@@ -97,11 +99,14 @@ export function notCheckedTitle(item: NotChecked): string {
 }
 
 /**
- * The verdicts that count. If the target lacks what a check needs, an assertion that passes under the check's name
- * does not make it a passed check.
+ * The verdicts that count. If the target lacks what a check needs, or the scenario gives it nothing to judge, an
+ * assertion that passes under the check's name does not make it a passed check.
  */
-export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(view: ScenarioHead, verdicts: V[]): V[] {
-  const unseen = view.begin?.unseen ?? []
+export function checkedIn<V extends Pick<CheckVerdict, 'check' | 'verdict'>>(
+  view: Pick<ScenarioHead, 'begin'>,
+  verdicts: V[],
+): V[] {
+  const unseen = [...(view.begin?.unseen ?? []), ...(view.begin?.inapplicable ?? [])]
   return verdicts.filter(({ check, verdict }) => verdict !== 'pass' || !unseen.some(one => one.check === check))
 }
 

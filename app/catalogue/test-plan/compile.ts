@@ -15,6 +15,7 @@ import type { Findings } from './injections.ts'
 import { PlanMistake, unknownName } from './mistake.ts'
 import { perform } from './perform.ts'
 import type { TestPlan } from './schema.ts'
+import { checksAskedBy } from './scope.ts'
 
 export interface PlanFile {
   /** absolute */
@@ -76,6 +77,7 @@ async function ofSteps(plan: TestPlan, chain: Chain, target: Target): Promise<Sc
   )
   return {
     ...scenario,
+    askedChecks: checksAskedBy(chain),
     ...(found.some(({ destroys }) => destroys) && { destroys: 'for a while' }),
     // Steps that name their nodes also run on a cluster without roles.
     needs: withRoleNeeds(scenario.needs, target.system === 'described' && needs.includes('holder')),

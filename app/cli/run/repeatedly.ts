@@ -107,6 +107,8 @@ export async function runRepeatedly(
   ]
   let ofPlan: ExitCode = exitCodes.pass
   let last: RunAttempt | undefined
+  // The folder of the current run, which also holds its further parts.
+  let firstDir: string | undefined
 
   const runPart = async (
     starting: (part: AnnouncedRun) => Promise<void>,
@@ -115,6 +117,7 @@ export async function runRepeatedly(
     const { cluster, screen } = workers[number] ?? workers[0]
     const { target } = await cluster.for(part)
     const runDir = begin()
+    firstDir ??= runDir
     if (series.several) screen.say(`${series.titleOf(runs.length + 1)}: ${runDir}`)
     await starting({ target, runDir })
     // Assume the worst until the result is known.
@@ -132,7 +135,9 @@ export async function runRepeatedly(
       seed: options.seed ?? randomInt(2 ** 31),
       ...(options.build === undefined ? {} : { build: options.build }),
       runDir,
-      again: rerunCommandOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
+      again:
+        asked.plan?.repeatCommand(firstDir, part.scenarios) ??
+        rerunCommandOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
       screen,
       // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
@@ -164,8 +169,12 @@ export async function runRepeatedly(
     out: string | undefined,
     starting: (part: AnnouncedRun) => Promise<void>,
   ): Promise<ConcludedRun> => {
+    firstDir = undefined
     const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
-    const concluded = { ...conclude(attempts, asked.askedByName), again: rerunCommandOf(scenarios, byName) }
+    const result = conclude(attempts, asked.askedByName)
+    const open = scenarios.filter(({ id }) => result.scenarios.some(one => one.id === id && one.verdict !== 'pass'))
+    const again = asked.plan?.repeatCommand(attempts[0].runDir, open) ?? rerunCommandOf(scenarios, byName)
+    const concluded = { ...result, again }
     if (attempts.length > 1) {
       writeConclusion(attempts[0].runDir, concluded)
       // Allure may still be reading the results that are about to be rewritten.

@@ -82,8 +82,17 @@ export class ResumablePlan implements Lineage {
     if (isResumed) say(`\n${summary}`)
     const open = left.filter(id => this.#chosen.includes(id))
     if (runDir !== undefined && open.length > 0 && this.#asked.defects.length === 0)
-      say(`resume  ${this.#resumeCommand(runDir, open)}`)
+      say(`resume  ${this.#resumeCommand(runDir, this.#asked.options.case && open)}`)
     return isResumed ? exitCode : exitCodes.pass
+  }
+
+  /**
+   * The command that repeats these scenarios' cases, so that the next report knows of this run. Undefined with a
+   * planted defect, because such a run cannot be resumed.
+   */
+  repeatCommand(runDir: string, scenarios: CatalogueEntry[]): string | undefined {
+    if (this.#asked.defects.length > 0) return undefined
+    return this.#resumeCommand(runDir, testPlanOf(scenarios)?.cases ?? this.#chosen)
   }
 
   /** Each case's result after this run and the earlier ones. */
@@ -99,12 +108,12 @@ export class ResumablePlan implements Lineage {
     return standingOf(this.earlier.map(({ folder }) => folder).concat(runDir ?? []), this.#plan)
   }
 
-  /** It never adds cases that the user left out. */
-  #resumeCommand(runDir: string, open: string[]): string {
+  /** Without `cases`, it runs all that have no result, even those that the user left out. */
+  #resumeCommand(runDir: string, cases: string[] | undefined): string {
     const { names, options } = this.#asked
     const { pause, dashboard, dashboardAddress, language } = options
     const more = [
-      ...(options.case ? ['--case', ...open] : []),
+      ...(cases ? ['--case', ...cases] : []),
       ...(pause ? ['--pause'] : []),
       ...(dashboard ? ['--dashboard'] : []),
       ...(dashboardAddress === undefined ? [] : ['--dashboard-address', dashboardAddress]),

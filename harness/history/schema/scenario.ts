@@ -48,7 +48,13 @@ export const scenarioEvent = z
           'and program.',
       ),
     unseen: z
-      .array(z.strictObject({ check: z.string(), why: z.string() }))
+      .array(
+        z.strictObject({
+          check: z.string(),
+          why: z.string(),
+          outOfScope: z.literal(true).optional().describe('Neither the test case nor the target asks for it.'),
+        }),
+      )
       .optional()
       .describe('Checks that are left out because the target lacks a capability.'),
     inapplicable: z

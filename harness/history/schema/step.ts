@@ -41,6 +41,10 @@ export const stepEvent = z
     within: z.string().optional().describe('The time within which the condition had to become true.'),
     for: z.string().optional().describe('The time for which it had to stay true.'),
     unseen: z.boolean().optional().describe('The last poll got no usable answer.'),
+    productError: z
+      .boolean()
+      .optional()
+      .describe('With the outcome unknown: whether the product answered with an error. Old histories do not say.'),
     action: z
       .object({ name: z.string(), on: z.string() })
       .optional()

@@ -138,7 +138,8 @@ export class Story {
     } catch (error) {
       const evidence = await this.#keepNotes(common, taker, 'unknown')
       const outcome = planStep && error instanceof ExpectationFailed ? 'fail' : 'unknown'
-      this.#history.append({ ...common, phase: 'end', outcome, observed: textOf(error), evidence })
+      const cause = isProductError(error) && { productError: true }
+      this.#history.append({ ...common, phase: 'end', outcome, observed: textOf(error), ...cause, evidence })
       throw error
     }
   }
@@ -202,8 +203,14 @@ export class Story {
     this.#history.append({ ...common, phase: 'begin' })
     this.#unsettled.add(title)
     using taker = new NoteTaker()
+    let productError = false
     const observe = async (signal: AbortSignal): Promise<PollResult<T>> => {
-      const result = await taker.during(() => expectation.look(signal))
+      const result = await taker
+        .during(async () => expectation.look(signal))
+        .catch((error: unknown) => {
+          productError ||= isProductError(error)
+          throw error
+        })
       const mistake = mistakeInPoll(result)
       // It says nothing about the cluster.
       if (mistake) throw new AccessError('broken', mistake)
@@ -218,6 +225,7 @@ export class Story {
         outcome,
         observed,
         ...(seenLast === undefined ? {} : { seenLast }),
+        ...(outcome === 'unknown' && { productError }),
         ...(wait?.unseen ? { unseen: true } : {}),
         evidence,
       })
@@ -293,4 +301,9 @@ export class Story {
     this.#steps += 1
     return `${this.#scenario}#${this.#steps}`
   }
+}
+
+/** By its name, because this folder may not import the sources. */
+function isProductError(error: unknown): boolean {
+  return error instanceof Error && (error.name === 'ProductError' || isProductError(error.cause))
 }

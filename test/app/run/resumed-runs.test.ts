@@ -8,6 +8,11 @@ import { openContent, openTarget } from '../../../app/targets/open-target.ts'
 import { planRunAt, type PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
 import { recordPlanRun, type LiteralCase } from '../../reports/test-plan/literal.ts'
+import { loadTestPlan } from '../../../app/catalogue/test-plan/load.ts'
+import { planWith } from '../catalogue/test-plan/plans.ts'
+import { ResumablePlan } from '../../../app/cli/run/resume.ts'
+import type { Options } from '../../../app/cli/run/options.ts'
+import type { Defect } from '../../../app/catalogue/defect.ts'
 
 const next: NextRun = { title: 'HA acceptance', cluster: ['lab', 'a', 'b'], without: [], strict: false }
 const headOf = (folder: string) => planRunAt(folder) as PlanRun
@@ -132,4 +137,40 @@ test.for([
   )
   const { summary } = standingOf(folders, headOf(folders[0] ?? '').plan)
   expect(/the target's (.*) were edited/.exec(summary)?.[1]).toBe(part)
+})
+
+test('the summary has the reservations that the report will have', () => {
+  const first = recordPlanRun([
+    { id: '1', version: '1.0' },
+    { id: '2', steps: ['error'] },
+    { id: '3', chosen: false },
+  ])
+  const second = recordPlanRun(
+    [
+      { id: '1', chosen: false },
+      { id: '2', version: '2.0', build: '7' },
+    ],
+    { day: 2 },
+  )
+  expect(standingOf([first, second], headOf(second).plan).summary.split('\n').slice(-3)).toEqual([
+    '  reservation: 2 Title of 2: the product answered with an error in run R1: Error: no peer',
+    '  reservation: 3 Title of 3: It was removed from the plan',
+    '  reservation: Case 1: passed on 1.0, but the last run tested 2.0 (build 7)',
+  ])
+})
+
+test('the command that repeats a case resumes its run, unless a defect was planted', async () => {
+  const usual = openTarget('keepalived')
+  const all = await loadTestPlan(
+    planWith(...[1, 2].map(id => `id: ${id}, scenario: any/primary-power-loss`)),
+    usual.described,
+  )
+  const options = { target: 'keepalived', language: 'en', build: '7' } as Options
+  const commandWith = (defects: Defect[]) =>
+    ResumablePlan.of({ options, names: ['plan.yaml'], usual, all, defects, without: [] })?.repeatCommand(
+      'runs/first',
+      all.slice(1),
+    )
+  expect(commandWith([])).toBe('npx haywire run plan.yaml --target keepalived --build 7 --case 2 --resume runs/first')
+  expect(commandWith([{ name: 'deaf' } as Defect])).toBeUndefined()
 })

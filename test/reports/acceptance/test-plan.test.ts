@@ -11,6 +11,8 @@ import { spreadsheet } from '../../../reports/acceptance/spreadsheet.ts'
 import { glossary, temporaryFolder } from '../literal.ts'
 import { judgedLine, recordPlanRun, type LiteralCase } from '../test-plan/literal.ts'
 import { withoutLines } from '../verdict/runs.ts'
+import { signedPages } from '../../../reports/acceptance/signed-pages.ts'
+import { countingChecks } from '../../../reports/acceptance/decision.ts'
 
 const options: AcceptanceOptions = { details: {}, language: 'en', paper: 'a4', haywire: '0.1.0', key: undefined }
 
@@ -29,6 +31,10 @@ function partOf(file: Buffer, name: string): string {
 
 const [a, b] = [{ id: 'a' }, { id: 'b' }]
 const resumed = [{ ...a, chosen: false }, b]
+const unrun = 'requirements not run'
+const failover: LiteralCase = { id: 'b', steps: ['fault'], injects: true }
+const ruledOut = { notApplicable: 'No time left', digest: 'ruled out' }
+const lacking = (check: string, outOfScope?: true) => ({ begin: { unseen: [{ check, why: 'no key', outOfScope }] } })
 const reserved = 'accepted with reservations'
 
 test.for<[string, LiteralCase[][], string[]]>([
@@ -46,8 +52,74 @@ test.for<[string, LiteralCase[][], string[]]>([
   ['interrupted, then resumed', [[a, { ...b, ending: 'interrupted' }], resumed], ['accepted']],
   ['unhealed, then resumed', [[a, { ...b, ending: 'unhealed' }], resumed], ['refused', 'not healed']],
   ['failed, then passed', [[a, { ...b, splitBrain: true }], resumed], ['refused', 'failed case']],
-  ['failed, then removed', [[a, { ...b, steps: ['fail'] }], [a]], ['refused', 'failed case']],
+  ['failed, then removed', [[a, { ...b, steps: ['fail'] }], [a]], ['refused', 'failed case', 'dropped case']],
   ['failed, then edited', [[a, { ...b, steps: ['fail'], digest: 'old' }], resumed], [reserved, 'tested again']],
+  ['timed out, then passed', [[a, { ...b, steps: ['timeout'] }], resumed], ['accepted', 'tested again']],
+  ['answered with an error, then passed', [[a, { ...b, steps: ['error'] }], resumed], [reserved, 'product error']],
+  [
+    'interrupted at an error',
+    [[a, { ...b, steps: ['error'], ending: 'interrupted' }], resumed],
+    [reserved, 'product error'],
+  ],
+  [
+    'unclear in an old history',
+    [[a, { ...b, steps: ['unusable in an old history'] }], resumed],
+    [reserved, 'product error'],
+  ],
+  ['renumbered after an error', [[a, { id: 'c', steps: ['error'] }], resumed], [reserved, 'product error']],
+  ['renumbered before it ran', [[a, { id: 'c', chosen: false }], resumed], ['accepted']],
+  ['inconclusive, then removed', [[a, { ...b, steps: ['timeout'] }], [a]], [reserved, 'dropped case', unrun]],
+  ['removed before it ran', [[a, { ...b, chosen: false }], [a]], [reserved, 'dropped case', unrun]],
+  [
+    'ruled out later',
+    [
+      [a, { ...b, ending: 'skipped' }],
+      [a, { ...b, ...ruledOut, covers: [] }],
+    ],
+    [reserved, 'dropped case', unrun],
+  ],
+  ['removed, then restored', [[a, b], [a], resumed], ['accepted']],
+  ['the only failover, and ruled out', [[a, { ...failover, ...ruledOut }]], [reserved, 'not tested', unrun]],
+  ['ruled out without steps, and no fault ran', [[a, { ...b, ...ruledOut, steps: [] }]], [reserved, unrun]],
+  ['ruled out beside another failover', [[failover, { ...failover, ...a, ...ruledOut }]], ['accepted']],
+  ['inconclusive, then edited', [[a, { ...b, steps: ['timeout'], digest: 'old' }], resumed], [reserved, 'edited case']],
+  ['skipped, then edited', [[a, { ...b, ending: 'skipped', digest: 'old' }], resumed], [reserved, 'edited case']],
+  ['stripped of its fault', [[a, { ...failover, chosen: false, digest: 'old' }], resumed], [reserved, 'edited case']],
+  ['corrected before it ran', [[a, { ...b, chosen: false, digest: 'old' }], resumed], ['accepted']],
+  ['passed, edited and passed', [[a, { ...b, digest: 'old' }], resumed], ['accepted']],
+  [
+    'passed on the same version',
+    [[{ ...a, version: '1' }], resumed.map(one => ({ ...one, version: '1' }))],
+    ['accepted'],
+  ],
+  [
+    'passed on another version',
+    [[{ ...a, version: '1' }], resumed.map(one => ({ ...one, version: '2' }))],
+    [reserved, 'other version'],
+  ],
+  [
+    'passed on another build',
+    [[{ ...a, build: '1' }], resumed.map(one => ({ ...one, build: '2' }))],
+    [reserved, 'other version'],
+  ],
+  ['resumed on an unknown version', [[{ ...a, version: '1' }], resumed], [reserved, 'other version']],
+  ['repeated on the new version', [[{ ...a, version: '1' }], [{ ...a, version: '2' }]], ['accepted']],
+  ['without a check that is out of scope', [[{ ...a, ...lacking('order', true) }]], ['accepted']],
+  [
+    'without a check that another asks for',
+    [
+      [
+        { ...a, ...lacking('order', true) },
+        { ...b, ...lacking('order') },
+      ],
+    ],
+    [reserved, 'not checked'],
+  ],
+  [
+    'repeated without a check that it had',
+    [[{ ...a, steps: ['timeout'] }], [{ ...a, ...lacking('one-active-at-a-time', true) }]],
+    [reserved, 'not checked', 'tested again'],
+  ],
 ])('the decision if a case is %s', async ([, runs, expected]) => {
   expect(await decided(runs.map((cases, index) => recordPlanRun(cases, { day: index + 1 })))).toEqual(expected)
 })
@@ -109,4 +181,19 @@ test('text stays text in the spreadsheet', async () => {
     'ab',
     `${'😀'.repeat(16_383)}…`,
   ])
+})
+
+test('the pages name what did not run, and tick no check that had nothing to judge', async () => {
+  const begin = { ...lacking('order', true).begin, inapplicable: [{ check: 'one-active-at-a-time', why: 'no fault' }] }
+  const report = await reportOn([
+    recordPlanRun([
+      { ...a, begin },
+      { ...failover, ...ruledOut },
+    ]),
+  ])
+  const pages = JSON.stringify(signedPages(report))
+  expect(pages).toContain('{"label":"Out of scope, and not checked:","text":"“Order”."}')
+  expect(pages).toContain('the test setup cannot run them: “Order”.')
+  expect(pages).toContain('["a","b (Not applicable)"]')
+  expect(countingChecks(report.tested, report.runs).map(({ name }) => name)).toEqual(['scenario-steps'])
 })

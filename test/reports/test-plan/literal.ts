@@ -6,7 +6,7 @@ import {
   historyLine,
   type Ending,
   type HistoryEvent,
-  type Outcome,
+  type ScenarioEvent,
   type PlannedCase,
   type RunEvent,
   type StepEvent,
@@ -17,7 +17,7 @@ import type { Retest } from '../../../reports/verdict/replaced.ts'
 import { begin, glossary, run, temporaryFolder } from '../literal.ts'
 
 /** An assertion with that outcome, a person's confirmation, a power-off with its heal, or a step that never began. */
-type LiteralStep = Outcome | 'attested' | 'fault' | 'not checked' | 'unreached'
+type LiteralStep = keyof typeof ends | 'fault' | 'unreached'
 
 export interface LiteralCase extends Partial<Omit<PlannedCase, 'steps' | 'scenario'>> {
   id: string
@@ -28,6 +28,12 @@ export interface LiteralCase extends Partial<Omit<PlannedCase, 'steps' | 'scenar
   splitBrain?: true
   /** how its scenario ended, if the checks do not say */
   ending?: Ending
+  /** of the product, as its scenario reports it */
+  version?: string
+  /** of its run */
+  build?: string
+  /** more about its scenario's checks */
+  begin?: Pick<ScenarioEvent, 'unseen' | 'inapplicable'>
 }
 
 export const judgedLine = 'Database is currently the replication master'
@@ -58,7 +64,11 @@ export function recordPlanRun(
   mkdirSync(join(folder, 'evidence'), { recursive: true })
   writeFileSync(join(folder, evidence.path), transcript.join('\n'))
   writeFileSync(join(folder, 'history.jsonl'), history.map(historyLine).join(''))
-  writeFileSync(join(folder, 'run.json'), JSON.stringify(run('pass', { startedAt: utc, scenarios: [] })))
+  const build = cases.find(one => one.build)?.build
+  writeFileSync(
+    join(folder, 'run.json'),
+    JSON.stringify(run('pass', { startedAt: utc, scenarios: [], ...(build && { versions: { build } }) })),
+  )
   return folder
 }
 
@@ -97,7 +107,7 @@ function recordChain(scenario: string, chain: LiteralCase[], events: HistoryEven
   if (ending === 'skipped' || ending === 'unfit') return ending
   const first = events.length
   const limits = { bounds: { outageMs: 30_000 }, boundSources: { outageMs: 'the test plan' } }
-  events.push({ t: nextT(events), type: 'scenario', scenario, phase: 'begin', ...limits })
+  events.push({ t: nextT(events), type: 'scenario', scenario, phase: 'begin', ...limits, ...chain[0]?.begin })
   const cited = chain.flatMap(({ id, steps = ['pass'], splitBrain }) => {
     for (const [index, step] of steps.entries()) recordStep(step, scenario, { case: id, number: index + 1 }, events)
     return splitBrain ? [nextT(events) - 1000] : []
@@ -112,7 +122,14 @@ function recordChain(scenario: string, chain: LiteralCase[], events: HistoryEven
   const t = nextT(events)
   const verdict = { t, type: 'verdict', scenario } as const
   events.push(
-    { t, type: 'scenario', scenario, phase: 'end', ...(stopper && { error: 'b is a standby' }) },
+    {
+      t,
+      type: 'scenario',
+      scenario,
+      phase: 'end',
+      productVersions: chain.flatMap(({ version }) => version ?? []),
+      ...(stopper && { error: 'b is a standby' }),
+    },
     {
       ...verdict,
       check: 'scenario-steps',
@@ -160,6 +177,9 @@ const ends = {
   pass: { outcome: 'pass', expected: 'replication master', observed: judgedLine, evidence: [evidence] },
   fail: { outcome: 'fail', expected: 'replication master', observed: 'b is a standby', evidence: [evidence] },
   unknown: { outcome: 'unknown', observed: 'b does not answer' },
+  error: { outcome: 'unknown', unseen: true, productError: true, seenLast: 'Error: no peer' },
+  timeout: { outcome: 'unknown', unseen: true, productError: false },
+  'unusable in an old history': { outcome: 'unknown', unseen: true },
   attested: {
     outcome: 'pass',
     observed: 'confirmed by A. Rossi: Both green',

@@ -6,12 +6,27 @@ import { AccessError } from '../../../../harness/access.ts'
 import { readHistory } from '../../../../harness/history/history.ts'
 import { ExpectationFailed, Story } from '../../../../harness/scenario/steps/story.ts'
 import { runFiles } from '../../../run-files.ts'
+import { NoEvidence, ProductError } from '../../../../harness/sources/output.ts'
 
 const signal = new AbortController().signal
 const observe = (satisfied: boolean) => async () => ({
   value: 7,
   satisfied,
   observed: satisfied ? 'Normal' : 'Degraded',
+})
+
+test.for([
+  [new ProductError('Error: no peer'), true, true],
+  [new NoEvidence('no answer'), false, undefined],
+] as const)('an inconclusive step records whether the product printed an error: %s', async ([error, ...expected]) => {
+  const { story, steps } = told()
+  const expectation = { check: 'scenario-steps', expected: 'in sync', look: () => Promise.reject(error) }
+  await expect(story.step('outer', () => story.expect('inner', expectation))).rejects.toThrow(error.message)
+  expect(
+    steps()
+      .slice(2)
+      .map(({ productError }) => productError),
+  ).toEqual(expected)
 })
 
 test('an assertion that holds gives its value, and is written with check, rows, expectation and evidence', async () => {

@@ -1,0 +1,43 @@
+// Decides which checks a test case never asked for, among those that its target cannot run.
+import type { Check } from '../../../harness/check.ts'
+import { storedId } from '../../../harness/history/stored-ids.ts'
+import type { Scenario } from '../../../harness/scenario/scenario.ts'
+import { systemOf } from '../../../harness/systems/index.ts'
+import type { Need } from '../../../harness/target/needs.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { checksOn, lackingFor } from '../capabilities.ts'
+import type { Case } from './schema.ts'
+
+/** A target that has one of these asks for the checks that need it: they have no other purpose. */
+const statedNeeds: Need[] = ['no-failback', 'majority', 'stored-once', 'stored-in-order', 'cluster-health', 'logs']
+
+/** The standard checks that decide what these cases expect in so many words. */
+export function checksAskedBy(cases: readonly Case[]): string[] {
+  return cases
+    .flatMap(({ steps = [] }) => steps)
+    .flatMap(({ wait, selfHealing, service }) => [
+      ...(wait === 'healthy' || selfHealing ? [storedId('check', 'cluster-converges')] : []),
+      ...(service === 'moves' ? [storedId('check', 'primary-takes-over')] : []),
+    ])
+}
+
+/** None for a scenario, which asks for all its checks. */
+export function checksOutOfScope(target: Target, scenario: Scenario): string[] {
+  const { askedChecks, promises, statedLimits } = scenario
+  if (!askedChecks) return []
+  const checks = systemOf(target).checks.filter(({ name }) => promises.includes(name))
+  const judged = checksOn(target, scenario)
+  const applied = checks.flatMap(({ name, bounds }) => (judged.includes(name) ? bounds : []))
+  const unapplied = Object.keys({ ...target.bounds, ...statedLimits }).filter(limit => !applied.includes(limit))
+  return checks
+    .filter(({ name, bounds }) => !askedChecks.includes(name) && !bounds.some(limit => unapplied.includes(limit)))
+    .filter(check => isNotSetUp(check, target))
+    .map(({ name }) => name)
+}
+
+/** A check that is half set up, or whose reading has failed, was meant to run. */
+function isNotSetUp({ needs = [], optIn, topic }: Check, target: Target): boolean {
+  if (optIn !== undefined || needs.some(need => target.unwatched?.[need] !== undefined)) return false
+  const met = needs.filter(need => lackingFor({ ...target, unwatched: {} }, { needs: [need] }) === undefined)
+  return met.length < needs.length && !met.some(need => topic === 'data loss' || statedNeeds.includes(need))
+}
