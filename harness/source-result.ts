@@ -1,7 +1,7 @@
 // What reading a source takes and gives.
 import type { TargetNode } from './target/target.ts'
 
-export interface SourceOptions {
+export interface SourceOptions extends Purpose {
   /** its name in messages, such as its key in the target file */
   called: string
   signal: AbortSignal
@@ -13,8 +13,14 @@ export interface SourceOptions {
   variables?: Record<string, string> | undefined
   /** applies if the source has no `timeout` */
   limitMs?: number | undefined
+}
+
+/** What a source is read for. By default, it answers a question. */
+export interface Purpose {
   /** it changes something, so it gets a new session, and may leave processes behind */
-  isAction?: boolean
+  isAction?: boolean | undefined
+  /** it gives a value, and its conditions are about the whole output of which that is a part */
+  isValue?: boolean | undefined
   /** it is an `isPrimary`, whose "no" needs more evidence than a missing text */
   isRole?: boolean | undefined
 }
@@ -24,6 +30,8 @@ export interface SourceResult {
   answer: boolean | null
   /** set unless the answer is true; completes the sentence `node-1 …` */
   problem?: string
+  /** there is no answer because the product printed an error message */
+  isProductError?: true
   /** all of the output, without secrets */
   shown: string
   /** what `extract` finds, or else the trimmed text; without secrets */

@@ -58,8 +58,8 @@ export function goesToConsole(source: Source, target: Target, node: TargetNode):
 }
 
 /** Whether its output must have a certain text. `absent` is not enough, because an error message satisfies it too. */
-export function expectsText({ expect, extract, primary, only }: Source & { primary?: string; only?: string }): boolean {
-  return (expect ?? extract ?? primary ?? only) !== undefined
+export function expectsText({ expect, extract, primary, only, number }: Source & { primary?: string }): boolean {
+  return (expect ?? extract ?? primary ?? only ?? number) !== undefined
 }
 
 /** Whether it is nothing but a command for this node's Unix shell, so that its exit code is its answer. */
@@ -87,7 +87,7 @@ export function saySource(source: SourceLike): string {
 /** For `--plan`: where it runs, what it does, and what it must show. */
 export function describeSource(source: SourceLike, node: string | undefined, target: Target): string {
   const long = longForm(source)
-  const { command, expect = [], absent = [], extract, timeout } = long
+  const { command, expect = [], absent = [], extract, number = [], timeout } = long
   const known = node === undefined ? target.nodes[0] : nodeOf(target, node)
   const isShell = known !== undefined && goesToShell(long, target, known)
   const how = isShell && hasRootShell(known) ? 'as root on' : isShell || known?.unwrapped ? 'on' : 'in the console of'
@@ -96,6 +96,7 @@ export function describeSource(source: SourceLike, node: string | undefined, tar
     ...expect.map(words => `shows "${words}"`),
     ...absent.map(words => `not "${words}"`),
     ...(extract === undefined ? [] : [`extract ${extract}`]),
+    ...number,
     ...(timeout === undefined ? [] : [`timeout ${timeout}`]),
   ].join(', ')
   return `${where ? `${where}: ` : ''}${saySource(long)}${conditions && ` (${conditions})`}`

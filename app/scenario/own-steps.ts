@@ -3,11 +3,11 @@ import { uniqueOf } from '../../harness/run-context.ts'
 import { unnoted } from '../../harness/scenario/steps/notes.ts'
 import type { Story } from '../../harness/scenario/steps/story.ts'
 import type { AfterChange, Observer } from '../../harness/systems/contract/observer.ts'
-import { reachIn } from '../../harness/systems/shared/source-steps/places.ts'
 import { addSourceSteps } from '../catalogue/add-source-steps.ts'
 import type { LiveView } from './live-view.ts'
 import type { Session } from './session.ts'
 import { closePagesIn } from '../../harness/sources/page/sessions.ts'
+import { reachIn } from '../../harness/sources/reach.ts'
 
 /** Disposing of the result closes the pages that the steps have opened. */
 export function connectOwnSteps(

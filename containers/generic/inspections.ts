@@ -1,6 +1,6 @@
 // Adapts the `inSync` and `checks` of a cluster folder to its running containers.
 import type { InspectionKeys, Source } from '../../harness/sources/keys.ts'
-import { withPipefail } from '../../harness/sources/read-command.ts'
+import { withStrictScript } from '../../harness/sources/read-command.ts'
 import { withPathsIn } from './paths.ts'
 
 /** Client commands run on the client machine, and relative paths start at the folder. */
@@ -10,11 +10,16 @@ export function placedInspections(
   byClients: (command: string) => string,
 ): InspectionKeys {
   // The shell that runs a pipeline is the client machine's.
-  const items = Object.entries(inSync ?? {}).map(
-    ([name, item]) => [name, item.clientCommand ? withPipefail(item) : item] as const,
-  )
+  const strict = <T extends Source>(entries: Record<string, T> | undefined, isValue: boolean): typeof entries =>
+    entries &&
+    Object.fromEntries(
+      Object.entries(entries).map(([name, one]) => [
+        name,
+        one.clientCommand ? withStrictScript(one, { isValue }) : one,
+      ]),
+    )
   const placed = withPathsIn(
-    { inSync: inSync && Object.fromEntries(items), checks },
+    { inSync: strict(inSync, true), checks: strict(checks, false) },
     { secrets: folder, modules: folder },
   )
   return JSON.parse(JSON.stringify(placed), (key, value: unknown) =>

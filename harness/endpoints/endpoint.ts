@@ -2,6 +2,7 @@
 import type { NotedEndpoint } from '../history/schema/run.ts'
 import { ownerOf } from '../host/neighbours.ts'
 import type { OpenSshHost, PodTarget } from '../target/target.ts'
+import { affirms } from '../text/words.ts'
 
 /**
  * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over
@@ -42,6 +43,8 @@ export interface EndpointExchange {
   sendHex?: string
   /** what a good reply contains; if absent, any reply is good */
   expectHex?: string
+  /** it was written as text, so it is matched by words */
+  expectsText?: true
   /** a DNS lookup to send instead, and the address that it must return */
   lookup?: { name: string; address?: string }
 }
@@ -133,12 +136,13 @@ export function isElsewhere({ serves = [] }: Pick<EndpointHttp, 'serves'>, statu
 export function answerIn(
   { serves = [], server, expect = '' }: Pick<EndpointHttp, 'serves' | 'server' | 'expect'>,
   { status, body, host }: { status: number; body: string; host: string },
+  hasExpected = (): boolean => expect === '' || affirms(body, expect),
 ): HttpAnswer {
   const said =
     server && ('pattern' in server ? new RegExp(server.pattern).exec(body)?.[1] : ownerOf(host, server.cards))
   const answer: HttpAnswer = { status, server: said ?? null, ...(serves.includes(status) ? { serves: true } : {}) }
   if (!isServed(answer)) return answer
-  if (!body.includes(expect)) return { ...answer, wrong: `${status} without the expected text` }
+  if (!hasExpected()) return { ...answer, wrong: `${status} without the expected text` }
   const unmatched = server && 'pattern' in server && server.required && !new RegExp(server.pattern).test(body)
   return unmatched ? { ...answer, wrong: `${status} with text that instancePattern does not match` } : answer
 }

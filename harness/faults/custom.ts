@@ -22,7 +22,7 @@ import {
   type Field,
 } from './custom/parameters.ts'
 import { whyImpossible, whyNotReady } from './custom/readiness.ts'
-import { observe, untilItHolds } from './custom/run.ts'
+import { observe, untilItHolds, withUsualAnswer } from './custom/run.ts'
 import { healUnarmed, injectUnarmed } from './custom/unarmed.ts'
 
 export { inShell } from './custom/run.ts'
@@ -84,7 +84,7 @@ export const customKind: FaultKind<CustomFault> = {
     const fault = await withPeer({ fault: written, node, context })
     const why = await whyNotReady(fault, node, context)
     if (why !== undefined) throw new Error(why)
-    return fault
+    return withUsualAnswer({ fault, node, context })
   },
 
   inject(fault, node, context) {

@@ -11,6 +11,8 @@ import type { EndpointHttp } from '../endpoints/endpoint.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs } from './tcp.ts'
+import { searchedText } from './expected-text.ts'
+import { affirms } from '../text/words.ts'
 
 export interface Request {
   host: string
@@ -113,12 +115,26 @@ function readBody(response: IncomingMessage, { expect, server }: Request['http']
     response.off('data', take).off('close', done).resume()
     then(mustBeComplete && !response.complete ? undefined : text)
   }
-  const take = (part: string): void => {
-    text += part
+  const type = response.headers['content-type']
+  const decoder = decoderFor(type)
+  // The next part could continue the last word.
+  const isEnough = (words: string): boolean =>
+    text.includes(words) && affirms(searchedText(`${text}_`, words, type), words)
+  const take = (part: Buffer): void => {
+    text += decoder.decode(part, { stream: true })
     if (mustBeComplete) return
-    if (text.length >= most || (!wantsServer && text.includes(expect ?? ''))) done()
+    if (text.length >= most || (!wantsServer && isEnough(expect ?? ''))) done()
   }
   response.on('error', () => undefined)
   if (expect === undefined && !wantsServer) return done()
-  response.setEncoding('utf8').on('data', take).once('close', done)
+  response.on('data', take).once('close', done)
+}
+
+/** Servers declare ISO-8859-1 by default even for UTF-8, so only other character sets are believed. */
+function decoderFor(contentType = ''): TextDecoder {
+  try {
+    return new TextDecoder(/charset="?(?!iso-8859-1\b)([\w-]+)/i.exec(contentType)?.[1])
+  } catch {
+    return new TextDecoder()
+  }
 }

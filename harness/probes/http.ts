@@ -9,6 +9,7 @@ import { routed, routeThrough, type Place } from './connect.ts'
 import { send, type Request, type Response } from './http-request.ts'
 import { passwordTrial } from '../access/password-trial.ts'
 import { limited } from '../time/deadline.ts'
+import { hasExpectedText, searchedText } from './expected-text.ts'
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
@@ -90,7 +91,10 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
       // The path exists, so stop trying others: any later error comes from the service itself.
       if (status < 500) paths.splice(0, Infinity, path)
       const next = redirected(request, response)
-      if (!next) return { value: answerIn(http, { status, body, host }) }
+      const { expect = '' } = http
+      const hasExpected = (): boolean =>
+        hasExpectedText(searchedText(body, expect, response.headers['content-type']), expect, `${port} ${path}`)
+      if (!next) return { value: answerIn(http, { status, body, host }, hasExpected) }
       if (redirects === mostRedirects) return { value: { status, server: null, wrong: `${status} in a redirect loop` } }
       request = next
     }

@@ -6,6 +6,7 @@ import { answerMs, replied, wrongReply, type Ask, type KeptClient, type RequestO
 import { connectTo, type Place } from './connect.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs, drop } from './tcp.ts'
+import { hasExpectedReply } from './expected-text.ts'
 
 /** How much of a reply is searched, in bytes. */
 const replyMax = 64 * 1024
@@ -47,10 +48,9 @@ export function keptTcp(place: Place, exchange: EndpointExchange, timeoutMs: num
 /** Leaves the socket open and reading, so that the rest of this reply is not taken for the next one. */
 export function request(
   socket: Socket,
-  { sendHex = '', expectHex = '' }: Pick<EndpointExchange, 'sendHex' | 'expectHex'>,
+  exchange: Pick<EndpointExchange, 'sendHex' | 'expectHex' | 'expectsText'>,
   limitMs: number,
 ): Promise<RequestOutcome> {
-  const expected = Buffer.from(expectHex, 'hex')
   return new Promise(resolve => {
     let reply = Buffer.alloc(0)
     let stopWaiting = giveUpAfter(connectMs, () => fail('timeout'))
@@ -63,13 +63,13 @@ export function request(
     const closed = (): void => fail(socket.errored ? wireWord(socket.errored) : closedAtOnce)
     const take = (part: Buffer): void => {
       reply = Buffer.concat([reply, part])
-      if (reply.includes(expected)) end(replied)
+      if (hasExpectedReply(reply, exchange)) end(replied)
       else if (reply.length >= replyMax) fail('too long')
     }
     const connected = (): void => {
       stopWaiting()
       stopWaiting = giveUpAfter(limitMs, () => fail('timeout'))
-      socket.write(Buffer.from(sendHex, 'hex'))
+      socket.write(Buffer.from(exchange.sendHex ?? '', 'hex'))
     }
     socket.on('data', take).once('close', closed)
     if (socket.connecting) socket.on('error', () => undefined).once('connect', connected)

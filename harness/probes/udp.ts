@@ -6,11 +6,12 @@ import type { Endpoint, EndpointExchange } from '../endpoints/endpoint.ts'
 import { wireWord } from '../endpoints/wire-error.ts'
 import { answerMs, replied, wrongReply, type Ask, type RequestOutcome } from './client.ts'
 import { giveUpAfter } from './schedule.ts'
+import { hasExpectedReply } from './expected-text.ts'
 
 type Place = Pick<Endpoint, 'host' | 'port'>
 
 /** Each request has its own socket, so that a late reply is never mistaken for the reply to a later request. */
-export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = '' }: EndpointExchange): Ask {
+export function udpRequest({ host, port }: Place, exchange: EndpointExchange): Ask {
   return () =>
     new Promise(resolve => {
       const socket = createSocket(isIPv6(host) ? 'udp6' : 'udp4')
@@ -24,12 +25,12 @@ export function udpRequest({ host, port }: Place, { sendHex = '', expectHex = ''
       }
       socket.on('error', error => end({ error: wireWord(error) }))
       socket.on('message', reply => {
-        if (reply.includes(Buffer.from(expectHex, 'hex'))) end(replied)
+        if (hasExpectedReply(reply, exchange)) end(replied)
         // Some protocols, such as SIP, send a provisional reply first.
         else unexpected = wrongReply('without the expected content')
       })
       // Only a connected socket learns that the port is closed, and ignores replies from other addresses.
-      socket.once('connect', () => socket.send(Buffer.from(sendHex, 'hex'))).connect(port, host)
+      socket.once('connect', () => socket.send(Buffer.from(exchange.sendHex ?? '', 'hex'))).connect(port, host)
     })
 }
 

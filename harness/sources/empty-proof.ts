@@ -1,48 +1,55 @@
 // Recognizes output that satisfies a check without showing the cluster: a login page, an error, or half a page.
-import type { TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
-import type { NamedCheck, SyncedItem } from './keys.ts'
-import { missedAsPattern } from './near-misses.ts'
-import { NoEvidence, type Output } from './output.ts'
-import type { Place } from './placeholders.ts'
+import type { NamedCheck } from './keys.ts'
+import { nearMissIn } from './near-misses.ts'
+import type { Output } from './output.ts'
 import { nodeIn, quoted } from './text.ts'
-import { withoutSecrets } from '../text/secrets-in-text.ts'
+import { comparisonsIn, problemIn, searchedIn, selected, type Judging } from './conditions.ts'
+import { isUndecodable, undecodable } from './non-answers.ts'
+import { expectsText } from '../source.ts'
 
 export const loginWords = /\b(?:log|sign)[ -]?[io]n\b|登录|anmeld|connexion|accedi/i
 
 /** Why the output proves nothing although it is as expected. It completes the sentence `node-1 …`. */
-export function whyEmptyProof(
-  source: NamedCheck & Pick<SyncedItem, 'only'>,
-  { text, errors = '', loginPage, incomplete }: Output,
-  { place, nodes, holdsOn, needsAll }: Reading,
-): string | undefined {
-  const { expect, primary, only, exitCode, acceptStatus } = source
-  // A public page may show the cluster beside a login form, and a check may be about the form itself.
-  const isMeant = (page: string): boolean =>
-    primary !== undefined ||
-    loginWords.test(String(expect)) ||
-    nodes.filter(node => node.name !== place.node?.name && nodeIn(page, [node])).length > (place.node ? 0 : 1)
-  if (loginPage !== undefined && holdsOn(loginPage) && !isMeant(loginPage))
+export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judging): string | undefined {
+  const { text, errors = '', incomplete, lacksExitCode } = output
+  const { expect, absent, primary, only, exitCode, acceptStatus } = source
+  const { shown, isAction, isValue, place } = judging
+  if (passesOnLoginPage(source, output, judging))
     return 'has a login page that passes too: log in, and set `expect` to a text that appears only after the login'
-  if (!needsAll) return undefined
-  const missed = source.absent && missedAsPattern(source, { text, errors }, place)
-  if (missed) return missed
+  for (const { holds } of comparisonsIn(source, output, judging))
+    if (typeof holds === 'object') return `showed ${sayShown(shown)}, but ${holds.unclear}`
+  // Any text of a console may be an error message. What an action has done is proven separately.
+  if (lacksExitCode && !expectsText(source) && !isAction && !isValue) return provesNothing(shown)
+  // The rest concerns what would also hold if a part of the output were missing.
+  if (!absent && !isValue) return undefined
+  if (isUndecodable(selected(text, source, { place }))) return undecodable(output)
+  const missed = nearMissIn(searchedIn(source, output, judging).flat().join('\n'), source, place)
+  if (missed !== undefined) return missed
   if (incomplete !== undefined && only === undefined) return incomplete
-  if ((expect ?? primary ?? only ?? acceptStatus) !== undefined || exitCode) return undefined
-  return isError(text.trim() || errors) ? 'printed an error, but reported success: fix it, and add `expect`' : undefined
+  if ((expect ?? primary ?? only ?? acceptStatus) !== undefined || exitCode || !isError(text.trim() || errors))
+    return undefined
+  return `printed the error ${quoted(shown)}, but reported success: fix it, and add \`expect\``
 }
 
-export function nothingChecked(key: string, why: string, shown: string): NoEvidence {
-  return new NoEvidence(withoutSecrets(`\`${key}\` has checked nothing. ${why}. It showed ${quoted(shown)}`))
+export function provesNothing(shown: string): string {
+  return `showed ${sayShown(shown)}, which proves nothing without \`expect\``
 }
 
-interface Reading {
-  place: Place
-  nodes: readonly TargetNode[]
-  /** whether the check would hold on this text */
-  holdsOn(text: string): boolean
-  /** it would also hold if a part of the output were missing, as `absent` and a comparison do */
-  needsAll: boolean
+function sayShown(shown: string): string {
+  return shown.trim() === '' ? 'nothing' : quoted(shown)
+}
+
+function passesOnLoginPage(source: NamedCheck, { text, loginPage }: Output, judging: Judging): boolean {
+  const { place, nodes, isValue } = judging
+  // A source that expects nothing holds on any page, also on the login page that it has passed.
+  if (loginPage === undefined || (!expectsText(source) && loginPage !== text)) return false
+  // A public page may show the cluster beside a login form, and a check may be about the form itself.
+  const others = nodes.filter(node => node.name !== place.node?.name && nodeIn(loginPage, [node]))
+  if (source.primary !== undefined || loginWords.test(String(source.expect)) || others.length > (place.node ? 0 : 1))
+    return false
+  const hasValue = !isValue || loginPage === text || selected(loginPage, source, { place }).trim() !== ''
+  return hasValue && problemIn(source, { text: loginPage }, judging) === undefined
 }
 
 const errorStart = /^\W*(?:[\w./-]+: )?(?:error|err|fatal|usage)\b(?![-.]| ?=|\W*(?:0|none|null|false)\b|":\s*"")/i

@@ -1,102 +1,58 @@
-// Says whether the output of a source is as expected.
-import type { SourceResult } from '../source-result.ts'
-import type { TargetNode } from '../target/target.ts'
+// The one judge: it says yes, no or unknown about the output of a source. "No" needs evidence as much as "yes" does.
+import { redactorFor } from '../access/secrets.ts'
+import type { Purpose, SourceResult } from '../source-result.ts'
+import type { Target } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
+import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
+import { absentTextIn, problemIn, selected, type Judging } from './conditions.ts'
 import { whyEmptyProof } from './empty-proof.ts'
 import type { NamedCheck, Source } from './keys.ts'
+import { expectsError, isUndecodable, undecodable, whyNoAnswer } from './non-answers.ts'
 import type { Output } from './output.ts'
-import { filledIn, lineFilter, type Place } from './placeholders.ts'
-import { nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
-import { affirms, hasWords } from '../text/words.ts'
+import type { Place } from './placeholders.ts'
 
-export interface Judging {
-  place: Place
-  /** the output without secrets */
-  shown: string
-  nodes: readonly TargetNode[]
+export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError'>
+
+/** Judges the output as it is, and masks only what is shown. */
+export function judge(
+  source: NamedCheck,
+  output: Output,
+  { place, target, ...purpose }: Purpose & { place: Place; target: Target },
+): SourceResult {
+  const { text, masked = text, errors = '' } = output
+  // The source may be a scenario's own, with secrets that the target does not name.
+  const redacted = redactorFor([target, source])
+  const safe = (words: string): string => withoutSecrets(redacted(words))
+  const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
+  const judging = { ...purpose, place, shown, nodes: target.nodes }
+  const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(source, output, judging)
+  const value = safe(valueIn(source, selected(source.extract === undefined ? masked : text, source, judging)) ?? '')
+  return { ...said, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
 }
 
-export function answerIn(source: Source, read: Output, judging: Judging): Pick<SourceResult, 'answer' | 'problem'> {
+export function answerIn(source: NamedCheck, read: Output, judging: Judging): Judgement {
   const output = withComplaintJudged(read, source, judging.place)
   const problem = problemIn(source, output, judging)
-  const { timedOut, unanswered, complaint, loginPage, text, incomplete } = output
-  if (problem !== undefined) {
-    const isUnclear = complaint !== undefined || incomplete !== undefined || loginPage === text
-    const isUnknown = timedOut || unanswered || (isUnclear && absentTextIn(source, output, judging) === undefined)
-    return { answer: isUnknown ? null : false, problem }
+  if (problem === undefined) {
+    const why = whyNoAnswer(source, output, judging, true) ?? whyEmptyProof(source, output, judging)
+    return why === undefined ? { answer: true } : { answer: null, problem: why }
   }
-  const holdsOn = (other: string): boolean => problemIn(source, { text: other }, judging) === undefined
-  // A source that expects nothing holds on any page, also on the login page that it has passed.
-  const judged = source.expect || loginPage === text ? output : { ...output, loginPage: undefined }
-  const why = whyEmptyProof(source, judged, { ...judging, holdsOn, needsAll: source.absent !== undefined })
-  return why === undefined ? { answer: true } : { answer: null, problem: why }
-}
-
-/** Completes the sentence `node-1 …`; undefined if the output is as expected. `shown` has no secrets. */
-export function problemIn(check: NamedCheck, output: Output, judging: Judging): string | undefined {
-  const { expect = [], absent = [], extract, primary: pattern } = check
-  const { text: printed, errors = '', failure, complaint } = output
-  const { place, shown, nodes } = judging
-  const near = (words: string): string =>
-    shown === '' ? 'nothing' : quoted(nearestLine(selected(shown, check, place) || shown, words))
-  if (failure !== undefined)
-    return shown === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(shown)}`
-  const text = `${printed}\n${errors}`
-  const spellings = spellingsOf(check, output, judging)
-  if (check.only !== undefined && spellings.join('').trim() === '')
-    return `showed no line that matches ${quoted(filledIn(check.only, place))}`
-  const missing = expect.map(words => filledIn(words, place)).find(words => !spellings.some(one => affirms(one, words)))
-  if (missing !== undefined) return `did not show ${quoted(missing)}, but ${near(missing)}`
-  // A command that prints nothing lacks every text.
-  if (absent.length > 0 && selected(text, check, place).trim() === '') return 'showed nothing'
-  const present = absentTextIn(check, output, judging)
-  if (present !== undefined) return `showed ${near(present)}`
-  if (extract !== undefined && valueIn(check, printed) === undefined)
-    return `showed nothing that \`extract\` matches, but ${near(extract)}`
-  if (pattern === undefined) return undefined
-  const named = primaryIn(text, pattern, nodes)
-  if (named === undefined) return `named no primary, but showed ${near(pattern)}`
-  return named === place.primary?.name ? undefined : `named ${named} as primary`
-}
-
-/** The first text of `absent` that the output has. */
-function absentTextIn(source: Source, output: Output, judging: Judging): string | undefined {
-  const [{ absent = [] }, { place }] = [source, judging]
-  const spellings = spellingsOf(source, output, judging)
-  return absent.map(words => filledIn(words, place)).find(words => spellings.some(one => hasWords(one, words)))
-}
-
-/** What the first group of `extract` finds, or else the whole text. */
-export function valueIn({ extract }: Source, text: string): string | undefined {
-  return (extract === undefined ? displayed(text) : new RegExp(extract, 'm').exec(displayed(text))?.[1])?.trim()
-}
-
-function spellingsOf(
-  check: NamedCheck,
-  { text, errors = '', styled = '' }: Output,
-  { place, nodes }: Judging,
-): string[] {
-  const printed = selected(`${text}\n${errors}`, check, place)
-  // Capitals could hide a line from `ignore`.
-  return [printed, check.ignore ? '' : selected(styled, check, place), withFullNames(printed, nodes)]
-}
-
-function selected(text: string, check: NamedCheck, place: Place): string {
-  return displayed(text).split('\n').filter(lineFilter(check, place)).join('\n')
-}
-
-/** A console's error message is a failure, unless it is what the source expects. */
-export function withComplaintJudged(output: Output, { expect = [] }: Source, place: Place): Output {
-  const { complaint } = output
-  // A text that names no failure, such as `active`, may also be part of `cannot become active`.
-  const isExpected = (words: string): boolean =>
-    /\b(?:error|fail\w*|fatal|not?|cannot|unable|already)\b/i.test(words) &&
-    hasWords(complaint ?? '', filledIn(words, place))
-  return complaint === undefined || expect.some(isExpected) ? output : { ...output, failure: 'printed an error' }
+  const { timedOut, unanswered, complaint, loginPage, text, incomplete, serverError, failure } = output
+  if (timedOut || unanswered) return { answer: null, problem }
+  const why = whyNoAnswer(source, output, judging, false)
+  if (why !== undefined) return { answer: null, problem: why }
+  if (loginPage === text) return { answer: null, problem: `showed a login page, and ${problem}` }
+  if (absentTextIn(source, output, judging) !== undefined) return { answer: false, problem }
+  if (complaint !== undefined) return { answer: null, problem, isProductError: true }
+  if (failure === undefined && isUndecodable(text)) return { answer: null, problem: undecodable(output) }
+  if (incomplete === undefined) return { answer: false, problem }
+  // A page that is only slow is missing evidence. One that lacks the result after a server error is wrong.
+  return { answer: serverError && !judging.isRole ? false : null, problem: `${incomplete}, and ${problem}` }
 }
 
 /** A claim counts even beside an error about something else. With `absent`, only its texts or a closed port say no. */
-export function roleIn(source: Source, output: Output, judging: Judging): ReturnType<typeof answerIn> {
+export function roleIn(source: Source, output: Output, asked: Judging): Judgement {
+  const judging = { ...asked, isRole: true }
   const said = answerIn(source, output, judging)
   if (said.answer || absentTextIn(source, output, judging) !== undefined || output.connection) return said
   const errors = output.complaint?.split('\n')
@@ -104,6 +60,25 @@ export function roleIn(source: Source, output: Output, judging: Judging): Return
     const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
     if (answerIn(source, { text: rest.join('\n') }, judging).answer) return { answer: true }
   }
-  if (!source.absent || output.unanswered || output.timedOut) return said
+  if (!source.absent || (said.answer === null && !said.isProductError)) return said
   return { answer: null, problem: `${said.problem} (if that means "not primary", add it to \`absent\`)` }
+}
+
+/** A product that answers its health check with an error message is not healthy. */
+export function healthIn(source: Source, output: Output, judging: Judging): Judgement {
+  const { isProductError, ...said } = answerIn(source, output, judging)
+  return isProductError ? { ...said, answer: false } : said
+}
+
+/** What the first group of `extract` finds, or else the whole text. */
+export function valueIn({ extract }: Source, text: string): string | undefined {
+  return (extract === undefined ? displayed(text) : new RegExp(extract, 'm').exec(displayed(text))?.[1])?.trim()
+}
+
+/** A console's error message is a failure, unless it is what the source expects. */
+export function withComplaintJudged(output: Output, { expect }: Source, place: Place): Output {
+  const { complaint } = output
+  return complaint === undefined || expectsError(expect, complaint, place)
+    ? output
+    : { ...output, failure: 'printed an error' }
 }

@@ -7,7 +7,7 @@ import type { NamedCheck } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { nearestLine, quoted } from './text.ts'
-import { hasWords } from '../text/words.ts'
+import { hasWords, spacedPattern } from '../text/words.ts'
 
 /** How many lines a sentence quotes, and how many are rescued from the middle of a long output. */
 const most = { quoted: 4, rescued: 50 }
@@ -83,7 +83,7 @@ function decisiveLines(
     const found = lines.filter(line => hasWords(line, words))
     // On a page, a label and its value may be two lines.
     const spansLines = found.length === 0 && hasWords(text, words)
-    return spansLines ? matching(words.trim().split(/\s+/).map(RegExp.escape).join('\\s+')) : found
+    return spansLines ? matching(spacedPattern(words)) : found
   }
   return [
     ...expect.flatMap(written => {

@@ -44,8 +44,6 @@ export const syncedItem = z.strictObject({
 
 export const namedCheck = z.strictObject({
   ...sourceFields,
-  only: pattern.optional().describe('A regular expression for the lines to judge, of which there must be one.'),
-  ignore: oneOrMore(pattern).optional().describe('One or more regular expressions for lines that are not judged.'),
   primary: pattern.optional().describe('A regular expression whose first group names the primary.'),
   when: oneOrMore(z.enum([...moments, 'step']))
     .optional()

@@ -1,10 +1,8 @@
 // Recognizes an `absent` text that is missing from an output only because of how it is written.
-import { displayed } from '../text/displayed-text.ts'
-import type { NamedCheck } from './keys.ts'
-import type { Output } from './output.ts'
-import { filledIn, lineFilter, type Place } from './placeholders.ts'
+import type { Source } from './keys.ts'
+import { filledIn, type Place } from './placeholders.ts'
 import { quoted } from './text.ts'
-import { hasWords } from '../text/words.ts'
+import { spacedPattern } from '../text/words.ts'
 
 export const absentIsText = 'is plain text, not a pattern; write alternatives as a list, such as [OFFLINE, Stopped]'
 
@@ -12,29 +10,62 @@ export function looksLikePattern(words: string): boolean {
   return /\S\|\S|\.[*+]|\\[sdw][*+]|^\^\w|^\\b/.test(words)
 }
 
-/** Set if an `absent` text would match as a pattern. It completes the sentence `node-1 …`. */
-export function missedAsPattern(check: NamedCheck, output: Output, place: Place): string | undefined {
+/** Set if a person would say that the output has an `absent` text. It completes the sentence `node-1 …`. */
+export function nearMissIn(output: string, { absent = [], expect = [] }: Source, place: Place): string | undefined {
+  // What the source expects is not what it forbids: `Errors: 0` is no near miss of `Error`.
+  const text = expect.reduce(
+    (rest, words) => rest.replaceAll(new RegExp(spacedPattern(filledIn(words, place)), 'g'), ' '),
+    output,
+  )
+  for (const words of absent.map(written => filledIn(written, place))) {
+    const spelling = otherSpellingIn(text, words)
+    if (spelling !== undefined)
+      return `showed ${quoted(spelling)}, which is close to ${quoted(words)}: add it to \`absent\`, or \`ignore\` its line`
+    if (isMeantAsSeveral(text, words)) return `showed a match for ${quoted(words)}, but \`absent\` ${absentIsText}`
+  }
+  return undefined
+}
+
+/** It finds other capitals, accents, punctuation and endings, and a part of a compound such as `link-down`. */
+function otherSpellingIn(output: string, words: string): string | undefined {
+  const text = withoutAccents(output)
+  const parts = withoutAccents(words).match(/\d+(?:[.:]\d+)+|\[[x ]\]|[\p{L}\d]+/gu)
+  if (!parts) return undefined
+  // A line may be wrapped in the middle of a word.
+  const spelt = parts.map(part => Array.from(part, RegExp.escape).join('\\n?')).join(String.raw`[^\p{L}\d]{0,80}`)
+  for (const { 0: found, index } of text.matchAll(new RegExp(spelt, 'giu'))) {
+    const end = index + found.length
+    const before = /[\p{L}\d_.-]*$/u.exec(text.slice(Math.max(0, index - longestWord), index))?.[0] ?? ''
+    const after = /^[\p{L}\d_.-]*/u.exec(text.slice(end, end + longestWord))?.[0] ?? ''
+    // A short prefix makes another word: `inactive`, `default`.
+    const isCompound = /\p{L}{4}$/u.test(before) && /^\p{L}{4}/u.test(found)
+    const isInflected = /^(?:e?[sd]|p?ed|ing|ures?|y)(?!\p{L})/iu.test(after) && /\p{L}{4}$/u.test(found)
+    if ((isCompound || !areJoined(before, found)) && (isInflected || !areJoined(found, after)))
+      return before + found + after
+  }
+  return undefined
+}
+
+const longestWord = 40
+
+/** Whether they are one number, or one word without a capital that starts its second part. */
+function areJoined(left: string, right: string): boolean {
+  if (/\d\.?$/.test(left) && /^\.?\d/.test(right)) return true
+  const border = left.slice(-1) + right.slice(0, 1)
+  return /^\p{LC}{2}$/u.test(border) && !/^\p{Ll}\p{Lu}$/u.test(border)
+}
+
+function withoutAccents(text: string): string {
+  return text.normalize('NFKD').replaceAll(/\p{M}/gu, '')
+}
+
+function isMeantAsSeveral(text: string, words: string): boolean {
   // In a table, a bar is meant literally.
-  const isTable = (words: string): boolean => words.includes('|') && output.text.includes('|')
-  const missed = absentBy(check, output, place, (text, words) => !isTable(words) && matches(text, words))
-  return missed && `showed a match for ${missed}, but \`absent\` ${absentIsText}`
-}
-
-/** Set if the output has an `absent` text in other capitals. It completes the sentence `node-1 …`. */
-export function missedByCase(check: NamedCheck, output: Output, place: Place): string | undefined {
-  const missed = absentBy(check, output, place, (text, words) => hasWords(text.toLowerCase(), words.toLowerCase()))
-  return missed && `showed ${missed} in another letter case: add that spelling to \`absent\`, or \`ignore\` its line`
-}
-
-function absentBy(
-  check: NamedCheck,
-  { text, errors = '' }: Output,
-  place: Place,
-  has: (text: string, words: string) => boolean,
-): string | undefined {
-  const judged = displayed(`${text}\n${errors}`).split('\n').filter(lineFilter(check, place)).join('\n')
-  const found = check.absent?.find(words => has(judged, filledIn(words, place)))
-  return found && quoted(found)
+  if (words.includes('|') && text.includes('|')) return false
+  const parts = words.split(/[,;，、；]| or |(?<=\p{L}) ?\/ ?(?=\p{L})/u).map(part => part.trim())
+  // In `Gi0/1 is down, line protocol is down`, the comma is the product's.
+  const isList = parts.length > 1 && parts.every(part => /^\p{L}\S*(?: \S+)?$/u.test(part))
+  return matches(text, words) || (isList && parts.some(part => otherSpellingIn(text, part) !== undefined))
 }
 
 function matches(text: string, words: string): boolean {

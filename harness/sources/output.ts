@@ -40,5 +40,5 @@ export async function picturedNow(picture: Output['picture']): Promise<Output['p
 export function failedBy(why: string): Pick<Output, 'unanswered' | 'connection'> {
   if (why === 'refused') return { connection: 'refused' }
   if (['timeout', 'unreachable', 'reset'].includes(why)) return { connection: 'lost', unanswered: true }
-  return /^http (?!40[137])/.test(why) ? {} : { unanswered: true }
+  return /^http (?!40[137]|429)/.test(why) ? {} : { unanswered: true }
 }

@@ -6,6 +6,10 @@ import { clientVariables, forTestHost, userShellOn } from '../own-commands.ts'
 import type { Source, SourceTarget } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
+import { timedOut } from '../text/no-answer.ts'
+import { endsInFilter, endsInQuestion, failingWithPipelines, stoppingAtFailure } from '../text/strict-script.ts'
+import { expectsText } from '../source.ts'
+import type { Purpose } from '../source-result.ts'
 
 export interface ReadLimits {
   signal: AbortSignal
@@ -40,26 +44,31 @@ ${isAction ? acting : reading}`,
   return { text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) }
 }
 
-/**
- * Makes a pipeline fail if any part of it does, since `cat missing | wc -l` prints the same on every node.
- * That needs bash. Exit code 141 is SIGPIPE, which `head` causes.
- */
-export function withPipefail<Read extends Source>(source: Read): Read {
-  const key = source.command === undefined ? 'clientCommand' : 'command'
-  const written = source[key]
-  if (!written?.includes('|') || source.exitCode !== undefined) return source
-  const command = quote(written)
-  return {
-    ...source,
-    [key]: `command -v bash >/dev/null || exec sh -c ${command}
-bash --posix -o pipefail -c ${command}; code=$?; [ $code = 141 ] || exit $code`,
-  }
+/** The source with a shell script that stops at its first failed line, and hides no failure that would go unnoticed. */
+export function withStrictScript<Read extends Source>(source: Read, { isAction, isValue }: Purpose): Read {
+  if (source.exitCode === 'any') return source
+  // `cat missing | wc -l` prints the same on every node, and a good number.
+  const needsAll = isValue || source.number
+  const isUnnoticed = !expectsText(source) && !endsInTest(source) && (!isAction || endsInFilter(scriptOf(source)))
+  return (needsAll || isUnnoticed) && source.exitCode === undefined
+    ? withPipefail(source)
+    : withScript(source, stoppingAtFailure)
 }
 
-/** Whether its last command is one whose exit code answers a question, as that of `grep` does. */
-export function endsInTest({ command, clientCommand }: Source): boolean {
-  const unquoted = (command ?? clientCommand ?? '').trim().replaceAll(/'[^']*'|"[^"]*"|\$\([^()]*\)/g, '_')
-  return /(?:^|[|;&\n])[\s!]*(?:[efp]?grep|test|\[+|cmp|diff|jq -e)\s[^|;\n]*$/.test(unquoted)
+export function withPipefail<Read extends Source>(source: Read): Read {
+  return source.exitCode === undefined ? withScript(source, failingWithPipelines) : source
+}
+
+export function endsInTest(source: Source): boolean {
+  return endsInQuestion(scriptOf(source))
+}
+
+function withScript<Read extends Source>(source: Read, rewritten: (script: string) => string): Read {
+  return { ...source, [source.command === undefined ? 'clientCommand' : 'command']: rewritten(scriptOf(source)) }
+}
+
+function scriptOf({ command, clientCommand }: Source): string {
+  return command ?? clientCommand ?? ''
 }
 
 export async function readOnThisHost(
@@ -91,9 +100,6 @@ export async function readOnThisHost(
 export function folderOf({ onThisHost }: Partial<SourceTarget>): string {
   return onThisHost?.folder ?? process.cwd()
 }
-
-/** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
-const timedOut = 124
 
 export function failureOf(
   code: number,

@@ -1,13 +1,14 @@
 // Requests the URL of a source as an endpoint's probe would, and returns the body.
 import { responseAt } from '../probes/http.ts'
 import { type PodTarget, type TargetNode, dataNodesOf } from '../target/target.ts'
-import type { Source } from './keys.ts'
+import type { Source, NamedCheck } from './keys.ts'
 import { failedBy, readLimitS, type Output } from './output.ts'
 import { filledIn, urlAt, type Place } from './placeholders.ts'
 import { loginWords } from './empty-proof.ts'
 import { httpAt } from '../probes/written-request.ts'
 import { jumpHostOf } from '../probes/endpoint-route.ts'
 import { hostAndPortOf } from '../endpoints/addresses.ts'
+import { hasMarkup, htmlText, isHtml } from '../access/http/html-text.ts'
 
 export async function readUrl(
   source: Source,
@@ -34,12 +35,18 @@ export async function readUrl(
       timedOut: response.error === 'timeout',
       ...failedBy(response.error),
     }
-  const { status, body } = response
+  const { status, body, headers } = response
   const isGood = (status >= 200 && status < 300) || acceptStatus.includes(status)
   const isLogin = body.match(/<input\b[^<>]*\btype=["']?password/gi)?.length === 1 && loginWords.test(body)
+  const shown = isHtml(body, headers['content-type']) && !wantsMarkup(source) ? htmlText(body) : { text: body }
   return {
-    text: body,
-    ...(isLogin && { loginPage: body }),
+    ...shown,
+    ...(isLogin && { loginPage: shown.text }),
     ...(isGood ? {} : { failure: `answered ${status}`, ...failedBy(`http ${status}`) }),
   }
+}
+
+/** Whether a condition of the source is written for the HTML code, and not for the text that it displays. */
+export function wantsMarkup({ expect, absent, extract, only, ignore, primary }: NamedCheck): boolean {
+  return [expect, absent, extract, only, ignore, primary].flat().some(written => hasMarkup(written ?? ''))
 }

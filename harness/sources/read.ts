@@ -10,11 +10,12 @@ import { mostCharacters, tooMuch, type Output } from './output.ts'
 import { readPage } from './page/sessions.ts'
 import { withServer } from './paths.ts'
 import type { Place } from './placeholders.ts'
-import { readOnNode, readOnThisHost, type ReadLimits } from './read-command.ts'
+import { readOnNode, readOnThisHost, type ReadLimits, withStrictScript } from './read-command.ts'
 import { readVerbatim } from './read-console.ts'
 import { readUrl } from './read-url.ts'
+import type { Purpose } from '../source-result.ts'
 
-interface Reading extends ReadLimits {
+interface Reading extends ReadLimits, Purpose {
   /** its name in messages, such as its place in the target file */
   key: string
   access: Access
@@ -63,12 +64,15 @@ function readByKind(source: Source, place: Place, reading: Reading): Promise<Out
   const [{ node }, { key, access }] = [place, reading]
   const unroutable = whyUnroutable(source, access.target)
   if (unroutable !== undefined) throw new AccessError('missing', `\`${key}\`: ${unroutable}`)
-  if (source.clientCommand !== undefined) return readOnThisHost(source, place, access.target, reading)
+  if (source.clientCommand !== undefined)
+    return readOnThisHost(withStrictScript(source, reading), place, access.target, reading)
   if ((source.url ?? source.page) !== undefined) return readOverHttp(source, place, reading)
   if (!node) throw new AccessError('missing', `\`${key}\` is a command, so it needs a node`)
-  return goesToShell(source, access.target, node) && !source.answers
-    ? readOnNode(source, place, access, reading)
-    : readVerbatim(source, { ...place, node }, access, reading)
+  const isScript = goesToShell(source, access.target, node)
+  const sent = isScript ? withStrictScript(source, reading) : source
+  return isScript && !source.answers
+    ? readOnNode(sent, place, access, reading)
+    : readVerbatim(sent, { ...place, node }, access, reading)
 }
 
 function readOverHttp(source: Source, place: Place, reading: Reading): Promise<Output> {

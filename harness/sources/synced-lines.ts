@@ -4,10 +4,10 @@ import { diff } from 'node:util'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 import type { SyncedItem } from './keys.ts'
 import type { Output } from './output.ts'
-import { filledIn, lineFilter, type Place } from './placeholders.ts'
+import { lineFilter, type Place } from './placeholders.ts'
 import { quoted } from './text.ts'
 import { displayed } from '../text/displayed-text.ts'
-import { affirms } from '../text/words.ts'
+import { problemIn } from './conditions.ts'
 
 /** A diff needs memory for the square of this. */
 const mostLines = 2000
@@ -22,25 +22,25 @@ const digestsOfNothing = ['md5', 'sha1', 'sha256', 'sha512'].map(kind => createH
  * differs if the secret does. `redacted` removes the secrets that the target file refers to.
  */
 export function linesOf(
-  { expect = [], only, ignore, confidential = false }: SyncedItem,
-  { text, errors = '', styled = '', failure }: Output,
+  item: SyncedItem,
+  output: Output,
   { place, redacted, unmasked }: { place: Place; redacted(text: string): string; unmasked?: true },
 ): { lines: string[] } | { problem: string } {
-  const said = confidential || errors.trim() === '' ? '' : `: ${quoted(withoutSecrets(redacted(errors)))}`
-  if (failure !== undefined) return { problem: `${confidential ? failure.replace(/ \(.*/, '') : failure}${said}` }
-  if (text.includes('\0') || text.includes('\uFFFD')) return { problem: `gave something that is not text: ${hashIt}` }
+  const [{ expect, confidential = false }, { text, masked = text, errors = '' }] = [item, output]
+  const shownErrors = confidential ? '' : withoutSecrets(redacted(errors)).trim()
+  const problem = problemIn({ expect }, output, { place, shown: shownErrors, nodes: [] })
+  if (problem !== undefined) return { problem }
+  const said = shownErrors && `: ${quoted(shownErrors)}`
+  if (text.includes('\0')) return { problem: `gave something that is not text: ${hashIt}` }
   if (isChecksumOfNothing(text)) return { problem: `gave the checksum of empty input${said}` }
-  const missing = expect.map(words => filledIn(words, place)).find(words => !affirms(`${text}\n${styled}`, words))
-  if (missing !== undefined) return { problem: `did not show ${quoted(missing)}` }
-  const isKept = lineFilter({ only, ignore }, place)
-  let isInKey = false
-  const lines = text.split(/\r?\n/).flatMap(line => {
-    if (/-----BEGIN .*PRIVATE KEY/.test(line)) isInKey = true
-    const isSecret = confidential || isInKey
-    if (line.includes('-----END ')) isInKey = false
-    const visible = displayed(line)
-    if (visible.trim() === '' || !isKept(visible)) return []
-    const shown = isSecret ? '…' : withoutSecrets(redacted(visible))
+  const isKept = lineFilter(item, place)
+  const all = displayed(text).split('\n')
+  // Some secrets are recognized by the lines around them.
+  const safe = withoutSecrets(redacted(displayed(masked))).split('\n')
+  const isSecret = confidential || safe.length !== all.length
+  const lines = all.flatMap((line, index) => {
+    if (line.trim() === '' || !isKept(line)) return []
+    const shown = isSecret ? '…' : safe[index] || '…'
     return unmasked || shown === line ? line : `${shown} (digest ${digestOf(line)})`
   })
   if (lines.length > mostLines) return { problem: `gave more than ${mostLines} lines: ${hashIt}` }

@@ -28,3 +28,17 @@ export function placeName({ url, page }: Source, place: Place): string {
   const address = url ?? page
   return place.node?.name ?? (address === undefined ? 'the command' : urlAt(address, place))
 }
+
+export const noPrimary = 'not exactly one node is primary'
+
+/** A node with a fault may still claim the role, so each group is asked only if the earlier ones have no primary. */
+export async function primaryAmong(
+  groups: TargetNode[][],
+  primariesIn: (group: TargetNode[]) => Promise<string[]>,
+): Promise<TargetNode | undefined> {
+  for (const group of groups.filter(nodes => nodes.length > 0)) {
+    const [primary, other] = await primariesIn(group)
+    if (primary !== undefined) return other === undefined ? group.find(({ name }) => name === primary) : undefined
+  }
+  return undefined
+}

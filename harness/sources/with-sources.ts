@@ -4,12 +4,9 @@ import { KeptBrowser } from '../access/browser/browser.ts'
 import { nodeOf } from '../own-commands.ts'
 import type { SourceOptions } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'
-import { displayed } from '../text/displayed-text.ts'
-import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
-import { answerIn, roleIn, valueIn } from './judge.ts'
+import { judge } from './judge.ts'
 import { readLimitS } from './output.ts'
 import { variablesAt } from './placeholders.ts'
-import { redactorFor } from '../access/secrets.ts'
 import { read } from './read.ts'
 
 /** Without a `shared` browser, the first page starts one, which closes with the access. */
@@ -22,23 +19,16 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
     ...access,
     async readSource(
       source,
-      { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction, isRole },
+      { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction, isRole, isValue },
     ) {
-      const reading = { key: called, access, browser, signal, isAction, limitS: limitMs / 1000 }
+      const reading = { key: called, access, browser, signal, isAction, isValue, limitS: limitMs / 1000 }
       const meant = { node: known(node), primary: known(primary), variables }
       const place = runsOn === undefined ? meant : { ...meant, node: known(runsOn), variables: variablesAt(meant) }
       const output = await read(source, place, reading).catch((error: unknown) => {
         // Samples and heals tell an unreachable node from a broken connection.
         throw error instanceof AccessError && error.cause instanceof AccessError ? error.cause : error
       })
-      const { text, masked = text, errors = '' } = output
-      // The source may be a scenario's own, with secrets that the target does not name.
-      const redacted = redactorFor([target, source])
-      const safe = (words: string): string => withoutSecrets(redacted(words))
-      const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
-      const { answer, problem } = (isRole ? roleIn : answerIn)(source, output, { place, shown, nodes: target.nodes })
-      const value = safe(valueIn(source, source.extract === undefined ? masked : text) ?? '')
-      return { answer, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
+      return judge(source, output, { place, target, isAction, isRole, isValue })
     },
     async close() {
       await Promise.all([access.close(), shared ? undefined : browser.close()])

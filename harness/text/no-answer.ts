@@ -23,6 +23,9 @@ const notRun = [
 
 const noAnswer = new RegExp([...busy, ...refusedLogin, ...notRun].join('|'), 'i')
 
+/** Such a line comes with a good answer: psql prints one if `sudo -u postgres` starts it in /root. */
+const warning = /^\W*warning\b|could not change directory|\.(?:bashrc|profile)\b/i
+
 /** In a longer output, such words are more likely the content of a log or a table. */
 const mostLines = 5
 
@@ -31,5 +34,23 @@ export function noAnswerIn(output: string): string | undefined {
   const lines = displayed(output)
     .split('\n')
     .flatMap(line => line.trim() || [])
-  return lines.length > mostLines ? undefined : lines.find(line => noAnswer.test(line))
+  return lines.length > mostLines ? undefined : lines.find(line => noAnswer.test(line) && !warning.test(line))
+}
+
+/** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
+export const timedOut = 124
+
+/** The answer of a plain shell command, or null if it could not find out. `code` is null if it was killed. */
+export function answerOfExit({
+  code,
+  stdout,
+  stderr,
+}: {
+  code: number | null
+  stdout: string
+  stderr: string
+}): boolean | null {
+  return code === null || code >= timedOut || (noAnswerIn(stdout) ?? noAnswerIn(stderr)) !== undefined
+    ? null
+    : code === 0
 }

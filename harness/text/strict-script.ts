@@ -1,6 +1,52 @@
-// Makes a user's shell script stop at its first failed line.
+// Keeps a user's shell script from hiding a failure, in an earlier line or in an earlier part of a pipeline.
+import { quote } from '../access.ts'
 
 /** A single line keeps its meaning, so `stop; cleanup` still runs both commands. */
 export function stoppingAtFailure(script: string): string {
-  return /(?<!\\)\n/.test(script.trim()) ? `set -e; ${script.trim()}` : script
+  return hasLines(script) ? `set -e; ${endingAtFailedLists(script.trim())}` : script
+}
+
+/** Also makes a pipeline fail if any part of it does, which needs bash. Exit code 141 is SIGPIPE, as after `head`. */
+export function failingWithPipelines(script: string): string {
+  if (!script.includes('|')) return stoppingAtFailure(script)
+  const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
+  const inBash = hasLines(script) ? `trap '${unlessPipeClosed}' ERR; ${endingAtFailedLists(script.trim())}` : script
+  return `command -v bash >/dev/null || exec sh -c ${quote(stoppingAtFailure(script))}
+bash --posix -o pipefail -c ${quote(inBash)} || { ${unlessPipeClosed}; }`
+}
+
+/** For a command whose exit code is its answer. It stays as it is, unless it could never fail, as `status | tail`. */
+export function ableToFail(command: string): string {
+  return !hasLines(command) && endsInFilter(command) ? failingWithPipelines(command) : command
+}
+
+/** Whether a line ends in a program that succeeds on any input. */
+export function endsInFilter(script: string): boolean {
+  return /(?<!\|)\|\s*(?:tail|head|cat|tee|sort|uniq|wc|cut|tr|sed)\b[^|;&)\n]*$/m.test(unquoted(script))
+}
+
+/** Whether its last command is one whose exit code answers a question, as that of `grep` does. */
+export function endsInQuestion(script: string): boolean {
+  return /(?:^|[|;&\n])[\s!]*(?:[efp]?grep|test|\[+|cmp|diff|jq -e)\s[^|;\n]*$/.test(unquoted(script))
+}
+
+function hasLines(script: string): boolean {
+  return /(?<!\\)\n/.test(script.trim())
+}
+
+/** `set -e` goes on after `cd missing && make`. After a test, as in `[ -f old ] && rm old`, that is meant. */
+function endingAtFailedLists(script: string): string {
+  const lines = script.split('\n')
+  const isCompound = /<<|['"`(]|(?:^|\s)(?:if|for|while|until|case|\{)(?:\s|$)/
+  if (lines.some(line => isCompound.test(unquoted(line)))) return script
+  const isList = (line: string): boolean => /^[^#;]*&&[^#;]*[^#;&|\\]$/.test(line)
+  const isCondition = (line: string): boolean =>
+    /(?:^|[|&])[\s!]*(?:[efp]?grep|test|\[+|cmp|pidof|which|command -v|systemctl (?:\S+ )?is-\w+)\s.*&&/.test(line)
+  return lines
+    .map(line => (isList(unquoted(line)) && !isCondition(unquoted(line)) ? `${line} || exit` : line))
+    .join('\n')
+}
+
+function unquoted(script: string): string {
+  return script.trim().replaceAll(/'[^']*'|"[^"]*"|\$\([^()]*\)/g, '_')
 }

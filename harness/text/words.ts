@@ -1,8 +1,8 @@
 // Finds words in a text as a person does. Every `expect` and `absent` is matched by these rules.
 import { displayed } from './displayed-text.ts'
 
-/** Of the scripts that put spaces between words. */
-const letter = String.raw`[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}]`
+/** Of the scripts that put spaces between words. An undecodable character may be one of them. */
+const letter = String.raw`[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\uFFFD]`
 const [startsWord, endsWord] = [new RegExp(`^${letter}`, 'u'), new RegExp(`${letter}$`, 'u')]
 
 /** Matches whole words only: `node-1` is not in `node-10`, nor `active` in `inactive`. Any whitespace is one space. */
@@ -14,22 +14,47 @@ export function hasWords(text: string, words: string): boolean {
 }
 
 const negation = [
-  String.raw`(?:\bnot|n['’]t|\bno longer)[ \t]+(?:yet[ \t]+)?`,
+  String.raw`(?:\bnot|n['’]t|\bcannot|\bnever|\bno longer|\bwithout|\bout of)\s+` +
+    String.raw`(?:(?:yet|currently|fully|been|be|the|an?|in)[ \t]+){0,2}`,
   String.raw`\b(?:non(?: è)?|pas|n['’]est plus|nicht) (?:(?:ancora|più|encore|mehr) )?`,
   '[不未非无無没沒][是再能可有法在]?',
 ].join('|')
 
-/** Like `hasWords`, but `healthy` is not in `not healthy`, nor `正常` in `不正常`. */
+/** Like `hasWords`, but `healthy` is not in `not healthy` or `healthy: false`, nor `正常` in `不正常`. */
 export function affirms(text: string, words: string): boolean {
-  const wanted = inOneLine(words)
+  return hasWords(withoutDenials(text, words), words)
+}
+
+/** The text without the places where these words are negated, or are part of another number. */
+export function withoutDenials(text: string, words: string): string {
+  const wanted = spacedPattern(words)
+  const denials = [
+    `(?:${negation})${wanted}`,
+    String.raw`${wanted}(?<=\p{L})["']?[ \t]*[:=][ \t]*["']?(?:no|false)(?![\w-]| \p{L})`,
+    String.raw`(?<![^\s:=(])-(?=\d)${wanted}|${wanted}(?<=\d),\d{3}(?!\d)`,
+    // Before a capitalized word or a label, "no" is more likely the previous cell of a table.
+    ...(/^\p{Lu}\p{Ll}|[:=]|^\P{L}/u.test(words) ? [] : [String.raw`\bno ${wanted}`]),
+  ]
+  return legible(text).replaceAll(new RegExp(denials.join('|'), 'giu'), '_')
+}
+
+/** The source of a pattern that matches these words with any whitespace between them. */
+export function spacedPattern(words: string): string {
+  return inOneLine(words)
     .split(' ')
     .map(RegExp.escape)
     .join(String.raw`\s+`)
-  return hasWords(displayed(text).replaceAll(new RegExp(`(?:${negation})${wanted}`, 'gi'), '_'), words)
+}
+
+/** Characters without width are dropped, and an accent is one character with its letter. */
+function legible(text: string): string {
+  return displayed(text)
+    .normalize()
+    .replaceAll(/\p{Cf}/gu, '')
 }
 
 export function inOneLine(text: string): string {
-  return displayed(text).replaceAll(/\s+/g, ' ').trim()
+  return legible(text).replaceAll(/\s+/g, ' ').trim()
 }
 
 /**

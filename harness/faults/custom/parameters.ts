@@ -30,6 +30,8 @@ export interface CustomFault {
   module: string
   /** the node that `on: peer` means, once it has been chosen */
   peer?: string
+  /** what `prove` showed before the fault, without secrets, if no exit code tells its "no" from an error */
+  usualAnswer?: string
 }
 
 export type Field = keyof CustomFault['commands']

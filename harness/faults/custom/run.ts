@@ -2,11 +2,14 @@
 import { quote } from '../../access.ts'
 import type { Proof } from '../../fault.ts'
 import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
-import { goesToShell, readSource, runSource } from '../../source.ts'
+import { goesToShell, readSource, runSource, expectsText } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
 import { machineFor, type Aimed, type CustomFault, type FaultSource, type Field } from './parameters.ts'
+import { answerOfExit } from '../../text/no-answer.ts'
+import { ableToFail } from '../../text/strict-script.ts'
+import { isFamiliar } from './familiar.ts'
 
 export type ProofField = 'prove' | 'proveUndone'
 
@@ -33,10 +36,7 @@ export async function act(field: 'inject' | 'undo', aimed: Aimed): Promise<void>
 export async function observe(field: ProofField, aimed: Aimed): Promise<PollResult<boolean | null>> {
   const step = aimed.fault.commands[field]
   if (step === undefined) return { value: null, satisfied: false, observed: `it has no \`${field}\`` }
-  if (typeof step === 'string') {
-    const result = await runAsRoot(field, inShell(step, currentEnv(aimed)), aimed)
-    return { ...result, value: result.satisfied }
-  }
+  if (typeof step === 'string') return observeAsRoot(field, step, aimed)
   const isAbsence = field === 'proveUndone' && step.negated
   const [source, options] = asSource(isAbsence ? 'prove' : field, step, aimed)
   const { answer, problem, shown, output } = await readSource(source, {
@@ -45,10 +45,30 @@ export async function observe(field: ProofField, aimed: Aimed): Promise<PollResu
   })
   // A source that fails does not show the fault's text either, but that is no sign that the fault is gone.
   const isBlind = isAbsence && output.failure !== undefined && (step.expect ?? step.absent ?? output.connection)
-  const value = answer === null || isBlind ? null : answer !== (step.negated ?? false)
-  const said = problem ?? `succeeded${shown.trim() && `: ${shown.trim().slice(-500)}`}`
+  const isStrange = isAbsence && answer === false && !isFamiliar(shown, step, aimed.fault.usualAnswer)
+  const value = answer === null || isBlind || isStrange ? null : answer !== (step.negated ?? false)
+  const advice = isStrange ? ', which is unlike its answer before the fault (if it is healthy, add `proveUndone`)' : ''
+  const said = (problem ?? `succeeded${shown.trim() && `: ${shown.trim().slice(-500)}`}`) + advice
   const where = step.command === undefined ? '' : ` on ${options.runsOn}`
   return { value, satisfied: value === true, observed: `\`${options.called}\`${where} ${said}` }
+}
+
+/** Without `proveUndone`, the fault is gone when `prove` says no, and only a familiar answer may say that. */
+export async function withUsualAnswer(aimed: Aimed): Promise<CustomFault> {
+  const { fault } = aimed
+  const step = fault.commands.proveUndone
+  if (typeof step !== 'object' || !step.negated || !step.expect) return fault
+  const { shown, output } = await readSource(...asSource('prove', step, aimed))
+  return output.lacksExitCode || step.page ? { ...fault, usualAnswer: shown } : fault
+}
+
+/** A negation is applied here, because the shell's `!` would turn "not installed" and "killed" into a proof. */
+async function observeAsRoot(field: ProofField, step: string, aimed: Aimed): Promise<PollResult<boolean | null>> {
+  const negated = /^! sh -ec '((?:[^']|'\\'')*)'$/.exec(step)?.[1]?.replaceAll(String.raw`'\''`, "'")
+  const called = negated === undefined ? field : field === 'prove' ? 'isPrimary' : 'prove'
+  const { answer, observed } = await runAsRoot(called, inShell(ableToFail(negated ?? step), currentEnv(aimed)), aimed)
+  const value = answer === null ? null : answer === (negated === undefined)
+  return { value, satisfied: value === true, observed }
 }
 
 export function untilItHolds(field: ProofField, aimed: Aimed, withinMs = aimed.fault.timeoutMs): Promise<Proof> {
@@ -77,7 +97,7 @@ export async function runAsRoot(
   field: string,
   script: string,
   { fault, node, context }: Aimed,
-): Promise<PollResult<string>> {
+): Promise<PollResult<string> & { answer: boolean | null }> {
   const { access, signal } = context
   const { code, stdout, stderr } = await access
     .root(node)
@@ -86,6 +106,7 @@ export async function runAsRoot(
   const ended = code === null ? 'was killed' : `exited ${code}`
   return {
     value: stdout,
+    answer: answerOfExit({ code, stdout, stderr }),
     satisfied: code === 0,
     observed: `\`${field}\` ${ended} on ${node}${printed && `: ${printed}`}`,
   }
@@ -96,9 +117,10 @@ function asSource(called: Field, step: FaultSource, { fault, node, context }: Ai
   const { on: _on, negated: _negated, ...source } = step
   const runsOn = machineFor(step, fault, node)
   const machine = nodeOf(access.target, runsOn)
+  const { command = '' } = source
   const isInShell = machine && !source.answers && goesToShell(source, access.target, machine)
   return [
-    isInShell ? { ...source, command: inShell(source.command ?? '') } : source,
+    isInShell ? { ...source, command: inShell(expectsText(source) ? command : ableToFail(command)) } : source,
     { access, signal, called, node, runsOn, variables: currentEnv({ fault, node, context }), limitMs: fault.timeoutMs },
   ]
 }

@@ -5,6 +5,7 @@
 
 import contextlib
 import errno
+import html
 import json
 import os
 import re
@@ -51,7 +52,7 @@ class Look:
         # Only the harness follows redirects, so here their text says nothing.
         if 200 <= status < 300 or 'serves' in said:
             told = self.http.get('server') or {}
-            if self.http.get('expect', '') not in body:
+            if not shows(body, self.http.get('expect', '')):
                 said['wrong'] = f'{status} without the expected text'
             elif told.get('required') and not re.search(told['pattern'], body):
                 said['wrong'] = f'{status} with text that instancePattern does not match'
@@ -92,6 +93,12 @@ class Look:
         if 'expect' in self.http:
             return TEXT_MAX
         return BODY_MAX if 'pattern' in (self.http.get('server') or {}) else 0
+
+
+def shows(body: str, expected: str) -> bool:
+    """It accepts all that the test host's probe does, which judges the same answers by the full rules."""
+    wanted = ''.join(expected.split())
+    return any(wanted in ''.join(text.split()) for text in (body, html.unescape(re.sub(r'<[^<>]*>', '', body))))
 
 
 def unchunked(body):

@@ -16,8 +16,10 @@ import type { SlowProbe } from '../contract/system.ts'
 import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
-import { displayed } from '../../text/displayed-text.ts'
 import { runAsClient, type ClientSettings } from './client-command.ts'
+import { hasExpectedText } from '../../probes/expected-text.ts'
+import { ableToFail } from '../../text/strict-script.ts'
+import { noAnswerIn } from '../../text/no-answer.ts'
 
 /** Each run starts processes on this host. */
 const everyMs = 1000
@@ -54,7 +56,7 @@ export function measuredEndpoints(target: GenericTarget): RepeatedCommand[] {
     inImage: true,
     command,
     env,
-    answerIn: ({ code, stdout }) => String(code === 0 && shows(stdout, expect)),
+    answerIn: ({ code, stdout }) => String(code === 0 && hasExpectedText(stdout, expect, command)),
     limitMs: answerMs,
   }))
 }
@@ -76,14 +78,15 @@ export function commandSampler(
   { signal, untimed, ...recording }: Recording & { signal?: AbortSignal; untimed?: true },
 ): Sampler {
   const run = async (): Promise<RequestOutcome | undefined> => {
-    const ended = await runAsClient(target, command, { env, limitMs: answerMs, ...(signal ? { signal } : {}) })
+    const ended = await runAsClient(target, expect === '' ? ableToFail(command) : command, {
+      env,
+      limitMs: answerMs,
+      ...(signal ? { signal } : {}),
+    })
     if (signal?.aborted || (ended.relayFailed && !(untimed && ended.code === 0))) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
-    return shows(ended.stdout, expect) ? replied : wrongReply('without the expected text')
+    if (expect === '' && noAnswerIn(ended.stdout) !== undefined) return { error: sayEnded(ended) }
+    return hasExpectedText(ended.stdout, expect, command) ? replied : wrongReply('without the expected text')
   }
   return samplerFor(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)
-}
-
-function shows(printed: string, expected: string): boolean {
-  return [printed, displayed(printed)].some(text => text.includes(expected))
 }

@@ -10,6 +10,8 @@ import { withoutSecrets } from '../../text/secrets-in-text.ts'
 import { isPlainCommand, longForm } from '../../source.ts'
 import type { SourceLike } from '../../target/keys/source.ts'
 import { askSource, type Asking, type Reads } from './sampler/ask-source.ts'
+import { timedOut, answerOfExit } from '../../text/no-answer.ts'
+import { ableToFail } from '../../text/strict-script.ts'
 
 /** A node's answers: null if the command gave none, absent if the target has no such command. */
 export interface NodeWord {
@@ -34,9 +36,6 @@ export interface Ran {
   /** why a source other than a shell command did not say yes */
   problem?: string
 }
-
-/** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */
-export const timedOut = 124
 
 /** The same, with how each command that failed ended, if it printed something or did not run to its end. */
 export interface ExplainedWord extends NodeWord {
@@ -133,8 +132,13 @@ export async function explainedWord(
 export function askAbout(access: Access, node: string, source: SourceLike, asking: Asking): Promise<Ran> {
   const long = longForm(source)
   return isPlainCommand(long, access.target, node)
-    ? runOnNode(access, node, long.command ?? '', asking)
+    ? runOnNode(access, node, statusScript(long.command ?? '', asking.about), asking)
     : askSource(access, node, long, asking)
+}
+
+/** An upstream is read from the output, and `status | grep primary | cut -f2` rightly finds none on the primary. */
+export function statusScript(command: string, about: Asking['about']): string {
+  return about === 'upstream' ? command : ableToFail(command)
 }
 
 interface RunOptions {
@@ -192,7 +196,7 @@ export function wordFrom(target: GenericTarget, node: string, results: readonly 
   for (const [index, { key, service }] of questionsFor(target, node).entries()) {
     const ran = results[index]
     if (!ran) break
-    const said = saidBy(ran.code)
+    const said = answerOfExit(ran)
     if (service !== undefined) word.services = { ...word.services, [service]: said }
     if (!(key in word)) word[key] = said
     if (said === null || (!said && /\S/.test(ran.problem ?? ran.stdout + ran.stderr)))

@@ -81,6 +81,7 @@ function exchangeOver(over: EndpointExchange['over'], { send, expect, lookup }: 
     ...common,
     sendHex: send === undefined && over === 'udp' ? dnsQueryHex : hexOf(send ?? ''),
     ...(expect === undefined ? {} : { expectHex: hexOf(expect) }),
+    ...(typeof expect === 'string' && { expectsText: true }),
   }
 }
 

@@ -4,6 +4,7 @@ import { longestMs } from '../../time/duration.ts'
 import { parseAmount } from '../../units.ts'
 import { command, maybeSecret, mistakeIf, oneOrMore, pattern, type Mistake, type ValuesOf } from './fields.ts'
 import { headerMistakes, httpFields } from './http.ts'
+import { isNumberRule, numberRules } from '../../text/number-rules.ts'
 
 export const placeholderNames = ['HAYWIRE_NODE', 'HAYWIRE_ADDRESS', 'HAYWIRE_PRIMARY', 'HAYWIRE_PRIMARY_ADDRESS']
 
@@ -103,6 +104,11 @@ export const sourceFields = {
     .refine(hasGroup, 'needs a group: Version (\\S+)')
     .optional()
     .describe('A regular expression whose first group is the value.'),
+  only: pattern.optional().describe('A regular expression for the lines to judge, of which there must be one.'),
+  ignore: oneOrMore(pattern).optional().describe('One or more regular expressions for lines that are not judged.'),
+  number: oneOrMore(z.string().refine(isNumberRule, `must be one of: ${numberRules}`))
+    .optional()
+    .describe('What the value must be: `at least 3`, `less than 5 s` or `within 10 % of 500`.'),
 }
 
 /** It has exactly one of `command`, `clientCommand`, `url` and `page`. */
@@ -110,9 +116,8 @@ export type Source = ValuesOf<typeof sourceFields>
 /** A string is short for `{ command }`. */
 export type SourceLike = string | Source
 /** A source as a scenario writes it, in which one text may stand for a list. */
-export type WrittenSource =
-  | string
-  | (Omit<Source, 'expect' | 'absent'> & { expect?: string | string[]; absent?: string | string[] })
+export type WrittenSource = string | (Omit<Source, Listed> & { [Key in Listed]?: string | string[] })
+type Listed = 'expect' | 'absent' | 'ignore' | 'number'
 export type PageStep = z.output<typeof steps>[number]
 export type Answers = z.output<typeof answers>
 
@@ -156,8 +161,11 @@ export function sourceMistakes(source: Source, isVariable?: (name: string) => bo
 }
 
 /** A misspelt placeholder in `absent` would never match, and so always pass. */
-function unknownPlaceholders({ url, page, expect, absent }: Source, isVariable?: (name: string) => boolean): Mistake[] {
-  return Object.entries({ url, page, expect, absent }).flatMap(([key, texts = []]) =>
+function unknownPlaceholders(
+  { url, page, expect, absent, number }: Source,
+  isVariable?: (name: string) => boolean,
+): Mistake[] {
+  return Object.entries({ url, page, expect, absent, number }).flatMap(([key, texts = []]) =>
     [...String(texts).matchAll(/\$\{?(HAYWIRE_\w*)/g)].flatMap(([, name = '']) =>
       mistakeIf(
         !placeholderNames.includes(name) && !isVariable?.(name),

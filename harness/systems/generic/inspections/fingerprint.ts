@@ -5,7 +5,6 @@ import { messageOf } from '../../../text/error-text.ts'
 import type { SyncedItem } from '../../../sources/keys.ts'
 import type { Place } from '../../../sources/placeholders.ts'
 import type { Sources } from './sources.ts'
-import { linesOf } from '../../../sources/synced-lines.ts'
 import { placeName, placesOf } from '../../../sources/where.ts'
 import { readEach } from '../../../sources/read.ts'
 
@@ -51,9 +50,8 @@ export async function mismatchesOf(
 /** The lines may contain a password, so they are hashed like one. */
 async function hashAt(place: Place, salt: string, reader: ItemReader, signal: AbortSignal): Promise<string> {
   const { name, item, sources } = reader
-  const output = await sources.readItem(name, item, place, signal)
-  const read = linesOf(item, output, { place, redacted: text => sources.redacted(text), unmasked: true })
-  if ('problem' in read) throw new Error(read.problem)
-  const hash = await promisify<string, string, number, Buffer>(scrypt)(read.lines.join('\n'), salt, 8)
+  const { found, problem } = await sources.itemAt(name, item, place, signal)
+  if (!found) throw new Error(problem)
+  const hash = await promisify<string, string, number, Buffer>(scrypt)(found.text, salt, 8)
   return hash.toString('hex')
 }

@@ -11,7 +11,7 @@ import { fingerprintOf, type Fingerprint } from './fingerprint.ts'
 import { lookAtItem, type Comparison } from './in-sync.ts'
 import type { Source, SyncedItem } from '../../../sources/keys.ts'
 import type { Sources } from './sources.ts'
-import { changesBetween, linesOf } from '../../../sources/synced-lines.ts'
+import { changesBetween } from '../../../sources/synced-lines.ts'
 import { placesOf } from '../../../sources/where.ts'
 import { readEach } from '../../../sources/read.ts'
 
@@ -79,9 +79,8 @@ export class ItemWatch {
       lines !== undefined && changesBetween(expected, lines).length === 0
     const read = (): Promise<(string[] | undefined)[]> =>
       readEach(this.#item, placesOf(this.#item, nodes), async place => {
-        const output = await sources.readItem(this.name, this.#item, place, signal).catch(() => undefined)
-        const found = output && linesOf(this.#item, output, { place, redacted: text => sources.redacted(text) })
-        return found && 'lines' in found ? found.lines : undefined
+        const answer = await sources.itemAt(this.name, this.#item, place, signal).catch(() => undefined)
+        return answer?.found?.lines
       })
     const before = await read()
     return async () => {

@@ -5,13 +5,13 @@ import type { Ran } from '../on-nodes.ts'
 import type { RepeatedCommand } from '../sampler/commands.ts'
 import type { GenericTarget } from '../target.ts'
 import type { NamedCheck } from '../../../sources/keys.ts'
-import { problemIn } from './named-check.ts'
 import type { Output } from '../../../sources/output.ts'
 import { momentsOf, usesPrimary, variablesAt, type Place } from '../../../sources/placeholders.ts'
 import { failureOf } from '../../../sources/read-command.ts'
 import { linesOf } from '../../../sources/synced-lines.ts'
 import { goesToShell } from '../../../source.ts'
 import { placesOf } from '../../../sources/where.ts'
+import { problemIn } from '../../../sources/conditions.ts'
 
 /** A command that is meant only for a fault, or for another role, may not be harmless on a healthy node. */
 export function measuredCommands(target: GenericTarget, primary: TargetNode | undefined): RepeatedCommand[] {

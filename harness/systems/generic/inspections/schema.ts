@@ -3,8 +3,9 @@ import { z } from 'zod'
 import type { GenericTarget } from '../target.ts'
 import { namedCheck, syncedItem, type NamedCheck, type SyncedItem } from '../../../sources/keys.ts'
 import { isOnEachNode, refersToPrimary, usesPrimary } from '../../../sources/placeholders.ts'
-import { hasGroup, sourceMistakes } from '../../../target/keys/source.ts'
+import { sourceMistakes } from '../../../target/keys/source.ts'
 import { mistakeIf, type Mistake } from '../../../target/keys/fields.ts'
+import { checkMistakes } from '../../../sources/check-mistakes.ts'
 
 /** All entries are read at the same time, on every node. */
 const mostEntries = 20
@@ -77,20 +78,6 @@ function itemMistakes(item: SyncedItem): Mistake[] {
       item.page && !(item.expect ?? item.only),
       [],
       'needs `expect` or `only`: otherwise equal error pages would count as in sync',
-    ),
-  ]
-}
-
-export function checkMistakes(check: NamedCheck): Mistake[] {
-  const { page, module, exitCode, expect, primary, when } = check
-  const provesNothing = (page !== undefined && module === undefined) || exitCode === 'any'
-  return [
-    ...mistakeIf(provesNothing && !(expect ?? primary), [], 'needs `expect` or `primary`, or an error would pass'),
-    ...mistakeIf(primary && !hasGroup(primary), ['primary'], 'needs a group: Leader: (\\S+)'),
-    ...mistakeIf(
-      when?.includes('no-quorum') && refersToPrimary(check),
-      ['when'],
-      'without quorum there is no primary to refer to: move `no-quorum` to a check of its own',
     ),
   ]
 }

@@ -73,9 +73,6 @@ function withSources({ page }: Source, see: (sources: Sources, signal: AbortSign
       // Its start does not count toward the time that a page has.
       if (page !== undefined) await own.browser.launched()
       return await see(new Sources(access, own.browser, undefined, () => mostTimeoutMs / 1000), signal)
-    } catch (error) {
-      // An AccessError would get advice about the connection.
-      throw error instanceof NoEvidence ? new Error(error.message) : error
     } finally {
       own.trials -= 1
       if (own.trials === 0) {
@@ -92,10 +89,11 @@ async function tryOut<T>(
   places: number,
   look: (signal: AbortSignal) => Promise<PollResult<T>>,
   signal: AbortSignal,
-): Promise<{ result: PollResult<T>; output: string | undefined }> {
+): Promise<{ result: PollResult<T | undefined>; output: string | undefined }> {
   using taker = new NoteTaker()
-  let result: PollResult<T> | undefined
-  const noted = async (signal: AbortSignal): Promise<PollResult<T>> => (result = await taker.during(() => look(signal)))
+  let result: PollResult<T | undefined> | undefined
+  const noted = async (signal: AbortSignal): Promise<PollResult<T | undefined>> =>
+    (result = await taker.during(() => look(signal).catch(unsatisfied)))
   if (page !== undefined)
     await eventually('the page is read', noted, { within: `${readLimitS * places}s`, every: '1s', signal }).catch(
       (error: unknown) => {
@@ -104,6 +102,12 @@ async function tryOut<T>(
       },
     )
   return { result: result ?? (await noted(signal)), output: taker.notes.at(-1)?.text() }
+}
+
+/** As an AccessError, an unknown answer would get advice about the connection. */
+function unsatisfied(error: unknown): PollResult<undefined> {
+  if (error instanceof NoEvidence) return { value: undefined, satisfied: false, observed: error.message }
+  throw error
 }
 
 const shownLines = 40

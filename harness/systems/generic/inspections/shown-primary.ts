@@ -33,6 +33,7 @@ import { nodeIn, primaryIn } from '../../../sources/text.ts'
 import { doubtsAbout, type Status } from './status-stays-right.ts'
 import { nodesAt } from '../../../checks/analysis/addresses.ts'
 import { placesOf } from '../../../sources/where.ts'
+import { selected, printedIn } from '../../../sources/conditions.ts'
 
 export const shownPrimaryProbe = 'shown-primary'
 
@@ -75,7 +76,11 @@ export function shownPrimaryProbes(target: GenericTarget): SlowProbe<GenericTarg
               .read(`checks.${name}`, check, place, limit.signal)
               .catch((error: unknown) => ({ text: '', errors: '', failure: shortly(error) }))
             if (failure !== undefined) return { check: name, failure: sources.redacted(failure) }
-            const named = primaryIn(`${text}\n${errors ?? ''}`, check.primary ?? '', target.nodes)
+            const named = primaryIn(
+              selected(printedIn({ text, errors }), check, { place }),
+              check.primary ?? '',
+              target.nodes,
+            )
             // A password may be a part of a node's name.
             if (target.nodes.some(node => node.name === named)) return { check: name, primary: named ?? null }
             return { check: name, primary: named === undefined ? null : sources.redacted(named) }

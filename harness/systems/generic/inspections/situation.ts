@@ -1,18 +1,16 @@
 // What the active faults have done to the cluster, and so which nodes can be asked about what.
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf } from '../../../checks/analysis/faults.ts'
-import { fencingsOf } from '../../../checks/analysis/fencings.ts'
 import { stableMs } from '../../../checks/analysis/health.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { isDown, isLoss } from '../../../checks/analysis/losses.ts'
 import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
 import { phaseAt } from '../../../checks/analysis/phases.ts'
-import type { Effect } from '../../../history/history.ts'
 import { byMajority } from '../checks/endpoints.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
 import { records } from '../writes.ts'
 import { storedId } from '../../../history/stored-ids.ts'
+import { activeFaultsIn } from '../../../sources/reach.ts'
 
 export interface Situation {
   /** the nodes that no fault affects, and that belong to the majority if the cluster needs one */
@@ -37,13 +35,8 @@ const recordingMs = 1000
 
 /** Undefined if no fault is active. `noticeMs` is how long the cluster may need to notice a fault. */
 export function situationAt(view: ScenarioView, t: number, noticeMs: number): Situation | undefined {
-  // An upgrade stays in effect until it is rolled back, but the node is healthy.
-  const active = faultsOf(view).filter(fault => ended(fault) === Infinity && fault.effect !== 'upgraded')
+  const { active, effectsOn, fenced } = activeFaultsIn(view)
   if (active.length === 0) return undefined
-  const effectsOn = (node: string): Effect[] =>
-    active.flatMap(fault => (fault.node === node && fault.effect !== 'unharmed' ? fault.effect : []))
-  // A fenced node may have booted without its cluster services.
-  const fenced = fencingsOf(view).flatMap(({ node, by }) => (active.some(({ began }) => began < by) ? node : []))
   const minorities = byMajority(view) ? minoritiesOf(view).filter(({ to }) => to === Infinity) : []
   const inMinority = new Set(minorities.flatMap(({ nodes }) => nodes.map(({ node }) => node)))
   const reachable = nodesOf(view).filter(

@@ -6,13 +6,15 @@ import { dataNodesOf, type TargetNode } from '../../../target/target.ts'
 import { primariesAmong } from '../sampler/primaries.ts'
 import { askedStatus, type Status } from '../sampler/status.ts'
 import type { GenericTarget } from '../target.ts'
-import type { Source } from '../../../sources/keys.ts'
+import type { Source, SyncedItem } from '../../../sources/keys.ts'
 import { readLimitS, type Output } from '../../../sources/output.ts'
 import type { Place } from '../../../sources/placeholders.ts'
-import { withPipefail } from '../../../sources/read-command.ts'
-import { goesToShell } from '../../../source.ts'
 import { read, untilAbort } from '../../../sources/read.ts'
 import { closePagesIn } from '../../../sources/page/sessions.ts'
+import { primaryAmong, placeName } from '../../../sources/where.ts'
+import { judge } from '../../../sources/judge.ts'
+import type { Purpose } from '../../../source-result.ts'
+import { withValue, type ValuedAnswer } from '../../../sources/values.ts'
 
 export class Sources {
   readonly target: GenericTarget
@@ -40,38 +42,36 @@ export class Sources {
 
   /** `key` is its place in the target file. Rejects only if Haywire's own access fails, or if it is aborted. */
   read(key: string, source: Source, place: Place, signal: AbortSignal, isAction = false): Promise<Output> {
-    return read(source, place, {
-      key,
-      access: this.#access,
-      browser: this.#browser,
-      signal,
-      isAction,
-      limitS: this.limitS(key),
-    })
+    return this.#read(key, source, place, { signal, isAction })
   }
 
-  /** Reads an entry of `inSync`. In a shell, a pipeline fails if any part of it does. */
+  /** Reads an entry of `inSync`. */
   readItem(name: string, item: Source, place: Place, signal: AbortSignal): Promise<Output> {
-    const isScript = item.command === undefined || (place.node && goesToShell(item, this.target, place.node))
-    return this.read(`inSync.${name}`, isScript ? withPipefail(item) : item, place, signal)
+    return this.#read(`inSync.${name}`, item, place, { signal, isValue: true })
   }
 
-  /**
-   * The one node among these that is primary; in an active-active cluster, the first that accepts writes. Each group is
-   * asked only if the earlier ones have no primary.
-   */
+  /** The same with its value, if the judge finds that it has one. */
+  async itemAt(name: string, item: SyncedItem, place: Place, signal: AbortSignal): Promise<ValuedAnswer> {
+    const { target, redacted } = this
+    const result = judge(item, await this.readItem(name, item, place, signal), { place, target, isValue: true })
+    return withValue({ ...result, where: placeName(item, place), place }, { source: item, redacted }, false)
+  }
+
+  /** The one node among these that is primary; in an active-active cluster, the first that accepts writes. */
   async primaryAmong(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
     if (this.target.onNodes.holds === undefined) return undefined
-    for (const group of groups) {
+    return primaryAmong(groups, async group => {
       const asking = { status: this.#status, enough: 1, signal }
       const { primaries } = await untilAbort(() => primariesAmong(dataNodesOf(group), asking), signal)
-      const [primary, other] = group.filter(({ name }) => primaries.includes(name))
-      if (primary) return other && !this.target.activeActive ? undefined : primary
-    }
-    return undefined
+      return this.target.activeActive ? primaries.slice(0, 1) : primaries
+    })
   }
 
   closePages(): Promise<void> {
     return closePagesIn(this.#browser)
+  }
+
+  #read(key: string, source: Source, place: Place, how: Purpose & { signal: AbortSignal }): Promise<Output> {
+    return read(source, place, { ...how, key, access: this.#access, browser: this.#browser, limitS: this.limitS(key) })
   }
 }

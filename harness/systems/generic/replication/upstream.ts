@@ -3,7 +3,7 @@ import { isIP } from 'node:net'
 import { AccessError, quote, type Access } from '../../../access.ts'
 import { sayEnded } from '../../../host/commands.ts'
 import { isOnEachNode } from '../endpoint.ts'
-import { askAbout, oneLine, runOnNode, timedOut, type Ran } from '../on-nodes.ts'
+import { askAbout, oneLine, runOnNode, type Ran } from '../on-nodes.ts'
 import { leastTimeoutMs } from '../sampler/pace.ts'
 import type { GenericTarget } from '../target.ts'
 import type { Upstream } from './direction.ts'
@@ -11,6 +11,7 @@ import type { Reads } from '../sampler/ask-source.ts'
 import { lacksShell } from '../../../own-commands.ts'
 import { withoutNamespace } from '../../../kubernetes/member-names.ts'
 import { namesOf } from '../../../target/target.ts'
+import { timedOut } from '../../../text/no-answer.ts'
 
 const keptCharacters = 120
 

@@ -5,11 +5,14 @@ import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { longForm, readSource, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../target/keys/source.ts'
-import { answerIn, roleIn, valueIn } from '../../../sources/judge.ts'
+import { answerIn, roleIn, valueIn, healthIn } from '../../../sources/judge.ts'
 import { printable, quoted } from '../../../sources/text.ts'
 import type { Ran } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { hasWords } from '../../../text/words.ts'
+import { selected } from '../../../sources/conditions.ts'
+import { withStrictScript } from '../../../sources/read-command.ts'
+import { wantsMarkup } from '../../../sources/read-url.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
 export type Reads = Map<string, Promise<SourceResult>>
@@ -29,8 +32,7 @@ const codes = { yes: 0, no: 1, failed: 2, timedOut: 124, unknown: 125, rejected:
 export async function askSource(access: Access, node: string, source: Source, asking: Asking): Promise<Ran> {
   const { about, name, signal, timeoutMs, reads } = asking
   const { target } = access
-  const { expect: _expect, absent: _absent, extract: _extract, timeout: _timeout, ...how } = source
-  const id = JSON.stringify(how)
+  const id = readingIdOf(source)
   const reading = reads.get(id) ?? readSource(source, { access, node, called: name, signal, limitMs: timeoutMs })
   reads.set(id, reading)
   const { output: read, shown } = await reading
@@ -49,7 +51,7 @@ export async function askSource(access: Access, node: string, source: Source, as
   if (answer)
     return {
       code: codes.yes,
-      stdout: about === 'upstream' ? redacted(valueIn(source, read.text) ?? '') : '',
+      stdout: about === 'upstream' ? redacted(valueIn(source, selected(read.text, source, judging)) ?? '') : '',
       stderr: '',
     }
   const unanswered = read.isRejected ? codes.rejected : read.timedOut ? codes.timedOut : codes.unknown
@@ -57,14 +59,18 @@ export async function askSource(access: Access, node: string, source: Source, as
   return { code, stdout: '', stderr: '', problem: redacted(problem ?? '') }
 }
 
+/** Conditions also decide whether a pipeline fails with any of its parts, and whether a response keeps its markup. */
+function readingIdOf(source: Source): string {
+  const conditions = ['expect', 'absent', 'extract', 'only', 'ignore', 'number', 'timeout']
+  const how = Object.entries(source).filter(([key]) => !conditions.includes(key))
+  return JSON.stringify([how, withStrictScript(source, {}).command, source.url && wantsMarkup(source)])
+}
+
 const judges: Record<Asking['about'], typeof answerIn> = {
   holds: roleIn,
-  whole(source, output, judging) {
-    const said = answerIn(source, output, judging)
-    return said.answer === null && output.complaint !== undefined ? { ...said, answer: false } : said
-  },
+  whole: healthIn,
   // If `extract` finds nothing in a good answer, the node has no upstream.
-  upstream: ({ extract: _, ...source }, output, judging) => answerIn(source, output, judging),
+  upstream: ({ extract: _, ...source }, output, judging) => answerIn(source, output, { ...judging, isValue: true }),
 }
 
 /** Whether a console shows nothing that the target file knows: neither an upstream nor a role. */

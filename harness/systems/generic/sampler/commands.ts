@@ -1,6 +1,6 @@
 // Lists the user's commands that run again and again on a node.
 import { lacksShell, nodeOf } from '../../../own-commands.ts'
-import { askAbout, questionsFor, type Ran } from '../on-nodes.ts'
+import { askAbout, questionsFor, type Ran, statusScript } from '../on-nodes.ts'
 import { statusCommandKeys, type GenericTarget } from '../target.ts'
 import { mostTimeoutMs, type StatusProbe } from './pace.ts'
 import type { Access } from '../../../access.ts'
@@ -52,7 +52,7 @@ export function statusCommandsOn(target: GenericTarget, node: string): NodeComma
     return {
       key,
       node,
-      command: longForm(source).command ?? saySource(source),
+      command: statusScript(longForm(source).command ?? saySource(source), about),
       probe: probes[about],
       ...(about === 'upstream' && { answerIn: ({ code, stdout }: Ran) => `${code === 0} ${stdout}` }),
       ...(isAskedFromHere(target, node) && { ask }),

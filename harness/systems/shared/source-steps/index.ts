@@ -19,11 +19,10 @@ import type { AfterChange } from '../../contract/observer.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
 import { confirmed } from '../../../sources/confirmed.ts'
 import { quotedLines } from '../../../sources/judged-lines.ts'
-import { expectationOf } from '../../generic/inspections/named-check.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed, parseOn, sayOn, type On } from './places.ts'
-import { noPrimary, StepReader } from './step-reader.ts'
+import { StepReader } from './step-reader.ts'
 import {
   checkNamed,
   completed,
@@ -32,8 +31,9 @@ import {
   type ParsedSource,
   type Use,
 } from './step-source.ts'
-import { comparedWith, withValue, type Value } from './values.ts'
-import type { Reach } from '../../../sources/where.ts'
+import { comparedWith, withValue, type Value } from '../../../sources/values.ts'
+import { type Reach, noPrimary } from '../../../sources/where.ts'
+import { expectationOf } from '../../../sources/conditions.ts'
 
 /** What a run gives these steps. A dry run has no `reach` and no `beforeChange`. */
 export interface StepParts {

@@ -2,31 +2,19 @@
 import { secretsOf } from '../../../access/secrets.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import type { StepCluster } from '../../../scenario/source-steps.ts'
-import { note, unnoted } from '../../../scenario/steps/notes.ts'
-import { expectsText, goesToShell, readSource, saySource, type SourceResult } from '../../../source.ts'
+import { unnoted } from '../../../scenario/steps/notes.ts'
+import { expectsText, readSource, saySource, type SourceResult } from '../../../source.ts'
 import type { Target, TargetNode } from '../../../target/target.ts'
 import { messageOf } from '../../../text/error-text.ts'
-import { withoutSecrets } from '../../../text/secrets-in-text.ts'
 import type { PollResult } from '../../../time/eventually.ts'
-import { problemIn } from '../../../sources/judge.ts'
-import { judgedOutput, sayEach, type LineFilter } from '../../../sources/judged-lines.ts'
-import { missedByCase } from '../../../sources/near-misses.ts'
-import { NoEvidence, picturedNow } from '../../../sources/output.ts'
+import { NoEvidence } from '../../../sources/output.ts'
 import { isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
-import { endsInTest, withPipefail } from '../../../sources/read-command.ts'
-import { quoted } from '../../../sources/text.ts'
 import { machineNamed } from './places.ts'
 import type { ParsedSource, Use } from './step-source.ts'
-import { placeName, placesOf, type Reach } from '../../../sources/where.ts'
+import { placeName, placesOf, type Reach, noPrimary, primaryAmong } from '../../../sources/where.ts'
 import { readEach } from '../../../sources/read.ts'
-
-export interface Answer extends Pick<SourceResult, 'answer' | 'problem' | 'output' | 'value'> {
-  where: string
-  place: Place
-  /** what a good answer showed, if not the lines that the source expects */
-  said?: string
-  isCompared?: LineFilter | undefined
-}
+import { noteAnswers, type Answer } from '../../../sources/note.ts'
+import { provesNothing } from '../../../sources/empty-proof.ts'
 
 interface ReaderParts {
   driver: StepCluster
@@ -35,8 +23,6 @@ interface ReaderParts {
   /** remembered values that must not be shown */
   secrets: string[]
 }
-
-export const noPrimary = 'not exactly one node is primary'
 
 export class StepReader {
   readonly source: ParsedSource
@@ -81,11 +67,12 @@ export class StepReader {
 
   /** Never rejects: a node that cannot be asked gives no answer. */
   async read(place: Place, signal: AbortSignal): Promise<Answer> {
-    const result = await readSource(this.#sentTo(place), {
+    const result = await readSource(this.source, {
       ...place,
       access: this.#parts.driver.cluster.access,
       called: 'the step',
       signal,
+      isValue: this.#use === 'read',
       ...(this.#use === 'run' && { isAction: true, limitMs: actionLimitMs }),
     }).catch((error: unknown): SourceResult => {
       return {
@@ -96,74 +83,30 @@ export class StepReader {
         output: { text: '' },
       }
     })
-    return {
-      ...(this.#ifServerFailed(result, place) ?? this.#unlessUnverified(result, place)),
-      where: placeName(this.source, place),
-      place,
-    }
+    return { ...this.#unlessUnverified(result), where: placeName(this.source, place), place }
   }
 
-  #sentTo({ node }: Place): ParsedSource {
-    const { source, target } = this
-    const isScript = source.command === undefined || (node && goesToShell(source, target, node))
-    const strict = isScript ? withPipefail(source) : source
-    // As in `inSync`, `expect` is about the whole output of which a value is a part.
-    const { only: _only, ignore: _ignore, ...whole } = strict
-    if (this.#use === 'read') return whole
-    // Nothing else would notice the failure in `status | tail`.
-    return this.#use === 'check' && !expectsText(source) && !endsInTest(source) ? strict : source
-  }
-
-  /** A page that is only slow is missing evidence. One that lacks the result after a server error is wrong. */
-  #ifServerFailed(result: SourceResult, place: Place): SourceResult | undefined {
+  /** Unlike a fault, a step has no proof of what it did. So a console must show an expected text, or be silent. */
+  #unlessUnverified(result: SourceResult): SourceResult {
     const { answer, output, shown } = result
-    if (answer !== null || !output.serverError || output.unanswered) return undefined
-    const problem = problemIn(this.source, output, { place, shown, nodes: this.target.nodes })
-    return problem === undefined
-      ? undefined
-      : { ...result, answer: false, problem: `${output.incomplete}, and ${problem}` }
+    const isUnverified = answer && output.lacksExitCode && !expectsText(this.source) && shown.trim() !== ''
+    return isUnverified ? { ...result, answer: null, problem: provesNothing(shown) } : result
   }
 
-  /** Any text of a console may be an error message, unless the step expects it. Only an action may be silent. */
-  #unlessUnverified(result: SourceResult, place: Place): SourceResult {
-    const { answer, output, shown } = result
-    const missed = answer && this.#use === 'check' && missedByCase(this.source, output, place)
-    if (missed) return { ...result, answer: null, problem: missed }
-    const isSilent = shown.trim() === ''
-    if (!answer || !output.lacksExitCode || expectsText(this.source) || (isSilent && this.#use === 'run')) return result
-    const problem = `showed ${isSilent ? 'nothing' : quoted(shown)}, which proves nothing without \`expect\``
-    return { ...result, answer: null, problem }
-  }
-
-  /** A wrong answer decides. Otherwise a missing one makes it reject, so that the step is inconclusive. */
-  async concluded(answers: Answer[]): Promise<PollResult<Answer[]>> {
+  concluded(answers: Answer[]): Promise<PollResult<Answer[]>> {
     const { source, redacted } = this
-    const judged = answers.map(one => ({ ...judgedOutput(source, one.output, { ...one, redacted }), ...one }))
-    const bad = judged.filter(({ answer }) => answer !== true)
-    // A step keeps only its last notes.
-    for (const one of source.confidential ? [] : [...judged.filter(({ answer }) => answer), ...bad]) {
-      const { where, output, text, isJudged } = one
-      const picture = bad.length > 0 ? await picturedNow(output.picture) : output.picture
-      const title = redacted(isOnEachNode(source) ? `${saySource(source)} on ${where}` : saySource(source))
-      if (picture || text() !== '')
-        note(where, { title, text, ...(isJudged && { isJudged }), ...(picture && { picture }) })
-    }
-    const said = bad.length > 0 ? sayEach(bad, ({ problem }) => problem) : sayEach(judged, one => one.said)
-    const observed = withoutSecrets(redacted(said))
-    if (bad.length > 0 && bad.every(({ answer }) => answer === null)) throw new NoEvidence(observed)
-    return { value: answers, satisfied: bad.length === 0, observed }
+    const titleAt = (where: string): string => saySource(source) + (isOnEachNode(source) ? ` on ${where}` : '')
+    return noteAnswers(source, answers, { titleAt, redacted })
   }
 
-  /** A node with a fault may still claim the role, so each group is asked only if the earlier ones have no primary. */
-  async #primary(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
+  #primary(groups: TargetNode[][], signal: AbortSignal): Promise<TargetNode | undefined> {
     const { driver } = this.#parts
-    for (const group of groups.filter(nodes => nodes.length > 0)) {
+    return primaryAmong(groups, async group => {
       const among = group.map(({ name }) => driver.cluster.node(name))
-      const [primary, other] = await unnoted(
+      const primaries = await unnoted(
         async () => (await driver.primariesAmong?.(among, signal)) ?? [await driver.primary(among)],
       ).catch((error: unknown) => Promise.reject(new NoEvidence(`the primary is unknown: ${messageOf(error)}`)))
-      if (primary) return other ? undefined : machineNamed(primary.name, this.target)
-    }
-    return undefined
+      return primaries.map(({ name }) => name)
+    })
   }
 }

@@ -8,8 +8,8 @@ import type { WebUi } from '../../contract/web-ui.ts'
 import { namedCheck, syncedItem, type InspectionKeys, type NamedCheck, type SyncedItem } from '../../../sources/keys.ts'
 import type { LabelledStep } from '../../../sources/page/page-steps.ts'
 import { withServer } from '../../../sources/paths.ts'
-import { checkMistakes } from '../../generic/inspections/schema.ts'
 import { machineNamed } from './places.ts'
+import { checkMistakes } from '../../../sources/check-mistakes.ts'
 
 export type ParsedSource = NamedCheck & Pick<SyncedItem, 'confidential'>
 

@@ -15,7 +15,6 @@ import { ItemWatch } from '../../../../harness/systems/generic/inspections/item-
 import { Sources } from '../../../../harness/systems/generic/inspections/sources.ts'
 import { withSources } from '../../../../harness/sources/with-sources.ts'
 import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
-import { reachIn } from '../../../../harness/systems/shared/source-steps/places.ts'
 import { startClock } from '../../../../harness/time/clock.ts'
 import { localShell } from '../../../local-shell.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
@@ -24,6 +23,8 @@ import { untilEnd } from '../../../until-end.ts'
 import { fault, viewOf } from '../../checks/literal.ts'
 import { accessWith, consoleOf, startAppliance } from '../generic/appliances/appliance.ts'
 import { trioWith } from '../generic/trio.ts'
+import { judge } from '../../../../harness/sources/judge.ts'
+import { reachIn } from '../../../../harness/sources/reach.ts'
 
 const noFaults = { inject: () => Promise.reject(new Error('no faults')) }
 
@@ -225,7 +226,8 @@ test.for([
   const page = 'http://127.0.0.1/'
   const value = await t.read('echo seats 50', { name: 'seats' })
   const output = { text: 'Menu', ...state }
-  access.readSource = async source => ({ answer: source.expect ? null : true, output, shown: 'Menu', value: 'Menu' })
+  access.readSource = async (source, { isValue }) =>
+    judge(source, output, { place: {}, target: access.target, isValue })
   expect(await ended(t.compare(value, { from: { page, only: 'seats' } }))).toMatch(`${outcome}: `)
   expect(await ended(t.check({ page, expect: 'seats' }))).toMatch(`${outcome}: `)
 })

@@ -80,7 +80,7 @@ test('only a text of the file decides the role, and all samples share one sessio
     ['active, in sync\nError: the peer is silent', true, false],
     ['Error: cannot tell if active or in sync', null, false],
     ['', null, false],
-    ['The system is busy', null, false],
+    ['The system is busy', null, null],
     [`Unknown command: ${command}`, null, null],
     ["   ^\n% Invalid input detected at '^' marker.", null, null],
     ['E42 passive in sync', null, null],

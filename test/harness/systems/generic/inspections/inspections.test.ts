@@ -39,10 +39,6 @@ async function tried(key: 'checks' | 'inSync', entry: object): Promise<string> {
   return String(said).replaceAll(/digest \w+/g, 'digest D')
 }
 
-const printedError = (key: string, error: string): string =>
-  `FAILS \`${key}.it\` has checked nothing. n1 printed an error, but reported success: ` +
-  `fix it, and add \`expect\`. It showed "${error}"`
-
 test.each([
   ['checks', { command: 'a', url: 'http://NODE/' }, 'needs exactly one of'],
   ['checks', { command: 'a', steps: [{ click: 'b' }] }, 'does not apply to a `command`'],
@@ -91,7 +87,7 @@ test.each([
   ],
   [{ command: 'echo ok; exit 1', expect: 'ok' }, 'FAILS n1 and n2 exited 1: "ok"\n| ok'],
   [{ command: 'echo FAILED token=abc', absent: 'FAILED' }, 'FAILS n1 and n2 showed "FAILED token=…"\n| FAILED token=…'],
-  [{ command: 'false | cat', absent: 'ERROR' }, 'FAILS n1 and n2 showed nothing'],
+  [{ command: 'true', absent: 'ERROR' }, 'FAILS n1 and n2 showed nothing'],
   [
     { command: 'echo not healthy', expect: 'healthy' },
     'FAILS n1 and n2 did not show "healthy", but "not healthy"\n| not healthy',
@@ -100,7 +96,11 @@ test.each([
     { command: 'printf "waiting\\rready  "', expect: 'ready', absent: 'waiting' },
     'n1 and n2 showed "ready" and no "waiting"\n| ready',
   ],
-  [{ command: 'echo Error: no socket >&2', absent: 'OFFLINE' }, printedError('checks', 'Error: no socket')],
+  [
+    { command: 'echo Error: no socket >&2', absent: 'OFFLINE' },
+    'FAILS n1 and n2 printed the error "Error: no socket", but reported success: fix it, and add `expect`\n' +
+      '| Error: no socket',
+  ],
   [{ command: 'echo error: 0', absent: 'OFFLINE' }, 'n1 and n2 showed no "OFFLINE"\n| error: 0'],
   [{ clientCommand: 'echo n2 down', absent: '$HAYWIRE_NODE down' }, 'FAILS n2 showed "n2 down"\n| n2 down'],
   [{ command: 'yes' }, 'FAILS n1 and n2 gave more than 256 KiB of text'],
@@ -127,16 +127,22 @@ test.each([
     'FAILS n2 differed from n1: -"… (digest D)" +"… (digest D)"',
   ],
   [{ command: 'echo gone >&2', on: ['n1'] }, 'FAILS n1 gave no line to compare: "gone"'],
-  [{ command: 'echo a; exit 1' }, 'FAILS n1 exited 1; n2 exited 1'],
-  [{ clientCommand: 'false | wc -l' }, 'FAILS the command exited 1'],
-  [{ command: 'echo NOAUTH Authentication required.' }, printedError('inSync', 'NOAUTH Authentication required.')],
+  [{ command: 'echo a; exit 1' }, 'FAILS n1 and n2 exited 1: "a"'],
+  [{ clientCommand: 'false | wc -l' }, 'FAILS the command exited 1: "0"'],
+  [
+    { command: 'echo NOAUTH Authentication required.' },
+    'FAILS n1 and n2 could not answer: "NOAUTH Authentication required."',
+  ],
   [{ command: 'md5sum /dev/null; echo a', only: '^a' }, '1 line with the digest D, on n1 and n2\n| a'],
   [{ command: 'true | md5sum; echo a', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
   [{ command: 'printf "a\\n\\033[1mon $HAYWIRE_NODE"', ignore: '^on' }, '1 line with the digest D, on n1 and n2\n| a'],
   [{ command: 'printf "a%200s" $HAYWIRE_NODE' }, 'FAILS n2 differed from n1: -"… n1" +"… n2"'],
-  [{ command: 'false | wc -l' }, 'FAILS n1 exited 1; n2 exited 1'],
+  [{ command: 'false | wc -l' }, 'FAILS n1 and n2 exited 1: "0"'],
   [{ command: 'true | sha256sum', on: ['n1'] }, 'FAILS n1 gave the checksum of empty input'],
-  [{ command: 'printf "\\377"', on: ['n1'] }, 'FAILS n1 gave something that is not text: pipe it through sha256sum'],
+  [
+    { command: 'printf "\\377"', on: ['n1'] },
+    'FAILS n1 gave something that is not UTF-8 text: pipe it through iconv or sha256sum',
+  ],
   [{ command: 'seq 2001', on: ['n1'] }, 'FAILS n1 gave more than 2000 lines: pipe it through sha256sum'],
 ])('the item %j', async (item, said) => {
   expect(await tried('inSync', item)).toBe(said)
@@ -211,9 +217,7 @@ test.each([
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())
   const said = await tried(key, { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, ...keys })
-  expect(said).toMatch(
-    isEmpty ? /^FAILS .* has checked nothing.* has a login page that passes too/ : /^http\S+ showed /,
-  )
+  expect(said).toMatch(isEmpty ? /^FAILS .* has a login page that passes too/ : /^http\S+ showed /)
 })
 
 test.each([

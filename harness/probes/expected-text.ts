@@ -1,0 +1,52 @@
+// Whether an endpoint's answer has its `expect`, by the rules for any other text.
+import { hasMarkup, htmlText, isHtml } from '../access/http/html-text.ts'
+import type { EndpointExchange } from '../endpoints/endpoint.ts'
+import { affirms, spacedPattern, withoutDenials } from '../text/words.ts'
+
+/** By request, the letters that followed the expected text in its first good answer; null if it was a whole word. */
+const completions = new Map<string, string | null>()
+
+/**
+ * An endpoint may expect the start of a word on purpose, such as `SSH-2`. If the first answer, which is that of the
+ * healthy cluster, shows that, the same longer word counts from then on. `request` tells endpoints apart.
+ */
+export function hasExpectedText(text: string, expected: string, request: string): boolean {
+  if (expected.trim() === '') return text.includes(expected)
+  const id = `${request}\n${expected}`
+  const completion = affirms(text, expected) ? null : completionIn(text, expected)
+  if (completion === undefined) return false
+  if (!completions.has(id)) completions.set(id, completion)
+  return completion === null || completion === completions.get(id)
+}
+
+let lastPage = { body: '', text: '' }
+
+/** The text that a response displays. A name such as `app-root` may be all that the code of a scripted page offers. */
+export function searchedText(body: string, expected: string, contentType: string | undefined): string {
+  if (expected === '' || !isHtml(body, contentType) || hasMarkup(expected)) return body
+  if (lastPage.body !== body) {
+    const { text, unchecked } = htmlText(body)
+    lastPage = { body, text: unchecked.reduce((rest, piece) => rest.replaceAll(piece, ' _ '), text) }
+  }
+  return /[a-z][A-Z]|[a-z][-_./][a-z]|["{]/.test(expected) ? `${lastPage.text}\n${body}` : lastPage.text
+}
+
+/** Bytes are compared if `expect` is in hex, or if the protocol is binary and so has no words. */
+export function hasExpectedReply(
+  reply: Buffer,
+  { sendHex = '', expectHex = '', expectsText }: Pick<EndpointExchange, 'sendHex' | 'expectHex' | 'expectsText'>,
+): boolean {
+  const [text, expected] = [reply.toString(), Buffer.from(expectHex, 'hex')]
+  const isBinary = /[^\P{Cc}\t\r\n]|\uFFFD/u.test(text)
+  if (!expectsText || isBinary) return reply.includes(expected)
+  // A line end in `expect` says that the whole line must have arrived.
+  if (expected.includes('\n') && !reply.includes(expected)) return false
+  return hasExpectedText(text.replaceAll('\r', ' '), expected.toString().replaceAll('\r', ' '), sendHex)
+}
+
+/** A longer number is another number. */
+function completionIn(text: string, expected: string): string | undefined {
+  const start = String.raw`(?<![\p{L}\d]|\d\.|(?:[Nn][Oo][NnTt]?|[Uu][Nn])[-_])`
+  const end = /\p{L}\S*$/u.test(expected) ? String.raw`(?!(?<=\d)\d)` : String.raw`(?!\.?\d)`
+  return new RegExp(`${start}${spacedPattern(expected)}${end}(\\p{L}*)`, 'u').exec(withoutDenials(text, expected))?.[1]
+}

@@ -1,0 +1,146 @@
+// Applies the conditions of a source to its output: `expect`, `absent`, `extract`, `number` and `primary`.
+import { listed } from '../checks/analysis/say.ts'
+import { message } from '../message.ts'
+import type { Purpose } from '../source-result.ts'
+import type { TargetNode } from '../target/target.ts'
+import { displayed } from '../text/displayed-text.ts'
+import { meetsRule } from '../text/number-rules.ts'
+import { affirms, hasWords } from '../text/words.ts'
+import type { NamedCheck, Source } from './keys.ts'
+import type { Output } from './output.ts'
+import { filledIn, lineFilter, type Place } from './placeholders.ts'
+import { nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+
+export interface Judging extends Purpose {
+  place: Place
+  /** the output without secrets */
+  shown: string
+  nodes: readonly TargetNode[]
+}
+
+/** Completes the sentence `node-1 …`; undefined if the output is as expected. */
+export function problemIn(check: NamedCheck, output: Output, judging: Judging): string | undefined {
+  const { absent, extract, only, primary: pattern } = check
+  const { failure, complaint } = output
+  const { place, shown, nodes } = judging
+  const near = (words: string): string =>
+    shown === '' ? 'nothing' : quoted(nearestLine(selected(shown, check, judging) || shown, words))
+  if (failure !== undefined)
+    return shown === '' ? failure : `${failure}: ${complaint ? near(complaint) : quoted(shown)}`
+  const isEmpty = spellingsOf(check, output, judging).join('').trim() === ''
+  if (only !== undefined && isEmpty) return `showed no line that matches ${quoted(filledIn(only, place))}`
+  if (extract !== undefined && valuesIn(check, output, judging).length === 0)
+    return `showed nothing that \`extract\` matches, but ${near(extract)}`
+  const missing = missingTextIn(check, output, judging)
+  if (missing !== undefined)
+    return judgesValue(check, judging)
+      ? `did not show ${quoted(missing)} in what \`extract\` finds: ${near(extract ?? '')}`
+      : `did not show ${quoted(missing)}, but ${near(missing)}`
+  // A command that prints nothing lacks every text.
+  if (absent && isEmpty) return 'showed nothing'
+  const present = absentTextIn(check, output, judging)
+  if (present !== undefined) return `showed ${near(present)}`
+  const wrong = comparisonsIn(check, output, judging).find(({ holds }) => holds === false)
+  if (wrong) return `showed ${quoted(wrong.value)}, which is not ${wrong.rule}`
+  if (pattern === undefined) return undefined
+  const named = primaryIn(selected(printedIn(output), check, judging), pattern, nodes)
+  if (named === undefined) return `named no primary, but showed ${near(pattern)}`
+  return named === place.primary?.name ? undefined : `named ${named} as primary`
+}
+
+/** The first text of `absent` that the output has. */
+export function absentTextIn(source: Source, output: Output, judging: Judging): string | undefined {
+  const searched = searchedIn(source, output, judging).flat()
+  return source.absent
+    ?.map(words => filledIn(words, judging.place))
+    .find(words => searched.some(one => hasWords(one, words)))
+}
+
+/** Each value with each rule of `number`. */
+export function comparisonsIn(
+  source: Source,
+  output: Output,
+  judging: Judging,
+): { value: string; rule: string; holds: ReturnType<typeof meetsRule> }[] {
+  return (source.number ?? [])
+    .map(written => filledIn(written, judging.place))
+    .flatMap(rule => valuesIn(source, output, judging).map(value => ({ value, rule, holds: meetsRule(value, rule) })))
+}
+
+/** The texts in which `expect` and `absent` are looked for, each in all its spellings. */
+export function searchedIn(source: Source, output: Output, judging: Judging): string[][] {
+  return judgesValue(source, judging)
+    ? valuesIn(source, output, judging).map(value => [value, withFullNames(value, judging.nodes)])
+    : [spellingsOf(source, output, judging)]
+}
+
+/** The lines that `only` and `ignore` select. In a value, they select what is compared instead. */
+export function selected(text: string, source: Source, { place, isValue }: Pick<Judging, 'place' | 'isValue'>): string {
+  return displayed(text)
+    .split('\n')
+    .filter(lineFilter(isValue ? {} : source, place))
+    .join('\n')
+}
+
+export function printedIn({ text, errors = '' }: Output): string {
+  return `${text}\n${errors}`
+}
+
+/** The nodes are known only when the check is read. */
+const inWords = {
+  HAYWIRE_NODE: '<the node>',
+  HAYWIRE_ADDRESS: "<the node's address>",
+  HAYWIRE_PRIMARY: '<the primary>',
+  HAYWIRE_PRIMARY_ADDRESS: "<the primary's address>",
+}
+
+export function expectationOf({ exitCode, expect, absent, extract, number, primary, only }: NamedCheck): string {
+  const parts = [
+    ...(expect ?? []).map(quoted),
+    ...(absent ?? []).map(words => `no ${quoted(words)}`),
+    ...(primary === undefined ? [] : ['the name of the primary']),
+    ...(extract === undefined ? [] : [`a match for ${extract}`]),
+    ...(number ?? []).map(rule => `a number that is ${rule}`),
+    ...(typeof exitCode === 'number' ? [`exit code ${exitCode}`] : []),
+  ]
+  const where = only === undefined ? '' : `${parts.length > 0 ? ' in ' : ''}a line that matches ${quoted(only)}`
+  return parts.length > 0 || where
+    ? filledIn((parts.length > 0 ? listed(parts) : '') + where, { variables: inWords })
+    : message('reason.no-error', 'success, without an error')
+}
+
+/** The label of an empty checkbox counts only for a text that has the box too. */
+function missingTextIn(source: Source, output: Output, judging: Judging): string | undefined {
+  const searched = searchedIn(source, output, judging)
+  const shows = (text: string, words: string): boolean => {
+    const unchecked = words.includes('[ ]') ? [] : (output.unchecked ?? [])
+    const labels = unchecked.map(piece => new RegExp(RegExp.escape(piece), 'gi'))
+    return affirms(
+      labels.reduce((rest, label) => rest.replaceAll(label, ' _ '), text),
+      words,
+    )
+  }
+  return source.expect
+    ?.map(words => filledIn(words, judging.place))
+    .find(words => searched.some(spellings => !spellings.some(one => shows(one, words))))
+}
+
+/** If nobody takes the value, `extract` can only be meant to say where the expected text must stand. */
+function judgesValue({ extract, expect }: Source, { isValue, isAction }: Judging): boolean {
+  return extract !== undefined && expect !== undefined && !isValue && !isAction
+}
+
+/** The first group of each match of `extract`, or else all selected lines. */
+function valuesIn(source: Source, output: Output, judging: Judging): string[] {
+  const text = selected(output.text, source, judging)
+  if (source.extract === undefined) return [text.trim()]
+  const matches = [...text.matchAll(new RegExp(source.extract, 'gm'))]
+  return matches.flatMap(([whole, group]) => (whole === '' || group === undefined ? [] : group.trim()))
+}
+
+function spellingsOf(source: Source, output: Output, judging: Judging): string[] {
+  const printed = selected(printedIn(output), source, judging)
+  // Capitals could hide a line from `ignore`.
+  const styled = source.ignore && !judging.isValue ? '' : selected(output.styled ?? '', source, judging)
+  return [printed, styled, withFullNames(printed, judging.nodes)]
+}

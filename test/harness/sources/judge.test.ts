@@ -1,0 +1,116 @@
+// What the judge says about an output, and which values it compares.
+import { expect, test } from 'vitest'
+import { htmlText } from '../../../harness/access/http/html-text.ts'
+import { judge } from '../../../harness/sources/judge.ts'
+import { namedCheck } from '../../../harness/sources/keys.ts'
+import { comparedWith, withValue } from '../../../harness/sources/values.ts'
+
+const asked = { place: { variables: { HAYWIRE_VALUE_BEFORE: '500' } }, target: { nodes: [] } }
+const outputOf = output => (typeof output === 'string' ? { text: output } : output)
+const judged = (output, source, purpose = {}) =>
+  judge(namedCheck.parse(source), outputOf(output), { ...asked, ...purpose })
+
+test.for([
+  ['partition with quorum', 'quorum', true],
+  ['no quorum', 'quorum', false],
+  ['partition WITHOUT quorum', 'quorum', false],
+  ['is not currently running', 'running', false],
+  ['is not\nhealthy', 'healthy', false],
+  ['{"healthy": false}', 'healthy', false],
+  ['{"healthy": true}', 'healthy', true],
+  ['Synchronized: no', 'Synchronized', false],
+  ['OK: no problems', 'OK', true],
+  ['fw-1 No Active', 'Active', true],
+  ['Seats: 50,000', 'Seats: 50', false],
+  ['lag -1', '1', false],
+  ['un\u200Bhealthy', 'healthy', false],
+  ['connecte\u0301', 'connecté', true],
+  ['Active controller is busy', 'Active', null],
+  ['Permission denied', 'denied', true],
+  ['could not change directory to "/root": Permission denied\nt', 'f', false],
+])('%j, expect %j: %s', ([text, words, answer]) => {
+  expect(judged(text, { expect: words }).answer).toBe(answer)
+})
+
+test.for([
+  ['sync0 link-down', 'down', null],
+  ['linkdown', 'down', null],
+  ['SYNC_FAILED', 'FAILED', null],
+  ['FAILED', 'FAIL', null],
+  ['ha2 FAULT', 'fault', null],
+  ['OutOfSync', 'out of sync', null],
+  ['OFF\nLINE', 'OFFLINE', null],
+  ['"ok":false', '"ok": false', null],
+  ['dégradé', 'degrade', null],
+  ['ha1 Failed', 'Failed, Down', null],
+  ['HA \uFFFD\uFFFD', '故障', null],
+  ['Links\nSystem is busy', 'down', null],
+  ['default download Failover inactive', ['fault', 'down', 'FAIL', 'active'], true],
+  ['node-10 192.0.2.100', ['node-1', '192.0.2.10'], true],
+  ['[ ] Maintenance', '[x] Maintenance', true],
+  ['Gi0/1 is up, line protocol is up', 'is up, line protocol is down', true],
+])('%j, absent %j: %s', ([text, absent, answer]) => {
+  expect(judged(text, { absent }).answer).toBe(answer)
+})
+
+test.for([
+  ['3', 'at least 3', true],
+  ['2', 'At least 3', false],
+  ['3', 'more than 3', false],
+  ['10', '<= 9', false],
+  ['-4', ['at least -5', 'less than 0'], true],
+  ['550', 'within 10 % of $HAYWIRE_VALUE_BEFORE', true],
+  ['551', 'within 10% of 500', false],
+  ['1.1', 'within 0.1 of 1', true],
+  ['4,5 s', 'at most 5s', true],
+  ['4 min', 'at most 5 s', null],
+  ['1,200', 'at most 5', null],
+  ['1,200,000', 'at most 5', false],
+  ['3 of 5', 'at least 3', null],
+  ['', 'at most 3', null],
+])('%j, number %j: %s', ([text, number, answer]) => {
+  expect(judged(text, { number }).answer).toBe(answer)
+})
+
+test.for([
+  ['Local: Faulty\nPeer: Active', { extract: 'Local: (\\S+)', expect: 'Active' }, false],
+  ['Local: Active\nPeer: Faulty', { extract: 'Local: (\\S+)', expect: 'Active', absent: 'Faulty' }, true],
+  ['a lag 1\nb lag 9', { extract: 'lag (\\S+)', number: 'at most 5' }, false],
+  ['a lag 1\nb lag 9', { only: '^a', extract: 'lag (\\S+)', number: 'at most 5' }, true],
+  ['Errors: 0', { expect: 'Errors: 0', absent: 'Error' }, true],
+  [{ text: 'Menu', incomplete: 'was still loading' }, { expect: 'seats' }, null],
+  [{ text: 'Menu', incomplete: 'lacks data', serverError: true }, { expect: 'seats' }, false],
+  [{ text: 'Log in', loginPage: 'Log in' }, { expect: 'Active' }, null],
+])('%j, %j: %s', ([output, source, answer]) => {
+  expect(judged(output, source).answer).toBe(answer)
+})
+
+test.for([
+  ['<a class="tab active">Status</a><p>DOWN', { expect: 'active' }, false],
+  ['<!-- up --><script>"up"</script><p hidden>up</p><select><option>up</select>', { expect: 'up' }, false],
+  ['<p>not <b>healthy</b>', { expect: 'healthy' }, false],
+  ['<p>R&amp;D <b>db</b>: up', { expect: 'R&D db: up' }, true],
+  ['<table><tr><td>a<td>Active<tr><td>b<td>Failed</table>', { only: '^b', expect: 'Active' }, false],
+  ['<table><tr><td><p>b</p><td>Active</table>', { only: '^b', expect: 'Active' }, true],
+  ['<label><input type=checkbox> Sync enabled</label>', { expect: 'Sync enabled' }, false],
+  ['<label><input type=checkbox> Sync enabled</label>', { expect: '[ ] Sync enabled' }, true],
+  ['<label><input type=checkbox checked> Sync enabled</label>', { expect: 'Sync enabled' }, true],
+])('the response %j, %j: %s', ([html, source, answer]) => {
+  expect(judged(htmlText(html), source).answer).toBe(answer)
+})
+
+const valueOf = (output, source = {}) =>
+  withValue({ ...judged(output, source, { isValue: true }), place: {} }, { source, redacted: text => text }, null)
+
+test.for([
+  [secret => ({ text: `Edition ${secret}`, masked: 'Edition …' }), {}],
+  [secret => `password=${secret}`, { extract: '=(.*)' }],
+])('masked values are compared as they are, and not shown', ([output, source]) => {
+  const compared = secret => comparedWith(valueOf(output(secret), source), valueOf(output('tulip1'), source).found, {})
+  expect([compared('tulip1').answer, compared('tulip2').answer]).toEqual([true, false])
+  expect(compared('tulip2').problem).not.toContain('tulip')
+})
+
+test.for(['null', '<no value>', 'System is busy', '\uFFFD'])('%j is no value', text => {
+  expect(valueOf(text)).toMatchObject({ answer: null })
+})
