@@ -9,6 +9,7 @@ import { readSource } from '../../../harness/source.ts'
 import { closePagesIn } from '../../../harness/sources/page/sessions.ts'
 import { accessTo, systemOf } from '../../../harness/systems/index.ts'
 import { openForReading } from '../../../harness/systems/shared/health.ts'
+import { variableOf } from '../../../harness/systems/shared/source-steps/index.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { withoutSecrets } from '../../../harness/text/secrets-in-text.ts'
@@ -42,17 +43,21 @@ export async function performTrials(
   addSourceSteps(story, target, { unique: randomBytes(3).toString('hex') })
   await using cleanup = new AsyncDisposableStack()
   const browser = cleanup.adopt(new KeptBrowser(), kept => kept.close())
-  const access = cleanup.adopt(notingControls(accessTo(target, browser), story), open => open.close())
+  const access = cleanup.adopt(notingReads(accessTo(target, browser), story), open => open.close())
   cleanup.defer(() => closePagesIn(browser))
   const system = cleanup.adopt(await openForReading(systemOf(target), { access, browser, story }), open => open.close())
   for (const chain of chains) {
     const scenario = scenarioOn(target, withoutFaults, async t => {
       const injections = new Injections(t, { faults: {} })
       const steps = new Steps(t, injections)
-      for (const trial of chain) {
+      const unread = new Set<string>()
+      for (const planned of chain) {
+        const trial = { ...planned, skipped: planned.skipped ?? lackingValue(planned.step, unread) }
         const result = await resultOf(trial, story, () =>
           trial.skipped ? nameNodes(trial, t, injections) : steps.take(once(trial.step), []),
         )
+        const name = trial.step.remember?.toLowerCase()
+        if (name !== undefined) unread[(result.holdsNow ?? result.answer === 'yes') ? 'delete' : 'add'](name)
         found(masked(result, redactorFor([target, chain])))
       }
     })
@@ -62,6 +67,12 @@ export async function performTrials(
       asUnfit(error)
     })
   }
+}
+
+function lackingValue(step: Step, unread: Set<string>): string | undefined {
+  const words = new Set(JSON.stringify(step).match(/\bHAYWIRE_\w+/g))
+  const name = [...unread].find(one => one === step.compare?.toLowerCase() || words.has(variableOf('VALUE', one)))
+  return name && `it needs ${name}, which was not read`
 }
 
 /** Later steps may use the name that a skipped one gives to its nodes. */
@@ -77,6 +88,7 @@ function once({ within: _within, for: _for, ...step }: Step): Step {
 async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unknown>): Promise<Result> {
   const { step, skipped, notJudged, faults: _, ...named } = trial
   story.seen = { outputs: [], pages: [] }
+  story.reads = { asked: 0, answered: 0 }
   const answer = await take().then(
     () => 'yes' as const,
     (error: unknown) => {
@@ -94,8 +106,16 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
     step.within && answer !== 'yes' && `it was read once; a run waits up to ${step.within}`,
     step.for && `it was read once; in a run it must hold for ${step.for}`,
   ].flatMap(note => note || [])
-  const isJudged = !notJudged || answer === 'unknown'
-  return { ...named, ...(isJudged ? { answer } : { answer: 'not-judged', holdsNow: answer === 'yes' }), notes, ...seen }
+  // A value may be missing only because the action that makes it was skipped.
+  const { asked, answered } = story.reads
+  const lacksOnlyValue = step.remember !== undefined && asked > 0 && answered === asked
+  const isJudged = !notJudged || (answer === 'unknown' && !lacksOnlyValue)
+  return {
+    ...named,
+    ...(isJudged ? { answer } : { answer: 'not-judged', ...(!step.do && { holdsNow: answer === 'yes' }) }),
+    notes,
+    ...seen,
+  }
 }
 
 /** The outputs are masked already. */
@@ -118,13 +138,16 @@ function masked(result: Result, redacted: (text: string) => string): Result {
   }
 }
 
-function notingControls(access: Access, story: TrialStory): Access {
+function notingReads(access: Access, story: TrialStory): Access {
   return {
     ...access,
     async readSource(source, options) {
+      if (options.isRole) return readSource(source, { ...options, access })
+      story.reads.asked += 1
       const result = await readSource(source, { ...options, access })
-      const [{ controls }, { node, isRole }] = [result.output, options]
-      if (controls && !isRole) story.seen.pages.push({ node: typeof node === 'object' ? node.name : node, controls })
+      if (result.answer !== null) story.reads.answered += 1
+      const [{ controls }, { node }] = [result.output, options]
+      if (controls) story.seen.pages.push({ node: typeof node === 'object' ? node.name : node, controls })
       return result
     },
   }

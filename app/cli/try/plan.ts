@@ -1,6 +1,5 @@
 // Decides which steps of a test plan can be tried without its faults and actions, and which of those can be judged.
 import { existsSync } from 'node:fs'
-import { variableOf } from '../../../harness/systems/shared/source-steps/index.ts'
 import type { Source } from '../../../harness/target/keys/source.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { chainsOf, type Chain } from '../../catalogue/test-plan/chains.ts'
@@ -60,14 +59,7 @@ function whySkipped(step: Step, earlier: Trial[], target: Target): string | unde
   if (submits(source) && !isDeclaredReading(source, target)) return 'it sends input or runs a module; try it by itself'
   if (typeof source.exitCode === 'number' && source.exitCode > 0 && earlier.some(({ step: { fault } }) => fault))
     return 'it is meant to fail, and may take effect without the fault'
-  const written = JSON.stringify(source)
-  const unread = earlier.find(
-    ({ skipped, step: { remember } }) =>
-      skipped &&
-      remember !== undefined &&
-      (remember.toLowerCase() === step.compare?.toLowerCase() || written.includes(variableOf('VALUE', remember))),
-  )
-  return unread && `it needs ${unread.step.remember}, which was not read`
+  return undefined
 }
 
 /** A check may send a request that the cluster refuses during a fault, but carries out when it is healthy. */

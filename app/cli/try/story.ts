@@ -14,6 +14,8 @@ type Seen = Pick<Result, 'expected' | 'observed' | 'outputs' | 'pages'>
 
 export class TrialStory extends Story {
   seen: Seen = { outputs: [], pages: [] }
+  /** how many sources the current step has read, and how many of them have answered */
+  reads = { asked: 0, answered: 0 }
   readonly #folder: string
   #screenshots = 0
 

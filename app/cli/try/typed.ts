@@ -25,7 +25,8 @@ import { checksOf, isForFaults, sourceOf, type Trial } from './trial.ts'
 const stepSchema = testPlanSchema.shape.cases.element.shape.steps.unwrap().element
 
 /** A misspelt key must be refused, and never be sent as a command. */
-const looksLikeYaml = /^(?:[{｛[#%-]|["'“‘]?\w+["'”’]?\s*[:：])/
+const looksLikeYaml =
+  /^(?:[{｛#%•–-]|\[\s*\{|```|["'“‘]?\w+["'”’]?\s*[:：])|[\n{,] *(?:command|page|url|expect|absent): /
 
 /** Throws ExitError 2. */
 export async function typedTrial(typed: string, target: Target, on: string[]): Promise<Trial> {

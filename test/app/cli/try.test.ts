@@ -89,6 +89,8 @@ test.for<[string[], string]>([
   [['reload', '--yes', 'lab'], '--yes names lab, but the target is appliance'],
   [['peer-upp', ...yes], 'did you mean peer-up?'],
   [['comand: reload', ...yes], 'not a valid source'],
+  [['```yaml\ncomand: reload\n```', ...yes], 'not a valid source'],
+  [['reload, expect: Done', ...yes], 'not a valid source'],
   [['my plan.yaml', ...yes], 'there is no file my plan.yaml'],
   [['reload', '--on', 'c', ...yes], 'unknown node, site or role "c"'],
   [['{ fault: stop, on: a }', ...yes], 'only a `check`, `remember` or `do` step'],
@@ -117,6 +119,7 @@ cases:
       - { fault: stop, on: primary, as: old }
       - { check: { command: show ha, expect: backup }, on: old, within: 1h }
       - { do: { command: erase, expect: Done } }
+      - { remember: erased, from: { command: show ha, only: Erased } }
   - { id: B, title: Failback, continues: true, steps: [{ heal: old }, { compare: name }] }
   - id: C
     title: Sync
@@ -132,6 +135,7 @@ cases:
     ['A', 'skipped', undefined],
     ['A', 'not-judged', false],
     ['A', 'skipped', undefined],
+    ['A', 'not-judged', false],
     ['B', 'skipped', undefined],
     ['B', 'not-judged', true],
     ['C', 'skipped', undefined],
