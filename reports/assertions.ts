@@ -2,6 +2,7 @@
 import { milliseconds, sayMs } from '../harness/time/duration.ts'
 import type { CheckReport, StepReport } from './model.ts'
 import { count } from './say.ts'
+import { sayMeasured } from '../harness/history/timing.ts'
 
 export interface Assertions {
   /** `22 assertions passed`, or what the first one that did not pass expected and observed */
@@ -47,7 +48,7 @@ function summaryOf(step: StepReport): string {
   return `${step.title}: expected ${step.expected}; ${sayObserved(step)}`
 }
 
-type Observation = Pick<StepReport, 'observed' | 'seenLast' | 'within' | 'for' | 'from' | 'to'>
+type Observation = Pick<StepReport, 'observed' | 'seenLast' | 'within' | 'for' | 'from' | 'to' | 'timing'>
 
 /** Of a step that polls, only the last observation is shown. */
 export function sayObserved(step: Observation): string {
@@ -55,7 +56,8 @@ export function sayObserved(step: Observation): string {
   return seenLast === undefined ? observed : `${sayWait(step)} ${seenLast}`
 }
 
-function sayWait({ within, for: duration, from, to = from }: Observation): string {
+function sayWait({ within, for: duration, from, to = from, timing }: Observation): string {
+  if (timing) return `${sayMeasured(timing)}; last observed:`
   if (duration !== undefined)
     return `had to last ${sayMs(milliseconds(duration))}, but after ${sayMs(to - from)} observed:`
   return within === undefined ? 'observed:' : `timed out after ${sayMs(milliseconds(within))}, last observed:`

@@ -42,6 +42,7 @@ export interface Report {
   scope: RunScope
   /** what is missing from its history or evidence */
   damage: string[]
+  remainingChanges?: JudgedRun['remainingChanges']
   /** checks that judge the whole run instead of one scenario */
   runChecks: CheckReport[]
   target: {
@@ -125,7 +126,10 @@ interface StageReport {
   steps: StepReport[]
 }
 
-export interface StepReport extends Pick<StepEvent, 'planStep' | 'attested' | 'unseen' | 'productError'> {
+export interface StepReport extends Pick<
+  StepEvent,
+  'planStep' | 'attested' | 'unseen' | 'productError' | 'timing' | 'change' | 'undoes'
+> {
   step: string
   title: string
   stage: string
@@ -218,6 +222,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     reasons: reasonsOfRun(run, all),
     scope: run.scope,
     damage: run.damage,
+    remainingChanges: run.remainingChanges,
     runChecks: checksOf(run.runChecks, { limits: [], known: known.checks }),
     target: {
       name: run.target,
@@ -399,6 +404,9 @@ function stepReport(event: StepEvent, to: number | undefined): StepReport {
     attested: event.attested,
     unseen: event.unseen,
     productError: event.productError,
+    timing: event.timing,
+    change: event.change,
+    undoes: event.undoes,
     notChecked: event.unwatched ?? event.messages?.find(({ id }) => id === 'step.taken-out')?.text,
     evidence: evidence ?? [],
   }

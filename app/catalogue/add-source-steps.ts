@@ -8,7 +8,7 @@ import { lackingFor } from './capabilities.ts'
 export function addSourceSteps(
   story: Story,
   target: Target,
-  run: Pick<StepParts, 'unique' | 'reach' | 'beforeChange'> = { unique: '$HAYWIRE_UNIQUE' },
+  run: Omit<StepParts, 'story' | 'ui' | 'noPrimary'> = { unique: '$HAYWIRE_UNIQUE' },
 ): void {
   const system = systemOf(target)
   const noPrimary = system.capabilities.holder && lackingFor(target, { needs: ['holder'] })

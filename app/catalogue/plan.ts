@@ -71,7 +71,13 @@ function linesOf(scenario: ScenarioPreview, cases: PlannedCase[]): string[] {
     ...steps.flatMap(step => {
       if (step.does === 'stage' && cases.some(one => one.steps.length > 0)) return []
       const continuing = cases.slice(1).filter(one => step.planStep?.number === 1 && one.id === step.planStep.case)
-      return [...continuing.flatMap(headingOf), lineOf(step), ...detailsOf(step, scripts)]
+      const planned = cases.find(one => one.id === step.planStep?.case)?.steps[(step.planStep?.number ?? 0) - 1]
+      return [
+        ...continuing.flatMap(headingOf),
+        lineOf(step),
+        ...labelled('  warning:', planned?.warning),
+        ...detailsOf(step, scripts),
+      ]
     }),
     ...(limits.length > 0
       ? [`limits: ${limits.join(', ')} (a step may wait longer; the checks apply these limits)`]

@@ -41,6 +41,10 @@ import { redactRun } from '../targets/redaction.ts'
 import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
+import { readHistory } from '../../harness/history/history.ts'
+import { outlineOf } from '../../harness/history/outline.ts'
+import { changeLines } from '../../reports/terminal/change-lines.ts'
+import { remainingChangesIn } from '../../reports/verdict/remaining-changes.ts'
 
 export interface RunOptions {
   target: Target
@@ -186,6 +190,8 @@ export async function runOnce(options: RunOptions): Promise<{
   if (unhealed.length > 0) notHealed(unhealed.join('\n'))
   if (abandoned.aborted && unhealed.length > 0) {
     noted(() => redactRun(runDir))
+    const changes = remainingChangesIn(outlineOf(readHistory(context.historyPath))).filter(({ undo }) => !undo)
+    for (const line of changeLines(changes)) screen.say(line)
     throw new ExitError(
       exitCodes.unhealed,
       `interrupted twice, so healing was stopped.\n${unhealed.join('\n')}\nRun \`haywire heal\` to undo all of it.`,

@@ -187,7 +187,7 @@ export async function conduct(
     limit,
     found: known ? undefined : session.readInPeace,
   })
-  await using _steps = connectOwnSteps(story, session, { live, participants })
+  await using steps = connectOwnSteps(story, session, { live, participants, timeoutMs: timing.timeoutMs })
   for (const { begins, start } of participants) await attempt(begins, async () => start?.(signal))
 
   const until = checks.filter(check => context.until.includes(check))
@@ -225,6 +225,7 @@ export async function conduct(
   const { left: unhealed, lapsed } = await leases.healAll(healing.signal)
   troubles.push(...lapsed)
   if (bodyError !== undefined && unhealed.length === 0) unhealed.push(...(await leases.putInForce()))
+  unhealed.push(...(await steps.undo()))
   const settling = settlesWithin(bodyError, limits)
   using fetching = limited(milliseconds(settling) + milliseconds(afterwards))
   const after = fetching.signal

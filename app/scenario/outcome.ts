@@ -40,7 +40,7 @@ export function scenarioResultOf(ended: EndedScenario): ScenarioResult {
       destroying.length > 0
         ? `interrupted; every fault was healed, ` +
             `but removing ${destroying.join(' and ')} from the cluster cannot be undone`
-        : 'interrupted; everything was healed',
+        : 'interrupted; every fault was healed',
     )
   // A failed expectation has its own verdict. After any other error, the outcome of the remaining steps is unknown.
   const blind = error !== undefined && !(error instanceof ExpectationFailed)

@@ -1,4 +1,4 @@
-// Connects a scenario's own commands and checks to its run: the nodes that are there, and who must know of a change.
+// Connects a scenario's own commands and checks to its run: its nodes, its journal, and who must know of a change.
 import { uniqueOf } from '../../harness/run-context.ts'
 import { unnoted } from '../../harness/scenario/steps/notes.ts'
 import type { Story } from '../../harness/scenario/steps/story.ts'
@@ -8,24 +8,74 @@ import type { LiveView } from './live-view.ts'
 import type { Session } from './session.ts'
 import { closePagesIn } from '../../harness/sources/page/sessions.ts'
 import { reachIn } from '../../harness/sources/reach.ts'
+import { nameOf } from '../../harness/cluster.ts'
+import { undoSteps } from '../../harness/leases/heal.ts'
+import { Leases } from '../../harness/leases/lease.ts'
+import { usualLength } from '../../harness/leases/limits.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
+import { now } from '../../harness/time/clock.ts'
+import { limited } from '../../harness/time/deadline.ts'
+import { milliseconds } from '../../harness/time/duration.ts'
 
-/** Disposing of the result closes the pages that the steps have opened. */
+/** How long the readings around the undo may delay it. */
+const readingMs = 30_000
+
+interface Around {
+  live: LiveView
+  participants: Pick<Observer, 'beforeChange'>[]
+  /** how long the scenario may take */
+  timeoutMs?: number
+}
+
+/** Disposing of it closes the pages that the steps have opened. */
+interface OwnSteps extends AsyncDisposable {
+  /** Runs each `undo`, newest first, and returns what is left. No step with an `undo` acts afterwards. */
+  undo(): Promise<string[]>
+}
+
 export function connectOwnSteps(
   story: Story,
-  { context, browser }: Session,
-  { live, participants }: { live: LiveView; participants: Pick<Observer, 'beforeChange'>[] },
-): AsyncDisposable {
+  { context, browser, access, journal, history, ownership }: Session,
+  { live, participants, timeoutMs = 0 }: Around,
+): OwnSteps {
+  const parts = { access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) }
+  const leases = new Leases(parts)
+  const deadlineMs = timeoutMs + milliseconds(usualLength('unharmed', context.target))
+  const changes: Promise<unknown>[] = []
+  const beforeChange = async (nodes: string[], signal = story.signal): Promise<AfterChange> => {
+    const afterwards: AfterChange[] = []
+    for (const { beforeChange: before } of participants)
+      if (before) afterwards.push(await unnoted(() => before(nodes, signal)))
+    return async () => {
+      for (const after of afterwards) await unnoted(after)
+    }
+  }
   addSourceSteps(story, context.target, {
     unique: uniqueOf(context),
     reach: () => reachIn(live.read(), context.target),
-    async beforeChange(nodes) {
-      const afterwards: AfterChange[] = []
-      for (const { beforeChange } of participants)
-        if (beforeChange) afterwards.push(await unnoted(() => beforeChange(nodes, story.signal)))
-      return async () => {
-        for (const after of afterwards) await unnoted(after)
-      }
+    beforeChange,
+    timeline: { now: () => now(history.clock), events: () => live.read().events },
+    async journalled(change, needsUndo) {
+      const made = leases.inject(change, { for: `${deadlineMs}ms` }).then(({ id }) => {
+        if (!needsUndo()) journal.append({ type: 'lease', id, phase: 'cancelled', by: 'harness' })
+      })
+      changes.push(made)
+      await made
     },
   })
-  return { [Symbol.asyncDispose]: () => closePagesIn(browser) }
+  return {
+    async undo() {
+      leases.close()
+      if (changes.length === 0) return []
+      await Promise.allSettled(changes)
+      using reading = limited(readingMs)
+      const afterChange = await beforeChange(context.target.nodes.map(nameOf), reading.signal).catch(() => undefined)
+      // The later readings have their own timeouts.
+      using _ = reading.stopClock()
+      const { left } = await undoSteps({ ...parts, by: 'harness' })
+      await afterChange?.().catch(() => undefined)
+      return left
+    },
+    [Symbol.asyncDispose]: () => closePagesIn(browser),
+  }
 }

@@ -8,10 +8,11 @@ import { passwordsIn } from '../../harness/text/secrets-in-text.ts'
 import { allSecretsOf, textsIn } from '../../harness/access/secrets.ts'
 import { registeredRuns, unregisterRun, type RegisteredRun } from '../../harness/host/run-registry.ts'
 import { stateDir } from '../../harness/host/state.ts'
-import { Journal, noted } from '../../harness/leases/journal.ts'
+import { Journal, noted, stepChange } from '../../harness/leases/journal.ts'
 import { readRunContext } from '../../harness/run-context.ts'
 import { redactFolder } from '../../reports/redact.ts'
 import { readIfThere } from '../../harness/host/read-file.ts'
+import type { StepChange } from '../../harness/systems/shared/source-steps/step-change.ts'
 
 /** Call it when nothing writes to the folder any more. Returns the files that had a secret. */
 export function redactRun(runDir: string): string[] {
@@ -19,10 +20,12 @@ export function redactRun(runDir: string): string[] {
   if (!existsSync(contextPath)) return []
   const run = registeredRuns().find(run => isSameFile(run.contextPath, contextPath))
   const files = run ? healingFilesOf(run) : { contextPath, journalPath: join(runDir, 'journal.jsonl') }
+  const { leases } = new Journal(files.journalPath).read()
   const secrets = [
     ...allSecretsOf(readRunContext(files.contextPath).target),
     // A scenario's own faults have commands that are not in the target.
-    ...textsIn(new Journal(files.journalPath).read().leases).flatMap(passwordsIn),
+    ...textsIn(leases).flatMap(passwordsIn),
+    ...leases.flatMap(({ fault }) => (fault.kind === stepChange ? (fault.parameters as StepChange).secrets : [])),
   ]
   if (run && files.journalPath !== run.journalPath) writeFileSync(run.journalPath, readFileSync(files.journalPath))
   else if (run && secrets.length > 0) keepOriginals(run)

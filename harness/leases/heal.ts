@@ -17,13 +17,22 @@ import type { FaultPhase, HistoryWriter } from '../history/history.ts'
 import { AfterBoot, afterBootOf, sayAfterBootByHand } from './after-boot.ts'
 import { awaitBoot, fencedNodesOf, powerOn, sayNotBack } from './fenced-nodes.ts'
 import { putInForce } from './in-force.ts'
-import { noted, openLeases, type Healer, type Journal, type JournalLease, type JournalProcess } from './journal.ts'
+import {
+  noted,
+  openLeases,
+  stepChange,
+  type Healer,
+  type Journal,
+  type JournalLease,
+  type JournalProcess,
+} from './journal.ts'
 import { bootLimitMs, faultLimitMs, servesAgainWithinMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
 import type { Target } from '../target/target.ts'
 import type { Writer } from '../workload/workload.ts'
+import { message } from '../message.ts'
 
 /** Give up deleting test data after this many passes in a row that delete nothing. */
 const maxIdlePasses = 10
@@ -159,12 +168,29 @@ async function healFaults(healing: Healing, signal: AbortSignal | undefined): Pr
 
 /** One change may show in what proves another one gone, so those that are left get a turn after the others. */
 async function healChanges(healing: Healing, signal: AbortSignal | undefined): Promise<HealReport> {
-  const changes = { only: ({ fault }: { fault: Fault }) => fault.isChange === true, signal }
+  const changes = {
+    only: ({ fault }: { fault: Fault }) => fault.isChange === true && fault.kind !== stepChange,
+    signal,
+  }
   const reported = unprovenChangesIn(healing.journal)
+  const steps = await undoSteps(healing, signal)
   const first = await healOpenLeases(healing, changes)
   const isDone = first.healed.length === 0 || first.left.length === 0
   const { healed, left } = isDone ? { ...first, healed: [] } : await healOpenLeases(healing, changes)
-  return { healed: [...first.healed, ...healed], left: [...left, ...stopTracking(reported, healing)] }
+  return {
+    healed: [...steps.healed, ...first.healed, ...healed],
+    left: [...steps.left, ...left, ...stopTracking(reported, healing)],
+  }
+}
+
+/** Runs the `undo` of each step, newest first. If one has run and failed, only `haywire heal` repeats it. */
+export async function undoSteps(healing: Healing, signal?: AbortSignal): Promise<HealReport> {
+  const open = openLeases(healing.journal.read()).filter(({ fault }) => fault.kind === stepChange)
+  const { failed = [], due = [] } = Object.groupBy(open, ({ phase }) =>
+    phase === 'healed' && healing.by !== 'heal' ? 'failed' : 'due',
+  )
+  const { healed, left } = await healOpenLeases(healing, { only: ({ id }) => due.some(one => one.id === id), signal })
+  return { healed, left: [...left, ...failed.map(({ fault }) => `${fault.title} is not healed: its undo has failed`)] }
 }
 
 /** The changes whose undo `haywire heal` has run, without proof that they are gone. */
@@ -329,6 +355,13 @@ export async function healLease(
   const note = (phase: FaultPhase, detail: string, tookMs?: number): void => {
     if (phase === 'healed' || phase === 'proven-healed')
       noted(() => journal.append({ type: 'lease', id, phase, by, detail }))
+    if (fault.kind === stepChange && phase === 'proven-healed') {
+      const title = message('step.undone', 'Undone afterwards: {undo}', {
+        undo: kind?.undo(fault.parameters, fault.node, id) ?? '',
+      })
+      const step = { step: `undo#${id}`, stage: by === 'harness' ? 'heal' : 'judge', title, undoes: id }
+      noted(() => history.append({ type: 'step', phase: 'end', ...step, observed: byWhom + detail }))
+    }
     if (fault.isChange) return
     noted(() =>
       history.append({
@@ -370,7 +403,10 @@ export async function healLease(
         return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
       },
     )
-    if (!proof.proven) throw new Error(`it was undone, but could not be proven gone: ${proof.why}`)
+    if (!proof.proven)
+      throw new Error(
+        fault.kind === stepChange ? proof.why : `it was undone, but could not be proven gone: ${proof.why}`,
+      )
     if (by === 'guardian' && unproven && needsPerson(fault, kinds, access.target))
       throw new Error('it is not in effect now, but a person may still be doing it')
     const hasRun = needsAfterBoot && (await afterBoot.require(fault.node, signal))

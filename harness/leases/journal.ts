@@ -119,6 +119,9 @@ export interface JournalState {
   unreadable: string[]
 }
 
+/** The kind of lease that a step with an `undo` has. */
+export const stepChange = 'step-change'
+
 export class Journal {
   readonly path: string
 

@@ -342,6 +342,7 @@ class OpenLease implements Lease {
       throw new NotProven(`${fault.title}: not injected: ${messageOf(cause)}`, { cause })
     }
     try {
+      const startedMs = performance.now()
       this.said = (await kind.inject(this.fault.parameters, fault.node, context)) ?? ''
       const notBefore = Math.floor(this.#now - (kind.timeoutMs?.(fault.parameters) ?? usualProofLagMs))
       journal.append({ type: 'lease', id, phase: 'injected', by: 'harness' })
@@ -350,7 +351,11 @@ class OpenLease implements Lease {
       this.#provenAtMs = performance.now()
       this.#watched.provenAt = this.#now
       journal.append({ type: 'lease', id, phase: 'proven', by: 'harness', detail: proof.evidence })
-      this.#record('proven', proof.evidence, waitedForPerson ? { notBefore } : {})
+      this.#record(
+        'proven',
+        proof.evidence,
+        waitedForPerson ? { notBefore } : { tookMs: Math.ceil(performance.now() - startedMs) },
+      )
     } catch (cause) {
       this.unproven = limit.signal.aborted ? 'interrupted' : 'failed'
       const unproven = new NotProven(`${fault.title}: not proven, so the result is inconclusive: ${messageOf(cause)}`, {
@@ -445,7 +450,7 @@ class OpenLease implements Lease {
     detail: string,
     more: Pick<
       FaultEvent,
-      'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore' | 'plannedOutage'
+      'limitMs' | 'effect' | 'drops' | 'description' | 'dependents' | 'notBefore' | 'plannedOutage' | 'tookMs'
     > = {},
   ): void {
     const { node, isChange } = this.fault

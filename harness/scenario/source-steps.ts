@@ -27,7 +27,13 @@ export interface SourceSteps {
   /** A text that differs in each run, for the names of things that you create. In a source: `$HAYWIRE_UNIQUE`. */
   unique: string
   /** Runs a command, sends a request or acts on a page, exactly once, and returns the output. Default: the primary. */
-  run: (source: string | StepSource, options?: SourceOptions) => Promise<string>
+  run: (
+    source: string | StepSource,
+    options?: SourceOptions & {
+      /** Reverses it when the scenario ends, however it ends. It runs on the same node, unless it has its own `on`. */
+      undo?: string | StepSource | undefined
+    },
+  ) => Promise<string>
   /**
    * Asserts a source, or one of the target's `checks` by its name. It must hold now, or `within` a time, and then
    * `for` a time. Default: all nodes.
@@ -50,6 +56,22 @@ export interface SourceSteps {
       changed?: boolean | undefined
     },
   ) => Promise<void>
+}
+
+/**
+ * A test plan's option of `t.check()` and `t.compare()`, by which `within` counts from the next fault or heal. The call
+ * only starts to read, and hands its assertion to `defer`.
+ */
+export interface Since {
+  action: 'fault' | 'heal'
+  /** what reports call the step with that action */
+  step: string
+  /** the nodes that it hits or heals */
+  nodes: string[]
+  byHand: boolean
+  /** ends the reading */
+  signal: AbortSignal
+  defer(assert: () => Promise<void>): void
 }
 
 /** How these steps find their nodes. */

@@ -22,6 +22,7 @@ import type { System } from './contract/system.ts'
 import { zstack } from './zstack/system.ts'
 import { displayIds } from '../history/stored-ids.ts'
 import { withSources } from '../sources/with-sources.ts'
+import { stepChangeKind, type Recovery } from './shared/source-steps/step-change.ts'
 
 export const systems: Readonly<Record<string, System>> = {
   ssm,
@@ -61,23 +62,33 @@ export function accessTo(target: Target, browser?: KeptBrowser): Access {
 export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntries(
   [
     ...Object.values(systems).flatMap(({ faults }) => faults),
-    ...[...generalFaults, restoreVersionKind(untilHealthy)].map(unlessFatal),
+    ...[...generalFaults, restoreVersionKind(async context => void (await untilHealthy(context)))].map(unlessFatal),
+    stepChangeKind(context => untilHealthy(context, undoHealthyMs)),
   ].map(kind => [kind.name, kind]),
 )
 
 /** A twin that is not healthy after this long never will be, in ms. */
 const twinHealthyMs = 60_000
+/** A step's undo waits no longer, because other changes wait for their turn. */
+const undoHealthyMs = 120_000
 
 /** Does not reject on a timeout: the next fault to be undone may be what keeps the cluster unhealthy. */
-async function untilHealthy({ access, signal }: FaultContext): Promise<void> {
+async function untilHealthy({ access, signal }: FaultContext, usualMs = defaultTimeoutMs): ReturnType<Recovery> {
   const { twin, bounds: limits } = access.target
-  const within = `${limits.convergenceMs ?? (twin ? twinHealthyMs : defaultTimeoutMs)}ms` as const
+  const within = `${limits.convergenceMs ?? (twin ? twinHealthyMs : usualMs)}ms` as const
   const browser = new KeptBrowser()
   try {
     await using opened = await openHealth(systemOf(access.target), { access, browser })
-    await eventually('the cluster is healthy', opened.health, { within, every: '1s', signal })
+    let polls = 0
+    const health: typeof opened.health = until => {
+      polls += 1
+      return opened.health(until)
+    }
+    const { value: primary } = await eventually('the cluster is healthy', health, { within, every: '1s', signal })
+    return { primary, wasUnhealthy: polls > 1 }
   } catch (error) {
     if (!(error instanceof NotObserved)) throw error
+    return undefined
   } finally {
     await browser.close()
   }

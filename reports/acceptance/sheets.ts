@@ -12,6 +12,7 @@ import { matrixTable } from './matrix.ts'
 import { scenarioLabel, startOf, stepNumber, type AcceptanceReport, type ReportWording } from './report.ts'
 import { testTable } from './results.ts'
 import type { Sheet } from './spreadsheet.ts'
+import { changeTable } from './remaining-changes.ts'
 
 export function sheetsOf(report: AcceptanceReport, digest: string): Sheet[] {
   const { plan, words } = report
@@ -22,6 +23,7 @@ export function sheetsOf(report: AcceptanceReport, digest: string): Sheet[] {
     ...(plan ? [cases(plan, words), caseSteps(plan, words)] : []),
     ...(hasScenarios ? [fromTable(t('test-results'), testTable(report)), scenarioSteps(report)] : []),
     fromTable(t('requirements'), matrixTable(report)),
+    fromTable(t('changes'), changeTable(report)),
   ].filter(({ rows }) => rows.length > 0)
 }
 

@@ -10,6 +10,7 @@ import { deviations, openIssues } from './open-points.ts'
 import type { AcceptanceReport } from './report.ts'
 import { checkList, testTable } from './results.ts'
 import { outOfScopeIn } from './out-of-scope.ts'
+import { remainingChanges } from './remaining-changes.ts'
 
 export function signedPages(report: AcceptanceReport): Block[] {
   const { details, plan, words } = report
@@ -37,6 +38,7 @@ export function signedPages(report: AcceptanceReport): Block[] {
     ...(plan ? [heading(t('cases-and-steps')), ...plan.cases.flatMap(one => caseRecord(one, words))] : []),
     heading(t('deviations')),
     ...deviations(report),
+    ...remainingChanges(report),
     pageHeading(t('reservations')),
     ...openIssues(report),
     subheading(t('conditions-of-use-and-what')),

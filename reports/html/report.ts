@@ -23,10 +23,11 @@ import { scopeSection } from './scope.ts'
 import { evidenceShownBy, planSections } from './test-plan.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { remainingTitle, sayChange, type RemainingChange } from '../verdict/remaining-changes.ts'
 
 export interface PageOptions {
   /** the result of all parts of the run */
-  concluded?: Concluded & { reasons?: Reason[] }
+  concluded?: Concluded & { reasons?: Reason[]; remainingChanges?: RemainingChange[] }
   /** the runs for the trend chart, including this one */
   nights?: RunFile[]
   /** by scenario id, a passing run to compare with */
@@ -76,6 +77,7 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
 ${icons}
 ${verdictFirst(report, { ...options, listed, packed })}
 <main>
+${report.ending !== 'pass' && changesSection(concluded?.remainingChanges ?? report.remainingChanges)}
 ${plan ?? (several && overviewSection(listed, known))}
 ${sections}
 ${runChecksSection(report.runChecks)}
@@ -125,6 +127,11 @@ ${knownNotice(listed, known)}
 ${reasonsFirst(report, shown)}
 ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
+}
+
+function changesSection(changes: RemainingChange[] = []): Markup | false {
+  const items = changes.map(change => html`<li>${sayChange(change)}</li>`)
+  return items.length > 0 && html`<section class="card"><h2>${remainingTitle}</h2><ul>${items}</ul></section>`
 }
 
 function testedLine(report: RunReport): Markup {

@@ -5,6 +5,7 @@ import { precise, sayBytes } from '../say.ts'
 import { sayAttested } from '../test-plan/words.ts'
 import { html, Markup } from './markup.ts'
 import { checkWords, icon, sayMoment, type Tone } from './words.ts'
+import { sayMeasured, sayTimeLimit } from '../../harness/history/timing.ts'
 
 export function stepPart(step: StepReport, anchor: string, exhibits: Exhibit[]): Markup {
   const tone: Tone = step.outcome ?? (step.to === undefined ? 'unknown' : 'none')
@@ -20,6 +21,7 @@ ${[...new Set(tags)].map(kind => html`<span class="tag">${kind}</span>`)}
   const facts = factList({
     Expected: step.expected,
     Observed: step.observed,
+    Time: step.timing && `${sayTimeLimit(step.timing)}. ${sayMeasured(step.timing)}`,
     'Counts toward': [step.check ?? [], step.rows].flat().join(', '),
   })
   if (!facts && tags.length === 0)

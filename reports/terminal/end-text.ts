@@ -20,6 +20,7 @@ import { caseLines } from './plan-lines.ts'
 import { atMost, findingIn, reasonLines } from './reason-lines.ts'
 import { noteLines } from './scope-lines.ts'
 import { withPlainIds } from '../plain-ids.ts'
+import { changeLines } from './change-lines.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -56,7 +57,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   const why = plan
     ? [...(isResumed ? [] : caseLines(plan)), ...whyLines(besidesCases(run, plan), room, logs)]
     : whyLines(run, room, logs)
-  const notes = passed ? noteLines(run.scope, room) : []
+  const notes = passed ? noteLines(run.scope, room) : changeLines(run.remainingChanges)
   return withPlainIds([...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n'))
 }
 

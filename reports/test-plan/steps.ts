@@ -3,12 +3,13 @@ import type { Evidence, PlannedCase, PlannedStep, StepEvent } from '../../harnes
 import { storedId } from '../../harness/history/stored-ids.ts'
 import { stepsCheck } from '../../harness/history/vocabulary.ts'
 import { message, nested } from '../../harness/message.ts'
-import { sayMs } from '../../harness/time/duration.ts'
+import { milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { checkOf, withOtherKind } from '../acceptance/objectives.ts'
 import { sayObserved } from '../assertions.ts'
 import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../model.ts'
 import { precise, withStart } from '../say.ts'
 import { resultWords, type PlanResult } from './words.ts'
+import { sayMeasured, sayTimeLimit } from '../../harness/history/timing.ts'
 
 const noOutage = message('case.no-outage', 'No outage')
 const findPrimary = message('step.which-node-is-primary', 'find the primary')
@@ -90,12 +91,15 @@ function resultsOf(
       ...ofEachKind.map(outage => sayLimit(outage, mustStay)),
       deciding?.check !== undefined && !isOwn(deciding) ? deciding.title : undefined,
       ...shown.map(({ expected }) => expected),
+      ...own.map(sayWithin),
     ]),
     observed: distinct([
       ...faults.filter(({ phases }) => phases.proven).map(sayInEffect),
       ...healed.map(({ title }) => message('case.healed', 'Healed: {fault}', { fault: nested(title) })),
       ...ofEachKind.filter(one => one.ms > 0 || outages.includes(one)).map(one => withStart(sayOutage(one), one)),
+      ...own.map(sayTimeTaken),
       ...shown.map(observedIn),
+      ...own.map(step => undoOf(step, scenario)?.title),
       primary && sayPrimary(primary),
       sayWaits(waits.filter(({ title }) => title !== primary?.title)),
     ]),
@@ -133,6 +137,24 @@ function sayLimit({ boundMs, limitName = 'outageMs' }: OutageReport, mustStay: b
   return limitName === 'outageMs'
     ? message('case.outage-limit', 'An outage of at most {limit}', { limit })
     : message('case.write-limit', 'Writes resume within {limit}', { limit })
+}
+
+function sayWithin({ timing, within }: StepReport): string | undefined {
+  if (timing) return sayTimeLimit(timing)
+  const limit = within && sayMs(milliseconds(within))
+  return limit && message('case.within-of-step', 'Within {limit} of the start of this step', { limit })
+}
+
+function sayTimeTaken({ timing, within, outcome, from, to = from }: StepReport): string | undefined {
+  if (timing) return sayMeasured(timing)
+  if (within === undefined || outcome !== 'pass') return undefined
+  // The step ends only when its evidence is saved.
+  const time = sayMs(Math.min(to - from, milliseconds(within)))
+  return message('case.seen-after', 'Seen {time} after the start of this step', { time })
+}
+
+function undoOf({ change }: StepReport, { stages }: ScenarioReport): StepReport | undefined {
+  return change?.lease ? stages.flatMap(({ steps }) => steps).find(({ undoes }) => undoes === change.lease) : undefined
 }
 
 function sayInEffect({ title }: FaultReport): string {

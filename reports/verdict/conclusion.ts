@@ -56,8 +56,10 @@ export function concluded<R extends JudgedRun>(parts: [RunPart<R>, ...RunPart<R>
     part.run.runChecks.filter(({ verdict }) => verdict === 'fail' || chosen.some(one => one.part === part)),
   )
   const damage = parts.flatMap(({ path, run }) => run.damage.map(why => (path === '.' ? why : `${path}: ${why}`)))
+  const remainingChanges = parts.flatMap(({ run }) => run.remainingChanges ?? [])
   return {
     ...first.run,
+    ...(remainingChanges.length > 0 && { remainingChanges }),
     ...overall({
       ...options,
       scenarios,

@@ -14,11 +14,14 @@ import { gravestEnding, overall, type Overall } from './overall.ts'
 import { failuresIn, whyOf } from './reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './recorded.ts'
 import { checkedIn, checksFor, scopeOf, tolerancesOfChecks, type Scope } from './scope.ts'
+import { remainingChangesIn, type RemainingChange } from './remaining-changes.ts'
 
 export interface RunVerdict extends Overall, Figures {
   scenarios: JudgedScenario[]
   /** The run of a test plan was killed, and has no other damage. The cases that it had finished keep their results. */
   killed?: true
+  /** what the steps have changed and Haywire has not undone; absent if there is nothing */
+  remainingChanges?: RemainingChange[]
 }
 
 export type JudgedScenario = ScenarioEnd & Required<Pick<ScenarioEnd, 'title' | 'why' | 'failures'>> & { scope: Scope }
@@ -77,6 +80,7 @@ export function verdictOf(
   const hadFinished = (part: Part): boolean => killed && part.view?.end !== undefined && missingFrom(part).length === 0
   const scenarios = parts.map(part => judged(part, { glossary, damage: hadFinished(part) ? [] : damage, without }))
   const allChecks = Object.values(glossary.systems).flatMap(({ checks }) => checks)
+  const remainingChanges = remainingChangesIn(history.outline)
   const frameless = views.some(({ begin }) => begin === undefined)
   return {
     ...overall({
@@ -92,6 +96,7 @@ export function verdictOf(
     }),
     scenarios,
     ...(killed && { killed }),
+    ...(remainingChanges.length > 0 && { remainingChanges }),
     ...figuresOf(views),
   }
 }

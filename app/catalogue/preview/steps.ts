@@ -19,7 +19,7 @@ export interface PreviewStep {
   byPerson?: true
   commands?: string[]
   proof?: string[]
-  /** how a person undoes a fault; its heal has the commands that Haywire runs */
+  /** a step's own undo, or how a person undoes a fault, whose heal has the commands that Haywire runs */
   undo?: string
   withinMs?: number
   forMs?: number
@@ -41,6 +41,7 @@ export function stepsOf(events: PlannedEvent[], target: Target, deadlineOf: Dead
     else if (last) {
       last.commands = [...(last.commands ?? []), event.command]
       last.timeoutMs = msOf(event.timeout)
+      if (event.undo !== undefined) last.undo = event.undo
     }
   }
   return steps

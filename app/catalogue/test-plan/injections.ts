@@ -1,6 +1,6 @@
 // Injects and heals the faults of a test case, with the waits for service that the standard checks need.
-import type { ClusterNode } from '../../../harness/cluster.ts'
-import type { Fault } from '../../../harness/fault.ts'
+import { nameOf, type ClusterNode } from '../../../harness/cluster.ts'
+import { needsPerson, type Fault } from '../../../harness/fault.ts'
 import { powerOffKind } from '../../../harness/faults/node/power-off.ts'
 import { shutDownKind } from '../../../harness/faults/node/shut-down.ts'
 import type { Lease } from '../../../harness/leases/lease.ts'
@@ -14,6 +14,8 @@ import { impactOf, plansOutage, type Impact } from './impact.ts'
 import { atKey, PlanMistake, spelt, unknownName } from './mistake.ts'
 import { NodeNames, type Moment } from './nodes.ts'
 import type { Step, TestPlan } from './schema.ts'
+import type { Since } from '../../../harness/scenario/source-steps.ts'
+import { namesOf } from './since.ts'
 
 /** What the steps have shown about their scenario. */
 export interface Findings {
@@ -26,13 +28,18 @@ export interface Setting {
   faults: TestPlan['faults']
   /** in a dry run, the node that is the primary whenever it can be; by default, the first one until it fails */
   preferred?: string | undefined
+  /** called just before the fault of this step is injected or healed */
+  beforeAction?(fault: Step, action: Action): Promise<void>
 }
+
+export type Action = Pick<Since, 'action' | 'nodes' | 'byHand'>
 
 interface OpenFault {
   step: Step
   impact: Impact
   nodes: ClusterNode[]
   isOff: boolean
+  byHand: boolean
   lease: Pick<Lease, 'hold' | 'heal'>
 }
 
@@ -95,10 +102,12 @@ export class Injections {
     this.findings.destroys ||= kind.destroys === true
 
     const isOff = faults.some(fault => [powerOffKind.name, shutDownKind.name].includes(fault.kind))
+    const byHand = faults.some(fault => needsPerson(fault, faultKinds, t.cluster.target))
+    await this.#setting.beforeAction?.(step, { action: 'fault', nodes: group.map(nameOf), byHand })
     const injected = await Promise.all(
       parts.map(async ({ nodes, made }) => {
         const lease = await (Array.isArray(made) ? t.cluster.injectAll(made) : t.cluster.inject(made))
-        return { step, impact, nodes, isOff, lease }
+        return { step, impact, nodes, isOff, byHand, lease }
       }),
     )
     this.#open.push(...injected)
@@ -193,8 +202,7 @@ export class Injections {
   #openAs(word: string): OpenFault[] {
     if (!this.areOpen)
       throw new Error('no fault is in effect here; to heal that of the last case, add `continues: true`')
-    const wordsOf = ({ step }: OpenFault): string[] =>
-      ['all', step.as, step.fault, step.on?.length === 1 ? step.on[0] : undefined].flatMap(name => name ?? [])
+    const wordsOf = ({ step }: OpenFault): string[] => ['all', ...namesOf(step)]
     const byStep = this.#open.filter(open => spelt(word, wordsOf(open)) !== undefined)
     const nodes = this.names.find(word) ?? []
     const found = byStep.length > 0 ? byStep : this.#open.filter(open => open.nodes.some(node => nodes.includes(node)))
@@ -204,6 +212,12 @@ export class Injections {
   }
 
   async #heal(faults: OpenFault[]): Promise<void> {
+    const [first] = faults
+    const staying = this.#open
+      .filter(open => !faults.includes(open) && open.impact.takesAway)
+      .flatMap(open => open.nodes)
+    const nodes = faults.flatMap(open => open.nodes.filter(node => !staying.includes(node)).map(nameOf))
+    if (first) await this.#setting.beforeAction?.(first.step, { action: 'heal', nodes, byHand: first.byHand })
     await Promise.all(faults.map(({ lease }) => lease.heal()))
     this.#open = this.#open.filter(open => !faults.includes(open))
   }

@@ -15,6 +15,7 @@ import { PlanMistake, spelt, unknownName } from './mistake.ts'
 import { readTestPlan } from './read.ts'
 import type { Case, Step, TestPlan } from './schema.ts'
 import { titleOf } from './titles.ts'
+import { warningFor } from './since.ts'
 
 /** The scenarios of the cases `asked`, or else of all. The whole file must be valid. Throws ExitError 2. */
 export async function loadTestPlan(path: string, target: Target, asked: string[] = []): Promise<CatalogueEntry[]> {
@@ -59,7 +60,12 @@ async function unusedLimits(plan: TestPlan, { system }: Target): Promise<Mistake
   return stated.filter(({ id }) => !known.includes(id)).map(({ path }) => ({ path, what }))
 }
 
-function listed(testCase: Case, { limits, faults }: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
+function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
+  const { limits, faults } = plan
+  const ofChain =
+    chainsOf(plan)
+      .find(chain => chain.includes(testCase))
+      ?.flatMap(one => one.steps ?? []) ?? []
   const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
   const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
   const stated = Object.entries({ ...limits, ...testCase.limits }).toSorted(([a], [b]) => a.localeCompare(b))
@@ -79,6 +85,7 @@ function listed(testCase: Case, { limits, faults }: TestPlan, scenario: Catalogu
       number: index + 1,
       title: titleOf(step),
       expected: step.expected,
+      warning: warningFor(step, ofChain.slice(0, ofChain.indexOf(step))),
       digest: digests[index],
     })),
   }

@@ -1,12 +1,13 @@
 // The body of a compiled test case: it performs the numbered steps with `t`, and waits for health after each heal.
 import type { ScenarioContext } from '../../../harness/scenario/context.ts'
-import type { Remembered, SourceOptions } from '../../../harness/scenario/source-steps.ts'
+import type { Remembered, Since, SourceOptions, StepSource } from '../../../harness/scenario/source-steps.ts'
 import { longForm } from '../../../harness/source.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
-import { Injections, type Findings, type Setting } from './injections.ts'
+import { Injections, type Action, type Findings, type Setting } from './injections.ts'
 import { atKey, oneOf, PlanMistake, spelt, unknownName } from './mistake.ts'
 import type { Case, Step, TestPlan } from './schema.ts'
 import { titleOf } from './titles.ts'
+import { TimedSteps } from './timed-steps.ts'
 
 /** In a dry run, it rejects with a `PlanMistake`. */
 export async function perform(
@@ -15,8 +16,13 @@ export async function perform(
   chain: readonly Case[],
   preferred?: Setting['preferred'],
 ): Promise<Findings> {
-  const injections = new Injections(t, { faults: plan.faults, preferred })
-  const steps = new Steps(t, injections)
+  using timed = new TimedSteps(chain)
+  const injections = new Injections(t, {
+    faults: plan.faults,
+    preferred,
+    beforeAction: (fault, action) => steps.beforeAction(fault, action),
+  })
+  const steps: Steps = new Steps(t, injections, timed)
   // Clients must be connected before the first fault.
   if (chain.some(({ steps: all }) => all?.some(({ fault }) => fault))) await t.expectServed(t.cluster.nodes)
   for (const testCase of chain) {
@@ -37,11 +43,14 @@ export async function perform(
 export class Steps {
   readonly #t: ScenarioContext
   readonly #injections: Injections
+  readonly #timed: TimedSteps
   readonly #values = new Map<string, Remembered>()
   /** false from a fault until the cluster is seen to have recovered */
   #isSettled = true
+  #current: Step = {}
 
-  constructor(t: ScenarioContext, injections: Injections) {
+  constructor(t: ScenarioContext, injections: Injections, timed: TimedSteps) {
+    this.#timed = timed
     this.#t = t
     this.#injections = injections
   }
@@ -49,8 +58,13 @@ export class Steps {
   /** `following` are the later steps of its case. */
   async take(step: Step, following: Step[]): Promise<void> {
     if (step.fault !== undefined) this.#isSettled = false
-    await this.#act(step)
+    this.#current = step
+    if (!(await this.#timed.assert(step))) await this.#act(step)
     if (this.#isRecovering && !recoversLater(following)) await this.#expectHealthy()
+  }
+
+  beforeAction(fault: Step, action: Action): Promise<void> {
+    return this.#timed.start({ acting: this.#current, fault, action }, (step, since) => this.#act(step, since))
   }
 
   get #isRecovering(): boolean {
@@ -62,7 +76,7 @@ export class Steps {
     return longForm(action ?? {}).command !== undefined && this.#injections.names.needPrimary(on)
   }
 
-  async #act(step: Step): Promise<unknown> {
+  async #act(step: Step, since?: Since): Promise<unknown> {
     const t = this.#t
     const { fault, heal, wait, check, remember, compare, from, within, changed, expected } = step
     const question = step.manual ?? step.task
@@ -71,11 +85,11 @@ export class Steps {
     if (wait) return this.#wait(wait, step)
     if (question !== undefined) return t.ask(question, { expected, task: step.task !== undefined })
     if (this.#isRecovering && this.#runsOnPrimary(step)) await t.expectServed(t.cluster.nodes)
-    const where = await this.#where(step)
+    const where = { ...(await this.#where(step, since)), ...(since && { since }) }
     const source = typeof check === 'string' ? this.#checks[this.#checkNamed(check)] : (check ?? step.do ?? from)
     // With `within`, the step may be waiting for fencing to power the node on.
     if (longForm(source ?? {}).command && !within) this.#injections.requireRunning(step.on ?? [])
-    if (step.do) return t.run(step.do, where)
+    if (step.do) return t.run(step.do, { ...where, undo: this.#undoOf(step) })
     if (check)
       return t.check(typeof check === 'string' ? this.#checkNamed(check) : check, { ...where, within, for: step.for })
     if (remember !== undefined && from)
@@ -96,11 +110,26 @@ export class Steps {
     this.#isSettled = !this.#injections.areOpen
   }
 
-  async #where({ on, as }: Step): Promise<SourceOptions> {
+  #undoOf({ undo }: Step): string | StepSource | undefined {
+    const { on, ...source } = longForm(undo ?? {}) as { on?: string }
+    if (on === undefined) return undo
+    const { names, findings } = this.#injections
+    if (atKey('undo', () => names.roleOf(on)) === 'primary') {
+      findings.needs.add('holder')
+      return { ...source, on: 'primary' }
+    }
+    const [machine, other] = names.find(on) ?? []
+    if (!machine || other) throw new PlanMistake(['undo', 'on'], 'must be `primary`, or the name of one machine')
+    return { ...source, on: machine }
+  }
+
+  async #where({ on, as }: Step, since?: Since): Promise<SourceOptions> {
     const { names, findings } = this.#injections
     const role = on?.length === 1 && as === undefined ? atKey('on', () => names.roleOf(on[0] ?? '')) : undefined
     // `t` resolves these roles at each poll, so a check follows a failover that is under way.
     const isFollowed = role === 'primary' || role === 'standbys' || role === 'all'
+    if (since && !isFollowed && on?.some(word => names.roleOf(word)))
+      throw new PlanMistake(['on'], 'name the nodes, or use one of: primary, standbys, all')
     if (isFollowed && role !== 'all') findings.needs.add('holder')
     return { on: isFollowed ? role : on && (await this.#injections.nodesOf(on, as)), nodes: names.single }
   }

@@ -71,8 +71,9 @@ export function stepMistakes(step: Step): Mistake[] {
     ...Object.keys(step).flatMap(key => mistakeIf(key !== action && !allowed.includes(key), key, foreign)),
     ...mistakeIf(step.remember && !step.from, 'from', 'is missing; say where to read the value'),
     ...mistakeIf(step.as && !step.on && !step.fault, 'as', 'names the nodes of `on`, which is missing'),
+    ...mistakeIf(step.since && !step.within, 'within', 'is missing; `since` says from when it counts'),
     ...mistakeIf(step.selfHealing && step.for, 'for', 'a `selfHealing` fault lasts until the cluster has repaired it'),
-    ...(['check', 'do', 'from'] as const).flatMap(key =>
+    ...(['check', 'do', 'undo', 'from'] as const).flatMap(key =>
       below([key], mistakeIf(longForm(step[key] ?? {}).absent?.some(looksLikePattern), 'absent', absentIsText)),
     ),
     ...uncheckedExpectation(step),

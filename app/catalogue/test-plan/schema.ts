@@ -17,10 +17,10 @@ export const keysByAction = {
   fault: ['on', 'as', 'with', 'for', 'service', 'selfHealing'],
   heal: [],
   wait: ['on', 'as'],
-  do: ['on', 'as'],
-  check: ['on', 'as', 'within', 'for'],
+  do: ['on', 'as', 'undo'],
+  check: ['on', 'as', 'within', 'since', 'for'],
   remember: ['from', 'on', 'as', 'within'],
-  compare: ['from', 'on', 'as', 'within', 'changed'],
+  compare: ['from', 'on', 'as', 'within', 'since', 'changed'],
   manual: [],
   task: [],
 } satisfies Partial<Record<keyof Step, (keyof Step)[]>>
@@ -31,6 +31,7 @@ const words = oneOrMore(text).meta({ textKind: 'name', shortForm: 'item' })
 const word = text.meta({ textKind: 'name' })
 const ownName = z.string().regex(/^[a-zA-Z][\w-]*$/, 'must be a name of letters, digits and dashes')
 const duration = timeOr()
+const sinceForms = 'must be `fault`, `heal` or `step`; a name may follow, as in `since: heal old`'
 
 const limits = z.strictObject(
   Object.fromEntries(
@@ -53,6 +54,9 @@ const step = z
     heal: words.describe('Heals a fault, given by its `as`, its node or its name. `all` heals every fault.'),
     wait: timeOr('served', 'healthy').describe('Waits for a time, or until the cluster is `served` or `healthy`.'),
     do: textOr(schemas.run).describe('Runs a command, sends a request or acts on a page, once.'),
+    undo: textOr(
+      schemas.run.extend({ on: word.optional().describe('`primary`, or one machine. Default: where `do` ran.') }),
+    ).describe('Reverses `do` when the case ends, however it ends.'),
     check: textOr(schemas.check).describe(
       "Checks a command, URL or page, or one of the target's `checks` by its name.",
     ),
@@ -65,6 +69,13 @@ const step = z
     with: z.record(z.string(), oneOrMore(text)).describe("The fault's parameters."),
     for: duration.describe('How long the check must hold, or how long the fault lasts before it is healed.'),
     within: duration.describe('How long the step may wait for the expected result. Default: it must hold at once.'),
+    since: z
+      .string({ error: sinceForms })
+      .refine(typed => /^(?:step|(?:fault|heal)(?:\s+\S.*)?)$/i.test(typed), sinceForms)
+      .meta({ textKind: 'name' })
+      .describe(
+        'From when `within` counts: `fault NAME`, `heal NAME`, or `step` (default). Without a name, the latest.',
+      ),
     service: z
       .enum(['moves', 'stays', 'recovers', 'may-stop'])
       .describe('What the service must do during the fault. The default depends on the fault and on the role.'),

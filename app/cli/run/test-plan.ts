@@ -9,12 +9,14 @@ import { findTwin } from '../../targets/twins.ts'
 import { variantFor } from '../../targets/variant.ts'
 import type { Options } from './options.ts'
 
-export type PlanArguments = Partial<Pick<Options, 'target' | 'variant' | 'case' | 'shard' | 'workers' | 'short'>>
+export type PlanArguments = Partial<
+  Pick<Options, 'target' | 'variant' | 'case' | 'shard' | 'workers' | 'short' | 'plan'>
+>
 
 /** The chosen cases, and the one cluster that runs them all. Undefined if no plan is named. Throws ExitError 2. */
 export async function casesAskedFor(
   typed: string[],
-  { target, variant, case: asked = [], shard, workers = 1, short }: PlanArguments,
+  { target, variant, case: asked = [], shard, workers = 1, short, plan }: PlanArguments,
 ): Promise<{ usual: OpenTarget; scenarios: CatalogueEntry[] } | undefined> {
   const path = typed.find(isPlanFile)
   if (path === undefined)
@@ -31,7 +33,7 @@ export async function casesAskedFor(
   const twin = variant === undefined ? findTwin(target) : undefined
   const suited = twin && variantFor(twin, scenarios)
   if (suited !== undefined && suited !== twin?.demonstrations[0])
-    return casesAskedFor(typed, { target, variant: suited, case: asked })
+    return casesAskedFor(typed, { target, variant: suited, case: asked, plan })
 
   const casesOf = (scenario: CatalogueEntry): string => testPlanOf([scenario])?.cases.join(', ') ?? ''
   for (const scenario of scenarios) {
@@ -45,6 +47,10 @@ export async function casesAskedFor(
     if (asked.length > 0 && scenario.testPlan?.cases[1] !== undefined)
       process.stderr.write(`the cases ${casesOf(scenario)} continue each other, so they run together\n`)
   }
+  // A dry run shows each warning at its step.
+  for (const { id, chosen, steps } of plan ? [] : (testPlanOf(scenarios)?.event.cases ?? []))
+    for (const { number, warning } of steps)
+      if (chosen && warning) process.stderr.write(`warning: case ${id}, step ${number}: ${warning}\n`)
   return { usual, scenarios }
 }
 

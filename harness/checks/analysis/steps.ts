@@ -7,6 +7,7 @@ import { evidenceOf } from './evidence.ts'
 import { conclude, finding, type Finding } from './findings.ts'
 import { explainedBy, explainedByHost, lateWithHost, overloadedHost } from '../tolerances/overloaded-host.ts'
 import { atTime } from './say.ts'
+import { sayMeasured } from '../../history/timing.ts'
 
 /** A check whose verdict is the worst result of the scenario's assertions that name it. */
 export function assertedCheck(about: Omit<Check, 'bounds' | 'unwatched' | 'applies' | 'judge'>): Check {
@@ -54,7 +55,11 @@ export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefi
  * An overloaded host can explain a timeout, if its delay was as long as the wait, and a poll that observed nothing. It
  * never explains a wrong observation.
  */
-function explanationOf(view: ScenarioView, { t, within, unseen }: StepEvent): Finding | undefined {
+function explanationOf(view: ScenarioView, { t, within, unseen, timing }: StepEvent): Finding | undefined {
+  if (timing?.heldAfterMs !== undefined) {
+    const { heldAfterMs, limitMs } = timing
+    return explainedByHost(view, [{ byMs: heldAfterMs - limitMs, from: t - heldAfterMs, to: t }])
+  }
   if (unseen === true) return lateWithHost(view, [t])
   if (within === undefined) return undefined
   const waitedMs = milliseconds(within)
@@ -82,7 +87,10 @@ function asserted(view: ScenarioView, name: string): StepEvent[] {
   return evidenceOf(view).steps.filter(({ check, unwatched }) => check === name && unwatched === undefined)
 }
 
-function said({ title, expected = nothing, observed = nothing, seenLast, within, for: length, t }: StepEvent): Finding {
+function said(step: StepEvent): Finding {
+  const { title, expected = nothing, observed = nothing, seenLast, within, for: length, timing, t } = step
+  if (timing)
+    return finding(`${title}: expected ${expected}. ${sayMeasured(timing)}; ${seenLast ?? observed} (${atTime(t)})`, t)
   if (seenLast === undefined) return finding(`${title}: expected ${expected}; observed ${observed} (${atTime(t)})`, t)
   // The first line repeats the title, and the others are the polls.
   const polls = observed.split('\n').slice(1)

@@ -26,7 +26,10 @@ export const faultEvent = z
     phase,
     detail: z.string().optional(),
     limitMs: z.number().optional().describe("With requested: the fault's deadline, in milliseconds from this event."),
-    tookMs: z.number().optional().describe('With healed: how many milliseconds before this event the heal began.'),
+    tookMs: z
+      .number()
+      .optional()
+      .describe('With proven or healed: how many milliseconds before this event the injection or the heal began.'),
     description: z.string().optional().describe('With requested, for a user-defined fault: what it does.'),
     effect: z.enum(effects).optional().describe('With requested: what it does to its node.'),
     plannedOutage: z.literal(true).optional().describe('With requested: the service may stop until the heal.'),

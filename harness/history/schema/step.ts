@@ -40,6 +40,28 @@ export const stepEvent = z
     outcome: outcome.optional(),
     within: z.string().optional().describe('The time within which the condition had to become true.'),
     for: z.string().optional().describe('The time for which it had to stay true.'),
+    timing: z
+      .strictObject({
+        limitMs: z.number(),
+        since: z.enum(['fault', 'heal']),
+        step: z.string().describe('The number of the step with that action, and its case if that is another.'),
+        heldAfterMs: z.number().optional().describe('From this time on, every reading was as expected.'),
+        unmetAfterMs: z.number().optional().describe('The last wrong reading began at this time.'),
+      })
+      .optional()
+      .describe('A time limit that counts from a fault or a heal, and the times that were measured from it.'),
+    change: z
+      .strictObject({
+        what: z.string(),
+        node: z.string().optional(),
+        byPerson: z.literal(true).optional(),
+        lease: z.string().optional().describe('Its id in the journal, if it has an undo.'),
+        undo: z.string().optional(),
+        existed: z.literal(true).optional().describe('Its result was there before, so the undo is not run.'),
+      })
+      .optional()
+      .describe("What the scenario's own command or task changes."),
+    undoes: z.string().optional().describe('The lease of the change that was undone.'),
     unseen: z.boolean().optional().describe('The last poll got no usable answer.'),
     productError: z
       .boolean()

@@ -6,6 +6,7 @@ const plannedStep = z.strictObject({
   number: z.number().describe('Its place in the case, from 1.'),
   title: z.string(),
   expected: z.string().optional(),
+  warning: z.string().optional().describe('Why it may not test what its author means.'),
   digest: z.string().optional().describe('Changes if its action is edited.'),
 })
 export type PlannedStep = ObjectOf<typeof plannedStep>

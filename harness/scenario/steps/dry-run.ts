@@ -19,7 +19,7 @@ export type DryRunEvent =
       'check' | 'expected' | 'rows' | 'within' | 'for' | 'action'
     >)
   | ({ does: 'fault'; fault: Fault; undo: string } & InjectOptions)
-  | { does: 'command'; command: string; timeout?: Duration }
+  | { does: 'command'; command: string; timeout?: Duration; undo?: string }
   | { does: 'heal'; fault: Fault }
   | { does: 'hold'; length: Duration; until?: 'failover' }
 
@@ -47,7 +47,7 @@ export class RehearsedStory extends Story {
     this.#emit({ does: 'step', title, for: length })
   }
 
-  override wouldRun(command: string, options?: { timeout?: Duration }): void {
+  override wouldRun(command: string, options?: { timeout?: Duration; undo?: string }): void {
     this.#emit({ does: 'command', command, ...options })
   }
 

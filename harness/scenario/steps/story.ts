@@ -49,6 +49,8 @@ export interface Expectation<T> {
   acts?: boolean
   /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */
   action?: StepEvent['action']
+  /** @internal recorded at its beginning and, with what `look` has added, at its end */
+  recorded?: Pick<StepEvent, 'change' | 'timing'>
   /** collects evidence after the last poll, whatever the outcome, instead of keeping what that poll read */
   evidence?: (signal: AbortSignal) => Promise<Evidence[]>
 }
@@ -150,7 +152,7 @@ export class Story {
   }
 
   /** Tells `--plan` what the latest step runs, and for how long at most. A real run ignores it. */
-  wouldRun(_command: string, _options?: { timeout?: Duration }): void {}
+  wouldRun(_command: string, _options?: { timeout?: Duration; undo?: string }): void {}
 
   /** Takes one measurement on a node, and records it or its error as a sample of `probe` for the checks. */
   async measure(probe: string, node: string, observe: () => Promise<unknown>): Promise<void> {
@@ -169,7 +171,7 @@ export class Story {
   async expect<T>(title: string, expectation: Expectation<T>): Promise<T | undefined> {
     requireExpectation(title, expectation)
     const check = resolveId('check', expectation.check, this.#checks)
-    const { expected, rows, within, for: duration, needs = [], action } = expectation
+    const { expected, rows, within, for: duration, needs = [], action, recorded } = expectation
     const step = this.#next()
     const common = {
       type: 'step' as const,
@@ -182,11 +184,13 @@ export class Story {
       ...(within ? { within } : {}),
       ...(duration ? { for: duration } : {}),
       ...(action && { action }),
+      ...recorded,
     }
     const takenOut = this.#without.has(check)
     const unwatched = takenOut ? undefined : (expectation.unreadable ?? this.#unchecked(needs))
     if (takenOut || unwatched !== undefined) {
-      if (action) this.#history.append({ type: 'step', step, phase: 'begin', title, stage: this.#stage, action })
+      if (action)
+        this.#history.append({ type: 'step', step, phase: 'begin', title, stage: this.#stage, action, ...recorded })
       if (expectation.acts) await expectation.look(this.signal).catch(() => undefined)
       this.#history.append({
         type: 'step',
@@ -247,7 +251,9 @@ export class Story {
     const { text: title, expected = title, task } = question
     const asserted = !task && { check: stepsCheck, expected }
     const common = { type: 'step' as const, step: this.#next(), title, stage: this.#stage, ...asserted }
-    this.#history.append({ ...common, phase: 'begin' })
+    // The task of a fault has its own signal, and is undone with that fault.
+    const change = task && signal === this.signal && { change: { what: title, byPerson: true as const } }
+    this.#history.append({ ...common, ...change, phase: 'begin' })
     this.#unsettled.add(title)
     using _ = { [Symbol.dispose]: () => this.#unsettled.delete(title) }
     const answer = await this.#person(question, signal).catch((error: unknown) => {

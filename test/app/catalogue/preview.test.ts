@@ -47,7 +47,10 @@ const lostWith =
   }
 
 test('every kind of fault that a scenario can inject says what it runs', () => {
-  expect(Object.values(faultKinds).flatMap(kind => ('plan' in kind ? [] : kind.name))).toEqual(['in-sync-change'])
+  expect(Object.values(faultKinds).flatMap(kind => ('plan' in kind ? [] : kind.name))).toEqual([
+    'in-sync-change',
+    'step-change',
+  ])
 })
 
 test.for([

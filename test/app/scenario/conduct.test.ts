@@ -146,7 +146,7 @@ test('Ctrl-C in the middle of a fault heals it', async () => {
     }),
     run,
   )
-  expect(result).toMatchObject({ verdict: 'interrupted', why: 'interrupted; everything was healed' })
+  expect(result).toMatchObject({ verdict: 'interrupted', why: 'interrupted; every fault was healed' })
   expect(run.access.power_['primary-node']).toBe('on')
 })
 

@@ -35,7 +35,7 @@ test.each<[string, Partial<EndedScenario>, string, string, boolean]>([
     'an interruption comes before a failure',
     { verdicts: [fail], interrupted: true },
     'interrupted',
-    'interrupted; everything was healed',
+    'interrupted; every fault was healed',
     true,
   ],
   [

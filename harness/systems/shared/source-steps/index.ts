@@ -1,11 +1,12 @@
 // `t.run()`, `t.check()`, `t.read()` and `t.compare()`, on any system.
 import { scenarioSteps } from '../../../checks/status/scenario-steps.ts'
-import { nameOf } from '../../../cluster.ts'
+import { nameOf, type NodeLike } from '../../../cluster.ts'
 import { message, nested } from '../../../message.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import {
   runAction,
   type Remembered,
+  type Since,
   type SourceOptions,
   type SourceSteps,
   type StepCluster,
@@ -34,8 +35,13 @@ import {
 import { comparedWith, withValue, type Value } from '../../../sources/values.ts'
 import { type Reach, noPrimary } from '../../../sources/where.ts'
 import { expectationOf } from '../../../sources/conditions.ts'
+import type { Fault } from '../../../fault.ts'
+import type { StepEvent } from '../../../history/history.ts'
+import { milliseconds } from '../../../time/duration.ts'
+import { Stopwatch, type Look, type Timeline } from './stopwatch.ts'
+import { sayAt, Undo, wasThereBefore } from './undo.ts'
 
-/** What a run gives these steps. A dry run has no `reach` and no `beforeChange`. */
+/** What a run gives these steps. A dry run has none of the optional parts. */
 export interface StepParts {
   story: Story
   unique: string
@@ -44,6 +50,9 @@ export interface StepParts {
   noPrimary: string | undefined
   reach?(): Reach
   beforeChange?(nodes: string[]): Promise<AfterChange>
+  /** Journals the change, and makes it. `needsUndo` is asked afterwards. */
+  journalled?(change: Fault, needsUndo: () => boolean): Promise<void>
+  timeline?: Timeline
 }
 
 /** A busy node may report its role late. */
@@ -66,26 +75,16 @@ export class Steps implements SourceSteps {
   }
 
   readonly run: SourceSteps['run'] = async (written, options = {}) => {
-    requireOptions('run', options, [])
+    requireOptions('run', options, ['undo'])
     const { story, beforeChange } = this.#parts
     const reader = this.#reader('run', written, options, 'primary')
+    const undo = options.undo === undefined ? undefined : this.#undoOf(reader, options.undo, options)
     const places: Place[] = story.dryRun ? [{}] : await this.#placesOf(reader)
     const { intact, impaired } = this.#reach()
     const afterChange = await beforeChange?.([...intact, ...impaired].map(nameOf))
     const outputs: string[] = []
     try {
-      for (const place of places) {
-        const on = place.node ? [place.node.name] : reader.source.on
-        await this.#expect(options.title ?? titleOn(this.#called(reader), on), reader, {
-          acts: true,
-          action: { name: runAction, on: String(on ?? '') },
-          async look(signal) {
-            const answer = await reader.read(place, signal)
-            outputs.push(answer.value)
-            return reader.concluded([answer])
-          },
-        })
-      }
+      for (const place of places) outputs.push(await this.#act(reader, place, { title: options.title, undo }))
     } finally {
       // A command that fails may have changed something too.
       if (!story.signal.aborted) await afterChange?.()
@@ -94,7 +93,7 @@ export class Steps implements SourceSteps {
   }
 
   readonly check: SourceSteps['check'] = async (written, options = {}) => {
-    requireOptions('check', options, ['within', 'for'])
+    requireOptions('check', options, ['within', 'for', 'since'])
     const { within, for: length } = options
     const reader = this.#reader('check', written, options, 'all')
     const what =
@@ -103,6 +102,7 @@ export class Steps implements SourceSteps {
         : this.#called(reader)
     const title = options.title ?? titleOn(what, reader.source.on)
     const look = (signal: AbortSignal): ReturnType<StepReader['look']> => reader.look(signal)
+    if (sinceIn(options)) return this.#time(title, reader, options, { look })
     if (within !== undefined)
       await this.#expect(title, reader, { within, look: reader.source.page ? look : confirmed(look) })
     if (length !== undefined) await this.#expect(title, reader, { for: length, look })
@@ -137,34 +137,112 @@ export class Steps implements SourceSteps {
   }
 
   readonly compare: SourceSteps['compare'] = async (remembered, options = {}) => {
-    requireOptions('compare', options, ['from', 'within', 'changed'])
+    requireOptions('compare', options, ['from', 'within', 'changed', 'since'])
     const earlier = this.#remembered.get(remembered)
     if (!earlier) throw new TypeError('t.compare() takes what `await t.read()` has returned')
     const { from, within, changed } = options
     const { on = 'primary', ...source } = earlier.reader.source
     const reader =
       from === undefined
-        ? this.#placed('read', source, earlier.reader.variables, { on: options.on, usual: on })
+        ? this.#placed('read', source, earlier.reader.variables, { ...options, usual: on })
         : this.#reader('read', from, options, on)
     if (Boolean(reader.source.confidential) !== Boolean(source.confidential))
       throw new TypeError('`confidential` must be the same in both sources of a comparison')
     const value = earlier.value ? quotedLines(earlier.value.lines) : remembered.text
     const what = message('step.compare', 'compare {name}', { name: remembered.name })
-    await this.#expect(options.title ?? titleOn(what, reader.source.on), reader, {
+    const title = options.title ?? titleOn(what, reader.source.on)
+    const comparison = {
       expected: changed
         ? message('reason.other-value', 'a value other than {value}', { value })
         : message('reason.same-value', 'the same as before: {value}', { value }),
-      ...(within !== undefined && { within }),
-      look: signal =>
+      look: (signal: AbortSignal) =>
         reader.look(signal, answers =>
           answers.map(one =>
             comparedWith(withValue(one, reader, false), earlier.value, { called: 'the remembered value', changed }),
           ),
         ),
+    }
+    if (sinceIn(options)) return this.#time(title, reader, options, comparison)
+    await this.#expect(title, reader, { ...comparison, ...(within !== undefined && { within }) })
+  }
+
+  async #act(reader: StepReader, place: Place, { title, undo }: { title?: string; undo?: Undo }): Promise<string> {
+    const { story, journalled } = this.#parts
+    const node = place.node?.name
+    const on = node === undefined ? reader.source.on : [node]
+    const change: StepEvent['change'] = { what: sayAt(place, reader), node, undo: undo?.say(place) }
+    let output = ''
+    const act = (): Promise<void> =>
+      this.#expect(title ?? titleOn(this.#called(reader), on), reader, {
+        acts: true,
+        action: { name: runAction, on: String(on ?? '') },
+        recorded: { change },
+        async look(signal) {
+          // An aborted command may go on running on its node, and make its change after the undo.
+          const answer = await reader.read(place, undo ? new AbortController().signal : signal)
+          output = answer.value
+          if (undo && wasThereBefore(answer)) change.existed = true
+          return reader.concluded([answer])
+        },
+      })
+    story.signal.throwIfAborted()
+    if (!undo || story.dryRun) return act().then(() => output)
+    if (!journalled) throw new TypeError('`undo` works only in a scenario that Haywire runs')
+    let acted: Promise<void> | undefined
+    const underLease = async (lease: string): Promise<void> => {
+      change.lease = lease
+      await Promise.allSettled([(acted = act())])
+    }
+    await journalled(undo.changeAt(place, { act: underLease, secrets: this.#secrets }), () => !change.existed)
+    await acted
+    return output
+  }
+
+  #undoOf(action: StepReader, written: string | StepSource, { nodes }: SourceOptions): Undo {
+    const { on, ...keys } = (typeof written === 'string' ? { command: written } : written) as { on?: NodeLike }
+    const { source, variables } = this.#parsed('run', keys, nodes)
+    const isRole = on === 'primary'
+    if (isRole && this.#parts.noPrimary !== undefined)
+      throw new TypeError(`\`undo\` needs the primary, but ${this.#parts.noPrimary}`)
+    const machine = on === undefined || isRole ? undefined : machineNamed(nameOf(on), action.target)
+    return new Undo(action, this.#readerOf('run', source, variables), isRole ? on : machine && [machine.name])
+  }
+
+  /** Starts to read now, and leaves the assertion to the step's turn. */
+  #time(
+    title: string,
+    reader: StepReader,
+    options: Pick<Expectation<unknown>, 'within' | 'for'>,
+    { look, expected = expectationOf(reader.source) }: { look: Look; expected?: string },
+  ): void {
+    const { within, for: length } = options
+    const { timeline } = this.#parts
+    const since = sinceIn(options)
+    if (!within || !since?.defer) throw new TypeError('`since` works only in a test plan, and needs `within`')
+    const watch = timeline && new Stopwatch(look, milliseconds(within), since, timeline)
+    const shown = reader.redacted(filledIn(expected, { variables: reader.variables }))
+    since.defer(async () => {
+      await this.#expect<unknown>(
+        title,
+        reader,
+        watch
+          ? { expected: shown, recorded: { timing: watch.timing }, look: signal => watch.result(signal) }
+          : { expected: `${shown}, counted from the ${since.action} in step ${since.step}`, within, look },
+      )
+      if (length !== undefined) await this.#expect(title, reader, { for: length, look })
     })
   }
 
-  #reader(use: Use, written: string | StepSource, { on, nodes = {} }: SourceOptions, usual: On): StepReader {
+  #reader(use: Use, written: string | StepSource, options: SourceOptions, usual: On): StepReader {
+    const { source, variables } = this.#parsed(use, written, options.nodes)
+    return this.#placed(use, source, variables, { ...options, usual })
+  }
+
+  #parsed(
+    use: Use,
+    written: string | StepSource,
+    nodes: SourceOptions['nodes'] = {},
+  ): Pick<StepReader, 'source' | 'variables'> {
     const { target } = this.#driver.cluster
     const known = { ...this.#variables }
     for (const [name, node] of Object.entries(nodes)) {
@@ -181,19 +259,17 @@ export class Steps implements SourceSteps {
       ([name]) => !name.startsWith('HAYWIRE_VALUE_') || JSON.stringify(source).includes(name),
     )
     const extract = source.extract && filledIn(source.extract, { variables: known }, RegExp.escape)
-    return this.#placed(
-      use,
-      completed({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
-      Object.fromEntries(used),
-      { on, usual },
-    )
+    return {
+      source: completed({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
+      variables: Object.fromEntries(used),
+    }
   }
 
   #placed(
     use: Use,
     source: ParsedSource,
     variables: Record<string, string>,
-    { on = source.on, usual }: Pick<SourceOptions, 'on'> & { usual: On },
+    { on = source.on, usual, since }: Pick<SourceOptions, 'on'> & { usual: On; since?: Since },
   ): StepReader {
     const driver = this.#driver
     if (on !== undefined && !isOnEachNode(source))
@@ -204,7 +280,23 @@ export class Steps implements SourceSteps {
     if (refersToPrimary(placed) && this.#parts.noPrimary !== undefined)
       throw new TypeError(`the step needs the primary, but ${this.#parts.noPrimary}. Name a node with \`on\``)
     requireVerifiable(use, placed, driver.cluster.target)
-    return new StepReader(use, placed, { driver, variables, secrets: this.#secrets, reach: () => this.#reach() })
+    return this.#readerOf(use, placed, variables, since?.action === 'heal' ? since.nodes : [])
+  }
+
+  /** The `returning` nodes are read although their heal is still under way. */
+  #readerOf(use: Use, source: ParsedSource, variables: Record<string, string>, returning: string[] = []): StepReader {
+    const driver = this.#driver
+    const reach = (): Reach => {
+      const { intact, impaired, sidelined = [] } = this.#reach()
+      const present = [...intact, ...impaired].map(nameOf)
+      const back = driver.cluster.target.nodes.filter(({ name }) => returning.includes(name) && !present.includes(name))
+      return {
+        intact,
+        impaired: [...impaired, ...back],
+        sidelined: sidelined.filter(name => !returning.includes(name)),
+      }
+    }
+    return new StepReader(use, source, { driver, variables, secrets: this.#secrets, reach })
   }
 
   /** A dry run shows the source on a line of its own. */
@@ -246,8 +338,16 @@ export class Steps implements SourceSteps {
     const limitMs = timeoutOf(source) ?? (own.action ? actionLimitMs : readLimitS * 1000)
     const preposition = source.command === undefined ? 'for' : 'on'
     const where = source.on ? `${preposition} ${sayOn(source.on)}${source.clientCommand ? ',' : ':'} ` : ''
-    story.wouldRun(where + saySource(source), own.within ? {} : { timeout: `${limitMs / 1000}s` })
+    const undo = own.recorded?.change?.undo
+    story.wouldRun(where + saySource(source), {
+      ...(!own.within && { timeout: `${limitMs / 1000}s` }),
+      ...(undo !== undefined && { undo: `Haywire runs at the end, ${undo}` }),
+    })
   }
+}
+
+function sinceIn(options: object): Since | undefined {
+  return (options as { since?: Since }).since
 }
 
 function titleOn(what: string, on: On | undefined): string {

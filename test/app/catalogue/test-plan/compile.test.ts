@@ -133,6 +133,7 @@ test('plans have every fault, except the parts of longer procedures', () => {
     'new-software',
     'restore-version',
     'save-platform-state',
+    'step-change',
     'upgrade',
   ])
   // A kind that is copied from another must not inject that one.

@@ -1,0 +1,61 @@
+// Finds the fault or heal from which a step's `within` counts, and warns of a `within` that would measure nothing.
+import type { Since } from '../../../harness/scenario/source-steps.ts'
+import { spelt, unknownName } from './mistake.ts'
+import type { Step } from './schema.ts'
+
+export interface Origin {
+  action: Since['action']
+  /** the step that acts */
+  step: Step
+  /** the step that has injected the fault, if `since` names one */
+  fault: Step | undefined
+}
+
+/** Undefined if the time counts from the step itself. Throws if no `earlier` step is the one that `since` names. */
+export function originOf({ since = 'step' }: Step, earlier: readonly Step[]): Origin | undefined {
+  const [, word, name] = /^(fault|heal)(?:\s+(.+))?$/i.exec(since) ?? []
+  const action = spelt(word ?? '', ['fault', 'heal'])
+  if (!action) return undefined
+  const faults = earlier.filter(({ fault }) => fault !== undefined)
+  const fault = faults.findLast(one => name === undefined || spelt(name, namesOf(one)) !== undefined)
+  if (!fault)
+    throw new Error(name ? unknownName('fault', name, faults.flatMap(namesOf)) : 'no earlier step has a fault')
+  const heal = earlier.slice(earlier.indexOf(fault)).find(one => heals(one, fault))
+  if (action === 'fault') {
+    // Haywire keeps a fault until the cluster has reacted, and that wait would count against the cluster.
+    if (heal && !fault.selfHealing)
+      throw new Error('that fault is healed by now; put this step before its heal, or write `since: heal`')
+    return { action, step: fault, fault }
+  }
+  const step = name === undefined ? earlier.findLast(one => one.heal ?? heals(one, one)) : heal
+  if (!step) throw new Error(`no earlier step heals ${name ?? 'a fault'}`)
+  return { action, step, fault: name === undefined ? undefined : fault }
+}
+
+/** The words by which a later step may refer to this step's fault. */
+export function namesOf({ as, fault, on }: Step): string[] {
+  return [as, fault, on?.length === 1 ? on[0] : undefined].flatMap(name => name ?? [])
+}
+
+/** Set if Haywire waits for the cluster between the last action and the start of this step's `within`. */
+export function warningFor({ within, since, remember }: Step, earlier: readonly Step[]): string | undefined {
+  if (!within || since || remember) return undefined
+  const index = earlier.findLastIndex(({ fault, heal }) => fault ?? heal)
+  const [last, ...later] = index < 0 ? [] : earlier.slice(index)
+  if (!last) return undefined
+  const action = (last.heal ?? last.for) ? 'heal' : 'fault'
+  const acts = (step: Step): boolean => (step.do ?? step.task) !== undefined
+  // The commands that directly follow a heal come before the wait for health.
+  const isRecovery = (at: number): boolean => action === 'heal' && later.slice(0, at).every(acts)
+  if (later.some((step, at) => acts(step) && !isRecovery(at))) return undefined
+  const named = earlier.findLast(one => one.as && one.fault && (last.heal ? spelt(one.as, last.heal) : one === last))
+  return (
+    `\`within: ${within}\` does not measure the time since the ${action}, because Haywire first waits for the ` +
+    `cluster. To measure it, add \`since: ${action}${named ? ` ${named.as}` : ''}\`. Otherwise add \`since: step\`.`
+  )
+}
+
+function heals(step: Step, fault: Step): boolean {
+  if (step === fault) return step.fault !== undefined && Boolean(step.for ?? step.selfHealing)
+  return step.heal?.some(word => spelt(word, ['all', ...namesOf(fault)]) !== undefined) ?? false
+}

@@ -1,0 +1,62 @@
+// The changes that the steps of a run have made, or may have made, and that Haywire has not undone.
+import type { Outline } from '../../harness/history/outline.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { message } from '../../harness/message.ts'
+
+export interface RemainingChange {
+  scenario: string
+  planStep?: { case: string; number: number }
+  /** the command, the request, the clicks or the task */
+  what: string
+  node?: string
+  why: keyof typeof whyItRemains
+  /** how to undo it by hand, if the step has an `undo` */
+  undo?: string
+}
+
+export const remainingTitle = message('case.remaining-changes', 'Changes that were not undone')
+
+export const whyItRemains = {
+  'no-undo': message('case.change-no-undo', 'The step has no undo'),
+  unfinished: message('case.change-unfinished', 'The step failed or was interrupted, and may be partly done'),
+  task: message('case.change-task', 'A person was asked to do it'),
+  'not-undone': message('case.change-not-undone', 'Its undo is not shown to have worked'),
+  existed: message('case.change-existed', 'Its undo was not run, because the step found its result already there'),
+}
+
+/** In the order in which they were made. The guardian undoes a change after the end of its scenario. */
+export function remainingChangesIn(outline: Outline): RemainingChange[] {
+  const steps = outline.filter(event => event.type === 'step')
+  const undone = new Set(steps.flatMap(({ undoes }) => undoes ?? []))
+  return steps.flatMap(({ step, phase, change }, index) => {
+    if (phase !== 'begin' || !change || undone.has(change.lease ?? '')) return []
+    const { what, node, undo, byPerson } = change
+    const end = steps.find((one, at) => at > index && one.step === step)
+    const around = steps.findLast((one, at) => at < index && one.planStep)
+    const withUndo = end?.change?.existed ? 'existed' : 'not-undone'
+    const withoutUndo = end?.outcome === 'pass' ? 'no-undo' : 'unfinished'
+    return {
+      scenario: step.replace(/#\d+$/, ''),
+      ...(around?.phase === 'begin' && { planStep: around.planStep }),
+      what,
+      ...(node !== undefined && { node }),
+      why: byPerson ? 'task' : undo === undefined ? withoutUndo : withUndo,
+      ...(undo !== undefined && withUndo !== 'existed' && { undo }),
+    }
+  })
+}
+
+/** `5.1 step 2` */
+export function sayMadeIn({ scenario, planStep }: RemainingChange): string {
+  return planStep ? message('case.numbered-step', '{case} step {number}', planStep) : displayId('scenario', scenario)
+}
+
+export function sayUndo(undo: string): string {
+  return message('case.undo-by-hand', 'To undo it by hand: {undo}', { undo })
+}
+
+export function sayChange(change: RemainingChange): string {
+  const { what, node, why, undo } = change
+  const byHand = undo === undefined ? '' : ` ${sayUndo(undo)}`
+  return `${sayMadeIn(change)}${node === undefined ? '' : ` on ${node}`}: "${what}". ${whyItRemains[why]}.${byHand}`
+}
