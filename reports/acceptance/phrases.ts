@@ -10,7 +10,7 @@ const english = {
   'results-with-every-attempt': 'Results of all attempts',
   'matrix-of-documents-statements': 'Requirements matrix',
   deviations: 'Deviations',
-  changes: 'Remaining changes',
+  'remaining-changes': 'Remaining changes',
   reservations: 'Open issues',
   'what-was-left-on-cluster': 'State of the cluster after the tests',
   'conditions-of-use-and-what': 'Conditions of use and deliverables',

@@ -15,7 +15,7 @@ export function changeTable({ runs, words: { t, translate } }: AcceptanceReport)
       [t('run'), 8],
       [t('step'), 18],
       [t('node'), 12],
-      [t('changes'), 31],
+      [t('remaining-changes'), 31],
       [t('reason'), 31],
     ],
     rows: runs.flatMap(({ label, judged: { verdict, remainingChanges: changes = [] } }) =>

@@ -23,7 +23,7 @@ export function sheetsOf(report: AcceptanceReport, digest: string): Sheet[] {
     ...(plan ? [cases(plan, words), caseSteps(plan, words)] : []),
     ...(hasScenarios ? [fromTable(t('test-results'), testTable(report)), scenarioSteps(report)] : []),
     fromTable(t('requirements'), matrixTable(report)),
-    fromTable(t('changes'), changeTable(report)),
+    fromTable(t('remaining-changes'), changeTable(report)),
   ].filter(({ rows }) => rows.length > 0)
 }
 

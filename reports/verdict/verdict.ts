@@ -96,7 +96,8 @@ export function verdictOf(
     }),
     scenarios,
     ...(killed && { killed }),
-    ...(remainingChanges.length > 0 && { remainingChanges }),
+    // It replaces the list in run.json, which is from before `haywire heal`.
+    remainingChanges: remainingChanges.length > 0 ? remainingChanges : undefined,
     ...figuresOf(views),
   }
 }

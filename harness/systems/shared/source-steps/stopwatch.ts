@@ -105,6 +105,11 @@ export class Stopwatch {
       holds === true && last.places.every(place => places.includes(place))
     const firstGood = readings[readings.findLastIndex(one => !isGood(one)) + 1]
     const lastBad = readings.findLast(({ holds }) => holds === false)
+    const firstBad = this.#readings.find(({ holds }) => holds === false)?.from ?? Infinity
+    const passing = readings.find(one => isGood(one) && one.from > firstBad && one.to - earliest <= timing.limitMs)
+    // The step may be about a state that ended while Haywire was waiting.
+    if (passing && !firstGood)
+      throw new NoEvidence(`it held after ${sayMs(passing.to - earliest)}, but no longer at this step: ${observed}`)
     if (firstGood) timing.heldAfterMs = Math.ceil(firstGood.to - earliest)
     if (lastBad && lastBad.from > latest) timing.unmetAfterMs = Math.floor(lastBad.from - latest)
     const { limitMs, heldAfterMs = Infinity, unmetAfterMs = 0 } = timing
