@@ -19,6 +19,7 @@ import { readAll, uncheckedBy, type ReadingFound } from './readings.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
 import { probesCatchUp, steadyWithinFor } from './steady.ts'
+import { openLeases, stepChange } from '../../harness/leases/journal.ts'
 
 /** The result of a scenario that does not start. */
 export async function resultIfNotStarted(
@@ -37,7 +38,11 @@ export async function resultIfNotStarted(
       ),
     )
   if (interrupted.aborted) return notBegun(scenario, 'interrupted', 'interrupted before it began')
-  const { made: left, leases } = journal.read()
+  const state = journal.read()
+  const { made: left, leases } = state
+  // The cluster may look healthy, while the next case takes away what is left of its redundancy.
+  const open = openLeases(state).find(({ fault }) => context.target.testPlan ?? fault.kind === stepChange)
+  if (open) return notBegun(scenario, 'unfit', `${open.fault.title} is not healed`)
   if (
     scenario.needs.includes('upgrade') &&
     !('back' in (context.target.upgrade ?? {})) &&

@@ -13,6 +13,7 @@ x-steps:
       steps: [{ click: High Availability Status }]
       expect: [Degraded, Active Server public address ($HAYWIRE_PRIMARY_ADDRESS)]
     within: 30s
+    since: step
   - &replication-turned
     title: It now replicates from the other server
     check: { command: ha_status, expect: replication slave - Replicating from $HAYWIRE_PRIMARY }

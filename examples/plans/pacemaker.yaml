@@ -39,7 +39,7 @@ cases:
       - { fault: standby-mode, on: primary, as: old }
       - { check: { command: crm_mon -1, expect: 'Node $HAYWIRE_NODE_OLD: standby' }, on: primary }
       - { heal: old }
-      - { check: replication-page, within: 30s }
+      - { check: replication-page, within: 30s, since: step }
   - id: PM-4
     title: Maintenance mode
     expected: The resources keep running, unmanaged
@@ -55,12 +55,16 @@ cases:
       - { fault: kill-service, on: primary, with: { service: postgres }, selfHealing: true }
   - id: PM-6
     title: The primary loses power
-    expected: It is fenced, a standby is promoted, and the licence is unchanged
+    expected: It is fenced, a standby is promoted, and the licence and the configuration are kept
     covers: [R-2, R-3]
     steps:
       - { remember: licence, from: cat /etc/demo/licence }
+      - title: Change the configuration
+        do: crm_attribute --name acceptance-test --update $HAYWIRE_UNIQUE
+        undo: crm_attribute --name acceptance-test --delete
       - { fault: power-off, on: primary, as: old }
-      - { check: { command: crm_mon -1, expect: 'OFFLINE: [ $HAYWIRE_NODE_OLD ]' }, on: primary, within: 30s }
+      - { check: { command: crm_mon -1, expect: 'OFFLINE: [ $HAYWIRE_NODE_OLD ]' }, within: 60s, since: fault old }
+      - { check: { command: crm_attribute --name acceptance-test --query --quiet, expect: $HAYWIRE_UNIQUE } }
       - { compare: licence }
       - { heal: old }
   - { id: PM-7, title: The primary loses the cluster network, covers: [R-2, R-3], scenario: any/primary-partitioned }
@@ -70,8 +74,10 @@ cases:
     covers: [R-3]
     steps:
       - { fault: power-off, on: standbys }
-      - { check: { command: crm_mon -1, expect: partition WITHOUT quorum }, within: 30s }
-      - { check: { command: crm_resource --locate --resource vip 2>&1, expect: is NOT running }, within: 60s }
+      - { check: { command: crm_mon -1, expect: partition WITHOUT quorum }, within: 30s, since: fault }
+      - check: { command: crm_resource --locate --resource vip 2>&1, expect: is NOT running }
+        within: 90s
+        since: fault
       - { heal: all }
   - id: PM-9
     title: Handover

@@ -36,15 +36,15 @@ cases:
       - { title: Stop HA on the first server, fault: stop, on: first }
       - { title: Its console shows the stop, check: *stopped, on: first }
       - { title: Its GUI is down, check: *no-gui, on: first }
-      - { title: The GUI at the VIP shows the second server as active, check: *active, within: 15s }
-      - { title: The heartbeat is disconnected, check: *degraded, within: 15s }
+      - { title: The GUI at the VIP shows the second server as active, check: *active, within: 15s, since: step }
+      - { title: The heartbeat is disconnected, check: *degraded, within: 15s, since: step }
       - title: The first server is shown as standby
         check: { <<: *ha-page, expect: Standby Server public address ($HAYWIRE_ADDRESS_FIRST) }
       - { title: The synchronization is still listed, compare: synchronization }
       - { title: Start HA on the first server, heal: first }
-      - { title: It replicates from the second, check: *slave, on: first, within: 30s }
-      - { title: The second database is the master, check: *master, on: second, within: 30s }
-      - { title: The heartbeat is connected, check: *normal, within: 30s }
+      - { title: It replicates from the second, check: *slave, on: first, within: 30s, since: step }
+      - { title: The second database is the master, check: *master, on: second, within: 30s, since: step }
+      - { title: The heartbeat is connected, check: *normal, within: 30s, since: step }
       - title: Create and activate the account TEST
         do:
           page: /admin/
@@ -68,16 +68,16 @@ cases:
       - { title: Stop HA on the second server, fault: stop, on: second }
       - { title: Its console shows the stop, check: *stopped, on: second }
       - { title: Its GUI is down, check: *no-gui, on: second }
-      - { title: The GUI at the VIP shows the first server as active, check: *active, within: 15s }
-      - { title: The heartbeat is disconnected, check: *degraded, within: 15s }
+      - { title: The GUI at the VIP shows the first server as active, check: *active, within: 15s, since: step }
+      - { title: The heartbeat is disconnected, check: *degraded, within: 15s, since: step }
       - title: The second server is shown as standby
         check: { <<: *ha-page, expect: Standby Server public address ($HAYWIRE_ADDRESS_SECOND) }
       - title: The account TEST is active
         check: { page: /admin/, steps: [{ click: Accounts }], only: TEST-$HAYWIRE_UNIQUE, expect: Active }
       - { title: The second server still has no GUI, check: *no-gui, on: second }
       - { title: Start HA on the second server, heal: second }
-      - { title: It replicates from the first, check: *slave, on: second, within: 30s }
-      - { title: The heartbeat is connected, check: *normal, within: 30s }
+      - { title: It replicates from the first, check: *slave, on: second, within: 30s, since: step }
+      - { title: The heartbeat is connected, check: *normal, within: 30s, since: step }
       - title: Synchronize the account TEST
         do:
           page: /admin/

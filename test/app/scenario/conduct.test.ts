@@ -150,6 +150,28 @@ test('Ctrl-C in the middle of a fault heals it', async () => {
   expect(run.access.power_['primary-node']).toBe('on')
 })
 
+test.for([
+  ['on', 'interrupted', 'pass'],
+  ['busy', 'unhealed', 'unfit'],
+])("after Ctrl-C, a step's undo follows the heal: %s", async ([undo, verdict, next]) => {
+  const run = session()
+  run.access.readSource = async ({ url }) => {
+    run.access.done.push(url)
+    return { answer: !url.endsWith('busy'), shown: '', value: '', output: { text: '' } }
+  }
+  run.access.target.bounds.convergenceMs = 1
+  onTestFinished(() => delete run.access.target.bounds.convergenceMs)
+  const body = async cluster => {
+    await cluster.inject(powerOff('primary-node'))
+    await cluster.story.sourceSteps({ cluster }).run({ url: 'http://a/off' }, { undo: { url: `http://a/${undo}` } })
+    run.interrupt.abort(new Error('interrupted'))
+  }
+  expect(await conduct(scenario(body), run)).toMatchObject({ verdict })
+  expect(run.access.done.slice(1, 4)).toEqual(['http://a/off', 'primary-node: power on', `http://a/${undo}`])
+  const later = scenario(async cluster => (await cluster.inject(powerOff('primary-node'))).heal())
+  expect(await conduct(later, { ...run, interrupted: new AbortController().signal })).toMatchObject({ verdict: next })
+})
+
 test('a fault that cannot be undone: the run says what is left, and how to undo it', async () => {
   const access = new MemoryCluster({ target })
   const { power } = access

@@ -26,6 +26,8 @@ export interface LiteralCase extends Partial<Omit<PlannedCase, 'steps' | 'scenar
   continues?: string
   /** the standard check for split brain fails, and cites the end of this case */
   splitBrain?: true
+  /** added to the events of its assertions */
+  recorded?: Pick<StepEvent, 'change' | 'timing'>
   /** how its scenario ended, if the checks do not say */
   ending?: Ending
   /** of the product, as its scenario reports it */
@@ -108,8 +110,10 @@ function recordChain(scenario: string, chain: LiteralCase[], events: HistoryEven
   const first = events.length
   const limits = { bounds: { outageMs: 30_000 }, boundSources: { outageMs: 'the test plan' } }
   events.push({ t: nextT(events), type: 'scenario', scenario, phase: 'begin', ...limits, ...chain[0]?.begin })
-  const cited = chain.flatMap(({ id, steps = ['pass'], splitBrain }) => {
+  const cited = chain.flatMap(({ id, steps = ['pass'], splitBrain, recorded }) => {
+    const start = events.length
     for (const [index, step] of steps.entries()) recordStep(step, scenario, { case: id, number: index + 1 }, events)
+    for (const event of events.slice(start)) if (event.type === 'step' && event.check) Object.assign(event, recorded)
     return splitBrain ? [nextT(events) - 1000] : []
   })
   const asserted = events

@@ -12,7 +12,7 @@ test.for(globSync('examples/plans/*.yaml'))('every case of %s is planned, and no
 
   const { code, stdout, stderr } = await ran(runCommand(), ...words, '--plan')
   expect(code, stderr).toBe(0)
-  expect(stdout.match(/^skipped:.*/gm)).toBeNull()
+  expect(stdout.match(/^(?:skipped| +warning):.*/gm)).toBeNull()
   for (const { id, notApplicable } of parse(text).cases)
     expect(stdout).toContain(notApplicable ? `not run: case ${id}, ` : `${id}: `)
 })

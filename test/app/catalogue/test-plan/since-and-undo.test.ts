@@ -1,0 +1,52 @@
+// What the dry run says about `since` and `undo`.
+import { expect, test } from 'vitest'
+import { printPlan } from '../../../../app/catalogue/plan.ts'
+import { loadTestPlan } from '../../../../app/catalogue/test-plan/load.ts'
+import { caseWith, lab } from './plans.ts'
+
+const stop = 'fault: stop, on: primary, as: old'
+const check = 'check: status, within: 5s'
+
+async function planned(steps: string): Promise<string> {
+  const lines: string[] = []
+  await printPlan(lab, await loadTestPlan(caseWith(steps), lab), line => lines.push(line))
+  return lines.join('\n')
+}
+
+test.for([
+  [`${stop}; heal: old; ${check}`, 'since: heal old'],
+  [`${stop}; heal: all; do: ./rejoin; ${check}`, 'since: heal'],
+  [`${stop}; check: status; ${check}`, 'since: fault old'],
+  [`${stop}; do: ./sync; ${check}`, undefined],
+  [`${stop}; ${check}, since: step`, undefined],
+  [check, undefined],
+] as const)('%s: the warning says %s', async ([steps, advice]) => {
+  expect(/warning: .*? add `(.*?)`/.exec(await planned(steps))?.[1]).toBe(advice)
+})
+
+test.for([
+  [`${stop}; heal: old; ${check}, on: old, since: heal old`, 'counted from the heal in step 2'],
+  [`${stop}, for: 1min; ${check}, since: heal`, 'counted from the heal in step 1'],
+  [`${stop}; fault: isolate, on: standby; ${check}, since: fault old`, 'counted from the fault in step 1'],
+  [`remember: x, from: ./x; ${stop}; compare: x, within: 5s, since: fault`, 'counted from the fault in step 2'],
+  [`do: ./off, undo: ./on; ${check}`, 'undo: Haywire runs at the end, on the same node: ./on'],
+  [`${stop}; do: ./off, undo: { command: ./on, on: switch }`, 'at the end, on switch: ./on'],
+])('%s is planned', async ([steps, text]) => {
+  expect(await planned(steps)).toContain(text)
+})
+
+test.for([
+  [`${stop}; ${check}, since: old`, 'as in `since: heal old`'],
+  [`${stop}; ${check}, since: heal old`, 'no earlier step heals old'],
+  [`${stop}; ${check}, since: fault olde`, 'did you mean old?'],
+  [`${stop}; heal: old; ${check}, since: fault`, 'put this step before its heal'],
+  [`${stop}; check: status, since: fault`, 'within: is missing'],
+  [`${stop}; ${check}, on: standby, since: fault`, 'step 2, on: name the nodes'],
+  [`${stop}; check: status, on: primary, as: old; ${check}, on: old, since: fault`, 'old gets its meaning too late'],
+  [`${check}; do: ./off, undo: { page: /on }`, '`undo` needs `expect`'],
+  [`${check}; do: { url: /off }, undo: ./on`, '`undo` needs its own `on`'],
+  [`${check}; do: ./off, undo: { command: ./on, on: all }`, 'the name of one machine'],
+  [`${check}; do: ./off, undo: ./on $HAYWIRE_VALUE_X`, 'has no value at this step'],
+])('%s is refused', async ([steps, mistake]) => {
+  await expect(planned(steps)).rejects.toThrow(mistake)
+})

@@ -1,0 +1,120 @@
+// A step's `undo`, on two nodes that log their commands to one file.
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { connectOwnSteps } from '../../../../app/scenario/own-steps.ts'
+import { Cluster } from '../../../../harness/cluster.ts'
+import { readHistory } from '../../../../harness/history/history.ts'
+import { healRun } from '../../../../harness/leases/heal.ts'
+import { Story } from '../../../../harness/scenario/steps/story.ts'
+import { withSources } from '../../../../harness/sources/with-sources.ts'
+import { stepChangeKind } from '../../../../harness/systems/shared/source-steps/step-change.ts'
+import { remainingChangesIn } from '../../../../reports/verdict/remaining-changes.ts'
+import { localShell } from '../../../local-shell.ts'
+import { MemoryCluster } from '../../../memory-cluster.ts'
+import { runFiles } from '../../../run-files.ts'
+import { until } from '../../../until-end.ts'
+import { viewOf } from '../../checks/literal.ts'
+import { faultContract } from '../../faults/contract.ts'
+import { trioWith } from '../generic/trio.ts'
+
+const target = trioWith('endpoints: { web: "http://127.0.0.1/" }', 'onNodes: { isPrimary: "true" }')
+
+/** n1 is the primary during the steps, and n2 afterwards. */
+function lab({ wasUnhealthy = false } = {}) {
+  const files = runFiles()
+  const path = join(files.folder, 'log')
+  const memory = new MemoryCluster({ root: localShell, target })
+  const access = Object.assign(memory, { readSource: withSources(memory).readSource })
+  const interrupt = new AbortController()
+  const person = async () => ({ outcome: 'pass', by: 'Ada', via: 'terminal' })
+  const story = new Story({
+    ...files,
+    scenario: 's',
+    evidenceDir: files.folder,
+    signal: interrupt.signal,
+    without: [],
+    person,
+  })
+  const session = { ...files, access, context: { target, seed: 1 } }
+  const steps = connectOwnSteps(story, session, { live: { read: () => viewOf({}) }, participants: [] })
+  const cluster = new Cluster(target, access, {})
+  const kinds = { 'step-change': stepChangeKind(async () => ({ primary: 'n2', wasUnhealthy })) }
+  return {
+    ...{ access, files, path, story, steps, interrupt },
+    t: story.sourceSteps({ cluster, primary: async () => cluster.node('n1') }),
+    logs: (text: string) => `echo ${text} >> ${path}`,
+    log: () => (existsSync(path) ? readFileSync(path, 'utf8').trim().split('\n') : []),
+    heal: (by = 'guardian') => healRun({ ...files, access, kinds, by }),
+    remaining: () => remainingChangesIn(readHistory(join(files.folder, 'history.jsonl'))).map(({ why }) => why),
+  }
+}
+
+faultContract({
+  title: 'a command',
+  kind: stepChangeKind(async () => undefined),
+  async open() {
+    const { t, access, files } = lab()
+    await t.run('true', { undo: 'true' })
+    return { access, fault: files.journal.read().leases[0].fault }
+  },
+})
+
+test('the guardian undoes the changes newest first, each with its own node', async () => {
+  const { t, logs, log, heal, remaining, files } = lab()
+  await t.run('true', { undo: logs('first $HAYWIRE_NODE') })
+  await t.run('true', { undo: logs('second $HAYWIRE_NODE'), on: ['n1', 'n2'] })
+  await t.run('true', { undo: { command: logs('third $HAYWIRE_PRIMARY'), on: 'primary' } })
+  expect((await heal()).left).toEqual([])
+  expect(log()).toEqual(['third n2', 'second n2', 'second n1', 'first n1'])
+  expect([remaining(), files.faults()]).toEqual([[], []])
+})
+
+test.for([
+  ['exit 1', ['n1'], []],
+  ['echo demo already exists; exit 1', [], ['existed']],
+] as const)('after `%s`, the undo runs on %j', async ([command, undone, left]) => {
+  const { t, logs, log, steps, remaining } = lab()
+  await expect(t.run(command, { undo: logs('$HAYWIRE_NODE'), on: ['n1', 'n2'] })).rejects.toThrow('exited 1')
+  expect([await steps.undo(), log(), remaining()]).toEqual([[], undone, left])
+})
+
+test('after Ctrl-C, the undo waits for its command, and no other node is changed', async () => {
+  const { t, logs, log, path, steps, interrupt } = lab()
+  const command = `${logs('begun')}; until [ -e ${path}.go ]; do sleep 0.01; done; sleep 0.2; ${logs('done')}`
+  const running = Promise.allSettled([t.run(command, { undo: logs('undone'), on: ['n1', 'n2'] })])
+  await until(() => log().length > 0)
+  interrupt.abort()
+  writeFileSync(`${path}.go`, '')
+  await Promise.all([steps.undo(), running])
+  expect(log()).toEqual(['begun', 'done', 'undone'])
+})
+
+test('a failed undo is left, stops no other, and is repeated only by `haywire heal`', async () => {
+  const { t, logs, log, heal, remaining } = lab()
+  await t.run('true', { undo: logs('older') })
+  await t.run('true', { undo: { command: `${logs('newer')}; echo Later`, expect: 'Done' } })
+  for (const by of ['harness', 'guardian', 'heal']) expect((await heal(by)).left).toHaveLength(1)
+  expect([log(), remaining()]).toEqual([['newer', 'older', 'newer'], ['not-undone']])
+})
+
+test('an undo that fails in a pipeline is left', async () => {
+  const { t, heal } = lab()
+  await t.run('true', { undo: 'false | cat' })
+  expect((await heal()).left).toHaveLength(1)
+})
+
+test('an undo that failed while the cluster was recovering is repeated', async () => {
+  const { t, logs, path, heal } = lab({ wasUnhealthy: true })
+  await t.run('true', { undo: `${logs('try')}; test $(wc -l < ${path}) = 2` })
+  expect((await heal()).left).toEqual([])
+})
+
+test("commands without an undo and tasks remain, but not a fault's task", async () => {
+  const { t, story, remaining } = lab()
+  await t.run('true')
+  await story.ask({ text: 'Mute the pager', task: true })
+  await story.ask({ text: 'Pull the cable', task: true }, new AbortController().signal)
+  await expect(t.run('false')).rejects.toThrow('exited 1')
+  expect(remaining()).toEqual(['no-undo', 'task', 'unfinished'])
+})
