@@ -10,6 +10,7 @@ import type { FaultReport, OutageReport, ScenarioReport, StepReport } from '../m
 import { precise, withStart } from '../say.ts'
 import { resultWords, type PlanResult } from './words.ts'
 import { sayMeasured, sayTimeLimit } from '../../harness/history/timing.ts'
+import { whyItRemains } from '../verdict/remaining-changes.ts'
 
 const noOutage = message('case.no-outage', 'No outage')
 const findPrimary = message('step.which-node-is-primary', 'find the primary')
@@ -99,7 +100,7 @@ function resultsOf(
       ...ofEachKind.filter(one => one.ms > 0 || outages.includes(one)).map(one => withStart(sayOutage(one), one)),
       ...own.map(sayTimeTaken),
       ...shown.map(observedIn),
-      ...own.map(step => undoOf(step, scenario)?.title),
+      ...own.map(step => sayUndone(step, scenario)),
       primary && sayPrimary(primary),
       sayWaits(waits.filter(({ title }) => title !== primary?.title)),
     ]),
@@ -153,8 +154,11 @@ function sayTimeTaken({ timing, within, outcome, from, to = from }: StepReport):
   return message('case.seen-after', 'Seen {time} after the start of this step', { time })
 }
 
-function undoOf({ change }: StepReport, { stages }: ScenarioReport): StepReport | undefined {
-  return change?.lease ? stages.flatMap(({ steps }) => steps).find(({ undoes }) => undoes === change.lease) : undefined
+function sayUndone({ change }: StepReport, { stages }: ScenarioReport): string | undefined {
+  if (!change?.lease) return undefined
+  if (change.existed) return whyItRemains.existed
+  const undone = stages.flatMap(({ steps }) => steps).find(({ undoes }) => undoes === change.lease)
+  return undone?.title ?? whyItRemains['not-undone']
 }
 
 function sayInEffect({ title }: FaultReport): string {

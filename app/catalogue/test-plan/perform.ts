@@ -43,13 +43,14 @@ export async function perform(
 export class Steps {
   readonly #t: ScenarioContext
   readonly #injections: Injections
-  readonly #timed: TimedSteps
+  readonly #timed: TimedSteps | undefined
   readonly #values = new Map<string, Remembered>()
   /** false from a fault until the cluster is seen to have recovered */
   #isSettled = true
   #current: Step = {}
 
-  constructor(t: ScenarioContext, injections: Injections, timed: TimedSteps) {
+  /** Without `timed`, `since` is ignored. */
+  constructor(t: ScenarioContext, injections: Injections, timed?: TimedSteps) {
     this.#timed = timed
     this.#t = t
     this.#injections = injections
@@ -59,12 +60,12 @@ export class Steps {
   async take(step: Step, following: Step[]): Promise<void> {
     if (step.fault !== undefined) this.#isSettled = false
     this.#current = step
-    if (!(await this.#timed.assert(step))) await this.#act(step)
+    if (!(await this.#timed?.assert(step))) await this.#act(step)
     if (this.#isRecovering && !recoversLater(following)) await this.#expectHealthy()
   }
 
-  beforeAction(fault: Step, action: Action): Promise<void> {
-    return this.#timed.start({ acting: this.#current, fault, action }, (step, since) => this.#act(step, since))
+  async beforeAction(fault: Step, action: Action): Promise<void> {
+    await this.#timed?.start({ acting: this.#current, fault, action }, (step, since) => this.#act(step, since))
   }
 
   get #isRecovering(): boolean {

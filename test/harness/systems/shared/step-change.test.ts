@@ -41,7 +41,12 @@ function lab({ wasUnhealthy = false } = {}) {
   const cluster = new Cluster(target, access, {})
   const kinds = { 'step-change': stepChangeKind(async () => ({ primary: 'n2', wasUnhealthy })) }
   return {
-    ...{ access, files, path, story, steps, interrupt },
+    access,
+    files,
+    path,
+    story,
+    steps,
+    interrupt,
     t: story.sourceSteps({ cluster, primary: async () => cluster.node('n1') }),
     logs: (text: string) => `echo ${text} >> ${path}`,
     log: () => (existsSync(path) ? readFileSync(path, 'utf8').trim().split('\n') : []),
