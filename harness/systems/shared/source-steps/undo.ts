@@ -8,7 +8,8 @@ import { folderOf, withPipefail } from '../../../sources/read-command.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import { machineNamed, sayOn } from './places.ts'
 import type { StepChange } from './step-change.ts'
-import type { Answer, StepReader } from './step-reader.ts'
+import type { Answer } from '../../../sources/note.ts'
+import type { StepReader } from './step-reader.ts'
 
 export class Undo {
   readonly #action: StepReader
