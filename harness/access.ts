@@ -12,6 +12,10 @@ export interface CommandResult {
   tookMs: number
   /** the console ended the session before it showed its prompt again, as it does for a reboot */
   hungUp?: true
+  /** the first line of a console script that was not typed, because the line before it failed */
+  skipped?: string
+  /** what else a console's output may be, each with the part of the screen that is uncertain */
+  otherReadings?: { doubt: string; text: string }[]
 }
 
 export interface CommandOptions {
@@ -26,6 +30,8 @@ export interface CommandOptions {
   verbatim?: true
   /** a console opens a new session for it, because an idle one may have died unnoticed */
   newSession?: boolean
+  /** a console keeps the lines that look like log messages */
+  readsLog?: boolean
   /** after this time, the call rejects with an AccessError of kind `timeout` */
   timeoutMs?: number
   signal?: AbortSignal

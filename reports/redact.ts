@@ -16,6 +16,7 @@ import {
 import { join } from 'node:path'
 import { blocksOf } from '../harness/history/lines.ts'
 import { quote } from '../harness/access.ts'
+import { escapeSequence } from '../harness/text/displayed-text.ts'
 
 export const redacted = '[redacted]'
 
@@ -192,12 +193,8 @@ function masked(content: Buffer, forms: Buffer[]): Buffer {
   return content
 }
 
-const esc = '\u001B'
-// CSI, then OSC / DCS / SOS / PM / APC up to their end, then two- and three-character sequences (ECMA-48).
-const sequences = new RegExp(
-  `(?:${esc}\\[|\u009B)[0-?]*[ -/]*[@-~]|(?:${esc}[\\]PX^_]|[\u009D\u0090\u0098\u009E\u009F])[^\u0007\u009C${esc}\u009D\u0090\u0098\u009E\u009F]{0,4096}(?:\u0007|\u009C|${esc}\\\\)|${esc}[ -/]*[0-~]`,
-  'g',
-)
+// The second form is the start of a sequence that does not end.
+const sequences = new RegExp(`${escapeSequence}|\u001B[@-_]`, 'g')
 // Leftovers of those sequences, other control characters, and bidirectional marks.
 const controls = /(?![\t\n])[\p{Cc}\u200E\u200F\u202A-\u202E\u2066-\u2069\uFEFF]/gu
 const halfCharacters = /[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/g

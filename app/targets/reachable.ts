@@ -25,7 +25,7 @@ export const advice: Record<AccessError['kind'], string> = {
   broken: 'The connection broke; check the node and the network.',
   'host-changed': 'A network interface of this host was added or removed; try again.',
   missing: 'Check that everything the target file refers to exists.',
-  question: 'Log in manually, answer the prompt, and try again.',
+  question: 'Log in manually and answer the prompt. If a generic console asks every time, add it to `answers`.',
 }
 
 /**

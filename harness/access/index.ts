@@ -20,10 +20,10 @@ import { notedShell } from './noted-shell.ts'
 import { isIndirect } from './ssh/openssh/host.ts'
 import { knockAt, knockAtPort } from './ssh/knock.ts'
 import { openPower } from './power/index.ts'
-import { completionsAtPrompt, promptShell } from './prompt-shell.ts'
+import { completionsAtPrompt, promptShell, terminalShell } from './console/products.ts'
 import { plainShell, rootShell } from './shell.ts'
 import { SshConnection } from './ssh/connection.ts'
-import { terminalShell } from './terminal.ts'
+import { loginAnswersFrom } from './console/answers.ts'
 import type { Transport } from './transport.ts'
 import { Dialogue } from './console/dialogue.ts'
 import { verbatimOnly } from './console/verbatim-only.ts'
@@ -71,7 +71,9 @@ export function openAccess<T extends Target>(
 
   function connection(name: string, to: SshAccess): Transport {
     const key = `${name} ${to.user}@${to.host}:${to.port}`
-    const kept = connections.get(key) ?? new SshConnection(name, to)
+    const kept =
+      connections.get(key) ??
+      new SshConnection(name, { ...to, answers: loginAnswersFrom(nodeOf(target, name)?.console.answers) })
     connections.set(key, kept)
     return kept
   }

@@ -3,7 +3,7 @@
 import { AccessError } from '../access.ts'
 
 /** A question counts only after it has stayed this long, as output arrives in pieces. */
-const standsMs = 4_000
+export const standsMs = 4_000
 
 // `Are you sure? [y/N]`, `New password:`, `(current) UNIX password:`, `Enter 'yes' to continue:`, `Press RETURN`
 const question = new RegExp(
@@ -12,6 +12,7 @@ const question = new RegExp(
     String.raw`[[(](?:y(?:es)?|no?)(?:/[a-z]+)+[\])] *[:?]?$`,
     String.raw`(?:pass(?:word|phrase|code)|\bpin|\btoken|verification code|one-time [\w -]+|\blogin|user ?name|\bname)(?: (?:for|of|again)\b[^:]{0,80})? *[:?]$`,
     String.raw`\b(?:enter|type|confirm|choose|select|re-?type|re-?enter)\b.*[:?]$`,
+    String.raw`\[confirm\]$|(?:？|\by(?:es)?/no?[\])]?) *[:：>]?$`,
     String.raw`\b(?:press|hit|strike)\b.{1,60}$`,
   ].join('|'),
   'i',
@@ -34,25 +35,4 @@ export function asks(line: string, words: string): boolean {
 /** `console` names it in the error: `admin@node-1: the console`. */
 export function unexpected(console: string, asked: string): AccessError {
   return new AccessError('question', `${console} asks ${JSON.stringify(asked)}, and nothing was typed there`)
-}
-
-/** Calls back when a console has been waiting at a question for a few seconds. */
-export class QuestionWatch {
-  readonly #onQuestion: (asked: string) => void
-  #timer: NodeJS.Timeout | undefined
-
-  constructor(onQuestion: (asked: string) => void) {
-    this.#onQuestion = onQuestion
-  }
-
-  /** Call it with the last line whenever that changes, or with undefined if the question is expected. */
-  shows(line: string | undefined): void {
-    clearTimeout(this.#timer)
-    const asked = line === undefined ? undefined : questionIn(line)
-    if (asked !== undefined) this.#timer = setTimeout(() => this.#onQuestion(asked), standsMs)
-  }
-
-  stop(): void {
-    clearTimeout(this.#timer)
-  }
 }

@@ -10,15 +10,16 @@ import {
 import type { RootAccess } from '../target/target.ts'
 import { short } from './ssh/connection.ts'
 import type { Channel, Transport } from './transport.ts'
-import { either } from '../time/deadline.ts'
 import { afterLoginNoise, endOfLoginNoise, expiredPassword, linesAfterLoginNoise } from './ssh/login-output.ts'
 import { forAnyShell } from './ssh/login-shell.ts'
 import { answeringSudo, askingSudo } from './ssh/sudo-password.ts'
-import { unexpected } from './questions.ts'
 import { withEnvAsInput } from '../user-environment.ts'
 import { inTime } from './command-timeout.ts'
 import { KeptShell, rootEnvironment } from './kept-shell.ts'
-import { answering, answersIn, withoutControls, type Answer } from './prompt-shell.ts'
+import { answersIn, withSudo } from './console/answers.ts'
+import { Exchange } from './console/exchange.ts'
+import { textOf } from './console/output.ts'
+import { Terminal } from './console/terminal.ts'
 
 /** Runs each command in its own session. */
 export function plainShell(connection: Transport): Shell {
@@ -26,7 +27,7 @@ export function plainShell(connection: Transport): Shell {
     run: (command, options = {}) =>
       inTime(connection, command, options, signal =>
         answersIn(options).length > 0
-          ? runAnswering(connection, command, answersIn(options), signal)
+          ? runAnswering(connection, command, options, signal)
           : runOnce(connection, ...withEnvAsInput(command, options), signal),
       ),
     stream: (command, options) => stream(connection, command, options),
@@ -37,25 +38,26 @@ export function plainShell(connection: Transport): Shell {
 async function runAnswering(
   connection: Transport,
   command: string,
-  answers: Answer[],
+  options: CommandOptions,
   signal: AbortSignal,
 ): Promise<CommandResult> {
   const started = performance.now()
   const channel = await connection.channel(command, { pty: true, signal })
-  const over = new AbortController()
-  using until = either(signal, over.signal)
-  let text = ''
-  const reader = answering(channel, [...answers, connection.sudo], asked => {
-    over.abort(unexpected(`${connection.name}: ${JSON.stringify(short(command))}`, asked))
+  const terminal = new Terminal(channel, connection.name)
+  const exchange = new Exchange(terminal, {
+    called: `${connection.name}: ${JSON.stringify(short(command))}`,
+    answers: withSudo(answersIn(options), connection),
+    used: new Set(),
+    rejected: new Set(),
+    isAction: true,
+    keepsQuestions: options.answer !== undefined,
   })
-  channel.setEncoding('utf8').on('data', (more: string) => {
-    text += more
-    reader.read(withoutControls(text))
-  })
-  const { code, error } = await whenEnded(channel, connection, command, until.signal)
-  reader.stop()
+  const [lines, { code, error }] = await Promise.all([
+    exchange.until(() => undefined, signal).finally(() => terminal.close()),
+    whenEnded(channel, connection, command, signal),
+  ])
   if (error) throw error
-  return { code, stdout: withoutControls(text), stderr: '', tookMs: performance.now() - started }
+  return { code, stdout: textOf(lines), stderr: '', tookMs: performance.now() - started }
 }
 
 /**

@@ -1,9 +1,11 @@
 // Sends the command of a source as it is written: to a console, to Windows, or to a program that asks questions.
 import { AccessError, quote, type Access } from '../access.ts'
-import { answersFrom } from '../access/console/dialogue.ts'
+import { answersFrom } from '../access/console/answers.ts'
 import { complaintIn, rejectionIn } from '../access/console/errors.ts'
+import { doubtOfSilence } from '../access/console/output.ts'
 import { goesToShell } from '../source.ts'
 import type { TargetNode } from '../target/target.ts'
+import { answerIn } from './judge.ts'
 import type { Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, variablesAt, type Place } from './placeholders.ts'
@@ -23,10 +25,18 @@ export async function readVerbatim(
     throw new AccessError('missing', `the root shell of ${node.name} takes no \`answers\``)
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => quote(`${name}=${value}`))
   const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(command, place, asWords)
-  const { code, stdout, stderr, hungUp } = await access.console(node.name).run(line.trim(), {
+  const {
+    code,
+    stdout,
+    stderr,
+    hungUp,
+    skipped,
+    otherReadings = [],
+  } = await access.console(node.name).run(line.trim(), {
     ...(!isForShell && { verbatim: true }),
     answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, asWords) })),
     newSession: isAction,
+    readsLog: exitCode === 'any',
     timeoutMs: limitS * 1000,
     signal,
   })
@@ -38,8 +48,17 @@ export async function readVerbatim(
   // PowerShell goes on after an unknown command, and may then exit 0.
   const rejection = rejectionIn(code === 0 ? output.errors : all, node.console.errors)
   if (rejection !== undefined) return { ...output, failure: 'rejected the command', unanswered: true, isRejected: true }
-  if (exitCode === 'any' || code === exitCode) return output
   const complaint = complaintIn(all)
+  if (skipped !== undefined)
+    return { ...output, complaint, failure: 'stopped before the last line of its script', unanswered: !complaint }
+  const answerTo = (text: string): boolean | null =>
+    answerIn(source, { text }, { place, shown: '', nodes: access.target.nodes }).answer
+  const doubt =
+    otherReadings.find(({ text }) => answerTo(text) !== answerTo(output.text))?.doubt ??
+    doubtOfSilence({ stdout, otherReadings })
+  if (doubt !== undefined && complaint === undefined)
+    return { ...output, failure: `gave an answer that depends on ${doubt}`, unanswered: true }
+  if (exitCode === 'any' || code === exitCode) return output
   return code === null ? { ...output, complaint } : { ...output, failure: `exited ${code}` }
 }
 

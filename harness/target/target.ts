@@ -179,6 +179,14 @@ export interface NodeConsole {
   answers?: Answers
   /** a regular expression for the lines by which it rejects a command */
   errors?: string
+  /** a regular expression for the whole prompt, if it changes more than Haywire expects */
+  promptPattern?: string
+  /** a text of the pager's prompt */
+  pager?: string
+  /** whether questions take one key, without Enter. Default: found out at each question */
+  singleKey?: boolean
+  /** default: UTF-8 */
+  encoding?: string
 }
 
 /** A machine that can run commands and be faulted, but is no member of the cluster: a switch, storage or a server. */

@@ -1,91 +1,137 @@
-// Types commands into a generic node's console, one at a time. They share a session, because appliances allow few.
+// Types commands into a node's console, one at a time. They share a session, because appliances allow few.
 import { AccessError, type CommandOptions, type CommandResult, type Shell } from '../../access.ts'
-import type { Answers } from '../../target/keys/source.ts'
-import type { NodeConsole } from '../../target/target.ts'
+import { noAnswerIn } from '../../text/no-answer.ts'
 import { aborted } from '../../time/deadline.ts'
 import { inTime } from '../command-timeout.ts'
-import { answersIn, type Answer } from '../prompt-shell.ts'
-import { readSecret } from '../secrets.ts'
 import type { Transport } from '../transport.ts'
+import { answersFrom, answersIn, type Answer } from './answers.ts'
 import { complaintIn, rejectionIn } from './errors.ts'
-import { ConsoleSession } from './session.ts'
+import { withoutLogMessages } from './log-lines.ts'
+import { doubtOfSilence, joined, type Printed } from './output.ts'
+import { ConsoleSession, exitedEarly, type ConsoleSettings, type Typing } from './session.ts'
+import { Terminal } from './terminal.ts'
 
-/** An unused session is closed after this time. */
+/** An unused session is closed after this time, unless it has no prompt: such a console takes seconds to wake. */
 const idleMs = 15_000
 
-export class Dialogue implements Pick<Shell, 'run'> {
+export class Dialogue implements Pick<Shell, 'run'>, Disposable {
   readonly #connection: Transport
-  readonly #console: NodeConsole
+  readonly #settings: ConsoleSettings
   readonly #rejected = new Set<string>()
   #session: ConsoleSession | undefined
   #idle: NodeJS.Timeout | undefined
   #queue: Promise<unknown> = Promise.resolve()
 
-  constructor(connection: Transport, console: NodeConsole) {
+  constructor(connection: Transport, settings: ConsoleSettings) {
     this.#connection = connection
-    this.#console = console
+    this.#settings = settings
   }
 
   /** Types each line once. After an error it types no more, and returns only that. An empty command just logs in. */
   run(command: string, options: CommandOptions = {}): Promise<CommandResult> {
-    return inTime(this.#connection, command, options, async signal => {
-      const earlier = this.#queue
-      const turn = Promise.race([earlier, aborted(signal)]).then(() => this.#take(command, options, signal))
-      this.#queue = Promise.allSettled([earlier, turn]).then(() => undefined)
-      return turn
+    return this.#inTurn(command, options, async signal => {
+      const started = performance.now()
+      const session = await this.#readySession(options, signal)
+      const { prompt } = session
+      const printed = await this.#typeLines(session, command, options, signal)
+      const { hasEnded } = session
+      if (hasEnded && !options.verbatim) throw exitedEarly(this.#connection.name, command)
+      // The next command must not find itself in another mode.
+      if (session.prompt !== prompt || printed.skipped !== undefined) session.close()
+      else if (prompt) this.#idle = setTimeout(() => session.close(), idleMs).unref()
+      return {
+        code: null,
+        ...printed,
+        stderr: '',
+        tookMs: performance.now() - started,
+        ...(hasEnded && { hungUp: true }),
+      }
     })
   }
 
-  async #take(command: string, options: CommandOptions, signal: AbortSignal): Promise<CommandResult> {
-    const started = performance.now()
-    const answers = [...answersIn(options), ...answersFrom(this.#console.answers)]
+  /** The completions that the console offers after `text`, in the order shown. */
+  complete(text: string, options: CommandOptions): Promise<string[]> {
+    return this.#inTurn(`${text}<TAB>`, options, async signal =>
+      (await this.#readySession(options, signal)).complete(text, this.#typing(signal)),
+    )
+  }
+
+  [Symbol.dispose](): void {
     clearTimeout(this.#idle)
-    if (options.newSession || !this.#session?.isAtPrompt) this.#hangUp()
+    this.#session?.close()
+  }
+
+  async #inTurn<T>(command: string, options: CommandOptions, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    let waiting: string | undefined
+    const take = (signal: AbortSignal): Promise<T> =>
+      work(signal).catch((error: unknown) => {
+        if (!this.#session?.hasEnded) waiting = this.#session?.waiting
+        // What it still prints would be taken for the next answer.
+        this.#session?.close()
+        throw error
+      })
     try {
-      const session = this.#session ?? (await this.#open(signal))
-      const { prompt } = session
-      const stdout = await this.#typeLines(session, command, answers, signal)
-      const { hasEnded } = session
-      // The next command must not find itself in another mode.
-      if (session.prompt === prompt) this.#idle = setTimeout(() => this.#hangUp(), idleMs).unref()
-      else this.#hangUp()
-      return { code: null, stdout, stderr: '', tookMs: performance.now() - started, ...(hasEnded && { hungUp: true }) }
-    } catch (error) {
-      // What it still prints would be taken for the next answer.
-      this.#hangUp()
-      throw error
+      return await inTime(this.#connection, command || 'the login', options, signal => {
+        const earlier = this.#queue
+        const turn = Promise.race([earlier, aborted(signal)]).then(() => take(signal))
+        this.#queue = Promise.allSettled([earlier, turn]).then(() => undefined)
+        return turn
+      })
+    } catch (cause) {
+      if (waiting === undefined || !(cause instanceof AccessError) || cause.kind !== 'timeout') throw cause
+      throw new AccessError('timeout', `${cause.message}. ${waiting}`, { cause })
     }
   }
 
-  async #typeLines(session: ConsoleSession, command: string, answers: Answer[], signal: AbortSignal): Promise<string> {
-    const outputs: string[] = []
-    for (const line of command.split('\n').flatMap(one => one.trim() || [])) {
-      if (session.hasEnded) throw new AccessError('broken', `${this.#connection.name}: the console exited too early`)
-      const output = await session.type(line, answers, signal)
-      if (rejectionIn(output, this.#console.errors) ?? complaintIn(output)) return output
-      outputs.push(output)
-    }
-    return outputs.join('\n')
+  async #readySession({ newSession }: CommandOptions, signal: AbortSignal): Promise<ConsoleSession> {
+    clearTimeout(this.#idle)
+    const earlier = this.#session
+    if (earlier && !newSession && (await earlier.isReady(signal))) return earlier
+    const wasOpen = earlier?.hasEnded === false
+    earlier?.close()
+    return this.#open(signal).catch((error: unknown) => {
+      // Some devices end the connection with its session. No command has been typed, so it is safe to try again.
+      if (wasOpen && error instanceof AccessError && error.kind === 'broken') return this.#open(signal)
+      throw error
+    })
   }
 
   async #open(signal: AbortSignal): Promise<ConsoleSession> {
-    const { entry, prompt, answers } = this.#console
+    const { entry, encoding } = this.#settings
     const channel = await this.#connection.channel(entry, { pty: true, signal })
-    const session = new ConsoleSession(channel, { name: this.#connection.name, prompt, rejected: this.#rejected })
-    this.#session = session
-    await session.begin(answersFrom(answers), signal)
-    return session
+    this.#session = new ConsoleSession(new Terminal(channel, this.#connection.name, encoding), this.#settings)
+    await this.#session.begin(this.#typing(signal))
+    return this.#session
   }
 
-  #hangUp(): void {
-    this.#session?.close()
-    this.#session = undefined
+  async #typeLines(
+    session: ConsoleSession,
+    command: string,
+    options: CommandOptions,
+    signal: AbortSignal,
+  ): Promise<Printed & Pick<CommandResult, 'skipped'>> {
+    const { newSession: isAction, verbatim, readsLog } = options
+    const shared = { used: new Set<Answer>(), isAction, isTranscript: !verbatim, readsLog }
+    const lines = command.split('\n').flatMap(line => line.trim() || [])
+    const parts: Printed[] = []
+    for (const [index, line] of lines.entries()) {
+      if (session.hasEnded) throw exitedEarly(this.#connection.name, line)
+      const printed = await session.type(line, { ...this.#typing(signal, answersIn(options)), ...shared })
+      const skipped = lines[index + 1]
+      if (this.#hasFailed(printed)) return { ...printed, ...(skipped !== undefined && { skipped }) }
+      parts.push(printed)
+    }
+    return joined(parts)
   }
-}
 
-/** Reads the secrets that they refer to. */
-export function answersFrom(written: Answers = {}): Answer[] {
-  return Object.entries(written).map(([question, text]) =>
-    typeof text === 'string' ? { question, text } : { question, text: readSecret(text.secret), isSecret: true },
-  )
+  #hasFailed(printed: Printed): boolean {
+    const text = withoutLogMessages(printed.stdout.split('\n')).join('\n')
+    const error = rejectionIn(text, this.#settings.errors) ?? complaintIn(text) ?? noAnswerIn(text)
+    return (error ?? doubtOfSilence(printed)) !== undefined
+  }
+
+  #typing(signal: AbortSignal, own: Answer[] = []): Typing {
+    const answers = [...own, ...answersFrom(this.#settings.answers)]
+    return { answers, used: new Set(), rejected: this.#rejected, signal }
+  }
 }

@@ -1,52 +1,107 @@
-// The lines that a console's terminal shows.
-import { displayed } from '../../text/displayed-text.ts'
+// The lines that a console's terminal shows. xterm.js interprets the escape sequences.
+import xterm from '@xterm/headless'
+import { terminal } from '../ssh/session.ts'
+
+export interface Shown {
+  /** the lines that have ended. One that the terminal has wrapped is whole */
+  lines: string[]
+  /** the line of the cursor, where a prompt or a question stands */
+  last: string
+}
+
+/** A row takes 6 kB, so text is written in pieces that cannot overflow a short scrollback. */
+const pieceLength = 1000
+/** Stands for a tab, which the terminal would turn into spaces. A user's pattern may expect the tab. */
+const tab = '\u2409'
+const alternateScreens = new Set<unknown>([47, 1047, 1049])
 
 export class Screen {
-  /** the lines that have ended */
-  readonly lines: string[] = []
-  /** how much has been received */
-  characters = 0
-  #open = ''
+  readonly #terminal = new xterm.Terminal({
+    cols: terminal.cols,
+    rows: terminal.rows,
+    scrollback: pieceLength,
+    convertEol: true,
+    allowProposedApi: true,
+    logLevel: 'off',
+  })
+  readonly #onChange: () => void
+  /** what has left the terminal; `last` is the start of its first line */
+  #saved: Shown = { lines: [], last: '' }
+  #unwritten = 0
 
-  /** The line that has not ended, where a prompt or a question stands. */
-  get last(): string {
-    return shown(this.#open).trim()
+  constructor(onChange: () => void) {
+    this.#onChange = onChange
+    const { parser, buffer } = this.#terminal
+    // What a program has shown counts, even if it then leaves its own screen, or clears the screen.
+    for (const final of 'hl') parser.registerCsiHandler({ prefix: '?', final }, ([mode]) => alternateScreens.has(mode))
+    const saveAll = (): boolean => {
+      this.#saved = { lines: this.#linesTo(this.#lastUsedRow()), last: '' }
+      this.#terminal.clear()
+      return false
+    }
+    parser.registerEscHandler({ final: 'c' }, saveAll)
+    parser.registerCsiHandler({ final: 'J' }, ([part]) => {
+      const isWhole = part === 2 || (part === 0 && buffer.active.cursorX + buffer.active.cursorY === 0)
+      return isWhole ? saveAll() : part === 3
+    })
+  }
+
+  /** Whether all that was added is shown. */
+  get isCurrent(): boolean {
+    return this.#unwritten === 0
   }
 
   add(text: string): void {
-    this.characters += text.length
-    const parts = (this.#open + text).split('\n')
-    this.#open = parts.pop() ?? ''
-    for (const part of parts) this.lines.push(shown(part))
+    for (let at = 0; at < text.length; at += pieceLength) {
+      this.#unwritten += 1
+      this.#terminal.write(text.slice(at, at + pieceLength).replaceAll('\t', tab), () => {
+        if (this.#terminal.buffer.active.baseY > 0) this.#saveAboveCursor()
+        this.#unwritten -= 1
+        if (this.isCurrent) this.#onChange()
+      })
+    }
   }
 
-  /** Removes a pager's prompt or a question, once it is answered. */
-  dropLast(): void {
-    this.#open = ''
+  read(): Shown {
+    const lines = this.#linesTo(Math.max(this.#cursorRow(), this.#lastUsedRow()))
+    const [last = ''] = lines.splice(this.#linesTo(this.#cursorRow()).length - 1, 1)
+    return { lines, last }
   }
-}
 
-/** Pagers erase their prompt with spaces, between backspaces or moves of the cursor. */
-// oxlint-disable-next-line no-control-regex -- control characters are what is looked for
-const erasure = /(?:\u0008+|\u001b\[\d+D) +(?:\u0008+|\u001b\[\d+D)|[^\u0008]\u0008(?!\u0008)/g
-
-function shown(line: string): string {
-  return displayed(line.replaceAll(erasure, '')).trimEnd()
-}
-
-/** The lines after the echo of the command, or undefined if there is none. A long echo may be wrapped or scrolled. */
-export function afterEcho(lines: readonly string[], command: string, prompt: string): string[] | undefined {
-  const typed = withoutSpaces(command)
-  let wrapped = ''
-  for (const [index, line] of lines.entries()) {
-    const part = withoutSpaces(line.startsWith(prompt) ? line.slice(prompt.length) : line)
-    wrapped = typed.startsWith(wrapped + part) ? wrapped + part : part
-    const isScrolled = index === 0 && part.includes('$') && part.includes(typed.slice(-8))
-    if (wrapped === typed || isScrolled) return lines.slice(index + 1)
+  /** Empties the screen. A console that redraws its line counts on the cursor's column. */
+  clear({ keepsColumn }: { keepsColumn: boolean }): void {
+    this.#terminal.clear()
+    this.#saved = { lines: [], last: '' }
+    const { cursorX } = this.#terminal.buffer.active
+    this.add(`\u001B[${terminal.rows}M\u001B[${keepsColumn ? cursorX + 1 : 1}G`)
   }
-  return undefined
-}
 
-function withoutSpaces(text: string): string {
-  return text.replaceAll(/\s/g, '')
+  #saveAboveCursor(): void {
+    const row = this.#cursorRow()
+    const lines = this.#linesTo(row - 1)
+    this.#saved = { lines, last: this.#terminal.buffer.active.getLine(row)?.isWrapped ? (lines.pop() ?? '') : '' }
+    this.#terminal.clear()
+  }
+
+  #linesTo(lastRow: number): string[] {
+    const lines = [this.#saved.last]
+    for (let index = 0; index <= lastRow; index += 1) {
+      const row = this.#terminal.buffer.active.getLine(index)
+      const start = index === 0 || row?.isWrapped ? lines.pop() : ''
+      lines.push(`${start}${row?.translateToString(true).replaceAll(tab, '\t')}`)
+    }
+    return this.#saved.lines.concat(lines)
+  }
+
+  #cursorRow(): number {
+    const { baseY, cursorY } = this.#terminal.buffer.active
+    return baseY + cursorY
+  }
+
+  #lastUsedRow(): number {
+    const { active } = this.#terminal.buffer
+    let row = active.length - 1
+    while (row > 0 && !active.getLine(row)?.translateToString(true)) row -= 1
+    return row
+  }
 }

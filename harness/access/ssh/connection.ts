@@ -14,7 +14,7 @@ import type { Turn } from '../password-trial.ts'
 import { unexpected } from '../questions.ts'
 import { readSecret } from '../secrets.ts'
 import { adviceOnName, nextWayOf, notReady, tooManyKeys, waysIn, whyRefused, withPasswordTrial } from './login.ts'
-import { terminal, type Login, type Opened } from './session.ts'
+import { terminal, type AnsweringLogin, type Login, type Opened } from './session.ts'
 import type { Channel } from '../transport.ts'
 
 /** The timeouts for the TCP handshake, and then for the SSH handshake with login. */
@@ -26,7 +26,7 @@ const keepAlive = { keepaliveInterval: 2000, keepaliveCountMax: 4 }
 export class SshConnection {
   readonly name: string
   readonly #node: string
-  readonly #to: SshAccess
+  readonly #to: AnsweringLogin
   #client: Promise<Login> | undefined
   /** the number of channels that are open or opening */
   #inUse = 0
@@ -35,7 +35,7 @@ export class SshConnection {
   /** aborts a connection attempt in progress */
   #closed = new AbortController()
 
-  constructor(name: string, to: SshAccess) {
+  constructor(name: string, to: AnsweringLogin) {
     this.name = `${to.user}@${name}`
     this.#node = name
     this.#to = to
@@ -59,9 +59,11 @@ export class SshConnection {
       this.#further ??= new SshConnection(this.#node, this.#to)
       return this.#further.channel(command, { pty, signal })
     }
-    if (!kept || !opened.nobodyThere) throw this.#noChannel(command, opened.error)
-    // The connection broke while idle, so the command has not started and can safely be retried.
+    // The connection broke while idle, or carries only one session. No command has started, so it is safe to retry.
+    const isSpent = opened.nobodyThere || 'reason' in opened.error
+    if (!kept || !isSpent) throw this.#noChannel(command, opened.error)
     this.#forget(kept)
+    void kept.then(client => client.close())
     const again = await this.#open(this.#client ?? this.#connect(), command, pty, signal)
     if ('channel' in again) return again.channel
     throw this.#noChannel(command, again.error)
@@ -128,7 +130,7 @@ export function short(command: string): string {
   return first.length < command.trim().length || first.length > 80 ? `${first.slice(0, 80)}…` : first
 }
 
-async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal, turn?: Turn): Promise<Login> {
+async function builtInLogin(name: string, to: AnsweringLogin, closed: AbortSignal, turn?: Turn): Promise<Login> {
   const client = await dial(name, to, closed, turn)
   return {
     start: (command, pty) => exec(client, command, pty),
@@ -139,7 +141,7 @@ async function builtInLogin(name: string, to: SshAccess, closed: AbortSignal, tu
   }
 }
 
-async function dial(name: string, to: SshAccess, closed: AbortSignal, turn?: Turn): Promise<Client> {
+async function dial(name: string, to: AnsweringLogin, closed: AbortSignal, turn?: Turn): Promise<Client> {
   const [type = '', key = ''] = to.hostKey?.split(/\s+/) ?? []
   // Each command that is starting has its own listeners.
   const client = new ssh2.Client().setMaxListeners(0)

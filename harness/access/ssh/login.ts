@@ -1,21 +1,23 @@
 // Chooses the SSH authentication methods for a login, and explains a refusal.
 import { existsSync } from 'node:fs'
-import type { AnyAuthMethod } from 'ssh2'
+import type { AnyAuthMethod, Prompt } from 'ssh2'
 import { AccessError } from '../../access.ts'
 import type { SshAccess } from '../../target/target.ts'
+import { answersTo } from '../console/answers.ts'
+import type { AnsweringLogin } from './session.ts'
 import { privateKeyOf } from './private-key.ts'
 import { fileOf, readSecret } from '../secrets.ts'
 import { withTrial, type Turn } from '../password-trial.ts'
 
 /** PAM prompts for a password change or a second factor, which must not be answered with the password. */
 const notOurs =
-  /\b(?:new|current|old|re-?type|re-?enter|again|confirm|code|token|otp|pin|response)\b|新|当前|重新|验证码/i
+  /\b(?:new|current|old|re-?type|re-?enter|again|confirm|code|token|otp|pin|response|y(?:es)?\/no?)\b|新|当前|重新|验证码/i
 
 /**
  * The authentication methods in the order to try them. Throws an AccessError of kind `missing` for an unusable secret.
- * If the node asks for anything but the password, `unexpected` is called and no answer is sent.
+ * If the node asks for anything but the password or `answers`, `unexpected` is called and no answer is sent.
  */
-export function waysIn(name: string, to: SshAccess, unexpected: (asked: string) => void): AnyAuthMethod[] {
+export function waysIn(name: string, to: AnsweringLogin, unexpected: (asked: string) => void): AnyAuthMethod[] {
   const username = to.user
   const ways: AnyAuthMethod[] = [{ type: 'none', username }]
   const password = to.password === undefined ? undefined : readSecret(to.password)
@@ -23,22 +25,28 @@ export function waysIn(name: string, to: SshAccess, unexpected: (asked: string) 
   if (key) ways.push({ type: 'publickey', username, key })
   if (password !== undefined) ways.push({ type: 'password', username, password })
   if (to.agent) ways.push({ type: 'agent', username, agent: agentHere(name) })
-  if (password !== undefined) {
-    let first = true
+  let unused = to.answers ?? []
+  let first = true
+  const replyTo = ({ prompt, echo }: Prompt): string | undefined => {
+    const fitting = /password[^\n?]*: *$/i.test(prompt) ? [] : answersTo(prompt, unused)
+    unused = unused.filter(answer => !fitting.includes(answer))
+    if (fitting[0]) return fitting[0].text
+    // Assume that the first hidden prompt asks for the password, as it may be in any language.
+    const isOurs = echo !== true && !notOurs.test(prompt) && (first || /pass|密码/i.test(prompt))
+    first = false
+    return isOurs ? password : undefined
+  }
+  if (password !== undefined || unused.length > 0)
     ways.push({
       type: 'keyboard-interactive',
       username,
       prompt(_name, _instructions, _language, prompts, answer) {
-        // Assume that the first prompt asks for the password, as it may be in any language.
-        const other = prompts.find(
-          ({ prompt, echo }) => echo === true || notOurs.test(prompt) || !(first || /pass|密码/i.test(prompt)),
-        )
-        first = false
+        const replies = prompts.map(replyTo)
+        const other = prompts[replies.indexOf(undefined)]
         if (other) unexpected(other.prompt.trim())
-        else answer(prompts.map(() => password))
+        else answer(replies.filter(reply => reply !== undefined))
       },
     })
-  }
   return ways
 }
 

@@ -1,5 +1,12 @@
 // What both SSH clients provide once they have logged in: the built-in one, and OpenSSH's.
+import type { SshAccess } from '../../target/target.ts'
+import type { Answer } from '../console/answers.ts'
 import type { Channel } from '../transport.ts'
+
+export interface AnsweringLogin extends SshAccess {
+  /** for what the login asks besides the password, such as to accept its terms */
+  answers?: Answer[]
+}
 
 export interface Login {
   /** Starts `command`, or the login shell if it is undefined. Never rejects. */

@@ -3,9 +3,8 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { questionIn } from '../../../harness/access/questions.ts'
 import { plainShell } from '../../../harness/access/shell.ts'
-import { promptShell } from '../../../harness/access/prompt-shell.ts'
+import { promptShell, terminalShell } from '../../../harness/access/console/products.ts'
 import { SshConnection } from '../../../harness/access/ssh/connection.ts'
-import { terminalShell } from '../../../harness/access/terminal.ts'
 import { limitThatPasses } from '../../until-end.ts'
 import { startSshServer } from './ssh/ssh-server.ts'
 
@@ -129,13 +128,13 @@ describe('at a console that asks', () => {
     const shell = promptShell(new SshConnection('node', server.to), { entry: 'product-console', prompt: '>>' })
     // A busy host may need longer to log in.
     let message = 'did not finish'
-    for (let timeoutMs = 700; message.includes('did not finish'); timeoutMs *= 2)
+    for (let timeoutMs = 700; /did not finish(?!.*Choose)/.test(message); timeoutMs *= 2)
       message = await shell.run('ha_status', { timeoutMs }).then(
         () => 'it worked',
         (error: Error) => error.message,
       )
-    expect(message).toBe(
-      'root@node: the console waits after "Choose wisely". If that is its prompt, set it in the target file: console: { prompt: … }',
+    expect(message).toContain(
+      'Haywire waited for ">>" (`console.prompt`), and the console last showed "x", "Choose wisely"',
     )
     expect(server.typed).toEqual([])
   })
@@ -175,7 +174,10 @@ describe('at a console that asks', () => {
     const shell = plainShell(new SshConnection('node', server.to))
     const answer = { question: 'delete all?', text: 'yes' }
     const ask = (question: string): string => `printf '${question}'; read answer; echo "got $answer"; exit 3`
-    expect(await shell.run(ask('delete all? '), { answer })).toMatchObject({ code: 3, stdout: 'delete all? got yes\n' })
+    expect(await shell.run(ask('delete all? '), { answer })).toMatchObject({
+      code: 3,
+      stdout: 'delete all? yes\ngot yes\n',
+    })
     expect(await refused(shell.run(ask('Your password: '), { answer }))).toMatchObject({
       kind: 'question',
       message: expect.stringContaining('asks "Your password:", and nothing was typed there'),

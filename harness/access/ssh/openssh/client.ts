@@ -5,12 +5,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir, userInfo } from 'node:os'
 import { join } from 'node:path'
 import { AccessError } from '../../../access.ts'
-import type { OpenSshHost, SshAccess } from '../../../target/target.ts'
+import type { OpenSshHost } from '../../../target/target.ts'
 import { fileOf, readSecret } from '../../secrets.ts'
+import type { AnsweringLogin } from '../session.ts'
 import { hostArguments } from './host.ts'
 
 export type OpenSshLogin = OpenSshHost &
-  Pick<SshAccess, 'hostKey' | 'privateKey' | 'passphrase' | 'password' | 'openSsh'>
+  Pick<AnsweringLogin, 'answers' | 'hostKey' | 'privateKey' | 'passphrase' | 'password' | 'openSsh'>
 
 export interface RunningClient {
   process: ChildProcessWithoutNullStreams
@@ -74,6 +75,7 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
           'CheckHostIP=no',
         ]),
     ...(secrets ? ['BatchMode=no', 'NumberOfPasswordPrompts=1'] : []),
+    ...(to.password === undefined ? ['PasswordAuthentication=no'] : []),
   ]
   const words = [
     '-F',
@@ -119,9 +121,20 @@ function configOf({ config }: OpenSshHost): string {
   }
 }
 
-function secretsOf({ user, hostKey, password, passphrase, openSsh }: OpenSshLogin): Record<string, string> | undefined {
-  if (password === undefined && passphrase === undefined) return undefined
+function secretsOf({
+  user,
+  hostKey,
+  password,
+  passphrase,
+  openSsh,
+  answers = [],
+}: OpenSshLogin): Record<string, string> | undefined {
+  if (password === undefined && passphrase === undefined && answers.length === 0) return undefined
   return {
+    HAYWIRE_SSH_ANSWERS: answers
+      .toSorted((a, b) => b.question.length - a.question.length)
+      .flatMap(({ question, text }) => [question.trim(), text].map(line => line.replaceAll('\n', ' ')))
+      .join('\n'),
     HAYWIRE_SSH_LOGIN: `${user}@${hostKey === undefined ? openSsh?.hostName : pinnedName}`,
     ...(password && { HAYWIRE_SSH_PASSWORD: readSecret(password) }),
     ...(passphrase && { HAYWIRE_SSH_PASSPHRASE: readSecret(passphrase) }),

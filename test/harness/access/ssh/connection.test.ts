@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import ssh2 from 'ssh2'
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { completionsAtPrompt, promptShell } from '../../../../harness/access/prompt-shell.ts'
+import { completionsAtPrompt, promptShell } from '../../../../harness/access/console/products.ts'
 import { plainShell, rootShell } from '../../../../harness/access/shell.ts'
 import { SshConnection } from '../../../../harness/access/ssh/connection.ts'
 import type { SshAccess } from '../../../../harness/target/target.ts'
@@ -233,7 +233,7 @@ test('commands share one login, and a broken connection takes one more', async (
 
 test.each([
   ['shows what is typed', 'delete all? yes\ndeleted\n'],
-  ['hides it', 'delete all? '],
+  ['hides it', 'delete all? yes\n'],
 ])('a question of a console that %s is answered when it is asked', async (terminal, stdout) => {
   await using server = await startSshServer({
     banner: 'Last login: Tue Sep  1',

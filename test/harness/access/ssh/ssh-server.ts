@@ -110,7 +110,11 @@ export async function startSshServer({
       if (open >= mostSessions) return reject()
       open += 1
       const session = accept()
-      session.on('pty', acceptPty => acceptPty())
+      let hasTerminal = false
+      session.on('pty', acceptPty => {
+        hasTerminal = true
+        acceptPty()
+      })
       session.on('shell', acceptShell => {
         const channel = acceptShell()
         channel.on('error', () => undefined)
@@ -134,7 +138,7 @@ export async function startSshServer({
           if (asks) {
             // The question waits on its line; an answer that is not shown leaves the next prompt there.
             channel.on('data', (typed: Buffer) => {
-              const answered = String(typed) === 'yes\n'
+              const answered = String(typed).trim() === 'yes'
               if (!answered) channel.write(`${String(typed).trim()}\r\n${asks.question}`)
               else channel.write(asks.hidden ? '>> ' : 'yes\r\ndeleted\r\n>> ')
             })
@@ -177,7 +181,9 @@ export async function startSshServer({
         const child = spawn(program, words)
         // ssh2's server ends a channel when the client has no more input; a real one waits for the command.
         channel.removeAllListeners('end')
-        channel.on('data', (input: Buffer) => child.stdin.write(input)).once('end', () => child.stdin.end())
+        channel
+          .on('data', (input: Buffer) => child.stdin.write(hasTerminal ? String(input).replaceAll('\r', '\n') : input))
+          .once('end', () => child.stdin.end())
         child.stdin.on('error', () => undefined)
         child.stdout.pipe(channel, { end: false })
         child.stderr.pipe(channel.stderr, { end: false })

@@ -68,7 +68,7 @@ export async function startAppliance(
 
 async function converse(channel: ServerChannel, commands: Commands, received: string[]): Promise<void> {
   const show = (text: string): void => void channel.write(text.replaceAll('\n', '\r\n'))
-  channel.on('error', () => undefined).on('data', (input: Buffer) => received.push(String(input).replace(/\n$/, '')))
+  channel.on('error', () => undefined).on('data', (input: Buffer) => received.push(String(input).replace(/\r$/, '')))
   const terminal: Terminal = {
     prompt: 'fw> ',
     ask(text) {

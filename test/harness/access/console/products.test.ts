@@ -1,8 +1,8 @@
 // A console that is a session at a terminal: one login, one answer for each command.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { SshConnection } from '../../../harness/access/ssh/connection.ts'
-import { terminalShell } from '../../../harness/access/terminal.ts'
-import { startSshServer } from './ssh/ssh-server.ts'
+import { SshConnection } from '../../../../harness/access/ssh/connection.ts'
+import { terminalShell } from '../../../../harness/access/console/products.ts'
+import { startSshServer } from '../ssh/ssh-server.ts'
 
 beforeEach(() => {
   vi.stubEnv('HAYWIRE_TEST_PASSWORD', 'right')
@@ -22,10 +22,7 @@ test('commands are typed one after the other, and each has its own answer', asyn
   await using server = await startSshServer({ console: answers })
   const console = consoleAt(server)
   const [alarm, peers] = await Promise.all([console.run('Alarm'), console.run('Peers')])
-  expect([alarm.stdout, peers.stdout]).toEqual([
-    '\n\n*s Alarm: /\n*s/end\n\nOK\n\n',
-    '\n\n*s Peers: /\n*s/end\n\nOK\n\n',
-  ])
+  expect([alarm.stdout, peers.stdout]).toEqual(['\n*s Alarm: /\n*s/end\n\nOK\n', '\n*s Peers: /\n*s/end\n\nOK\n'])
   expect(server.logins()).toBe(1)
 })
 
@@ -50,7 +47,7 @@ test('a command that is not answered in time is given up, and the next one has i
   const console = consoleAt(server)
   await expect(console.run('silence', { timeoutMs: 200 })).rejects.toMatchObject({
     kind: 'timeout',
-    message: 'root@node: "silence" did not finish within 200 ms',
+    message: expect.stringContaining('root@node: "silence" did not finish within 200 ms'),
   })
   expect((await console.run('Alarm')).stdout).toMatch(/\*s Alarm/)
 })

@@ -1,0 +1,51 @@
+// Chooses what to type at a question. One answer confirms one question.
+import type { CommandOptions } from '../../access.ts'
+import type { Answers } from '../../target/keys/source.ts'
+import { asks } from '../questions.ts'
+import { readSecret } from '../secrets.ts'
+import type { Transport } from '../transport.ts'
+
+export type Answer = NonNullable<CommandOptions['answers']>[number]
+
+export function answersIn({ answer, answers = [] }: CommandOptions): Answer[] {
+  return answer ? [answer, ...answers] : answers
+}
+
+/** Reads the secrets that they refer to. */
+export function answersFrom(written: Answers = {}): Answer[] {
+  return Object.entries(written).map(([question, text]) =>
+    typeof text === 'string' ? { question, text } : { question, text: readSecret(text.secret), isSecret: true },
+  )
+}
+
+/** The answers that an SSH login may use. A console's password is not the login's, so secrets are left out. */
+export function loginAnswersFrom(written: Answers = {}): Answer[] {
+  return answersFrom(Object.fromEntries(Object.entries(written).filter(([, text]) => typeof text === 'string')))
+}
+
+/** The answers that fit, the most specific first. A password fits "New password:" only if it says so. */
+export function answersTo(line: string, answers: readonly Answer[]): Answer[] {
+  const isNew = (text: string): boolean => /\b(?:new|re-?type|re-?enter|confirm|again)\b/i.test(text)
+  return answers
+    .filter(
+      ({ question, isSecret }) => asks(line, question) && !(isSecret && /\bnew pass/i.test(line) && !isNew(question)),
+    )
+    .sort((a, b) => b.question.length - a.question.length)
+}
+
+/**
+ * The keys of an answer. If a question takes one key, any further key would answer the next question. So `rest` is
+ * typed only if the console does not react to `first`.
+ */
+export function keysOf({ text }: Answer, question: string, singleKey?: boolean): { first: string; rest?: string } {
+  const isShort =
+    text.length === 1 || (/^(?:yes|no)$/i.test(text) && /\by ?(?:[/|]|or) ?n\b|\[confirm\]/i.test(question))
+  if (!isShort || singleKey === false) return { first: `${text}\r` }
+  const first = text.charAt(0)
+  return singleKey || /\[confirm\]$|\bany key\b/i.test(question) ? { first } : { first, rest: `${text.slice(1)}\r` }
+}
+
+/** Adds the login's password, for a command that runs sudo. */
+export function withSudo(answers: Answer[], { sudo }: Transport): Answer[] {
+  return sudo ? [...answers, { ...sudo, isSecret: true }] : answers
+}
