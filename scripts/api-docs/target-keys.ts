@@ -1,7 +1,8 @@
 // Tabulates the keys of target files from their JSON Schema. A key that several kinds of file share is listed once.
 import { readFileSync } from 'node:fs'
 import { knownLimits } from '../../app/catalogue/catalogue.ts'
-import { storedId } from '../../harness/history/stored-ids.ts'
+import { displayId, storedId } from '../../harness/history/stored-ids.ts'
+import { systems as registry } from '../../harness/systems/index.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 import { code, table } from './markdown.ts'
 import { sourcePointer } from '../shared-sources.ts'
@@ -30,7 +31,7 @@ const { definitions } = JSON.parse(readFileSync('harness/target.schema.json', 'u
   definitions: Record<string, Schema>
 }
 const genericForms = { containers: 'containers', pods: 'Kubernetes', clusterFolder: 'a cluster folder' }
-const systems = Object.keys(definitions).filter(name => name !== 'source' && !(name in genericForms))
+const systems = Object.keys(registry).map(id => displayId('system', id))
 
 export function keyTables(): string {
   const generic = keysOf('generic')
@@ -40,7 +41,10 @@ export function keyTables(): string {
     section('every system', common, []),
     section('a generic cluster', generic, common),
     section('a source', keysOf('source'), []),
-    ...Object.entries(genericForms).map(([name, title]) => section(title, keysOf(name), generic)),
+    ...Object.entries(genericForms).flatMap(([name, title]) => [
+      section(title, keysOf(name), generic),
+      ...refusedBy(keysOf(name), generic),
+    ]),
     ...systems.filter(name => name !== 'generic').map(name => section(code(name), keysOf(name), common)),
   ].join('\n\n')
 }
@@ -54,35 +58,45 @@ export async function limitTable(): Promise<string> {
   return table(['Limit', 'Meaning', 'Systems'], rows)
 }
 
-/** A row for each key below `path`, at any depth and in any of its forms. */
-export function rowsOf(schema: Schema, path = ''): Row[] {
-  const ofSource: Row = [code(`${path}.*`), 'The [keys of a source](#keys-for-a-source).']
-  if (schema.$ref === sourcePointer) return [ofSource]
+/** A row for each key below `path`, in any of its forms. Of alternatives, only a power driver has required keys. */
+export function rowsOf(schema: Schema, path = '', isAlternative = false): Row[] {
+  if (schema.$ref === sourcePointer) return [sourceRow(resolved(schema), path)]
   const { properties = {}, additionalProperties, items, anyOf = [], oneOf = [], allOf = [] } = resolved(schema)
   const required = [resolved(schema), ...allOf.map(rule => rule.else)].flatMap(part => part?.required ?? [])
+  // The page explains `{ secret: REFERENCE }` once.
+  if (Object.keys(properties).join() === 'secret') return []
   const driver = path === 'power' && properties.driver?.enum?.[0]
   const own = Object.entries(properties)
     .filter(([, key]) => !key.deprecated)
     .flatMap(([name, key]): Row[] => {
-      if (key.$ref?.startsWith(sourcePointer)) return [ofSource]
+      if (key.$ref?.startsWith(sourcePointer)) return [sourceRow(resolved(schema), path)]
       const below = path ? `${path}.${name}` : name
-      return [[code(below), meaningOf(resolved(key), required.includes(name))], ...rowsOf(key, below)]
+      return [
+        [code(below), meaningOf(resolved(key), (!isAlternative || Boolean(driver)) && required.includes(name))],
+        ...rowsOf(key, below),
+      ]
     })
   return [
     ...own.map(([key, meaning]): Row => [driver ? `${key} (${driver})` : key, meaning]),
     ...(typeof additionalProperties === 'object' ? rowsOf(additionalProperties, `${path}.NAME`) : []),
     ...(items ? rowsOf(items, `${path}[]`) : []),
-    ...[...anyOf, ...oneOf].flatMap(form => rowsOf(form, path)),
+    ...anyOf.flatMap(form => rowsOf(form, path, anyOf.filter(one => one.properties).length > 1)),
+    ...oneOf.flatMap(form => rowsOf(form, path)),
   ].filter((row, index, rows) => !includes(rows.slice(0, index), row))
 }
 
-/** A reference has the form `#/definitions/NAME/properties/KEY`. */
+function sourceRow({ properties = {} }: Schema, path: string): Row {
+  const lacking = Object.keys(definitions.source?.properties ?? {}).filter(name => !(name in properties))
+  const except = lacking.length > 0 ? `, except ${code(...lacking)}` : ''
+  return [code(`${path}.*`), `The [keys of a source](#keys-for-a-source)${except}.`]
+}
+
 function resolved(schema: Schema): Schema {
   if (schema.$ref === undefined) return schema
-  const [, , name = '', , key = ''] = schema.$ref.split('/')
-  const found = definitions[name]?.properties?.[key]
-  if (!found) throw new Error(`The target schema refers to ${schema.$ref}, which is not a top-level key.`)
-  return found
+  let found: unknown = { definitions }
+  for (const part of schema.$ref.split('/').slice(1)) found = (found as Record<string, unknown> | undefined)?.[part]
+  if (!found) throw new Error(`The target schema refers to ${schema.$ref}, which it does not define.`)
+  return resolved(found)
 }
 
 /** Limits have their own table. The keys of a power driver and of an SSH login are spelled out only once. */
@@ -115,13 +129,25 @@ function section(title: string, rows: Row[], listed: Row[]): string {
   ].join('\n\n')
 }
 
+/** A sentence with the keys of a generic cluster that this form lacks, if there are any. */
+function refusedBy(rows: Row[], generic: Row[]): string[] {
+  const keys = (all: Row[]): Set<string> => new Set(all.map(([key]) => key.split('`')[1] ?? key))
+  const lacking = [...keys(generic).difference(keys(rows))]
+  const outermost = lacking.filter(
+    key => !lacking.some(parent => key.startsWith(`${parent}.`) || key.startsWith(`${parent}[`)),
+  )
+  return outermost.length > 0 ? [`These keys of a generic cluster do not apply: ${code(...outermost)}.`] : []
+}
+
 function meaningOf({ description = '', default: fallback, ...key }: Schema, required: boolean): string {
   const values = valuesOf(key)
   return [
     required && 'Required.',
     description.replace(/\.?$/, '.'),
     values.some(value => !description.includes(value)) && `Values: ${code(...values)}.`,
-    key.minimum !== undefined && key.maximum !== undefined && `From ${key.minimum} to ${key.maximum}.`,
+    key.minimum !== undefined &&
+      (key.maximum ?? Infinity) < Number.MAX_SAFE_INTEGER &&
+      `From ${key.minimum} to ${key.maximum}.`,
     ['string', 'number', 'boolean'].includes(typeof fallback) && `Default: ${code(String(fallback))}.`,
   ]
     .filter(Boolean)
