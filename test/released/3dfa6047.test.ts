@@ -1,5 +1,4 @@
 // What users wrote for the release 3dfa6047, and what it stored, keeps working. 3dfa6047/record.ts made the fixtures.
-import { execFileSync } from 'node:child_process'
 import { globSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -10,17 +9,15 @@ import { ownScenario } from '../../app/catalogue/own-scenario.ts'
 import { buildProgram } from '../../app/cli/program.ts'
 import { projectRoot } from '../../app/project.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
-import { faultsOf, haywire, listedBy, resultsOf, targetAt, usagesOf } from './3dfa6047/observe.ts'
+import { unpack } from './archive.ts'
+import { faultsOf, haywire, listedBy, missing, resultsOf, targetAt, usagesOf } from './observe.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-released-'))
 afterAll(() => rmSync(folder, { recursive: true }))
-execFileSync('tar', ['-xzf', join(import.meta.dirname, '3dfa6047/fixtures.tar.gz'), '-C', folder])
+unpack('3dfa6047/fixtures.tar.gz', folder)
 const { plans, runs, usages, listed } = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'))
 const byTarget = Object.groupBy(plans, ({ target }) => target)
 const found = (pattern: string): string[] => globSync(pattern, { cwd: folder }).toSorted()
-const missing = (then: unknown[], now: unknown[]): string[] => [
-  ...new Set(then.map(String)).difference(new Set(now.map(String))),
-]
 
 test.each(Object.keys(byTarget))('%s opens, and copies of the scenarios inject the same faults there', async path => {
   const target = await targetAt(projectRoot, join(folder, path))

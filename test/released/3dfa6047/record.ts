@@ -3,7 +3,8 @@ import { execFileSync } from 'node:child_process'
 import { cpSync, globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
-import { faultsOf, listedBy, resultsOf, targetAt, usagesOf } from './observe.ts'
+import { pack } from '../archive.ts'
+import { faultsOf, listedBy, resultsOf, targetAt, usagesOf } from '../observe.ts'
 
 const root = resolve(process.argv[2])
 const { catalogue } = await import(join(root, 'app/catalogue/catalogue.ts'))
@@ -49,6 +50,4 @@ for (const name of ['data-loss', 'recording']) {
 
 const usages = usagesOf(await buildProgram())
 writeFileSync('expected.json', JSON.stringify({ plans, runs, usages, listed: listedBy(root) }))
-const archive = join(import.meta.dirname, 'fixtures.tar.gz')
-execFileSync('tar', ['--sort=name', '--mtime=@0', '--owner=0', '--group=0', '-czf', archive, '.'])
-rmSync(folder, { recursive: true })
+pack(folder, join(import.meta.dirname, 'fixtures.tar.gz'))

@@ -24,6 +24,20 @@ export async function faultsOf(root: string, target: unknown, scenario: unknown)
   return JSON.parse(JSON.stringify(faults))
 }
 
+/** The same for each case of a test plan, by its id. */
+export async function casesOf(root: string, plan: string, targetPath: string): Promise<Record<string, unknown[]>> {
+  const { loadTestPlan } = await import(join(root, 'app/catalogue/test-plan/load.ts'))
+  const target = await targetAt(root, targetPath)
+  const cases = {}
+  for (const one of await loadTestPlan(plan, target)) cases[one.id] = await faultsOf(root, target, one)
+  return cases
+}
+
+/** What the release had and today's code has not. */
+export function missing(then: unknown[], now: unknown[]): string[] {
+  return [...new Set(then.map(String)).difference(new Set(now.map(String)))]
+}
+
 /** Opens a target file or a cluster folder. */
 export async function targetAt(root: string, path: string): Promise<unknown> {
   const { readTargetFile } = await import(join(root, 'app/targets/target-file.ts'))
@@ -45,11 +59,12 @@ export function usagesOf(command: Command, parent = ''): string[] {
 
 /** The ids in `list --json`, with the systems that have them. */
 export function listedBy(root: string): Record<string, string[][]> {
-  const { scenarios, checks, faults } = JSON.parse(haywire(root, 'list', '--json').stdout)
+  const { scenarios, checks, faults, tolerances } = JSON.parse(haywire(root, 'list', '--json').stdout)
   return {
     scenarios: scenarios.map(({ id, system }) => [id, system]),
     checks: checks.flatMap(({ name, systems }) => Object.keys(systems).map(system => [name, system])),
     faults: faults.map(({ name }) => [name]),
+    tolerances: tolerances.map(({ name }) => [name]),
   }
 }
 
