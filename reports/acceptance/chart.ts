@@ -73,9 +73,17 @@ function bracketsOf(faults: { begin: number; end: number }[]): { begin: number; 
   })
 }
 
-/** Keeps the first observer of each endpoint or node. */
+/** Keeps the first observer of each node, and the one of each endpoint that failed most: a port may stay open. */
 function onePerThing(rows: Row[]): Row[] {
-  return [...new Map(rows.toReversed().map(row => [row.name, row])).values()].toReversed()
+  const failedMs = (row: Row): number => {
+    const bars = row.about === 'door' ? barsOf(row) : []
+    // A probe that never got an answer, such as a blocked ping, says nothing.
+    if (bars.every(({ style }) => style === 'bad')) return 0
+    return bars.reduce((sum, { from, to, style }) => (style === 'bad' ? sum + to - from : sum), 0)
+  }
+  return [...Map.groupBy(rows, ({ name }) => name).values()].flatMap(observers =>
+    observers.toSorted((a, b) => failedMs(b) - failedMs(a)).slice(0, 1),
+  )
 }
 
 function barsOf({ every, samples, stretches }: Row): Bar[] {

@@ -171,6 +171,7 @@ const english = {
   'expect-any-outage': 'No limit is set for the outage.',
   'saw-outage': 'The longest outage lasted {time}.',
   'saw-long-outage': 'An outage lasted {time}.',
+  'saw-prompt-return': 'The service returned at once.',
   'saw-no-outage': 'Clients saw no outage.',
   'expect-no-loss': 'No acknowledged write is lost.',
   'expect-loss': 'At most {limit} of acknowledged writes are lost.',

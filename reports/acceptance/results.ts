@@ -66,7 +66,7 @@ function sentencesOf(scenario: ScenarioReport, words: ReportWording): Sentences[
         outage.boundMs === undefined ? t('expect-any-outage') : t('expect-outage', { limit: sayMs(outage.boundMs) }),
       observed:
         outage.ms === 0
-          ? t('saw-no-outage')
+          ? t(outage.countedFrom === undefined ? 'saw-no-outage' : 'saw-prompt-return')
           : t(outage.ms > (outage.boundMs ?? Infinity) ? 'saw-long-outage' : 'saw-outage', {
               time: precise(outage.ms),
             }),

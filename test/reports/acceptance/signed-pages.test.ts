@@ -193,3 +193,12 @@ test.each([
   const [table] = checkList(await reportOn(recordRun({ sparse, more: [passed as HistoryEvent] })))
   expect(rowsOf(table).flat()).toContain(listed)
 })
+
+test('a takeover that never happened is not ticked, and a planned outage is not denied', async () => {
+  const report = await reportOn(recordRun({}))
+  const { scenario } = report.tested[0].decisive
+  scenario.checks = [{ ...scenario.checks[0], title: 'A primary takes over', topic: 'failover', verdict: 'pass' }]
+  scenario.outages = [{ ...scenario.outages[0], ms: 0, sightings: [], countedFrom: 'the outage was due to end' }]
+  expect(rowsOf(checkList(report)[0]).flat()).toContain('A primary takes over (no takeover was seen)')
+  expect(rowsOf(testTable(report))[0][3]).toContain('The service returned at once.')
+})
