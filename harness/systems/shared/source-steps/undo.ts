@@ -4,7 +4,7 @@ import { stepChange } from '../../../leases/journal.ts'
 import { actionLimitMs } from '../../../own-commands.ts'
 import { goesToShell, saySource, timeoutOf } from '../../../source.ts'
 import { filledIn, isOnEachNode, refersToPrimary, usesPrimary, type Place } from '../../../sources/placeholders.ts'
-import { folderOf, withPipefail } from '../../../sources/read-command.ts'
+import { folderOf } from '../../../sources/read-command.ts'
 import { dataNodesOf } from '../../../target/target.ts'
 import { machineNamed, sayOn } from './places.ts'
 import type { StepChange } from './step-change.ts'
@@ -53,8 +53,7 @@ export class Undo {
         act,
         limitMs: timeoutOf(this.#action.source) ?? actionLimitMs,
         beganMs: Date.now(),
-        // Without `expect` it is a shell's, and only its exit code shows that it has worked.
-        undo: source.expect ? source : withPipefail(source),
+        undo: source,
         place: { node: node?.name, primary: primary?.name, variables },
         on: this.#on,
         folder: folderOf(target as never),
