@@ -16,8 +16,8 @@ import { watchFromHere } from '../../harness/probes/from-here.ts'
 import { resolveNames } from '../../harness/host/host-names.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
-/** Closing the browser and the connections takes under a second. After this time the process exits anyway. */
-const endLimitMs = 5000
+/** A GUI's logout may take several seconds. After this time the process exits anyway. */
+const endLimitMs = 12_000
 
 const contextPath = process.argv[2] ?? ''
 const context = readRunContext(contextPath)

@@ -15,8 +15,8 @@ export interface ProbeProcess {
 
 /** The same as for the guardian, which loads the same code at the same time. On a busy host that takes over 20 s. */
 const readyLimitMs = 60_000
-/** The process exits within 5 s unless it is stuck. */
-const stopLimitMs = 10_000
+/** The process exits within 12 s unless it is stuck. */
+const stopLimitMs = 17_000
 
 /** Resolves once the first endpoint probe has started. */
 export async function startProbes({

@@ -17,6 +17,7 @@ const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
 const sampling: Sampling = { clock: clockOf(context), emit: samples.emit, signal: stop.signal }
 const browser = new KeptBrowser()
+browser.takesPictures = false
 const access = accessTo(target, browser)
 const probes = system.watch(target)
 

@@ -2,10 +2,11 @@
 import { AccessError } from '../access.ts'
 import type { Source, SourceTarget } from './keys.ts'
 import { eachNode } from '../endpoints/addresses.ts'
+import { withLogin } from './page/logins.ts'
 
 type AnyTarget = Partial<SourceTarget>
 
-/** The server is that of the first web endpoint. A page has the login of the target's first page on that server. */
+/** The server is that of the first web endpoint. A page also gets its login. */
 export function withServer(source: Source, target: AnyTarget): Source {
   const path = source.page ?? source.url
   if (!path?.startsWith('/')) return source
@@ -13,10 +14,7 @@ export function withServer(source: Source, target: AnyTarget): Source {
   if (!server) throw new AccessError('missing', `the path ${path} needs an http or https endpoint without NODE`)
   const { origin } = new URL(server.url)
   if (source.page === undefined) return { ...server, ...source, url: origin + path }
-  const pages = [source, ...Object.values({ ...target.inSync, ...target.checks })]
-  const { login, loginSteps } =
-    pages.find(one => (one.login ?? one.loginSteps) && one.page && URL.parse(one.page, origin)?.origin === origin) ?? {}
-  return { ...source, page: origin + path, ...(login && { login }), ...(loginSteps && { loginSteps }) }
+  return { ...withLogin(source, target, origin), page: origin + path }
 }
 
 /** Its URL, and how to connect to it. */

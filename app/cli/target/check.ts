@@ -1,6 +1,6 @@
 // `haywire target check`: tests a target file against its cluster, and lists the scenarios that can run.
 import { Command } from 'commander'
-import { KeptBrowser } from '../../../harness/access/browser/browser.ts'
+import { KeptBrowser, logOutOnInterrupt } from '../../../harness/access/browser/browser.ts'
 import { count } from '../../../reports/say.ts'
 import { requireKnownLimits } from '../../catalogue/catalogue.ts'
 import { withFullPowerControl } from '../../catalogue/capabilities.ts'
@@ -55,6 +55,7 @@ async function check(
   if (written.kubernetes && yes !== written.name) await askToAttach(written, print, confirm)
   await using attached = await attach(written, { say: print, signal: new AbortController().signal, confirm })
   const { target } = attached
+  using _logout = logOutOnInterrupt()
   if (yes === target.name) for (const line of footprintOf(target)) print(line)
   const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),

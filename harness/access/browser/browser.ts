@@ -31,14 +31,31 @@ function chromium(): BrowserType {
   return (createRequire(import.meta.url)('playwright-core') as { chromium: BrowserType }).chromium
 }
 
+const running = new Set<KeptBrowser>()
+
+/** For a command that has nothing to heal: Ctrl-C first logs out of every GUI, and then ends the process as usual. */
+export function logOutOnInterrupt(): Disposable {
+  const stop = (): void => void process.off('SIGINT', end).off('SIGTERM', end)
+  const end = (signal: NodeJS.Signals): void =>
+    void Promise.allSettled([...running].map(browser => browser.close())).then(() => {
+      stop()
+      process.kill(process.pid, signal)
+    })
+  process.on('SIGINT', end).on('SIGTERM', end)
+  return { [Symbol.dispose]: stop }
+}
+
 /** One browser shared by all pages of this process, because it takes a second to start. */
 export class KeptBrowser {
   #launching: Promise<Browser> | undefined
+  #closing: Promise<void> | undefined
   #folder: string | undefined
   /**
    * Logouts to run before closing, each with its own timeout. A product may allow few sessions and keep them for hours.
    */
   readonly farewells = new Set<() => Promise<void>>()
+  /** False if nobody will ask for screenshots, so that none is taken in advance. */
+  takesPictures = true
 
   /**
    * Launches the browser on first use, and again if it has died. Rejects with an AccessError of kind `missing` if none
@@ -58,7 +75,15 @@ export class KeptBrowser {
     return this.#launching ?? this.launched()
   }
 
-  async close(): Promise<void> {
+  /** Logs out of every GUI first. */
+  close(): Promise<void> {
+    return (this.#closing ??= this.#close().finally(() => {
+      this.#closing = undefined
+      running.delete(this)
+    }))
+  }
+
+  async #close(): Promise<void> {
     const browser = await this.#launching?.catch(() => undefined)
     if (browser?.isConnected()) await Promise.allSettled([...this.farewells].map(farewell => farewell()))
     try {
@@ -77,8 +102,9 @@ export class KeptBrowser {
         'missing',
         'there is no Chromium or Chrome: install one, or name it in the environment variable CHROMIUM',
       )
+    running.add(this)
     this.#folder ??= makeBrowserFolder()
-    const browser = await launchIn(this.#folder, optionsFor(executablePath))
+    const browser = await launchIn(this.#folder, optionsFor(executablePath, this.#folder))
     await lowerBrowserShare(() => processesOf(browser))
     return browser
   }
@@ -108,7 +134,7 @@ async function launchIn(folder: string, options: LaunchOptions): Promise<Browser
   }
 }
 
-function optionsFor(executablePath: string): LaunchOptions {
+function optionsFor(executablePath: string, folder: string): LaunchOptions {
   const rules = knownNames().map(name => `MAP ${name} ${knownAddressOf(name)}`)
   return {
     executablePath,
@@ -116,9 +142,16 @@ function optionsFor(executablePath: string): LaunchOptions {
     handleSIGINT: false,
     handleSIGTERM: false,
     handleSIGHUP: false,
+    // A page takes the same route as a URL. The headless shell obeys http_proxy even with --no-proxy-server.
+    env: Object.fromEntries(
+      Object.entries({ ...process.env, TMPDIR: folder }).filter(([name]) => !/_proxy$/i.test(name)),
+    ),
     args: [
       '--disable-gpu',
       '--disable-background-networking',
+      '--no-proxy-server',
+      // A reload of an error page could repeat an action.
+      '--disable-auto-reload',
       ...(rules.length > 0 ? [`--host-resolver-rules=${rules.join(',')}`] : []),
       // Chromium's sandbox refuses to run as root.
       ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),

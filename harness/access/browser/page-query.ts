@@ -1,6 +1,16 @@
 // Queries a page by what is visible, whatever its markup: text, the value beside a label, and tables by their headers.
 import type { Page } from 'playwright-core'
-import { fields, joined, phrasesOn, pressed, ticked, type Box, type Phrase, type Told } from './phrases.ts'
+import {
+  fields,
+  joined,
+  phrasesOn,
+  pressed,
+  sharedHeight,
+  ticked,
+  type Box,
+  type Phrase,
+  type Told,
+} from './phrases.ts'
 
 /**
  * Text to find on a page. Case, whitespace, a trailing colon and an asterisk are ignored. Use a RegExp for
@@ -23,7 +33,7 @@ export class Seen {
 
   /** Whether a phrase consists of exactly this text. */
   shows(words: TextPattern): boolean {
-    return this.phrases.some(({ text }) => restAfter(words, text) === '')
+    return this.#called(words).length > 0
   }
 
   /**
@@ -83,7 +93,7 @@ export class Seen {
     const lines: Phrase[][] = []
     for (const phrase of this.phrases) {
       const line = lines.at(-1)
-      if (line?.[0] && onOneLine(phrase, line[0])) line.push(phrase)
+      if (line?.every(other => onOneLine(phrase, other))) line.push(phrase)
       else lines.push([phrase])
     }
     return lines
@@ -118,7 +128,7 @@ export class Seen {
    * different places.
    */
   button(words: TextPattern, { beside }: { beside?: TextPattern } = {}): Phrase | undefined {
-    const lines = beside === undefined ? undefined : this.#placesOf(beside).flatMap(place => this.phrases[place] ?? [])
+    const lines = beside === undefined ? undefined : this.#called(beside)
     const all = (
       lines ? this.phrases.filter(phrase => lines.some(line => onOneLine(phrase, line))) : this.phrases
     ).filter(
@@ -134,7 +144,7 @@ export class Seen {
 
   /** The checkbox or radio button on the line that has this text. */
   tick(beside: TextPattern): Phrase | undefined {
-    const lines = this.#placesOf(beside).flatMap(place => this.phrases[place] ?? [])
+    const lines = this.#called(beside)
     return this.phrases.find(
       phrase => ticked.includes(phrase.role) && phrase.ref !== undefined && lines.some(line => onOneLine(phrase, line)),
     )
@@ -145,6 +155,10 @@ export class Seen {
     const heads = this.phrases.filter(({ role }) => ['heading', 'button', 'tab', 'alert'].includes(role))
     const words = heads.map(({ text }) => text).filter(text => text !== '')
     return words.length > 0 ? `a page with ${words.slice(0, 8).join(' · ')}` : 'a page without headings'
+  }
+
+  #called(words: TextPattern): Phrase[] {
+    return this.phrases.filter(({ text }) => restAfter(words, text) === '')
   }
 
   /** The indexes of the phrases that equal this text, or if there are none, of those that start with it. */
@@ -253,7 +267,7 @@ function placeOf(line: Cell[]): number[] {
 }
 
 function onOneLine({ box: a }: Phrase, { box: b }: Phrase): boolean {
-  const shared = Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y)
+  const shared = sharedHeight(a, b)
   return shared > 0 && shared >= Math.min(a.height, b.height) / 2
 }
 

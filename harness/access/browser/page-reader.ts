@@ -1,11 +1,18 @@
 // Operates a web page as a person does: waits for visible text, fills in fields by label, and presses buttons by text.
-import type { Dialog, ElementHandle, Page, Request } from 'playwright-core'
+import type { Page, Request } from 'playwright-core'
 import { milliseconds, type Duration } from '../../time/duration.ts'
 import { eventually, NotObserved } from '../../time/eventually.ts'
 import type { Phrase } from './phrases.ts'
 import { notePage } from './picture.ts'
 import { wordsOf } from './secrets-on-page.ts'
 import { readPage, type Seen, type TextPattern } from './page-query.ts'
+import { Dialogs } from './dialogs.ts'
+import { choose, matching, type Wanted } from './display/choose.ts'
+import { displayOf, type Display } from './display/display.ts'
+import { maskedTextOf } from './display/text.ts'
+import { click, enterValue, NotDone, type Found, type Limits } from './operate.ts'
+import { elementOf } from './display/parts.ts'
+import { messageOf } from '../../text/error-text.ts'
 
 export class PageReader {
   readonly #page: Page
@@ -47,96 +54,108 @@ export class PageReader {
     return value as T
   }
 
-  /** Fills in the field, or selects from the list, that is beside or below this label. Optionally presses Enter. */
+  /** Waits until the displayed page meets a condition, and returns it. Rejects with `NotObserved`. */
+  async untilDisplayed(what: string, holds: (display: Display) => boolean, signal: AbortSignal): Promise<Display> {
+    const { value } = await eventually(
+      what,
+      async signal => {
+        const value = await this.#display(signal)
+        return { value, satisfied: holds(value), observed: 'not yet' }
+      },
+      { within: this.#within, signal },
+    )
+    return value
+  }
+
+  /** Fills in the one field, or selects from the one list, that has this label. Optionally presses Enter. */
   async fill(label: TextPattern, value: string, signal: AbortSignal, { enter = false } = {}): Promise<void> {
-    await this.#act(
-      `a field ${String(label)}`,
-      seen => seen.field(label),
-      async (field, options) => {
-        const isList = await field.evaluate(element => element.nodeName === 'SELECT')
-        await (isList ? field.selectOption({ label: value }, options) : field.fill(value, options))
-        if (!enter) return
-        const answered = this.#answersTo()
-        await field.press('Enter', options)
-        await answered(signal)
+    await this.#actOn(
+      { action: 'fill', name: label },
+      async ({ element }, limits) => {
+        await enterValue(element, value, limits)
+        if (enter) await this.awaitingAnswers(() => element.press('Enter', limits), signal)
       },
       signal,
     )
   }
 
-  /** Clicks the button, link or menu entry with this text. If there are several, `beside` selects the line. */
+  /** Clicks the one button, link or menu entry with this name. If there are several, `beside` selects the row. */
   async press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
-    await this.pressFound(String(words), seen => seen.button(words, where), signal)
+    await this.#actOn({ action: 'click', name: words, ...where }, this.#click, signal)
   }
 
   /** Like `press`, for an element that its text does not identify. */
   async pressFound(called: string, find: (seen: Seen) => Phrase | undefined, signal: AbortSignal): Promise<void> {
-    await this.#act(
-      `${called} to press`,
-      find,
-      async (button, options) => {
-        const answered = this.#answersTo()
-        await button.click(options)
-        await answered(signal)
+    const locate = async (signal: AbortSignal): Promise<Found> => {
+      const ref = find(await this.look(signal))?.ref
+      // `aria-ref` is an internal selector of Playwright; a test verifies that it still works.
+      const element = ref === undefined ? null : await this.#page.$(`aria-ref=${ref}`)
+      if (!element) throw new Error(`there is no ${called} to press`)
+      return { element }
+    }
+    await this.#act(locate, this.#click, signal)
+  }
+
+  /** Accepts one expected question of the browser while `act` runs. Any other is declined, and rejects. */
+  async confirming(isExpected: (question: string) => boolean, act: () => Promise<void>): Promise<void> {
+    using dialogs = new Dialogs(this.#page)
+    dialogs.expect(isExpected)
+    await act()
+    dialogs.throwIfDeclined()
+  }
+
+  /** Checks, or clears, the one checkbox, radio button or switch that has this label, or is in the row of this name. */
+  async tick(beside: TextPattern, signal: AbortSignal, checked = true): Promise<void> {
+    const wanted: Wanted = { action: 'tick', name: beside }
+    await this.#actOn(
+      wanted,
+      async (found, limits) => {
+        if (found.control?.part.checked !== String(checked)) await this.#click(found, limits)
       },
       signal,
     )
-  }
-
-  /** Accepts the browser's dialogs that `act` opens. Any question that is not expected is declined, and rejects. */
-  async confirming(isExpected: (question: string) => boolean, act: () => Promise<void>): Promise<void> {
-    const declined: string[] = []
-    const answer = (dialog: Dialog): void => {
-      const accepts = ['alert', 'beforeunload'].includes(dialog.type()) || isExpected(dialog.message())
-      if (!accepts) declined.push(dialog.message())
-      void (accepts ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
-    }
-    this.#page.on('dialog', answer)
-    await act().finally(() => this.#page.off('dialog', answer))
-    if (declined.length > 0) throw new Error(`the page asked ${JSON.stringify(declined[0])}; add \`confirm\` to accept`)
-  }
-
-  /** Checks, or clears, the checkbox or radio button on the line that has this text. */
-  async tick(beside: TextPattern, signal: AbortSignal, checked = true): Promise<void> {
-    await this.#act(
-      `something to tick beside ${String(beside)}`,
-      seen => seen.tick(beside),
-      (box, options) => box.setChecked(checked, options),
+    await this.untilDisplayed(
+      `${String(beside)} is ${checked ? 'ticked' : 'cleared'}`,
+      display => matching(wanted, display).every(({ part }) => part.checked === String(checked)),
       signal,
     )
   }
 
-  /**
-   * Starts tracking the page's requests. The returned function waits until all are answered and rendered, so that the
-   * next action does not hit the old page.
-   */
-  #answersTo(): (signal: AbortSignal) => Promise<void> {
+  /** Acts, and waits until its requests are answered and rendered, so that the next action hits the new page. */
+  async awaitingAnswers(act: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const underWay = new Set<Request>()
     const begins = (request: Request): void => {
       if (['xhr', 'fetch', 'document'].includes(request.resourceType())) underWay.add(request)
     }
     const ends = (request: Request): void => void underWay.delete(request)
-    const events = { request: begins, requestfinished: ends, requestfailed: ends } as const
+    const drawn = (): Promise<void> =>
+      // This fails if the page is being replaced, which needs no wait.
+      this.#page.evaluate(() => new Promise<void>(done => requestAnimationFrame(() => done()))).catch(() => undefined)
     this.#page.on('request', begins).on('requestfinished', ends).on('requestfailed', ends)
-    return async signal => {
-      const drawn = (): Promise<void> =>
-        // This fails if the page is being replaced, which needs no wait.
-        this.#page.evaluate(() => new Promise<void>(done => requestAnimationFrame(() => done()))).catch(() => undefined)
-      try {
-        await drawn()
-        await eventually(
-          'the page has its answers',
-          async () => ({ value: underWay, satisfied: underWay.size === 0, observed: `${underWay.size} requests` }),
-          { within: drawnWithin, every: '10ms', signal },
-        )
-        await drawn()
-      } catch (error) {
-        // Some applications always keep a request open.
-        if (!(error instanceof NotObserved)) throw error
-      } finally {
-        for (const [event, listener] of Object.entries(events)) this.#page.off(event as 'request', listener)
-      }
+    try {
+      await act()
+      await drawn()
+      await eventually(
+        'the page has its answers',
+        async () => ({ value: underWay, satisfied: underWay.size === 0, observed: `${underWay.size} requests` }),
+        { within: drawnWithin, every: '10ms', signal },
+      )
+      await drawn()
+    } catch (error) {
+      // Some applications always keep a request open.
+      if (!(error instanceof NotObserved)) throw error
+    } finally {
+      this.#page.off('request', begins).off('requestfinished', ends).off('requestfailed', ends)
     }
+  }
+
+  readonly #click = (found: Found, limits: Limits): Promise<void> =>
+    this.awaitingAnswers(() => click(found, limits), limits.signal)
+
+  async #display(signal: AbortSignal): Promise<Display> {
+    const display = await displayOf(this.#page, signal)
+    notePage(this.#page, () => maskedTextOf(display))
+    return display
   }
 
   /**
@@ -175,27 +194,43 @@ export class PageReader {
     return seen
   }
 
-  /** Finds an element and acts on it. A failed action is not retried, as it might take effect twice. */
-  async #act(
-    what: string,
-    find: (seen: Seen) => Phrase | undefined,
-    act: (element: ElementHandle, options: { signal: AbortSignal; timeout: number }) => Promise<unknown>,
-    signal: AbortSignal,
-  ): Promise<void> {
-    const options = { signal, timeout: milliseconds(this.#within) }
-    const { error } = await this.until<{ error?: unknown }>(
-      what,
-      async seen => {
-        const ref = find(seen)?.ref
-        // `aria-ref` is an internal selector of Playwright; a test verifies that it still works.
-        const element = ref === undefined ? null : await this.#page.$(`aria-ref=${ref}`)
-        return element ? act(element, options).then(() => ({}), unlessTakenAway) : undefined
+  #actOn(wanted: Wanted, act: Act, signal: AbortSignal): Promise<void> {
+    const locate = async (signal: AbortSignal): Promise<Found> => {
+      const control = choose(wanted, await this.#display(signal))
+      const element = await elementOf(control.target)
+      if (!element) throw new NotDone('the page keeps changing')
+      if (wanted.beside !== undefined || wanted.action === 'tick') {
+        // While a spinner covers a list, the list may give this element to another row.
+        await click({ element, control }, { signal, timeout: milliseconds(this.#within), trial: true })
+        if (choose(wanted, await this.#display(signal)).part.ref !== control.part.ref)
+          throw new NotDone('the page keeps changing')
+      }
+      return { element, control }
+    }
+    return this.#act(locate, act, signal)
+  }
+
+  /** Waits for an element, and acts on it. An action that has begun is never repeated. */
+  async #act(locate: (signal: AbortSignal) => Promise<Found>, act: Act, signal: AbortSignal): Promise<void> {
+    const limits = { signal, timeout: milliseconds(this.#within) }
+    let outcome: { error?: unknown } | undefined
+    await eventually(
+      'the action is possible',
+      async looking => {
+        outcome = await act(await locate(looking), limits).then(() => ({}), unlessNotDone)
+        return { value: undefined, satisfied: true, observed: 'done' }
       },
-      signal,
-    )
-    if (error !== undefined) throw error
+      { within: this.#within, signal },
+    ).catch((error: unknown) => {
+      if (!(error instanceof NotObserved)) throw error
+      // An action that ended late has still happened.
+      if (!outcome) throw new NotObserved(messageOf(error.cause), [], undefined)
+    })
+    if (outcome?.error !== undefined) throw outcome.error
   }
 }
+
+type Act = (found: Found, limits: Limits) => Promise<void>
 
 /** The redirects that a browser follows automatically (RFC 9110, 15.4). */
 const redirects = [301, 302, 303, 307, 308]
@@ -208,7 +243,8 @@ function changes(request: Request): boolean {
   return from ? changes(from) : !['GET', 'HEAD', 'OPTIONS'].includes(request.method())
 }
 
-/** If a re-render detached the element before the action, returns undefined so that it is looked up again. */
-function unlessTakenAway(error: unknown): { error: unknown } | undefined {
-  return /Element is not attached to the DOM/.test((error as Error).message) ? undefined : { error }
+/** Throws if nothing was done, as when a re-render detached the element, so that it is looked up again. */
+function unlessNotDone(error: unknown): { error: unknown } {
+  if (error instanceof NotDone || /Element is not attached to the DOM/.test((error as Error).message)) throw error
+  return { error }
 }

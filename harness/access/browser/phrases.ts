@@ -30,6 +30,11 @@ export interface Box {
   height: number
 }
 
+/** How far two boxes overlap vertically. Negative if there is a gap between them. */
+export function sharedHeight(a: Box, b: Box): number {
+  return Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y)
+}
+
 /** The page's phrases in document order. */
 export async function phrasesOn(page: Page, options: { signal: AbortSignal; timeout: number }): Promise<Phrase[]> {
   // The accessibility tree has the visible content and its values. Mode `ai` adds boxes and references.

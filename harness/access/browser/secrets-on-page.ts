@@ -1,9 +1,12 @@
 // Finds the secrets on a web page, so that they can be masked in screenshots and page text.
 import type { Locator, Page } from 'playwright-core'
 import { limited } from '../../time/deadline.ts'
-import { fields, phrasesOn, type Phrase } from './phrases.ts'
-import { isSecret, withoutSecrets } from '../../text/secrets-in-text.ts'
-import { Seen } from './page-query.ts'
+import { fields, type Phrase } from './phrases.ts'
+import { isSecret } from '../../text/secrets-in-text.ts'
+import type { Seen } from './page-query.ts'
+import { displayOf } from './display/display.ts'
+import { elementOf } from './display/parts.ts'
+import { maskerFor } from './display/secrets.ts'
 
 const scanTimeoutMs = 2000
 /** The value beside such a label is a secret, whatever it looks like. */
@@ -11,15 +14,17 @@ const labels = { secret: /(?:\w+ )?secret/i, password: /pass ?word/i, token: /(?
 
 export async function secretsOn(page: Page): Promise<Locator[]> {
   using limit = limited(scanTimeoutMs)
-  const seen = new Seen(await phrasesOn(page, { signal: limit.signal, timeout: scanTimeoutMs }))
-  const typed = seen.phrases.filter(({ role }) => fields.includes(role))
-  return [
-    page.locator('input[type=password]'),
-    ...secretWords(seen).map(text => page.getByText(text)),
-    // What is masked in text, such as `Key: 7Q4M`, must not be readable in a screenshot.
-    ...seen.phrases.flatMap(({ text }) => (withoutSecrets(text) === text ? [] : [page.getByText(text)])),
-    ...typed.flatMap(({ text, ref }) => (ref !== undefined && isSecret(text) ? [page.locator(`aria-ref=${ref}`)] : [])),
-  ]
+  const display = await displayOf(page, limit.signal)
+  const masked = maskerFor(display)
+  // What is masked in text, such as `Key: 7Q4M`, must not be readable in a screenshot.
+  for (const { part } of display.pieces.filter(piece => masked(piece.text, piece) !== piece.text)) {
+    await using element = await elementOf(part.around.find(({ isBlock }) => isBlock) ?? part)
+    await element?.evaluate(secret => secret.setAttribute('data-haywire-secret', ''))
+  }
+  return page
+    .frames()
+    .filter(frame => frame.url() !== '')
+    .map(frame => frame.locator('input[type=password], [data-haywire-secret]'))
 }
 
 /** The page's text, line by line, without secrets. Input fields are masked unless they hold an address or a number. */

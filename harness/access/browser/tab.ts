@@ -3,7 +3,8 @@ import type { BrowserContext, BrowserContextOptions, Page, Response } from 'play
 import { AccessError } from '../../access.ts'
 import { giveUpPage } from '../../scenario/steps/notes.ts'
 import type { KeptBrowser } from './browser.ts'
-import { markScriptedLinks } from './scripted-links.ts'
+import { contextOptions, freshPageIn } from './fresh-page.ts'
+import { readStorage, restoreStorage, type WebStorage } from './web-storage.ts'
 import type { BrowserProxy } from '../../kubernetes/clients/browser-proxy.ts'
 
 /** How long a user waits for a page. The pages normally load in about 50 ms. */
@@ -36,6 +37,7 @@ export class Tab {
   #page: Page | undefined
   /** kept when the connections are dropped, as a session may survive a failover */
   #cookies: Cookies = []
+  #storage: WebStorage | undefined
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
   constructor(
@@ -53,9 +55,28 @@ export class Tab {
     return this.#page ?? (await this.#newPage())
   }
 
-  /** Saves the page's cookies, which are restored if the tab is reopened. */
+  /** Another page in the same session, which the caller closes. */
+  async secondPage(): Promise<Page> {
+    await this.keepCookies()
+    const page = await freshPageIn((await this.page()).context())
+    if (this.#storage) await page.addInitScript(restoreStorage, this.#storage)
+    return page
+  }
+
+  /** Whether any cookie or storage has been saved. */
+  get hasState(): boolean {
+    return [this.#cookies, this.#storage?.local, this.#storage?.session].some(entries => entries?.length)
+  }
+
+  /** The page, if one is open. */
+  get openPage(): Page | undefined {
+    return this.#page
+  }
+
+  /** Saves the page's cookies and storage, which are restored if the tab is reopened. */
   async keepCookies(): Promise<Cookies> {
-    this.#cookies = (await this.#page?.context().cookies()) ?? []
+    this.#cookies = (await this.#page?.context().cookies()) ?? this.#cookies
+    this.#storage = (await this.#page?.evaluate(readStorage).catch(() => undefined)) ?? this.#storage
     return this.#cookies
   }
 
@@ -63,6 +84,7 @@ export class Tab {
   async forget(cookies: Cookies = []): Promise<void> {
     await this.close()
     this.#cookies = cookies
+    this.#storage = undefined
   }
 
   /**
@@ -88,14 +110,19 @@ export class Tab {
     }
   }
 
-  /** Loads a URL. Rejects with `NoPage` if the status is 400 or higher. */
-  async goTo(page: Page, url: string, signal: AbortSignal, withinMs: number = pageLimitMs): Promise<void> {
+  /** Loads a URL. Rejects with `NoPage` if the status is 400 or higher. `once` forbids a second request. */
+  async goTo(
+    page: Page,
+    url: string,
+    signal: AbortSignal,
+    withinMs: number = pageLimitMs,
+    { once = false } = {},
+  ): Promise<void> {
     // Changing only the fragment would not reload the page.
     if (url.includes('#')) await page.goto('about:blank', { signal })
-    const response: Response | null = await asLongAsItTakes(
-      limitMs => page.goto(url, { timeout: limitMs, waitUntil: 'domcontentloaded', signal }),
-      withinMs,
-    )
+    const load = (timeout: number): Promise<Response | null> =>
+      page.goto(url, { timeout, waitUntil: 'domcontentloaded', signal })
+    const response = await (once ? load(withinMs) : asLongAsItTakes(load, withinMs))
     const status = response?.status() ?? 0
     if (status >= 400) throw new NoPage(`http ${status}`)
   }
@@ -122,18 +149,15 @@ export class Tab {
   async #openPage(): Promise<Page> {
     const browser = await this.#browser.launched()
     this.#proxy ??= await this.#startProxy?.()
-    // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
     this.#context = await browser.newContext({
       ...this.#login,
       ...(this.#proxy && { proxy: { server: this.#proxy.server } }),
-      ignoreHTTPSErrors: true,
-      viewport: { width: 1280, height: 900 },
-      reducedMotion: 'reduce',
+      ...contextOptions,
     })
     await this.#context.addInitScript(preventRefresh)
-    await this.#context.addInitScript(markScriptedLinks)
+    if (this.#storage) await this.#context.addInitScript(restoreStorage, this.#storage)
     await this.#context.addCookies(this.#cookies)
-    this.#page = await this.#context.newPage()
+    this.#page = await freshPageIn(this.#context)
     return this.#page
   }
 

@@ -58,10 +58,7 @@ export class PageRequests implements Disposable {
     if (request.isNavigationRequest() && request.frame() === this.#page.mainFrame()) {
       this.#open.clear()
       this.#failed.clear()
-    } else if (['document', 'fetch', 'xhr'].includes(request.resourceType())) {
-      // A vendor's news or statistics are often out of a lab's reach.
-      if (URL.parse(request.url())?.hostname === URL.parse(this.#page.url())?.hostname) this.#open.add(request)
-    }
+    } else if (isOwn(request, this.#page)) this.#open.add(request)
   }
 
   readonly #onResponse = (response: Response): void => {
@@ -85,6 +82,14 @@ export class PageRequests implements Disposable {
 }
 
 /** Without parameters, which may hold a session's token. */
-function pathOf(request: Request): string {
+export function pathOf(request: Request): string {
   return new URL(request.url()).pathname.replace(/;.*/, '')
+}
+
+/** Whether it asks the page's host for a frame or data. A vendor's news are often out of a lab's reach. */
+export function isOwn(request: Request, page: Page): boolean {
+  return (
+    ['document', 'fetch', 'xhr'].includes(request.resourceType()) &&
+    URL.parse(request.url())?.hostname === URL.parse(page.url())?.hostname
+  )
 }

@@ -1,31 +1,45 @@
-// Performs a source's `steps` and `loginSteps` on a page.
+// Performs a source's `steps`, `loginSteps` and `logoutSteps` on a page.
 import type { PageReader } from '../../access/browser/page-reader.ts'
 import { readSecret } from '../../access/secrets.ts'
-import type { Seen } from '../../access/browser/page-query.ts'
+import type { Dialogs } from '../../access/browser/dialogs.ts'
+import { matching } from '../../access/browser/display/choose.ts'
+import type { Display } from '../../access/browser/display/display.ts'
+import { textOf } from '../../access/browser/display/text.ts'
+import { logoutWords } from '../../access/browser/logout.ts'
 import type { PageStep } from '../keys.ts'
 import { filledIn, type Place } from '../placeholders.ts'
-import { textOf } from './page-text.ts'
+import { loginWords } from '../empty-proof.ts'
 import { hasWords, alternatives } from '../../text/words.ts'
 
 /** A step of a built-in product's login, whose field or button has one of these labels. */
 export type LabelledStep = PageStep & { labels?: readonly string[] }
 
-export async function take(step: PageStep, reader: PageReader, place: Place, signal: AbortSignal): Promise<void> {
+interface Acting {
+  reader: PageReader
+  dialogs: Dialogs
+  place: Place
+  signal: AbortSignal
+}
+
+export async function take(step: PageStep, acting: Acting): Promise<void> {
+  const { dialogs, place } = acting
+  const confirm = 'click' in step ? step.confirm : undefined
+  dialogs.expect(confirm === undefined ? undefined : question => hasWords(question, filledIn(confirm, place)))
+  await perform(step, acting).finally(() => dialogs.throwIfDeclined())
+}
+
+async function perform(step: PageStep, { reader, place, signal }: Acting): Promise<void> {
   const at = (text: string): string => filledIn(text, place)
   if ('fill' in step) {
     const value = typeof step.with === 'string' ? at(step.with) : readSecret(step.with.secret)
     await reader.fill(labelOf(step) ?? step.fill, value, signal, { enter: step.enter ?? false })
   } else if ('click' in step) {
-    const { click, beside, confirm } = step
-    await reader.confirming(
-      question => confirm !== undefined && hasWords(question, at(confirm)),
-      () => reader.press(labelOf(step) ?? at(click), signal, beside ? { beside: at(beside) } : {}),
-    )
+    await reader.press(labelOf(step) ?? at(step.click), signal, step.beside ? { beside: at(step.beside) } : {})
   } else if ('untick' in step) await reader.tick(at(step.untick), signal, false)
   else if ('tick' in step) await reader.tick(at(step.tick), signal)
   else {
     const words = at(step.waitFor)
-    await reader.until(`the text ${words}`, seen => hasWords(textOf(seen), words) || undefined, signal)
+    await reader.untilDisplayed(`the text ${words}`, display => hasWords(textOf(display), words), signal)
   }
 }
 
@@ -35,11 +49,29 @@ export function sendingStepOf(steps: PageStep[]): PageStep | undefined {
   return rest.find(step => 'click' in step || ('fill' in step && step.enter)) ?? rest[0]
 }
 
-export function isPossible(step: PageStep, seen: Seen): boolean {
-  if ('fill' in step) return seen.field(labelOf(step) ?? step.fill) !== undefined
-  if ('waitFor' in step) return hasWords(textOf(seen), step.waitFor)
-  return seen.shows('click' in step ? step.click : 'tick' in step ? step.tick : step.untick)
+export function isPossible(step: PageStep, display: Display): boolean {
+  if ('waitFor' in step) return hasWords(textOf(display), step.waitFor)
+  if ('fill' in step) return matching({ action: 'fill', name: labelOf(step) ?? step.fill }, display).length > 0
+  if ('click' in step) return matching({ action: 'click', name: labelOf(step) ?? step.click }, display).length > 0
+  return matching({ action: 'tick', name: 'tick' in step ? step.tick : step.untick }, display).length > 0
 }
+
+/** A form that adds a user or changes a password has the same fields, and must not get the login. */
+export function isLoginForm(loginSteps: PageStep[], display: Display): boolean {
+  const [first] = loginSteps
+  if (!first || !isPossible(first, display)) return false
+  const offers = (name: RegExp): boolean => matching({ action: 'click', name }, display).length > 0
+  const sending = sendingStepOf(loginSteps)
+  if (offers(loginWords)) return true
+  if (offersLogout(display)) return false
+  return (sending !== undefined && 'click' in sending && isPossible(sending, display)) || !offers(changeWords)
+}
+
+export function offersLogout(display: Display): boolean {
+  return matching({ action: 'click', name: logoutWords }, display).length > 0
+}
+
+const changeWords = /(?:save|apply|add|create|update|change)(?: \w+)?/
 
 function labelOf({ labels }: LabelledStep): RegExp | undefined {
   return labels && new RegExp(`(?:${alternatives(labels)})`, 'i')

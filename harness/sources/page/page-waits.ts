@@ -1,7 +1,8 @@
 // Waits until a page has finished loading and changing.
 import type { Page } from 'playwright-core'
 import type { PageReader } from '../../access/browser/page-reader.ts'
-import type { Seen } from '../../access/browser/page-query.ts'
+import type { Display } from '../../access/browser/display/display.ts'
+import { textOf } from '../../access/browser/display/text.ts'
 import { NotObserved } from '../../time/eventually.ts'
 
 /** How long to wait for a page's network to be quiet. */
@@ -11,15 +12,17 @@ export function idle(page: Page): Promise<void> {
   return page.waitForLoadState('networkidle', { timeout: idleLimitMs }).catch(() => undefined)
 }
 
-/** The page once it shows the same text twice in a row, or as it is if it keeps changing. */
-export async function settled(reader: PageReader, signal: AbortSignal): Promise<Seen> {
-  let last = await reader.look(signal)
-  const unchanged = (seen: Seen): Seen | undefined => {
-    const isSame = seen.says(last) && seen.phrases.length > 0
-    last = seen
-    return isSame ? seen : undefined
+/** The page once it shows the same text twice in a row and for `forMs`, or as it is if it keeps changing. */
+export async function settled(reader: PageReader, signal: AbortSignal, forMs = 0): Promise<Display> {
+  let last = await reader.untilDisplayed('the page can be read', () => true, signal)
+  let since = performance.now()
+  const isUnchanged = (display: Display): boolean => {
+    const isSame = textOf(display) === textOf(last) && display.pieces.length > 0
+    last = display
+    if (!isSame) since = performance.now()
+    return isSame && performance.now() - since >= forMs
   }
-  await happens(reader.within('2s').until('the page stops changing', unchanged, signal))
+  await happens(reader.within('2s').untilDisplayed('the page stops changing', isUnchanged, signal))
   return last
 }
 
@@ -34,8 +37,8 @@ export function happens(wait: Promise<unknown>): Promise<boolean> {
   )
 }
 
-export function isLoading(seen: Seen): boolean {
-  return seen.phrases.some(({ text }) =>
-    /^(?:loading|please wait|加载中|chargement|caricamento)[\p{L} ,]*(?:…|\.{3})$/iu.test(text),
+export function isLoading({ pieces }: Display): boolean {
+  return pieces.some(({ text }) =>
+    /^(?:loading|please wait|加载中|chargement|caricamento)[\p{L} ,]*(?:…|\.{3})$/iu.test(text.trim()),
   )
 }

@@ -3,9 +3,11 @@ import type { KeptBrowser } from '../../access/browser/browser.ts'
 import type { PodTarget } from '../../target/target.ts'
 import type { Source, SourceTarget } from '../keys.ts'
 import type { Output } from '../output.ts'
-import { urlAt, type Place } from '../placeholders.ts'
+import { filledIn, urlAt, type Place } from '../placeholders.ts'
 import { folderOf, type ReadLimits } from '../read-command.ts'
 import { PageSession } from './read-page.ts'
+import { accountOf, withLogin } from './logins.ts'
+import { serverOf } from '../paths.ts'
 
 interface PageReading extends ReadLimits {
   key: string
@@ -16,13 +18,16 @@ interface PageReading extends ReadLimits {
 
 const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
 
-/** The entries of `checks` and `inSync` are read at the same time. All other pages of a server share one login. */
-export function readPage(source: Source, place: Place, reading: PageReading): Promise<Output> {
+/** All pages of a server that have the same login share one session. */
+export function readPage(written: Source, place: Place, reading: PageReading): Promise<Output> {
   const { key, target, browser, pods, signal, isAction } = reading
-  const url = urlAt(source.page ?? '', place)
-  const [section, name = ''] = key.split('.')
-  const isEntry = (section === 'checks' || section === 'inSync') && target[section]?.[name] !== undefined
-  const id = isEntry ? `${key} ${url}` : JSON.stringify([new URL(url).origin, source.login, source.loginSteps])
+  const url = urlAt(written.page ?? '', place)
+  // Only now is it known whether NODE is a node of the cluster, or a device.
+  const source = withLogin({ ...written, page: url }, target, serverOf(target)?.url)
+  const account = accountOf(source)
+  // Without a login, the entries of `checks` and `inSync` need not wait for each other.
+  const isApart = account === undefined && /^(?:checks|inSync)\./.test(key)
+  const id = `${new URL(url).origin} ${isApart ? key : account && filledIn(account, place)}`
   const known = sessions.get(browser) ?? new Map<string, PageSession>()
   const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods })
   sessions.set(browser, known.set(id, session))

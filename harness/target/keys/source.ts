@@ -51,9 +51,9 @@ const steps = z
           enter: z.boolean().optional().describe('`true` to press Enter afterwards.'),
         }),
         z.strictObject({
-          click: text.describe('The text of the button, link, tab or menu entry to click.'),
-          beside: text.optional().describe('A text next to it, which selects one of several.'),
-          confirm: text.optional().describe("A text of the browser's confirmation dialog, which is then accepted."),
+          click: text.describe('The whole text of the button, link, tab or menu entry to click.'),
+          beside: text.optional().describe('The whole name of its row, which selects one of several.'),
+          confirm: text.optional().describe("A text of the browser's confirmation dialog, which is accepted once."),
         }),
         z.strictObject({ tick: text.describe('The text beside the checkbox or radio button to check.') }),
         z.strictObject({ untick: text.describe('The text beside the checkbox to clear.') }),
@@ -89,6 +89,7 @@ export const readingFields = {
   ...httpFields,
   page: url.optional().describe('Reads the text of the page at this URL in a browser.'),
   loginSteps: steps.optional().describe('Steps that run only if the page asks for a login.'),
+  logoutSteps: steps.optional().describe("Steps that end the session. Default: the page's only logout button or link."),
   steps: steps.optional().describe('Steps that run each time the page is read.'),
   module: text
     .optional()
@@ -138,7 +139,7 @@ const keysByKind = {
   command: ['exitCode', 'in', 'answers'],
   clientCommand: ['exitCode'],
   url: ['acceptStatus', ...Object.keys(httpFields)],
-  page: ['acceptStatus', 'login', 'loginSteps', 'steps', 'module'],
+  page: ['acceptStatus', 'login', 'loginSteps', 'logoutSteps', 'steps', 'module'],
 }
 
 export function sourceMistakes(source: Source, isVariable?: (name: string) => boolean): Mistake[] {

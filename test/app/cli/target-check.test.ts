@@ -209,6 +209,7 @@ test('`power` that leaves a node out is worth what it would be with all of them'
 })
 
 const refusing = {
+  farewells: new Set(),
   launched: async () => ({
     newContext: async () => ({
       addInitScript: async () => undefined,
@@ -216,6 +217,7 @@ const refusing = {
       cookies: async () => [],
       close: async () => undefined,
       browser: () => ({ isConnected: () => true }),
+      newCDPSession: async () => ({ send: async () => undefined }),
       newPage: async () => ({
         isClosed: () => false,
         addInitScript: async () => undefined,

@@ -3,7 +3,7 @@ import type { BrowserContext, Cookie, Page } from 'playwright-core'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { whenLoadFails } from '../../../access/browser/failed-load.ts'
 import { PageReader } from '../../../access/browser/page-reader.ts'
-import { markScriptedLinks } from '../../../access/browser/scripted-links.ts'
+import { contextOptions, freshPageIn } from '../../../access/browser/fresh-page.ts'
 import { fields } from '../../../access/browser/phrases.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
 import { dropped, hostChanged } from '../../../access/browser/tab.ts'
@@ -48,6 +48,7 @@ export class PeerSession {
   #entering = false
   /** settles when the login on an abandoned page has finished */
   #entered: Promise<void> | undefined
+  #closing: Promise<void> | undefined
 
   constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, timeoutFactor: number) {
     this.url = `https://${bracketed(webAddress(node, target))}:${target.web.port}/`
@@ -69,7 +70,7 @@ export class PeerSession {
     return this.#asked
   }
 
-  /** Presses a button, accepts any confirmation dialog, and returns the page's message. */
+  /** Presses a button, accepts one confirmation dialog, and returns the page's message. */
   async send(reader: PageReader, button: string, answeredWithin: Duration, signal: AbortSignal): Promise<string> {
     this.#asked = undefined
     this.#confirms = true
@@ -82,7 +83,16 @@ export class PeerSession {
   }
 
   /** Logs out, because a peer may allow only a few sessions per administrator. */
-  async close(): Promise<void> {
+  close(): Promise<void> {
+    return (this.#closing ??= this.#close().finally(() => {
+      this.#closing = undefined
+      this.#browser.farewells.delete(this.#farewell)
+    }))
+  }
+
+  readonly #farewell = (): Promise<void> => this.close()
+
+  async #close(): Promise<void> {
     await this.#entered
     using limit = limited(farewellMs)
     // A peer that is down has no session to end.
@@ -174,14 +184,13 @@ export class PeerSession {
   /** Loads the start page, in the existing session if there is one. */
   async #load(signal: AbortSignal): Promise<{ opened: Opened; isOut: boolean }> {
     const browser = await this.#browser.launched()
-    // The endpoint probe verifies the peer's certificate. The browser does not know the twin's CA.
-    const context = await browser.newContext({ ignoreHTTPSErrors: true, viewport: { width: 1280, height: 900 } })
-    await context.addInitScript(markScriptedLinks)
-    const page = await context.newPage()
+    const context = await browser.newContext(contextOptions)
+    const page = await freshPageIn(context)
     // The page may ask for confirmation in a browser dialog. Accept only one that follows a deliberate button press.
     page.on('dialog', dialog => {
       this.#asked = dialog.message()
       void (this.#confirms ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
+      if (dialog.type() !== 'alert') this.#confirms = false
     })
     const reader = new PageReader(page, { within: `${pageWithinMs * this.#timeoutFactor}ms` })
     const opened = { context, page, reader, failed: whenLoadFails(page) }
@@ -210,6 +219,7 @@ export class PeerSession {
     const before = wordsOf(await reader.look(signal))
     await fillLoginForm(reader, { username: anyOf(username), password: anyOf(password) }, this.#target.web, signal)
     this.#entering = true
+    this.#browser.farewells.add(this.#farewell)
     await reader.press(anyOf(login), signal)
     const refusal = await reader.until(
       'the menus after the login',

@@ -7,6 +7,7 @@ import { dataNodesOf, type Target } from '../../../target/target.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
 import { namedCheck, syncedItem, type InspectionKeys, type NamedCheck, type SyncedItem } from '../../../sources/keys.ts'
 import type { LabelledStep } from '../../../sources/page/page-steps.ts'
+import { isProductPage } from '../../../sources/page/logins.ts'
 import { withServer } from '../../../sources/paths.ts'
 import { machineNamed } from './places.ts'
 import { checkMistakes } from '../../../sources/check-mistakes.ts'
@@ -62,9 +63,10 @@ export function checkNamed(name: string, { checks = {} }: Target & InspectionKey
   )
 }
 
-/** A path gets its server. Only a page that is given by its path gets the product's login. */
+/** A path gets its server. Only a page of the product's own GUI gets its login. */
 export function completed(source: ParsedSource, target: Target, ui: WebUi | undefined): ParsedSource {
   const path = source.page ?? source.url
+  if (ui && isProductPage(source, ui.url, target)) return { loginSteps: loginStepsOf(ui), ...source }
   if (!ui || !path?.startsWith('/')) return withServer(source, target as never)
   const address = ui.url.split('/', 3).join('/') + path
   return source.page === undefined

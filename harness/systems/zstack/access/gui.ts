@@ -10,17 +10,22 @@ import type { ZstackTarget } from '../target.ts'
 import { anyOf, wordingFor, type ZstackWording } from '../labels.ts'
 import { GuiLogin } from '../../../access/browser/gui-login.ts'
 import { sendLogin } from './login.ts'
+import { logOut, logoutLimitMs } from '../../../access/browser/logout.ts'
+import { aborted, limited } from '../../../time/deadline.ts'
 
 export class ZstackGui {
   readonly wording: ZstackWording
   readonly #target: ZstackTarget
   readonly #tab: Tab
+  readonly #browser: KeptBrowser
+  #closing: Promise<void> | undefined
   /** Never resend a wrong password: the platform would demand a verification code. */
   readonly #login = new GuiLogin({ rejectionIsFinal: true })
 
   constructor(target: ZstackTarget, browser: KeptBrowser) {
     this.wording = wordingFor(target)
     this.#target = target
+    this.#browser = browser
     this.#tab = new Tab(browser)
   }
 
@@ -69,9 +74,7 @@ export class ZstackGui {
    */
   visit<T>(work: (reader: PageReader) => Promise<T>, signal: AbortSignal): Promise<T> {
     return this.#tab.attempt(async () => {
-      const page = await this.#tab.page()
-      await this.#tab.goTo(page, new URL('/', this.#target.managementVm.ui).href, signal)
-      const reader = new PageReader(page, { within: this.#target.twin ? '10s' : '30s' })
+      const reader = await this.#load(signal)
       if ((await this.#loginState(reader, signal)) === 'logged out') await this.#logIn(reader, signal)
       return work(reader)
     }, signal)
@@ -82,8 +85,31 @@ export class ZstackGui {
     await this.#tab.attempt(async () => (await this.#tab.page()).goto('about:blank', { signal }), signal)
   }
 
+  /** Logs out, and closes the page. */
   async close(): Promise<void> {
-    await this.#tab.close()
+    if (this.#browser.farewells.has(this.#farewell)) await (this.#closing ??= this.#logOut())
+    this.#closing = undefined
+    await this.#tab.forget()
+  }
+
+  readonly #farewell = (): Promise<void> => this.close()
+
+  async #logOut(): Promise<void> {
+    using limit = limited(logoutLimitMs)
+    const { signal } = limit
+    // A platform that is down cannot end the session.
+    const leaving = this.#tab.attempt(async () => {
+      const reader = await this.#load(signal)
+      if ((await this.#loginState(reader, signal)) === 'logged in') await logOut(await this.#tab.page(), reader, signal)
+    }, signal)
+    await Promise.race([leaving, aborted(signal)]).catch(() => undefined)
+    this.#browser.farewells.delete(this.#farewell)
+  }
+
+  async #load(signal: AbortSignal): Promise<PageReader> {
+    const page = await this.#tab.page()
+    await this.#tab.goTo(page, new URL('/', this.#target.managementVm.ui).href, signal)
+    return new PageReader(page, { within: this.#target.twin ? '10s' : '30s' })
   }
 
   #loginState(reader: PageReader, signal: AbortSignal): Promise<'logged out' | 'logged in'> {
@@ -102,6 +128,8 @@ export class ZstackGui {
   async #logIn(reader: PageReader, signal: AbortSignal): Promise<void> {
     const answer = await this.#login.attempt(() => sendLogin(reader, this.#target, signal), signal)
     if (answer.verdict !== 'accepted') throw new NoPage(answer.why)
+    this.#browser.farewells.add(this.#farewell)
+    await this.#tab.keepCookies()
   }
 
   #inside(reader: PageReader, signal: AbortSignal): Promise<'hosts' | 'menu'> {

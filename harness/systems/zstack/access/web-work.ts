@@ -78,7 +78,7 @@ export function setHaSwitch(gui: ZstackGui, wanted: boolean, signal: AbortSignal
         seen.field(anyOf(valueColumn))
           ? anyOf(valueColumn)
           : seen.phrases.filter(({ role }) => role === 'textbox').length === 1
-            ? /.*/
+            ? ''
             : undefined,
       signal,
     )

@@ -16,6 +16,7 @@ function browser(): { kept: KeptBrowser; kill(): void } {
   const context = {
     addInitScript: async () => undefined,
     addCookies: async () => undefined,
+    newCDPSession: async () => ({ send: async () => undefined }),
     newPage: async () => page,
     close: async () => undefined,
     browser: () => ({ isConnected: () => alive }),

@@ -102,7 +102,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     `<p id=a>Loading...<script>setTimeout(() => a.outerHTML = '${html}', 1200)</script>`
 
   test.each([
-    ['<strong>n2</strong>: OFFLINE<p>Leader<em style=margin:9px>n1</em>', { text: 'n2: OFFLINE Leader n1' }],
+    ['<strong>n2</strong>: OFFLINE<p>Leader<em style=margin:9px>n1</em>', { text: 'n2: OFFLINE\nLeader n1' }],
     ['<p style=text-transform:uppercase>offline', { text: 'offline', styled: 'OFFLINE' }],
     [late('OFFLINE'), { text: 'OFFLINE', incomplete: undefined }],
     ['Nodes<iframe src=/down></iframe>', { failure: 'has a frame, /down, that answered 503' }],

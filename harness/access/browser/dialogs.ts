@@ -1,0 +1,50 @@
+// Answers the browser's dialogs. One confirmation accepts one question, and every other question is declined.
+import type { Dialog, Page } from 'playwright-core'
+
+export class Dialogs implements Disposable {
+  readonly #page: Page
+  #isExpected: ((question: string) => boolean) | undefined
+  #hasConfirmed = false
+  #declined: Error | undefined
+
+  constructor(page: Page) {
+    this.#page = page
+    page.on('dialog', this.#answer)
+  }
+
+  /** Whether the expected question has yet to come. */
+  get isWaiting(): boolean {
+    return this.#isExpected !== undefined && !this.#declined
+  }
+
+  /** Sets the one question that is accepted from now on, if any. */
+  expect(isExpected: ((question: string) => boolean) | undefined): void {
+    this.#isExpected = isExpected
+    this.#hasConfirmed = false
+  }
+
+  throwIfDeclined(): void {
+    if (this.#declined) throw this.#declined
+  }
+
+  [Symbol.dispose](): void {
+    this.#page.off('dialog', this.#answer)
+  }
+
+  readonly #answer = (dialog: Dialog): void => {
+    const isNotice = ['alert', 'beforeunload'].includes(dialog.type())
+    const confirms = this.isWaiting && this.#isExpected?.(dialog.message()) === true
+    if (confirms) {
+      this.#isExpected = undefined
+      this.#hasConfirmed = true
+    } else if (!isNotice) {
+      const question = JSON.stringify(dialog.message())
+      this.#declined ??= new Error(
+        this.#hasConfirmed
+          ? `the page asked a second question, ${question}, which was declined`
+          : `the page asked ${question}; add \`confirm\` to accept`,
+      )
+    }
+    void (confirms || isNotice ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
+  }
+}

@@ -1,0 +1,98 @@
+// Lists a page's fields, boxes, buttons and links under their whole names.
+import { declaredLabelOf, isWording, labelBefore, labelNextTo, isPlain, type Spot } from './labels.ts'
+import { isButton, type Part } from './parts.ts'
+import type { Piece } from './pieces.ts'
+
+export interface Control extends Spot {
+  kind: 'field' | 'box' | 'button' | 'clickable'
+  /** the displayed name comes first */
+  names: string[]
+  /** the field or box itself, or a button's first text */
+  piece: Piece | undefined
+  /** the displayed label of a field or box */
+  label: Piece[]
+  /** the element that takes the click */
+  target: Part
+}
+
+export function controlsOf(parts: Part[], pieces: Piece[]): Control[] {
+  const byOwner = Map.groupBy(
+    pieces.filter(({ kind }) => kind === 'text' || kind === 'image'),
+    ({ owner }) => owner,
+  )
+  const children = Map.groupBy(parts, ({ around }) => around[1])
+  const labels = new Map(parts.filter(({ role, isUnseen }) => role === 'label' && !isUnseen).map(one => [one.ref, one]))
+  const rows = new Set(pieces.map(({ row }) => row))
+  const inputs = pieces.filter(({ kind, isUnseen }) => (kind === 'field' || kind === 'box') && !isUnseen)
+  const buttons = parts.flatMap((part): Control[] => {
+    const own = byOwner.get(part) ?? []
+    const row = part.around.findLast(outer => rows.has(outer))
+    const cell = own[0]?.cell ?? (row && part.around[part.around.indexOf(row) - 1])
+    const control = { part, target: part, box: part.box, row, cell, label: [], piece: own.find(isWording) }
+    const { names = [] } = part
+    if (part.box.width === 0 && own.length === 0) return []
+    if (isButton(part)) {
+      const texts = [own.filter(isWording), own.filter(({ kind }) => kind === 'text')].map(textOf)
+      // An icon names only a button without text.
+      const icons = control.piece ? [] : [textOf(own), ...(children.get(part) ?? []).flatMap(one => one.names ?? [])]
+      const all = control.piece ? texts : [...names, ...texts, ...icons]
+      return [{ ...control, kind: 'button', names: all.filter(name => name !== '') }]
+    }
+    const isIcon =
+      part.hasHand &&
+      names.length > 0 &&
+      own.length === 0 &&
+      part.text === undefined &&
+      !part.checked &&
+      !part.around.some(isButton)
+    return isIcon ? [{ ...control, kind: 'clickable', names }] : own.map(clickable)
+  })
+  return [...inputs.map(piece => input(piece, labels, pieces)), ...buttons]
+}
+
+/** Without what only decorates it: a colon, an asterisk, or a symbol that stands alone, such as an arrow. */
+export function bareName(name: string): string {
+  const spaced = name.replaceAll(/\s+/g, ' ').trim()
+  return spaced.replaceAll(/^(?:[^\p{L}\p{N}]+ |\*+)|[:：*†▾▼⌄]*(?: [^\p{L}\p{N}]+)?$/gu, '') || spaced
+}
+
+/** Its text, with the neighbours that continue it: a link `demo` that is followed by `-production` is not `demo`. */
+export function wholeName(piece: Piece): string {
+  const { line } = piece
+  const goesOn = (left: Piece | undefined, right: Piece | undefined): boolean =>
+    left !== undefined &&
+    right !== undefined &&
+    left.cell === right.cell &&
+    !(left.owner && right.owner) &&
+    (/^[-_.@]\w/.test(right.text) ||
+      /\w[-_]$/.test(left.text) ||
+      (right.isGlued && /\w\w/.test(left.text.slice(-1) + right.text.charAt(0))))
+  const [before, after] = [line[line.indexOf(piece) - 1], line[line.indexOf(piece) + 1]]
+  return [goesOn(before, piece) ? before?.text : '', piece.text, goesOn(piece, after) ? after?.text : ''].join('')
+}
+
+function clickable(piece: Piece): Control {
+  const target = piece.part.around.find(({ ref }) => ref) ?? piece.part
+  return { ...piece, kind: 'clickable', names: [piece.text], piece, label: [], part: target, target }
+}
+
+function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piece[]): Control {
+  const { part, line } = piece
+  const kind = piece.kind === 'box' ? 'box' : 'field'
+  const declared = declaredLabelOf(piece, pieces)
+  const shown = declared.filter(kind === 'box' && part.role !== 'radio' ? isPlain : isWording)
+  const label =
+    shown.length > 0 ? shown : [(kind === 'box' ? labelNextTo(piece) : labelBefore(piece, pieces)) ?? []].flat()
+  // A help text or a unit may be between the name of a row and its only field.
+  const isOnlyField =
+    kind === 'field' && piece.row && shown.length === 0 && line.every(one => one === piece || one.kind !== 'field')
+  const rowName = isOnlyField ? line.slice(0, line.indexOf(piece)).find(isWording) : undefined
+  const names = [textOf(label), label[0] && wholeName(label[0]), rowName?.text, textOf(declared), ...(part.names ?? [])]
+  const isStyled = kind === 'box' && (part.isUnseen || part.box.width <= 1)
+  const target = (isStyled && labels.get(part.labels?.[0])) || part
+  return { ...piece, kind, names: names.flatMap(name => name || []), piece, label, target }
+}
+
+function textOf(pieces: Piece[]): string {
+  return pieces.map(({ text }) => text.trim()).join(' ')
+}

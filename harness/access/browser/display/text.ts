@@ -1,0 +1,126 @@
+// Writes a page as lines of text, with the values of its fields and the state of its boxes.
+import { nameOf } from './choose.ts'
+import { bareName, type Control } from './controls.ts'
+import type { Display } from './display.ts'
+import { isBeside, isWording } from './labels.ts'
+import { headingOf, piecesIn, type Piece } from './pieces.ts'
+import { maskerFor } from './secrets.ts'
+
+export function textOf(display: Display): string {
+  return written(arranged(display).lines, ({ text }) => text)
+}
+
+/** It has the same lines as the text. */
+export function maskedTextOf(display: Display): string {
+  const masked = maskerFor(display)
+  return written(arranged(display).lines, piece => masked(piece.text, piece))
+}
+
+export function styledTextOf(display: Display): string {
+  return written(arranged(display).lines, ({ styled }) => styled)
+}
+
+/** The parts of the text that are an unticked box with its label. */
+export function uncheckedOn(display: Display): string[] {
+  return arranged(display).unchecked.map(pieces => written([pieces], ({ text }) => text))
+}
+
+/** What steps can act on, without secrets. */
+export function offeredOn(display: Display): { kind: string; name: string; value?: string }[] {
+  return display.controls.flatMap(control => {
+    const { kind, part, piece } = control
+    const name = nameOf(control, display)
+    if (name === '') return []
+    if (kind === 'clickable') return { kind: 'button', name }
+    if (kind === 'button' || !piece) return { kind: part.role, name }
+    return { kind: part.role === 'password' ? 'field' : part.role, name, value: maskerFor(display)(piece.text, piece) }
+  })
+}
+
+function written(lines: Piece[][], say: (piece: Piece) => string): string {
+  const write = (piece: Piece, index: number): string => {
+    // A field's own line breaks must not divide its row.
+    const text = piece.row ? say(piece).replaceAll('\n', ' ') : say(piece)
+    if (index > 0) return (piece.isGlued ? '' : ' ') + text.trim()
+    return piece.part.around[1]?.keepsBreaks ? text.trimEnd() : text.trim()
+  }
+  return lines
+    .map(line =>
+      line
+        .filter(({ text }) => text.trim() !== '')
+        .map(write)
+        .join(''),
+    )
+    .filter(line => line !== '')
+    .join('\n')
+}
+
+/** Puts each box on the line of its label. A box that only selects its row comes last, and only if it is ticked. */
+function arranged({ pieces, controls }: Display): { lines: Piece[][]; unchecked: Piece[][] } {
+  const lines = new Map([...new Set(pieces.map(({ line }) => line))].map(line => [line, [...line]]))
+  const unchecked: Piece[][] = []
+  for (const control of controls) {
+    const { piece: box, kind, part } = control
+    if (kind !== 'box' || !box) continue
+    const isSelector = selectsRow(control, box, pieces)
+    const label = isSelector ? [] : subjectOf(control, box, pieces)
+    const [own = [], line = []] = [lines.get(box.line), lines.get((label[0] ?? box).line)]
+    if (isSelector || own !== line) {
+      own.splice(own.indexOf(box), 1)
+      if (!isSelector || part.checked === 'true') line.push(box)
+    }
+    const isPart = (one: Piece): boolean => one === box || label.includes(one)
+    if (part.checked !== 'true' && label.length > 0)
+      unchecked.push(line.slice(line.findIndex(isPart), line.findLastIndex(isPart) + 1))
+  }
+  return { lines: [...lines.values()], unchecked }
+}
+
+const selecting = /^\s*(?:select|all\b|modify|#|选择|全选|sélect|selezion)/i
+const switching = /\b(?:enabled?|active|on|yes|value|state|status|setting)\b|启用|状态|值|activé|abilitat/i
+
+function selectsRow({ label, names, part }: Control, box: Piece, pieces: Piece[]): boolean {
+  const [first, ...rest] = box.line
+  if (first !== box || part.role === 'switch') return false
+  // A grid of plain elements has no cells.
+  if (!box.row)
+    return (
+      part.labels?.length === 0 &&
+      rest.length > 1 &&
+      rest.every(
+        one => isWording(one) && one.part.around[1]?.isBlock && !box.part.around.includes(one.part.around[1]),
+      ) &&
+      !switching.test(rest[0]?.text ?? '')
+    )
+  if (label.length > 0) return false
+  const heading = headingOf(box, pieces)
+  if (box.cell?.role === 'columnheader' || names.some(name => selecting.test(name))) return true
+  if (heading?.some(({ kind, text }) => kind === 'box' || selecting.test(text))) return true
+  return !heading?.length && rest.length > 1 && !switching.test(rest[0]?.text ?? '')
+}
+
+/** The texts that a box affirms or denies. */
+function subjectOf(control: Control, box: Piece, pieces: Piece[]): Piece[] {
+  const { label, names } = control
+  // In `Sync [ ] Enabled`, the label does not say what is enabled.
+  const isVague = label.every(({ text }) => /^(?:enabled?|yes|no)$/i.test(bareName(text))) && box.part.role !== 'radio'
+  if (label.length > 0 && !isVague) return label
+  const others = box.line.filter(isWording)
+  if (others.length === 0) {
+    const isNamed = (one: Piece): boolean => names.includes(bareName(one.text))
+    const item = box.part.around.find(({ ref }) => piecesIn(ref, pieces).some(isWording))
+    const near = piecesIn(item?.ref, pieces).filter(isWording)
+    const subject = near.find(isNamed) ?? near.find(one => isBeside(one, control, pieces))
+    return subject ? [subject] : near.length <= 2 ? near.slice(0, 1) : label
+  }
+  const heading = headingOf(box, pieces)
+    ?.map(({ text }) => text)
+    .join(' ')
+  // A column such as Maintenance says nothing about the other cells.
+  if (heading && !switching.test(heading)) return label
+  if (box.line.filter(({ kind }) => kind === 'box').length === 1)
+    return box.line[0] === box ? others.slice(0, 1) : others
+  const index = box.line.indexOf(box)
+  const sides = box.line[0]?.kind === 'box' ? [1] : box.line.at(-1)?.kind === 'box' ? [-1] : [-1, 1]
+  return others.filter(one => sides.some(side => box.line[index + side] === one))
+}

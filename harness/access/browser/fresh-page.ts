@@ -1,0 +1,20 @@
+// Opens pages that always ask the server, so that nothing is judged from the browser's cache.
+import type { BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import { markScriptedLinks } from './scripted-links.ts'
+
+export const contextOptions: BrowserContextOptions = {
+  // The browser does not know the twin's CA. The certificate is verified by probes/http.ts instead.
+  ignoreHTTPSErrors: true,
+  viewport: { width: 1280, height: 900 },
+  reducedMotion: 'reduce',
+  serviceWorkers: 'block',
+}
+
+export async function freshPageIn(context: BrowserContext): Promise<Page> {
+  await context.addInitScript(markScriptedLinks)
+  const page = await context.newPage()
+  const devTools = await context.newCDPSession(page)
+  await devTools.send('Network.enable')
+  await devTools.send('Network.setCacheDisabled', { cacheDisabled: true })
+  return page
+}
