@@ -151,6 +151,8 @@ export class Steps implements SourceSteps {
     const value = earlier.value ? quotedLines(earlier.value.lines) : remembered.text
     const what = message('step.compare', 'compare {name}', { name: remembered.name })
     const title = options.title ?? titleOn(what, reader.source.on)
+    // The remembered value may be a secret by now. Equal lines must still be masked alike.
+    const asBefore = { source: reader.source, redacted: earlier.reader.redacted }
     const comparison = {
       expected: changed
         ? message('reason.other-value', 'a value other than {value}', { value })
@@ -158,7 +160,7 @@ export class Steps implements SourceSteps {
       look: (signal: AbortSignal) =>
         reader.look(signal, answers =>
           answers.map(one =>
-            comparedWith(withValue(one, reader, false), earlier.value, { called: 'the remembered value', changed }),
+            comparedWith(withValue(one, asBefore, false), earlier.value, { called: 'the remembered value', changed }),
           ),
         ),
     }
@@ -296,7 +298,7 @@ export class Steps implements SourceSteps {
         sidelined: sidelined.filter(name => !returning.includes(name)),
       }
     }
-    return new StepReader(use, source, { driver, variables, secrets: this.#secrets, reach })
+    return new StepReader(use, source, { driver, variables, secrets: [...this.#secrets], reach })
   }
 
   /** A dry run shows the source on a line of its own. */

@@ -116,6 +116,14 @@ test.for([
   expect(await ended(t.read(command, { on: 'all' }))).toMatch(new RegExp(`^${outcome}`))
 })
 
+test('a value with a secret among its lines equals itself', async () => {
+  const { t, file, set, ended } = lab()
+  set('n2', 'seats 50\npassword: hunter2-tulip')
+  const value = await t.read(`cat ${file}`)
+  expect(await ended(t.compare(value))).toMatch(/^pass/)
+  expect(await ended(t.compare(value, { changed: true }))).toMatch(/^fail/)
+})
+
 test('a later command gets a value as text, and a confidential one stays out of the history', async () => {
   const { t, file, set, get } = lab()
   set('n2', "key $(echo hunter2)'")
