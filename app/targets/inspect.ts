@@ -120,6 +120,9 @@ export async function inspectTarget(
 /** The error's message, with advice if there is any. */
 export function explainError(error: unknown): string {
   if (error instanceof KubectlError) return error.message
+  // Reading a source rethrows every failure as `broken`, whose advice would blame the network.
+  if (error instanceof AccessError && error.cause instanceof AccessError && error.cause.message === error.message)
+    return explainError(error.cause)
   if (error instanceof AccessError) return `${error.message}. ${advice[error.kind]}`
   return textOf(error)
 }

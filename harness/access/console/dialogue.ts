@@ -5,7 +5,7 @@ import { aborted } from '../../time/deadline.ts'
 import { inTime } from '../command-timeout.ts'
 import type { Transport } from '../transport.ts'
 import { answersFrom, answersIn, type Answer } from './answers.ts'
-import { complaintIn, rejectionIn } from './errors.ts'
+import { complaintIn, hintsAtFailure, rejectionIn } from './errors.ts'
 import { withoutLogMessages } from './log-lines.ts'
 import { doubtOfSilence, joined, type Printed } from './output.ts'
 import { ConsoleSession, exitedEarly, type ConsoleSettings, type Typing } from './session.ts'
@@ -119,6 +119,7 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
       const printed = await session.type(line, { ...this.#typing(signal, answersIn(options)), ...shared })
       const skipped = lines[index + 1]
       if (this.#hasFailed(printed)) return { ...printed, ...(skipped !== undefined && { skipped }) }
+      if (isAction && skipped !== undefined && hintsAtFailure(printed.stdout)) return { ...printed, skipped }
       parts.push(printed)
     }
     return joined(parts)

@@ -49,6 +49,17 @@ export function complaintIn(output: string): string | undefined {
   return lines.length > 0 ? lines.join('\n') : undefined
 }
 
+const failureWords = new RegExp(
+  String.raw`(?<!\b(?:0|no|without) )\b(?:error|fail(?:ed|ure)|refused|rejected|denied|invalid|cannot|unable|aborted|busy|` +
+    String.raw`no such|out of range|not (?:exist|found|allowed|permitted|supported))\b(?!\W+(?:0|no|none)\b(?! \w))|错误|失败`,
+  'i',
+)
+
+/** Whether a short message has words of a failure anywhere. That is too little to fail, but enough to type no more. */
+export function hintsAtFailure(output: string): boolean {
+  return linesOf(output).length <= firstLines && failureWords.test(output)
+}
+
 function linesOf(output: string): string[] {
   return output.split('\n').flatMap(line => line.trim() || [])
 }

@@ -2,6 +2,7 @@
 import type { CommandResult } from '../../access.ts'
 import { terminal } from '../ssh/session.ts'
 import { afterPrompt, echoIn, mayBeEcho } from './echo.ts'
+import { hintsAtFailure } from './errors.ts'
 import { withoutLogMessages } from './log-lines.ts'
 import { endsInUpperLine, hasName } from './prompts.ts'
 
@@ -52,8 +53,7 @@ export function joined(parts: readonly Printed[]): Printed {
 
 /** What is uncertain if a command printed nothing, but an error may be its own, such as one with a timestamp. */
 export function doubtOfSilence({ stdout, otherReadings = [] }: Printed): string | undefined {
-  const error = /\b(?:error|fail(?:ed|ure)?|refused|rejected|denied|invalid|cannot|unable|aborted|busy)\b/i
-  return stdout.trim() === '' ? otherReadings.find(({ text }) => error.test(text))?.doubt : undefined
+  return stdout.trim() === '' ? otherReadings.find(({ text }) => hintsAtFailure(text))?.doubt : undefined
 }
 
 export function textOf(lines: readonly string[]): string {

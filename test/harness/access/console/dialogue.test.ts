@@ -63,6 +63,16 @@ test.for(['go', 'go\nshutdown'])('an error with a timestamp is not taken for sil
   expect([(await device.read({ command }, true)).answer, device.typed]).toEqual([null, 'go\r'])
 })
 
+test.for([
+  ['Port 99 does not exist', 'go\r'],
+  ['Commit failed.', 'go\r'],
+  ['3 changed, 0 failed', 'go\rshutdown\r'],
+])('after %j, an action has typed %j', async ([message, typed]) => {
+  const device = showing([`${message}\n`])
+  await device.read({ command: 'go\nshutdown' }, true)
+  expect(device.typed).toBe(typed)
+})
+
 describe('the echo', () => {
   const source = { command: 'sh sync | match Synchronized', expect: ['Synchronized'] }
 
