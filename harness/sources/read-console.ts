@@ -10,6 +10,7 @@ import type { Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, variablesAt, type Place } from './placeholders.ts'
 import type { ReadLimits } from './read-command.ts'
+import { stoppingAtFailure } from '../text/strict-script.ts'
 
 export async function readVerbatim(
   source: Source,
@@ -24,7 +25,10 @@ export async function readVerbatim(
   if (isForShell && access.target.system !== 'described')
     throw new AccessError('missing', `the root shell of ${node.name} takes no \`answers\``)
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => quote(`${name}=${value}`))
-  const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(command, place, asWords)
+  // ZStack's console is a Unix shell, which gets the whole script at once.
+  const isScript = access.target.system === 'zstack' && node.console.entry === undefined && exitCode !== 'any'
+  const written = isScript ? stoppingAtFailure(command) : command
+  const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(written, place, asWords)
   const {
     code,
     stdout,

@@ -12,7 +12,7 @@ export function displayed(output: string): string {
 const esc = '\u001B'
 const stringStarts = '\u009D\u0090\u0098\u009E\u009F'
 
-/** ECMA-48: CSI, with its parameters and final character; OSC, DCS, SOS, PM and APC up to their end; short sequences. */
+/** ECMA-48: CSI, with its parameters and final character; OSC, DCS, SOS, PM and APC up to their end; short ones. */
 export const escapeSequence = [
   `(?:${esc}\\[|\u009B)([0-?]*)[ -/]*([@-~])`,
   `(?:${esc}[\\]PX^_]|[${stringStarts}])[^\u0007\u009C${esc}${stringStarts}]{0,4096}(?:\u0007|\u009C|${esc}\\\\)`,

@@ -50,8 +50,9 @@ export function complaintIn(output: string): string | undefined {
 }
 
 const failureWords = new RegExp(
-  String.raw`(?<!\b(?:0|no|without) )\b(?:error|fail(?:ed|ure)|refused|rejected|denied|invalid|cannot|unable|aborted|busy|` +
-    String.raw`no such|out of range|not (?:exist|found|allowed|permitted|supported))\b(?!\W+(?:0|no|none)\b(?! \w))|错误|失败`,
+  String.raw`(?<!\b(?:0|no|without) )\b(?:error|fail(?:ed|ure)|refused|rejected|denied|invalid|cannot|` +
+    String.raw`unable|aborted|busy|no such|out of range|not (?:exist|found|allowed|permitted|supported))\b` +
+    String.raw`(?!\W+(?:0|no|none)\b(?! \w))|错误|失败`,
   'i',
 )
 

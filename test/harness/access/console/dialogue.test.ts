@@ -136,7 +136,8 @@ describe('prompts', () => {
 
   test('a timeout shows the screen and what was awaited', async () => {
     await expect(showing(['one\n', { prompt: 'other> ' }]).read(go)).rejects.toThrow(
-      'fw: "go" did not finish within 30 s. Haywire waited for the prompt "fw#", and the console last showed "go", "one", "other>"',
+      'fw: "go" did not finish within 30 s. Haywire waited for the prompt "fw#", ' +
+        'and the console last showed "go", "one", "other>"',
     )
   })
 })

@@ -2,6 +2,10 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { SshConnection } from '../../../../harness/access/ssh/connection.ts'
 import { terminalShell } from '../../../../harness/access/console/products.ts'
+import type { Access } from '../../../../harness/access.ts'
+import { plainShell } from '../../../../harness/access/shell.ts'
+import { readVerbatim } from '../../../../harness/sources/read-console.ts'
+import { untilEnd } from '../../../until-end.ts'
 import { startSshServer } from '../ssh/ssh-server.ts'
 
 beforeEach(() => {
@@ -60,4 +64,13 @@ test('a console that ends breaks the command, and is opened again for the next',
     message: 'root@node: the console exited before it answered "bye"',
   })
   expect((await console.run('Alarm')).stdout).toMatch(/\*s Alarm/)
+})
+
+test("a script in ZStack's console stops at its first failed line", async () => {
+  await using server = await startSshServer()
+  const node = { name: 'a', addresses: { public: '127.0.0.1' }, console: { prompt: '#' } }
+  const shell = plainShell(new SshConnection('a', server.to))
+  const access = { target: { system: 'zstack', nodes: [node] }, console: () => shell } as unknown as Access
+  const output = await readVerbatim({ command: 'false\necho on' }, { node }, access, { signal: untilEnd(), limitS: 20 })
+  expect(output).toMatchObject({ text: '', failure: 'exited 1' })
 })
