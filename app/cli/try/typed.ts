@@ -44,6 +44,7 @@ export async function typedTrial(typed: string, target: Target, on: string[]): P
     ...trial,
     step,
     title: typeof step.check === 'string' ? step.check : saySource(source),
+    ...(step.since && { notJudged: 'in a run it follows a fault' }),
     ...(isForFaults(source) && { notJudged: 'it is meant to hold only during a fault' }),
   }
 }

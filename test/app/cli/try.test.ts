@@ -148,7 +148,7 @@ cases:
   })
 })
 
-test('a page comes with a screenshot', async () => {
+test('a page comes with its buttons and a screenshot', async () => {
   await using server = createServer((_, response) =>
     response.setHeader('content-type', 'text/html').end('<h1>Cluster Normal</h1><button>Fail over</button>'),
   )
@@ -157,5 +157,6 @@ test('a page comes with a screenshot', async () => {
   const { code, stdout } = await (await pair()).tried(JSON.stringify({ page, expect: 'Normal' }), ...yes, '--json')
   const [step] = stepsIn(stdout)
   expect([code, step?.outputs[0]?.judgedLines]).toEqual([0, [1]])
+  expect(step?.pages).toEqual([{ controls: [{ kind: 'button', name: 'Fail over' }] }])
   expect(readFileSync(step?.outputs[0]?.screenshot ?? '').toString('latin1', 1, 4)).toBe('PNG')
 })
