@@ -86,7 +86,7 @@ function once({ within: _within, for: _for, ...step }: Step): Step {
 }
 
 async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unknown>): Promise<Result> {
-  const { step, skipped, notJudged, faults: _, ...named } = trial
+  const { step, skipped, notJudged: doubt, faults: _, ...named } = trial
   story.seen = { outputs: [], pages: [] }
   story.reads = { asked: 0, answered: 0 }
   const answer = await take().then(
@@ -101,6 +101,8 @@ async function resultOf(trial: Trial, story: TrialStory, take: () => Promise<unk
   // A confidential source has no output, and its fields must not be shown either.
   const seen = { ...story.seen, ...(story.seen.outputs.length === 0 && { pages: [] }) }
   if (skipped) return { ...named, answer: 'skipped', notes: [skipped], ...seen }
+  // An error is one even without `expect`.
+  const notJudged = step.do && answer !== 'yes' ? undefined : doubt
   const notes = [
     notJudged,
     step.within && answer !== 'yes' && `it was read once; a run waits up to ${step.within}`,
