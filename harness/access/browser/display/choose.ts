@@ -2,8 +2,8 @@
 import type { TextPattern } from '../page-query.ts'
 import { bareName, wholeName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
-import { isBeside, isPlain, isWording } from './labels.ts'
-import { piecesIn, tableOf, type Piece } from './pieces.ts'
+import { isBeside, isPlain, isVague, isWording } from './labels.ts'
+import { headingOf, piecesIn, tableOf, type Piece } from './pieces.ts'
 import { maskerFor } from './secrets.ts'
 
 export interface Wanted {
@@ -45,7 +45,7 @@ export function choose(wanted: Wanted, display: Display): Control {
 /** The different controls that the action could mean. */
 export function matching({ action, name, beside }: Wanted, display: Display): Control[] {
   const near = (words: TextPattern, controls: Control[]): Control[] => {
-    const places = placesOf(words, display)
+    const places = placesOf(words, display).filter(place => !isMention(place, display))
     return controls.filter(control => places.some(place => isBeside(place, control, display.pieces)))
   }
   const offered = display.controls.filter(({ kind }) => kinds[action].includes(kind))
@@ -93,6 +93,14 @@ function placesOf(wanted: TextPattern, { pieces }: Display): Piece[] {
   )
 }
 
+/** Whether its column refers to something other than the row itself, as Owner does. */
+function isMention(piece: Piece, { pieces }: Display): boolean {
+  const referring = /\b(?:owner|by|of|from|to|parent|group|peer|source|target|description|comment|notes?)\b/i
+  return (
+    piece.line.find(isWording) !== piece && (headingOf(piece, pieces) ?? []).some(({ text }) => referring.test(text))
+  )
+}
+
 function isCalled(name: string, wanted: TextPattern, flags: string): boolean {
   const whole =
     typeof wanted === 'string'
@@ -122,11 +130,10 @@ function rowNameOf(control: Control, display: Display): string | undefined {
   return first && bareName(maskerFor(display)(wholeName(first), first))
 }
 
-/** Whether any name beside a box may stand for it, because it has no label of its own or is in a row. */
-function belongsToLine({ row, part, piece }: Control): boolean {
-  return (
-    row !== undefined || (part.labels?.length === 0 && piece?.line.filter(({ kind }) => kind === 'box').length === 1)
-  )
+/** Whether any name beside a box may stand for it, because no label says that it means something else. */
+function belongsToLine({ row, part, piece, label }: Control): boolean {
+  if (isVague(label)) return true
+  return !row && part.labels?.length === 0 && piece?.line.filter(({ kind }) => kind === 'box').length === 1
 }
 
 function preferring(controls: Control[], isBetter: (control: Control) => boolean): Control[] {

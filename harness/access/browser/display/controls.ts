@@ -59,16 +59,12 @@ export function bareName(name: string): string {
 /** Its text, with the neighbours that continue it: a link `demo` that is followed by `-production` is not `demo`. */
 export function wholeName(piece: Piece): string {
   const { line } = piece
-  const goesOn = (left: Piece | undefined, right: Piece | undefined): boolean =>
-    left !== undefined &&
-    right !== undefined &&
-    left.cell === right.cell &&
-    !(left.owner && right.owner) &&
-    (/^[-_.@]\w/.test(right.text) ||
-      /\w[-_]$/.test(left.text) ||
-      (right.isGlued && /\w\w/.test(left.text.slice(-1) + right.text.charAt(0))))
   const [before, after] = [line[line.indexOf(piece) - 1], line[line.indexOf(piece) + 1]]
-  return [goesOn(before, piece) ? before?.text : '', piece.text, goesOn(piece, after) ? after?.text : ''].join('')
+  // In `demo Delete`, the link is no part of the name.
+  const goesOn = (other: Piece, { joint }: Piece): boolean =>
+    joint !== undefined && isWording(other) && (!other.owner || (joint === '' && /[-_]/.test(piece.text + other.text)))
+  const start = before && goesOn(before, piece) && !/[:：]\s*$/.test(before.text) ? before.text : ''
+  return start + piece.text + (after && goesOn(after, after) ? after.text : '')
 }
 
 function clickable(piece: Piece): Control {
@@ -80,14 +76,17 @@ function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piec
   const { part, line } = piece
   const kind = piece.kind === 'box' ? 'box' : 'field'
   const declared = declaredLabelOf(piece, pieces)
-  const shown = declared.filter(kind === 'box' && part.role !== 'radio' ? isPlain : isWording)
+  const shown = part.role === 'radio' || kind === 'field' || declared.some(isPlain) ? declared.filter(isWording) : []
   const label =
     shown.length > 0 ? shown : [(kind === 'box' ? labelNextTo(piece) : labelBefore(piece, pieces)) ?? []].flat()
   // A help text or a unit may be between the name of a row and its only field.
   const isOnlyField =
     kind === 'field' && piece.row && shown.length === 0 && line.every(one => one === piece || one.kind !== 'field')
   const rowName = isOnlyField ? line.slice(0, line.indexOf(piece)).find(isWording) : undefined
-  const names = [textOf(label), label[0] && wholeName(label[0]), rowName?.text, textOf(declared), ...(part.names ?? [])]
+  // A label may go on with a description on its next line, or with a unit after the field.
+  const isAfter = (one: Piece): boolean => line.indexOf(one) > line.indexOf(piece)
+  const title = label.filter(one => label[0] && one.line === label[0].line && isAfter(one) === isAfter(label[0]))
+  const names = [textOf(label), textOf(title), rowName?.text, textOf(declared), ...(part.names ?? [])]
   const isStyled = kind === 'box' && (part.isUnseen || part.box.width <= 1)
   const target = (isStyled && labels.get(part.labels?.[0])) || part
   return { ...piece, kind, names: names.flatMap(name => name || []), piece, label, target }

@@ -124,9 +124,10 @@ export function drawnInFrame(): string {
     const index = all.push(own) - 1
     if (text !== undefined || role === 'iframe') return
     if (isVisible) addGenerated(element, '::before', index, box)
+    const hasInk = style.color !== 'rgba(0, 0, 0, 0)' || style.backgroundClip === 'text'
     for (const child of childrenOf(element))
       if (child.nodeType === 1) visit(child as Element, index, isVisible ? isUnseen : isInUnseen)
-      else if (child.nodeType === 3 && isVisible) addText(child, index)
+      else if (child.nodeType === 3 && isVisible && hasInk) addText(child, index)
     if (isVisible) addGenerated(element, '::after', index, box)
   }
 
@@ -136,6 +137,9 @@ export function drawnInFrame(): string {
       return ['submit', 'button', 'reset', 'image', 'file'].includes(element.type) ? 'button' : 'field'
     }
     if (element.matches('[contenteditable=""], [contenteditable=true]')) return 'field'
+    if (element.matches('[aria-pressed]')) return 'switch'
+    if (element.matches('[role=option][aria-selected]')) return 'radio'
+    if (element.matches(':is(i, span):is([title], [aria-label]):empty:not([role])')) return 'image'
     if (element.matches('a[href]:not([role=switch], [role*=checkbox], [role*=radio])')) return 'link'
     const isNative = element.matches(
       'select, textarea, tr, [role=none], [role=presentation], [role=combobox]:has(input)',
@@ -163,7 +167,8 @@ export function drawnInFrame(): string {
       Math.min(width, height) <= 1 &&
       element !== document.body &&
       ![...element.children].some(child => /absolute|fixed/.test(getComputedStyle(child).position))
-    const isAway = style.position !== 'static' && x + width + scrollX < 0
+    const isAway =
+      style.position !== 'static' && (x + width + scrollX < 0 || Number.parseFloat(style.top) + height < -500)
     return (style.opacity === '0' && element.getAnimations().length === 0) || clips || isAway
   }
 
@@ -187,7 +192,8 @@ export function drawnInFrame(): string {
 
   function stateOf(element: Element): string {
     const input = element instanceof HTMLInputElement ? element : element.querySelector('input')
-    if (input !== element && element.ariaChecked) return element.ariaChecked
+    const declared = element.ariaChecked ?? element.ariaPressed ?? element.ariaSelected
+    if (input !== element && declared) return declared
     return input?.indeterminate ? 'mixed' : String(input?.checked ?? false)
   }
 

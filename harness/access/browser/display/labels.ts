@@ -57,3 +57,8 @@ export function isPlain(piece: Piece): boolean {
   const isState = /^\s*(?:on|off)\s*$/i.test(piece.text) && !piece.line.some(({ part }) => part.role === 'radio')
   return isWording(piece) && !isState && !(piece.owner && isButton(piece.owner))
 }
+
+/** Whether a box's label does not say what it is about, as in `Sync [ ] Enabled`. */
+export function isVague(label: Piece[]): boolean {
+  return label.every(({ text }) => /^\W*(?:enabled?|yes|no)\W*$/i.test(text))
+}

@@ -16,8 +16,8 @@ export interface Piece {
   cell: Part | undefined
   /** the button or link around it, or else the element that looks clickable */
   owner: Part | undefined
-  /** no gap separates it from the piece before it, which has another owner */
-  isGlued: boolean
+  /** what joins it to the piece before it, if they are one run of text in which a link begins or ends */
+  joint?: '' | ' '
   isUnseen: boolean
 }
 
@@ -48,8 +48,8 @@ export function piecesOf(parts: Part[]): Piece[] {
         const key = piece.row?.rowKey ?? piece.row
         if (key) rowLines.set(key, (piece.line = rowLines.get(key) ?? []))
         else if (last && !isBroken && sharesLine(last, piece)) piece.line = last.line
-        if (last && !isBroken && continues(last, piece) && isAttached(last, piece))
-          piece.isGlued = !/\s$/.test(last.text) && !/^\s/.test(text)
+        if (last && !isBroken && continues(last, piece) && !(last.owner && piece.owner))
+          piece.joint = isAttached(last, piece) && !/\s/.test(last.text.slice(-1) + text.charAt(0)) ? '' : ' '
         piece.line.push(piece)
         pieces.push((last = piece))
         isBroken = false
@@ -92,14 +92,19 @@ export function headingOf({ row, cell }: Piece, pieces: Piece[]): Piece[] | unde
 
 /** Leaves out the rows that only lay out a page: those with one cell, a title, or a table of their own. */
 function dataRowsAmong(parts: Part[]): Set<Part> {
-  const rows = new Set(parts.filter(({ role }) => role === 'row'))
+  const withRole = (...roles: string[]): Part[] => parts.filter(({ role }) => roles.includes(role))
+  const rowOf = ({ around }: Part): Part | undefined => around.find(({ role }) => role === 'row')
+  const rows = new Set(withRole('row'))
   const tables = [...Map.groupBy(rows, tableOf)].flatMap(([table, own]) => (table && own.length > 1 ? table : []))
-  const sections = parts.filter(({ role }) => ['h1', 'h2', 'fieldset', 'iframe'].includes(role))
-  for (const { around } of [...tables, ...sections]) for (const outer of around) rows.delete(outer)
-  for (const [row, cells] of Map.groupBy(parts.filter(isCell), ({ around }) =>
-    around.find(({ role }) => role === 'row'),
-  ))
-    if (row && cells.length === 1 && !row.rowKey) rows.delete(row)
+  for (const { around } of [...tables, ...withRole('h1', 'h2', 'fieldset', 'iframe')])
+    for (const outer of around) rows.delete(outer)
+  const paragraphs = Map.groupBy(withRole('p', 'li', 'break'), rowOf)
+  for (const [row, cells] of Map.groupBy(parts.filter(isCell), rowOf)) {
+    if (!row || row.rowKey) continue
+    const isMenuAndContent =
+      cells.length === 2 && (paragraphs.get(row) ?? []).length > 1 && !tables.includes(tableOf(row) ?? row)
+    if (cells.length === 1 || isMenuAndContent) rows.delete(row)
+  }
   return rows
 }
 
@@ -134,7 +139,6 @@ function pieceOf(part: Part, text: string, rows: Set<Part>): Piece {
     row,
     cell: row && around.slice(0, around.indexOf(row)).findLast(isCell),
     owner: around.find(isButton) ?? around.findLast(({ hasHand }) => hasHand),
-    isGlued: false,
     isUnseen: element.isUnseen === true,
   }
 }
@@ -154,16 +158,21 @@ function isBlank({ kind, text }: Piece): boolean {
 /** Whether both are one run of text. */
 function continues(last: Piece, next: Piece): boolean {
   if (last.kind !== 'text' || next.kind !== 'text' || last.part.frame !== next.part.frame) return false
+  if (last.cell !== next.cell) return false
   return isInOneBlock(last, next)
     ? isAttached(last, next) || !overlap(last.end, next.box)
-    : last.cell === next.cell && !last.owner && !next.owner && isAttached(last, next)
+    : isHyphenated(last, next) && isAttached(last, next)
 }
 
 /** Whether nothing is between them, or only the end of a line that wraps after a hyphen or inside a name. */
 function isAttached(last: Piece, next: Piece): boolean {
   if (next.part.role === 'generated') return next.text.startsWith(':')
   if (overlap(last.end, next.box)) return Math.abs(next.box.x - last.end.x - last.end.width) < 1
-  return isInOneBlock(last, next) && /[-_]/.test(last.text.slice(-1) + next.text.slice(0, 1))
+  return isInOneBlock(last, next) && isHyphenated(last, next)
+}
+
+function isHyphenated(last: Piece, next: Piece): boolean {
+  return /[-_]/.test(last.text.slice(-1) + next.text.slice(0, 1))
 }
 
 /** A paragraph that wraps is one line, so that the window's width does not matter. */

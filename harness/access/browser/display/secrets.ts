@@ -5,8 +5,11 @@ import type { Display } from './display.ts'
 import { isWording } from './labels.ts'
 import { headingOf, type Piece } from './pieces.ts'
 
-const secretName =
-  /(?:pass ?(?:word|phrase|code)|passwd|secret|token|community(?: string| name)?|credentials?|(?:\b|_|api)key|\bpsk|\bpin|密码|密钥|mot de passe|passwort)(?: \d+| again| confirmation| \(.*\))?$/i
+const secretWords = [
+  'pass ?(?:word|phrase|code)|passwd|secret|token|community(?: string| name)?|credentials?',
+  String.raw`(?:\b|_|api)key|\bpsk|\bpin|密码|密钥|mot de passe|passwort`,
+].join('|')
+const secretName = new RegExp(String.raw`(?:${secretWords})(?: \d+| again| confirmation| \(.*\))?$`, 'i')
 
 const known = new WeakMap<Display, Set<Piece>>()
 

@@ -2,7 +2,7 @@
 import { nameOf } from './choose.ts'
 import { bareName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
-import { isBeside, isWording } from './labels.ts'
+import { isBeside, isVague, isWording } from './labels.ts'
 import { headingOf, piecesIn, type Piece } from './pieces.ts'
 import { maskerFor } from './secrets.ts'
 
@@ -41,7 +41,7 @@ function written(lines: Piece[][], say: (piece: Piece) => string): string {
   const write = (piece: Piece, index: number): string => {
     // A field's own line breaks must not divide its row.
     const text = piece.row ? say(piece).replaceAll('\n', ' ') : say(piece)
-    if (index > 0) return (piece.isGlued ? '' : ' ') + text.trim()
+    if (index > 0) return (piece.joint ?? ' ') + text.trim()
     return piece.part.around[1]?.keepsBreaks ? text.trimEnd() : text.trim()
   }
   return lines
@@ -102,16 +102,15 @@ function selectsRow({ label, names, part }: Control, box: Piece, pieces: Piece[]
 /** The texts that a box affirms or denies. */
 function subjectOf(control: Control, box: Piece, pieces: Piece[]): Piece[] {
   const { label, names } = control
-  // In `Sync [ ] Enabled`, the label does not say what is enabled.
-  const isVague = label.every(({ text }) => /^(?:enabled?|yes|no)$/i.test(bareName(text))) && box.part.role !== 'radio'
-  if (label.length > 0 && !isVague) return label
+  if (!isVague(label) || (label.length > 0 && box.part.role === 'radio')) return label
   const others = box.line.filter(isWording)
   if (others.length === 0) {
     const isNamed = (one: Piece): boolean => names.includes(bareName(one.text))
     const item = box.part.around.find(({ ref }) => piecesIn(ref, pieces).some(isWording))
     const near = piecesIn(item?.ref, pieces).filter(isWording)
     const subject = near.find(isNamed) ?? near.find(one => isBeside(one, control, pieces))
-    return subject ? [subject] : near.length <= 2 ? near.slice(0, 1) : label
+    const above = near.length <= 2 ? near[0] : pieces.slice(0, pieces.indexOf(box)).findLast(isWording)
+    return [subject ?? above ?? []].flat()
   }
   const heading = headingOf(box, pieces)
     ?.map(({ text }) => text)

@@ -15,8 +15,8 @@ const box = '<input type=checkbox>'
 const ticked = '<input type=checkbox checked>'
 const button = '<button>Delete</button>'
 const meant = '<button id=meant>Delete</button>'
-const table = (...rows: string[]): string =>
-  `<table>${rows.map(row => `<tr>${row.startsWith('<t') ? '' : '<td>'}${row.replaceAll('|', '<td>')}`).join('')}</table>`
+const tr = (row: string): string => `<tr>${row.startsWith('<t') ? '' : '<td>'}${row.replaceAll('|', '<td>')}`
+const table = (...rows: string[]): string => `<table>${rows.map(tr).join('')}</table>`
 const flex = (...cells: string[]): string =>
   `<div style="display:flex;gap:9px;align-items:center"><div>${cells.join('</div><div>')}</div></div>`
 
@@ -43,6 +43,8 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     table(`${box}|fw-1|Active`, `${box}|fw-2|Failed`),
     flex(box, 'fw-1', 'Active') + flex(box, 'fw-2', 'Failed'),
     '<div role=grid aria-label=Peers><div role=row><p>fw-1<p>Active</div><div role=row><p>fw-2<p>Failed</div></div>',
+    table('|<p>fw-1 Active<p>fw-2 Failed'),
+    '<p style=display:flex><b>fw-1</b><b>Active</b><p>fw-2 <i title=Failed></i>',
     'fw-1 <b>Active</b><br>fw-<mark>2</mark> Failed',
     '<p style=width:50px>fw-1 <b>Active</b><p>fw-2 <img alt=Failed src=data:,>',
     '<pre>fw-1 <b>Active</b>\nfw-2 Failed</pre>',
@@ -70,6 +72,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     [table(`${ticked}|fw-2|Active`), 'fw-2 Active [x]', []],
     ['<p><input type=checkbox hidden id=a><label for=a>Sync</label>', '[ ] Sync', ['[ ] Sync']],
     ['<label for=a>Sync</label><br><input type=checkbox id=a>', 'Sync [ ]', ['Sync [ ]']],
+    ['<button aria-pressed=false>Sync</button>', '[ ] Sync', ['[ ] Sync']],
     ['Sync <button role=switch aria-checked=false></button>', 'Sync [ ]', ['Sync [ ]']],
     [flex('<h3>Sync</h3><p>Copies', box), 'Sync [ ]\nCopies', ['Sync [ ]']],
     ['Role <input type=radio> Active <input type=radio checked> Idle', 'Role [ ] Active [x] Idle', ['[ ] Active']],
@@ -109,6 +112,13 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     [table(`<mark>demo</mark>-production|${button}`), deleteDemo, onlyBeside('demo-production')],
     [table(`<a href=/>demo</a>-production|${button}`), deleteDemo, onlyBeside('demo-production')],
     [table(`<b>demo</b> old|${button}`), deleteDemo, onlyBeside('demo old')],
+    [table(`<a href=/>demo</a> (old)|${button}`), deleteDemo, onlyBeside('demo (old)')],
+    [table('<th>Name<th>Owner<th>', `sales|demo|${button}`), deleteDemo, onlyBeside('sales')],
+    [
+      `<label>${box} Erase <a href=/>all</a></label>`,
+      { action: 'tick', name: 'Erase' },
+      'there is no checkbox or radio button "Erase", only "Erase all"',
+    ],
     [table(`Demo|${button}`), deleteDemo, onlyBeside('Demo')],
     [`<fieldset><legend>demo</legend>${table(`sales|${button}`)}</fieldset>`, deleteDemo, onlyBeside('sales')],
     [`demo <a href=/>Edit</a><br>sales ${button}`, deleteDemo, onlyBeside('sales')],
