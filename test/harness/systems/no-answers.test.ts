@@ -18,6 +18,10 @@ import { expectRefused } from '../../../harness/systems/zstack/expectations/zsha
 import { haltVmKind } from '../../../harness/systems/zstack/faults/halt-vm.ts'
 import { readMounts } from '../../../harness/systems/zstack/readings/nodes.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
+import { simulateTime } from '../../until-end.ts'
+import { expectStartRefused } from '../../../harness/systems/zstack/expectations/platform-actions.ts'
+import { importConfigKind } from '../../../harness/systems/zstack/faults/import-config.ts'
+import { parseStatus } from '../../../harness/systems/zstack/parse/status.ts'
 
 const node = 'primary-node'
 const { signal } = new AbortController()
@@ -157,4 +161,33 @@ test('a machine that may be suspended is not off', async () => {
   })
   const access = { target: { ...memoryTarget, power: { driver: 'commands' } }, power }
   await expect(isOff(node, access as never, signal)).rejects.toThrow('busy')
+})
+
+test('Expressway: an alias is not listed because a longer one is', async () => {
+  const console = new ExpresswayConsole(answering({ stdout: '*s Calls: /\n  Alias: "sip:hw-10@lab"\n*s/end\nOK\n' }))
+  expect([await console.lists(node, 'Calls', 'hw-1'), await console.lists(node, 'Calls', 'hw-10')]).toEqual([
+    false,
+    true,
+  ])
+})
+
+test('ZStack: a start that timed out was not refused', async () => {
+  const api = { change: async () => ({ state: 'unknown', why: 'timeout' }) }
+  const zstack = { api, story: { expect: (_, { look }) => look(signal) } } as never
+  await expect(expectStartRefused(zstack, { name: 'web' } as never)).rejects.toThrow('gave no answer: timeout')
+})
+
+test('ZStack: one stale node does not prove that a configuration is restored', async () => {
+  simulateTime()
+  const changed = zshaStatus.replace('"MemorySizeInGB": 8', '"MemorySizeInGB": 9')
+  const access = {
+    target: { nodes: ['stale', 'b', 'c'].map(name => ({ name })) },
+    console: (name: string) => ({
+      run: async () => ({ code: 0, stdout: name === 'stale' ? zshaStatus : changed, stderr: '' }),
+    }),
+  }
+  const parameters = { change: {}, before: parseStatus(zshaStatus).configuration ?? {} }
+  expect(await importConfigKind.proveHealed(parameters, 'b', { access, signal } as never)).toMatchObject({
+    proven: false,
+  })
 })

@@ -7,6 +7,7 @@ import { parseXStatus, type XStatus } from '../parse/xstatus.ts'
 import { alarmsIn, peersIn } from '../peers.ts'
 import { wordingFor } from '../labels.ts'
 import { answered, Unanswered } from '../../../access/unanswered.ts'
+import { hasWords } from '../../../text/words.ts'
 
 /** A console answers within a second, but a full configuration can be several megabytes. In ms. */
 const answerLimitMs = 20_000
@@ -76,6 +77,16 @@ export class ExpresswayConsole {
   async statusOrNone(node: NodeLike, element: string, signal: AbortSignal | undefined): Promise<XStatus> {
     const answer = await this.printedStatus(node, element, signal)
     return answer === '' ? {} : parseXStatus(answer)
+  }
+
+  /** Whether the peer lists a call or a registration of exactly this alias. */
+  async lists(
+    node: NodeLike,
+    element: 'Calls' | 'Registrations',
+    alias: string,
+    signal?: AbortSignal,
+  ): Promise<boolean> {
+    return hasWords((await this.printedStatus(node, element, signal)).toLowerCase(), alias.toLowerCase())
   }
 
   /** The text of `xStatus ELEMENT`; empty if the peer has no such element. */

@@ -28,7 +28,7 @@ export async function expectSipEndpointsElsewhere(
         within: timeouts.endpoints,
         every: '500ms',
         look: async signal => {
-          const lists = await Promise.all(running.map(peer => console.enter(peer, 'xStatus Registrations', signal)))
+          const lists = await Promise.all(running.map(peer => console.printedStatus(peer, 'Registrations', signal)))
           const at = running.filter((_, index) => lists[index]?.includes(`${sip.prefix}-${node.name}-`))
           return { value: at, satisfied: at.length > 0, observed: at.join(' and ') || 'nowhere' }
         },
@@ -151,7 +151,7 @@ export async function registerAndVanish(
         const endpoint = singlePeerEndpoint(own, sip)
         try {
           await endpoint.register(signal)
-          const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(endpoint.alias)
+          const isListed = await console.lists(node, 'Registrations', endpoint.alias, signal)
           return {
             value: endpoint.alias,
             satisfied: isListed,
@@ -184,7 +184,7 @@ export async function expectForgotten(
       ...options,
       every: '500ms',
       look: async signal => {
-        const isListed = (await console.enter(node, 'xStatus Registrations', signal)).includes(alias)
+        const isListed = await console.lists(node, 'Registrations', alias, signal)
         return { value: isListed, satisfied: !isListed, observed: isListed ? 'it is listed' : 'it is not listed' }
       },
     },

@@ -7,7 +7,6 @@ import { callName, noStuckCalls, type CallFate } from '../checks/no-stuck-calls.
 import { ExpresswayConsole } from '../access/console.ts'
 import { LongCall } from './long-call.ts'
 import type { ExpresswayTarget } from '../target.ts'
-import { hasWords } from '../../../text/words.ts'
 
 /** Often enough to renew the caller's registration. */
 const pollEveryMs = 10_000
@@ -88,8 +87,7 @@ class HeldCall implements Held {
     }
   }
 
-  async #isListed(signal: AbortSignal): Promise<boolean> {
-    const calls = await this.#console.printedStatus(this.node, 'Calls', signal)
-    return hasWords(calls.toLowerCase(), this.#call.alias.toLowerCase())
+  #isListed(signal: AbortSignal): Promise<boolean> {
+    return this.#console.lists(this.node, 'Calls', this.#call.alias, signal)
   }
 }

@@ -36,7 +36,14 @@ const goodbye: HttpTimeouts = { connectMs: 1000, answerMs: 3000 }
 const pollMs = 50
 
 /** The outcome of a change. Only `done` means that the change was stored. */
-export type ApiOutcome = { state: 'done'; answer: unknown } | { state: 'refused' | 'unknown'; why: string }
+export type ApiOutcome =
+  | { state: 'done'; answer: unknown }
+  | {
+      state: 'refused' | 'unknown'
+      why: string
+      /** the platform's own error code, if it has sent one */
+      code?: string | undefined
+    }
 
 /** Refused logins, by address, account and password. This process never retries them. */
 const refusals = new Map<string, ApiError>()
@@ -185,7 +192,8 @@ export class ZstackApi implements AsyncDisposable {
     const { status, body: text } = asked.answer
     if (codeIn(text) === sessionInvalid) return 'not logged in'
     if (status === 200) return { state: 'done', answer: contentOf(text) }
-    if (status !== 202) return { state: status < 500 ? 'refused' : 'unknown', why: saidNo(status, text) }
+    if (status !== 202)
+      return { state: status < 500 ? 'refused' : 'unknown', why: saidNo(status, text), code: codeIn(text) }
     const { location } = contentOf(text) as { location: string }
     // Use only the path: the host in the URL is the server's own idea of its address.
     const job = new URL(location, 'http://platform').pathname.slice(prefix.length)
@@ -198,7 +206,7 @@ export class ZstackApi implements AsyncDisposable {
       if (status === 200) return { state: 'done', answer: contentOf(text) }
       if (codeIn(text) === sessionInvalid) return 'not logged in'
       // A failed job may have been partly applied.
-      if (status !== 202) return { state: 'unknown', why: saidNo(status, text) }
+      if (status !== 202) return { state: 'unknown', why: saidNo(status, text), code: codeIn(text) }
       await pause(pollMs)
     }
     return { state: 'unknown', why: 'timeout' }

@@ -12,6 +12,7 @@ import { haSwitchPath, type BusinessVm } from '../access/platform.ts'
 import { hostsPageRead, settingsPageRead, vmsPageRead } from '../readings/pages.ts'
 import { changeHosts, setHaSwitch, startVm } from '../access/web-work.ts'
 import { byLevel, expectPlatform, expectVm } from './business-vms.ts'
+import { Unanswered } from '../../../access/unanswered.ts'
 
 /** Sets a VM's HA level to NeverStop and back to None, and expects the platform to report each change. */
 export async function expectLevelTaken({ api, story }: Zstack, { uuid, name }: BusinessVm): Promise<void> {
@@ -112,6 +113,7 @@ export async function expectStartRefused({ api, story }: Zstack, { uuid, name }:
         const path = `/vm-instances/${uuid}/actions`
         const outcome = await api.change('PUT', path, { startVmInstance: {} }, longTimeouts)
         const done = outcome.state === 'done'
+        if (!done && outcome.code === undefined) throw new Unanswered('the platform', outcome.why)
         return { value: outcome, satisfied: !done, observed: done ? 'the platform started the VM' : outcome.why }
       },
     },
