@@ -14,7 +14,7 @@ test('a workload module runs with only its path and the nodes', async () => {
   const path = join(folder, 'workload.mjs')
   writeFileSync(
     path,
-    'export default { connect: ({ nodes }) => nodes, close() {}, write() {}, remove() {}, read: nodes => [nodes[0].name] }',
+    'export default { connect: to => to.nodes, close() {}, write() {}, remove() {}, read: ([a]) => [a.name] }',
   )
 
   const { ModuleThread } = await import('haywire/systems/described/registers/module-thread')

@@ -135,7 +135,7 @@ class Comparison {
     return type.getCallSignatures().length > 0 ? 'a function' : 'an object'
   }
 
-  /** Higher for objects with more members in common, and -Infinity if a tag such as `kind` or all required members differ. */
+  /** Higher with more members in common. -Infinity if a tag such as `kind` differs, or every required member. */
   #likeness(one: ts.Type, other: ts.Type): number {
     let score = -other.getProperties().length
     for (const member of one.getProperties()) {
