@@ -70,6 +70,8 @@ export interface Output {
   connection?: 'refused' | 'lost'
   /** it comes from a console, so an error message that Haywire does not know looks like a success */
   lacksExitCode?: boolean
+  /** what a console's output would be if a line was its echo, a log message or wrapped, with that doubt */
+  otherReadings?: { doubt: string; text: string }[]
   /** a console's error message. It stands in for an exit code, unless the source expects it */
   complaint?: string | undefined
   picture?(): Promise<Uint8Array | undefined>

@@ -7,7 +7,7 @@ import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
 import { absentTextIn, problemIn, selected, type Judging } from './conditions.ts'
 import { whyEmptyProof } from './empty-proof.ts'
 import type { NamedCheck, Source } from './keys.ts'
-import { expectsError, isUndecodable, undecodable, whyNoAnswer } from './non-answers.ts'
+import { expectsError, isUndecodable, undecodable, whyNoAnswer, dependsOn } from './non-answers.ts'
 import type { Output } from './output.ts'
 import type { Place } from './placeholders.ts'
 
@@ -30,24 +30,17 @@ export function judge(
   return { ...said, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
 }
 
-export function answerIn(source: NamedCheck, read: Output, judging: Judging): Judgement {
-  const output = withComplaintJudged(read, source, judging.place)
-  const problem = problemIn(source, output, judging)
-  if (problem === undefined) {
-    const why = whyNoAnswer(source, output, judging, true) ?? whyEmptyProof(source, output, judging)
-    return why === undefined ? { answer: true } : { answer: null, problem: why }
-  }
-  const { timedOut, unanswered, complaint, loginPage, text, incomplete, serverError, failure } = output
-  if (timedOut || unanswered) return { answer: null, problem }
-  const why = whyNoAnswer(source, output, judging, false)
-  if (why !== undefined) return { answer: null, problem: why }
-  if (loginPage === text) return { answer: null, problem: `showed a login page, and ${problem}` }
-  if (absentTextIn(source, output, judging) !== undefined) return { answer: false, problem }
-  if (complaint !== undefined) return { answer: null, problem, isProductError: true }
-  if (failure === undefined && isUndecodable(text)) return { answer: null, problem: undecodable(output) }
-  if (incomplete === undefined) return { answer: false, problem }
-  // A page that is only slow is missing evidence. One that lacks the result after a server error is wrong.
-  return { answer: serverError && !judging.isRole ? false : null, problem: `${incomplete}, and ${problem}` }
+/** Every way to read the output must give the same answer. */
+export function answerIn(source: NamedCheck, output: Output, judging: Judging): Judgement {
+  const said = answerToReading(source, output, judging)
+  const gistOf = (text: string): string =>
+    JSON.stringify([
+      answerToReading(source, { ...output, text }, judging).answer,
+      judging.isRole && absentTextIn(source, { text }, judging) !== undefined,
+      judging.isValue && source.extract && valueIn(source, text),
+    ])
+  const other = output.otherReadings?.find(({ text }) => gistOf(text) !== gistOf(output.text))
+  return other && said.answer !== null ? { answer: null, problem: dependsOn(other.doubt) } : said
 }
 
 /** A claim counts even beside an error about something else. With `absent`, only its texts or a closed port say no. */
@@ -81,4 +74,24 @@ export function withComplaintJudged(output: Output, { expect }: Source, place: P
   return complaint === undefined || expectsError(expect, complaint, place)
     ? output
     : { ...output, failure: 'printed an error' }
+}
+
+function answerToReading(source: NamedCheck, read: Output, judging: Judging): Judgement {
+  const output = withComplaintJudged(read, source, judging.place)
+  const problem = problemIn(source, output, judging)
+  if (problem === undefined) {
+    const why = whyNoAnswer(source, output, judging, true) ?? whyEmptyProof(source, output, judging)
+    return why === undefined ? { answer: true } : { answer: null, problem: why }
+  }
+  const { timedOut, unanswered, complaint, loginPage, text, incomplete, serverError, failure } = output
+  if (timedOut || unanswered) return { answer: null, problem }
+  const why = whyNoAnswer(source, output, judging, false)
+  if (why !== undefined) return { answer: null, problem: why }
+  if (loginPage === text) return { answer: null, problem: `showed a login page, and ${problem}` }
+  if (absentTextIn(source, output, judging) !== undefined) return { answer: false, problem }
+  if (complaint !== undefined) return { answer: null, problem, isProductError: true }
+  if (failure === undefined && isUndecodable(text)) return { answer: null, problem: undecodable(output) }
+  if (incomplete === undefined) return { answer: false, problem }
+  // A page that is only slow is missing evidence. One that lacks the result after a server error is wrong.
+  return { answer: serverError && !judging.isRole ? false : null, problem: `${incomplete}, and ${problem}` }
 }

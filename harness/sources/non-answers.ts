@@ -40,6 +40,11 @@ export function isUndecodable(text: string): boolean {
 /** Completes the sentence `node-1 …`. */
 export function undecodable({ lacksExitCode }: Output): string {
   return lacksExitCode
-    ? 'showed text in another encoding: set `console.encoding`, such as gbk or latin1'
+    ? 'showed text in another encoding: on a generic node, set `console.encoding`, such as gbk or latin1'
     : 'gave something that is not UTF-8 text: pipe it through iconv or sha256sum'
+}
+
+/** Completes the sentence `node-1 …`. */
+export function dependsOn(doubt: string): string {
+  return `gave an answer that depends on ${doubt}`
 }

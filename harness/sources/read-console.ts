@@ -5,12 +5,12 @@ import { complaintIn, rejectionIn } from '../access/console/errors.ts'
 import { doubtOfSilence } from '../access/console/output.ts'
 import { goesToShell } from '../source.ts'
 import type { TargetNode } from '../target/target.ts'
-import { answerIn } from './judge.ts'
 import type { Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, variablesAt, type Place } from './placeholders.ts'
 import type { ReadLimits } from './read-command.ts'
 import { stoppingAtFailure } from '../text/strict-script.ts'
+import { dependsOn } from './non-answers.ts'
 
 export async function readVerbatim(
   source: Source,
@@ -47,7 +47,12 @@ export async function readVerbatim(
   // A reboot ends the session, and only its announcement tells that from a lost connection.
   if (hungUp && !(isAction && expect))
     throw new AccessError('broken', `the console of ${node.name} exited before it showed its prompt again`)
-  const output = { text: plain(stdout), errors: plain(stderr), ...(code === null && { lacksExitCode: true }) }
+  const output = {
+    text: plain(stdout),
+    errors: plain(stderr),
+    ...(otherReadings.length > 0 && { otherReadings }),
+    ...(code === null && { lacksExitCode: true }),
+  }
   const all = `${output.errors}\n${output.text}`
   // PowerShell goes on after an unknown command, and may then exit 0.
   const rejection = rejectionIn(code === 0 ? output.errors : all, node.console.errors)
@@ -55,13 +60,8 @@ export async function readVerbatim(
   const complaint = complaintIn(all)
   if (skipped !== undefined)
     return { ...output, complaint, failure: 'stopped before the last line of its script', unanswered: !complaint }
-  const answerTo = (text: string): boolean | null =>
-    answerIn(source, { text }, { place, shown: '', nodes: access.target.nodes }).answer
-  const doubt =
-    otherReadings.find(({ text }) => answerTo(text) !== answerTo(output.text))?.doubt ??
-    doubtOfSilence({ stdout, otherReadings })
-  if (doubt !== undefined && complaint === undefined)
-    return { ...output, failure: `gave an answer that depends on ${doubt}`, unanswered: true }
+  const doubt = doubtOfSilence({ stdout, otherReadings })
+  if (doubt !== undefined && complaint === undefined) return { ...output, failure: dependsOn(doubt), unanswered: true }
   if (exitCode === 'any' || code === exitCode) return output
   return code === null ? { ...output, complaint } : { ...output, failure: `exited ${code}` }
 }
