@@ -18,6 +18,8 @@ import { pollInterval, type Nodes, type BySome, type Shown, bySurface, all } fro
 import type { Parts } from './parts.ts'
 import { expectAlarms } from './alarms.ts'
 import { expectChanges } from './replicated-changes.ts'
+import { answerOfExit } from '../../../text/no-answer.ts'
+import { AccessError } from '../../../access.ts'
 
 /** The argument of an Expressway scenario's body: the cluster, its consoles and web UI, and common assertions. */
 export class Expressway {
@@ -74,7 +76,10 @@ export class Expressway {
     signal: AbortSignal,
     options: { stdin?: string } = {},
   ): Promise<string> {
-    return (await this.cluster.access.root(node.name).run(command, { signal, ...options })).stdout
+    const { code, stdout, stderr } = await this.cluster.access.root(node.name).run(command, { signal, ...options })
+    // The output may be a log, in which "permission denied" is content.
+    if (answerOfExit({ code, stdout: '', stderr }) !== null) return stdout
+    throw new AccessError('broken', `a command on ${node.name} could not run: ${stderr.trim() || 'it was killed'}`)
   }
 
   /** Waits for a fixed time. Use it only if there is nothing to poll. */
