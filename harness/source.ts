@@ -74,7 +74,7 @@ export function saySource(source: SourceLike): string {
   const parts = [
     command,
     ...Object.entries(answers).map(([question, answer]) => `at "${question}" type ${sayTyped(answer)}`),
-    clientCommand && `on the Haywire host: ${clientCommand}`,
+    clientCommand && `on the test host: ${clientCommand}`,
     url && `${method ?? (body === undefined ? 'GET' : 'POST')} ${url}`,
     body && `with ${sayTyped(body)}`,
     page && `open ${page}`,

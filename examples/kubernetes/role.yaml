@@ -12,7 +12,7 @@ rules:
   - { apiGroups: [''], resources: [pods/exec], verbs: [get, create] }
   - { apiGroups: [''], resources: [services], verbs: [list] }
   - { apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list] }
-  # The client pod. As a Job, it deletes itself even if the Haywire host is lost.
+  # The client pod. As a Job, it deletes itself even if the test host is lost.
   - { apiGroups: [''], resources: [pods], verbs: [create, delete] }
   - { apiGroups: [batch], resources: [jobs], verbs: [create, list, delete] }
   # Optional: explain a blocked client, and refuse a deletion that would start a pending update.

@@ -10,7 +10,7 @@ import { eventually, type PollResult } from '../../time/eventually.ts'
 import { usualSettleMs } from './switching.ts'
 
 const schema = z.strictObject({
-  driver: z.literal('commands').describe('`commands` runs your commands on the Haywire host, with `$HAYWIRE_NODE`.'),
+  driver: z.literal('commands').describe('`commands` runs your commands on the test host, with `$HAYWIRE_NODE`.'),
   status: shellCommand.describe(
     'Prints `on` or `off`, on one line for each outlet, or the output of `virsh domstate`.',
   ),

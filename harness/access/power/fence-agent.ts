@@ -33,7 +33,7 @@ const options = z
   })
 
 const schema = z.strictObject({
-  driver: z.literal('fence-agent').describe('`fence-agent` runs a standard fence agent on the Haywire host.'),
+  driver: z.literal('fence-agent').describe('`fence-agent` runs a standard fence agent on the test host.'),
   agent: z
     .string()
     .regex(/^(?:\/.+|\w[\w.-]*)$/, 'must be the name of a program, such as fence_pve, or an absolute path')

@@ -72,7 +72,7 @@ const keys = {
     .meta({ writtenAs: 'incompatible', description: 'By node, why it cannot join the others or cannot be reset.' }),
   upgrade: z
     .strictObject({
-      file: z.string().startsWith('/', 'must be an absolute path').describe("The package's path on the Haywire host."),
+      file: z.string().startsWith('/', 'must be an absolute path').describe("The package's path on the test host."),
       version: z.string().min(1).describe('The version that it installs.'),
     })
     .optional()

@@ -38,7 +38,7 @@ const keys = z.strictObject(
       ),
     command: command
       .optional()
-      .describe('In place of `url`: a command on the Haywire host that exits 0 if the service works.'),
+      .describe('In place of `url`: a command on the test host that exits 0 if the service works.'),
     nodes: z
       .array(z.string())
       .min(1, 'needs at least one node')

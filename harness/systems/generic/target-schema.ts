@@ -88,7 +88,7 @@ function schemaWith(machines: z.core.$ZodLooseShape, logsSchema: z.ZodType): z.Z
       .meta({
         writtenAs: 'clientCommands',
         description:
-          'Commands that act as a client, by default on the Haywire host. Names of records start with `$HAYWIRE_PREFIX`.',
+          'Commands that act as a client, by default on the test host. Names of records start with `$HAYWIRE_PREFIX`.',
       }),
     promises: z.array(guarantee).default([]).meta({
       writtenAs: 'guarantees',

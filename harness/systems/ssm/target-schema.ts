@@ -31,7 +31,7 @@ const ownProduct = z
         workingDirectory: folder,
       })
       .optional()
-      .describe('In place of `ssh`: commands on the Haywire host that control the product.'),
+      .describe('In place of `ssh`: commands on the test host that control the product.'),
   })
   .refine(({ ssh, commands }) => (ssh === undefined) !== (commands === undefined), 'needs either `ssh` or `commands`')
   .refine(

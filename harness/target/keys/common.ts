@@ -31,7 +31,7 @@ const ownCommand = z.union(
     z.strictObject({
       here: shellCommand.meta({
         writtenAs: 'local',
-        description: 'A command that runs on the Haywire host instead of the node.',
+        description: 'A command that runs on the test host instead of the node.',
       }),
       folder,
     }),

@@ -78,7 +78,7 @@ export const readingFields = {
   clientCommand: command
     .optional()
     .describe(
-      "Reads a command's output on the Haywire host; for each node if it uses `$HAYWIRE_NODE` or `$HAYWIRE_ADDRESS`.",
+      "Reads a command's output on the test host; for each node if it uses `$HAYWIRE_NODE` or `$HAYWIRE_ADDRESS`.",
     ),
   exitCode: exitCode.optional().describe('The exit code that counts as success, or `any`. Default: 0.'),
   url: url.optional().describe('Reads the answer from this URL. With `NODE` as the host, it is read on each node.'),

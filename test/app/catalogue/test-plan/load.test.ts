@@ -188,6 +188,6 @@ test("--plan shows a source once, a deadline in whole units, and a released kind
   expect(lines.filter(line => /ask |the switch|its deadline/.test(line))).toEqual([
     'by:   the switch',
     expect.stringMatching(/is \d+min( \d+s)?$/),
-    'by:   for a, on the Haywire host: ./ask $HAYWIRE_NODE',
+    'by:   for a, on the test host: ./ask $HAYWIRE_NODE',
   ])
 })
