@@ -53,6 +53,7 @@ export function roleIn(source: Source, output: Output, asked: Judging): Judgemen
     const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
     if (answerIn(source, { text: rest.join('\n') }, judging).answer) return { answer: true }
   }
+  if (source.module !== undefined && output.failure !== undefined) return { ...said, answer: null }
   if (!source.absent || (said.answer === null && !said.isProductError)) return said
   return { answer: null, problem: `${said.problem} (if that means "not primary", add it to \`absent\`)` }
 }

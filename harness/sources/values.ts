@@ -63,7 +63,8 @@ export function comparedWith(
   { called, changed = false }: { called: string; changed?: boolean | undefined },
 ): ValuedAnswer {
   if (!one.found || !reference) return one
-  const [difference] = differencesAmong([{ where: '', lines: one.found.lines }], reference.lines, called)
-  if (changed === (difference !== undefined)) return one
+  const differs = one.found.text !== reference.text
+  if (changed === differs) return one
+  const [difference] = differs ? differencesAmong([{ where: '', lines: one.found.lines }], reference.lines, called) : []
   return { ...one, answer: false, problem: difference?.summary.trim() ?? `still ${one.said}` }
 }

@@ -223,9 +223,13 @@ export class PageVisit {
     const { default: read } = (await import(/* @vite-ignore */ url)) as { default?: unknown }
     if (typeof read !== 'function') throw new Error(`the default export of ${module} is not a function`)
     this.#page.setDefaultTimeout(this.#limitMs)
-    return (read as PageFunction)(this.#page, {
-      ...(node && { node: node.name }),
-      ...(primary && { primary: primary.name }),
-    })
+    const about = { ...(node && { node: node.name }), ...(primary && { primary: primary.name }) }
+    try {
+      return await (read as PageFunction)(this.#page, about)
+    } catch (error) {
+      // A module says no by throwing. A timeout or a TypeError only shows that it could not find out.
+      const saysNo = error instanceof Error && ['Error', 'AssertionError'].includes(error.name) && !dropped(error)
+      throw saysNo ? new StepFailed(error.message, {}) : error
+    }
   }
 }

@@ -10,6 +10,7 @@ import { findBrowser, KeptBrowser } from '../../../../../harness/access/browser/
 import type { Source } from '../../../../../harness/sources/keys.ts'
 import { PageSession } from '../../../../../harness/sources/page/read-page.ts'
 import { untilEnd } from '../../../../until-end.ts'
+import { answerIn, roleIn } from '../../../../../harness/sources/judge.ts'
 
 describe.skipIf(!findBrowser())('with a browser', () => {
   const folder = mkdtempSync(join(tmpdir(), 'haywire-pages-'))
@@ -123,6 +124,17 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   test('a module reads a page behind HTTP authentication', async () => {
     const session = sessionAt('/basic', { login: { user: 'admin', password }, module: 'shout.mjs' })
     expect((await session.read({}, untilEnd())).text).toBe('WELCOME')
+  })
+
+  test.for([
+    ['Error', false],
+    ['TypeError', null],
+  ])('a module that throws %s gives the answer %s, and never "not primary"', async ([kind, answer]) => {
+    const source = { module: `${kind}.mjs` }
+    writeFileSync(join(folder, source.module), `export default () => { throw new ${kind}('a link is down') }`)
+    const output = await sessionAt('/json', source).read({}, untilEnd())
+    const judging = { place: {}, shown: '', nodes: [] }
+    expect([answerIn, roleIn].map(judge => judge(source, output, judging).answer)).toEqual([answer, null])
   })
 
   test('a login is given up after one rejection', async () => {
