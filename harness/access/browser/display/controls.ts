@@ -69,7 +69,8 @@ export function wholeName(piece: Piece): string {
 
 function clickable(piece: Piece): Control {
   const target = piece.part.around.find(({ ref }) => ref) ?? piece.part
-  return { ...piece, kind: 'clickable', names: [piece.text], piece, label: [], part: target, target }
+  const names = [...((!isWording(piece) && target.names) || []), piece.text]
+  return { ...piece, kind: 'clickable', names, piece, label: [], part: target, target }
 }
 
 function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piece[]): Control {

@@ -104,7 +104,11 @@ async function shownSwitch(reader: PageReader, wording: ZstackWording, signal: A
     seen => {
       const value = shownValue(seen, wording)
       const listed = seen.rows({ name: anyOf(nameColumn), value: anyOf(valueColumn) })?.length
-      return value !== undefined ? { value } : listed && seen.button(other) ? {} : undefined
+      return value !== undefined
+        ? { value }
+        : listed && seen.phrases.some(({ text }) => other.test(text))
+          ? {}
+          : undefined
     },
     signal,
   )

@@ -153,6 +153,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     [table(`demo-production|${button}`, `demo<br>10.0.0.1|${meant}`), deleteDemo],
     [`sales ${button}<br>demo - <a href=/>Edit</a> ${meant}`, deleteDemo],
     [flex('sales', '1 user', button) + flex('demo', '2 users', meant), deleteDemo],
+    [table('demo|<a id=meant title=Delete>✕</a>'), deleteDemo],
     [table('demo|<a id=meant href=#><img alt=Delete src=data:,></a>'), deleteDemo],
     [table('demo|<button id=meant aria-label=Delete style=opacity:0>×</button>'), deleteDemo],
     [`${button}<div aria-modal=true>${meant}</div>`, { action: 'click', name: 'delete' }],
