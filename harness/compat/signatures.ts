@@ -23,6 +23,11 @@ export function latencyOf(view: ScenarioView, of: availability.EndpointAnalysis 
   }
 }
 
+/** Surfaces that are slower than before. */
+export function slowed(view: ScenarioView, endpoints: availability.EndpointAnalysis): Finding[] {
+  return latencyOf(view, endpoints).broken
+}
+
 export function unasked(
   view: ScenarioView,
   endpoints: availability.EndpointAnalysis,

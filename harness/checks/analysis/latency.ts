@@ -2,12 +2,12 @@
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { promptMs, type EndpointAnalysis } from './availability.ts'
+import { promptMs } from './availability.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { timelineOf, windowsOf } from './phases.ts'
 import { fromTo } from './say.ts'
 import { during } from './sorted.ts'
-import { hasFailed, medianMs, probeStreams, type Attempt, type Stream } from './streams.ts'
+import { hasFailed, medianMs, type Attempt, type Stream } from './streams.ts'
 import { watchOf, type TimeWindow } from './watch.ts'
 import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 
@@ -30,11 +30,6 @@ export interface Latency {
   broken?: Finding[]
   missing?: Finding[]
   tolerated?: Tolerance[]
-}
-
-/** Surfaces that are slower than before. */
-export function slowed(view: ScenarioView, endpoints: EndpointAnalysis): Finding[] {
-  return probeStreams(view, endpoints).flatMap(stream => latencyOf(view, stream).broken ?? [])
 }
 
 export function latencyOf(view: ScenarioView, stream: Stream): Latency {

@@ -5,7 +5,8 @@ import { dataNodesOf, hostOf, type TargetNode } from '../../target/target.ts'
 import { clientPodFor, jumpHostOf } from '../../probes/endpoint-route.ts'
 import { isOnEachNode, nodesWith, isKeptAlive, type NetworkEndpoint, type Payload } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
-import { eachNode, inUrl, hostAndPortOf } from '../../endpoints/addresses.ts'
+import { eachNode, hostAndPortOf } from '../../endpoints/addresses.ts'
+import { bracketed } from '../../text/ip-address.ts'
 import { httpAt, requestEveryMs } from '../../probes/written-request.ts'
 
 /** Probe intervals in ms. */
@@ -47,13 +48,13 @@ export function probedEndpointsOf({
 
 /** HOST:PORT, or only the host for a ping. */
 export function addressAt({ host, port, exchange }: Endpoint): string {
-  return exchange?.over === 'ping' ? host : `${inUrl(host)}:${port}`
+  return exchange?.over === 'ping' ? host : `${bracketed(host)}:${port}`
 }
 
 function urlOn(node: TargetNode, { url, ports }: NetworkEndpoint): string {
   const port = ports?.[node.name]
   const withPort = port === undefined ? url : url.replace(/NODE(?::\d+)?/, `NODE:${port}`)
-  return withPort.replace(eachNode, `$1${inUrl(hostOf(node))}`)
+  return withPort.replace(eachNode, `$1${bracketed(hostOf(node))}`)
 }
 
 function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs: number }): Endpoint {

@@ -6,7 +6,8 @@ import { note } from '../../../scenario/steps/notes.ts'
 import { longForm, readSource, type SourceResult } from '../../../source.ts'
 import type { Source } from '../../../target/keys/source.ts'
 import { answerIn, roleIn, valueIn, healthIn } from '../../../sources/judge.ts'
-import { printable, quoted } from '../../../sources/text.ts'
+import { displayed } from '../../../text/displayed-text.ts'
+import { quoted } from '../../../sources/text.ts'
 import type { Ran } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { hasWords } from '../../../text/words.ts'
@@ -75,7 +76,7 @@ const judges: Record<Asking['about'], typeof answerIn> = {
 
 /** Whether a console shows nothing that the target file knows: neither an upstream nor a role. */
 function mayBeError({ expect, extract }: Source, output: SourceResult['output'], { onNodes }: GenericTarget): boolean {
-  const text = printable(output.text)
+  const text = displayed(output.text)
   if (!output.lacksExitCode || expect || extract === undefined || text.trim() === '') return false
   const { expect: primary = [], absent: others = [] } = longForm(onNodes.holds ?? {})
   return !new RegExp(extract, 'm').test(text) && ![...primary, ...others].some(words => hasWords(text, words))
