@@ -25,7 +25,7 @@ import { whyImpossible, whyNotReady } from './custom/readiness.ts'
 import { observe, untilItHolds, withUsualAnswer } from './custom/run.ts'
 import { healUnarmed, injectUnarmed } from './custom/unarmed.ts'
 
-export { inShell } from './custom/run.ts'
+export { inShell, negationOf } from './custom/run.ts'
 export { whyNotReady, type CustomFault }
 
 /** Each command runs as root on the node, in `sh -e`. */

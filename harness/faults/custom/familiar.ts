@@ -5,8 +5,8 @@ import { hasWords } from '../../text/words.ts'
 const trouble = /\b(?:unknown|unavailable|n\/a|err(?:or)?|fail\w*|fault\w*|pending|timeout|busy|disabled|down)\b|\?\?/g
 
 /**
- * Whether the answer shows that a fault is gone, and not merely lacks the fault's text. It must have a text of `absent`,
- * or else most labels of the `usual` answer, which is that before the fault, and no new word for trouble.
+ * Whether the answer shows that a fault is gone, and not merely lacks the fault's text. It must have a text of
+ * `absent`, or else most labels of the `usual` answer from before the fault, and no new word for trouble.
  */
 export function isFamiliar(answer: string, { expect = [], absent = [] }: Source, usual: string | undefined): boolean {
   if (usual === undefined || absent.some(words => hasWords(answer, words))) return true

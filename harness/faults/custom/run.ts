@@ -19,6 +19,16 @@ export function inShell(command: string, env: CustomFault['env'] = {}): string {
   return `${variables.join('')}sh -ec ${quote(command.trim())}`
 }
 
+/** A command that succeeds if this one fails. Journals store it in this form. */
+export function negationOf(command: string): string {
+  return `! ${inShell(command)}`
+}
+
+/** The command that `negationOf` was given. Undefined for any other script. */
+function negatedIn(script: string): string | undefined {
+  return /^! sh -ec '((?:[^']|'\\'')*)'$/.exec(script)?.[1]?.replaceAll(String.raw`'\''`, "'")
+}
+
 /** The fault's variables, with the address that its victim has now: the fault may have replaced a pod. */
 export function currentEnv({ fault: { env }, context }: Aimed): CustomFault['env'] {
   const victim = nodeOf(context.access.target, env?.HAYWIRE_NODE ?? '')
@@ -64,7 +74,7 @@ export async function withUsualAnswer(aimed: Aimed): Promise<CustomFault> {
 
 /** A negation is applied here, because the shell's `!` would turn "not installed" and "killed" into a proof. */
 async function observeAsRoot(field: ProofField, step: string, aimed: Aimed): Promise<PollResult<boolean | null>> {
-  const negated = /^! sh -ec '((?:[^']|'\\'')*)'$/.exec(step)?.[1]?.replaceAll(String.raw`'\''`, "'")
+  const negated = negatedIn(step)
   const called = negated === undefined ? field : field === 'prove' ? 'isPrimary' : 'prove'
   const { answer, observed } = await runAsRoot(called, inShell(ableToFail(negated ?? step), currentEnv(aimed)), aimed)
   const value = answer === null ? null : answer === (negated === undefined)

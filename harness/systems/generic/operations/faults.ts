@@ -1,7 +1,7 @@
 // Makes the faults that a target file defines under `faults`.
 import { nameOf, type Cluster, type NodeLike } from '../../../cluster.ts'
 import type { Fault } from '../../../fault.ts'
-import { customKind, faultEffects, inShell, longestTimeoutMs, type CustomFault } from '../../../faults/custom.ts'
+import { customKind, faultEffects, negationOf, longestTimeoutMs, type CustomFault } from '../../../faults/custom.ts'
 import type { FaultStep } from '../../../faults/custom/parameters.ts'
 import { message } from '../../../message.ts'
 import { introduction, nodeOf } from '../../../own-commands.ts'
@@ -113,7 +113,7 @@ function faultOf(name: string, node: TargetNode, target: Target, { title, define
 
 function negated(step: FaultStep, node: TargetNode, target: Target): FaultStep {
   return typeof step === 'string' && isForRoot(step, node, target)
-    ? `! ${inShell(step)}`
+    ? negationOf(step)
     : { ...longForm(step), negated: true }
 }
 
