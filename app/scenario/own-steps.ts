@@ -20,7 +20,7 @@ import { milliseconds } from '../../harness/time/duration.ts'
 /** How long the readings around the undo may delay it. */
 const readingMs = 30_000
 
-interface Around {
+interface RunningScenario {
   live: LiveView
   participants: Pick<Observer, 'beforeChange'>[]
   /** how long the scenario may take */
@@ -36,7 +36,7 @@ interface OwnSteps extends AsyncDisposable {
 export function connectOwnSteps(
   story: Story,
   { context, browser, access, journal, history, ownership }: Session,
-  { live, participants, timeoutMs = 0 }: Around,
+  { live, participants, timeoutMs = 0 }: RunningScenario,
 ): OwnSteps {
   const parts = { access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) }
   const leases = new Leases(parts)

@@ -68,8 +68,8 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
 }
 
 /**
- * Only the plan's own word excuses an outage, because the default is a guess. A fault that the cluster has to repair
- * has no heal from which its outage could count.
+ * Only an explicit `may-stop` excuses an outage, because the default is a guess. A fault that the cluster has to
+ * repair has no heal from which its outage could count.
  */
 export function plansOutage({ service, selfHealing }: Step): boolean {
   return service === 'may-stop' && !selfHealing

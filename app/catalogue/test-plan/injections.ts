@@ -15,7 +15,7 @@ import { atKey, PlanMistake, spelt, unknownName } from './mistake.ts'
 import { NodeNames, type Moment } from './nodes.ts'
 import type { Step, TestPlan } from './schema.ts'
 import type { Since } from '../../../harness/scenario/source-steps.ts'
-import { namesOf } from './since.ts'
+import { faultNamesOf } from './since.ts'
 
 /** What the steps have shown about their scenario. */
 export interface Findings {
@@ -202,7 +202,7 @@ export class Injections {
   #openAs(word: string): OpenFault[] {
     if (!this.areOpen)
       throw new Error('no fault is in effect here; to heal that of the last case, add `continues: true`')
-    const wordsOf = ({ step }: OpenFault): string[] => ['all', ...namesOf(step)]
+    const wordsOf = ({ step }: OpenFault): string[] => ['all', ...faultNamesOf(step)]
     const byStep = this.#open.filter(open => spelt(word, wordsOf(open)) !== undefined)
     const nodes = this.names.find(word) ?? []
     const found = byStep.length > 0 ? byStep : this.#open.filter(open => open.nodes.some(node => nodes.includes(node)))

@@ -62,10 +62,8 @@ async function unusedLimits(plan: TestPlan, { system }: Target): Promise<Mistake
 
 function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undefined): PlannedCase {
   const { limits, faults } = plan
-  const ofChain =
-    chainsOf(plan)
-      .find(chain => chain.includes(testCase))
-      ?.flatMap(one => one.steps ?? []) ?? []
+  const chain = chainsOf(plan).find(cases => cases.includes(testCase))
+  const chainSteps = chain?.flatMap(one => one.steps ?? []) ?? []
   const { id, title = scenario?.title ?? id, expected, covers = [], notApplicable, steps = [] } = testCase
   const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
   const stated = Object.entries({ ...limits, ...testCase.limits }).toSorted(([a], [b]) => a.localeCompare(b))
@@ -85,7 +83,7 @@ function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undef
       number: index + 1,
       title: titleOf(step),
       expected: step.expected,
-      warning: warningFor(step, ofChain.slice(0, ofChain.indexOf(step))),
+      warning: warningFor(step, chainSteps.slice(0, chainSteps.indexOf(step))),
       digest: digests[index],
     })),
   }

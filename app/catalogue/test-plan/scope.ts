@@ -11,7 +11,7 @@ import type { Case } from './schema.ts'
 /** A target that has one of these asks for the checks that need it: they have no other purpose. */
 const statedNeeds: Need[] = ['no-failback', 'majority', 'stored-once', 'stored-in-order', 'cluster-health', 'logs']
 
-/** The standard checks that decide what these cases expect in so many words. */
+/** The standard checks that decide what these cases explicitly expect. */
 export function checksAskedBy(cases: readonly Case[]): string[] {
   return cases
     .flatMap(({ steps = [] }) => steps)

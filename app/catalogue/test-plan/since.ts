@@ -17,9 +17,9 @@ export function originOf({ since = 'step' }: Step, earlier: readonly Step[]): Or
   const action = spelt(word ?? '', ['fault', 'heal'])
   if (!action) return undefined
   const faults = earlier.filter(({ fault }) => fault !== undefined)
-  const fault = faults.findLast(one => name === undefined || spelt(name, namesOf(one)) !== undefined)
+  const fault = faults.findLast(one => name === undefined || spelt(name, faultNamesOf(one)) !== undefined)
   if (!fault)
-    throw new Error(name ? unknownName('fault', name, faults.flatMap(namesOf)) : 'no earlier step has a fault')
+    throw new Error(name ? unknownName('fault', name, faults.flatMap(faultNamesOf)) : 'no earlier step has a fault')
   const heal = earlier.slice(earlier.indexOf(fault)).find(one => heals(one, fault))
   if (action === 'fault') {
     // Haywire keeps a fault until the cluster has reacted, and that wait would count against the cluster.
@@ -33,7 +33,7 @@ export function originOf({ since = 'step' }: Step, earlier: readonly Step[]): Or
 }
 
 /** The words by which a later step may refer to this step's fault. */
-export function namesOf({ as, fault, on }: Step): string[] {
+export function faultNamesOf({ as, fault, on }: Step): string[] {
   return [as, fault, on?.length === 1 ? on[0] : undefined].flatMap(name => name ?? [])
 }
 
@@ -57,5 +57,5 @@ export function warningFor({ within, since, remember }: Step, earlier: readonly 
 
 function heals(step: Step, fault: Step): boolean {
   if (step === fault) return step.fault !== undefined && Boolean(step.for ?? step.selfHealing)
-  return step.heal?.some(word => spelt(word, ['all', ...namesOf(fault)]) !== undefined) ?? false
+  return step.heal?.some(word => spelt(word, ['all', ...faultNamesOf(fault)]) !== undefined) ?? false
 }

@@ -26,9 +26,9 @@ import { machineNamed, parseOn, sayOn, type On } from './places.ts'
 import { StepReader } from './step-reader.ts'
 import {
   checkNamed,
-  completed,
   parseStepSource,
   requireVerifiable,
+  withServerAndLogin,
   type ParsedSource,
   type Use,
 } from './step-source.ts'
@@ -262,7 +262,7 @@ export class Steps implements SourceSteps {
     )
     const extract = source.extract && filledIn(source.extract, { variables: known }, RegExp.escape)
     return {
-      source: completed({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
+      source: withServerAndLogin({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
       variables: Object.fromEntries(used),
     }
   }

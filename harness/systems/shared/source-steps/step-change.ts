@@ -81,7 +81,7 @@ async function attempt(change: StepChange, runsOn: string | undefined, context: 
   const { place, secrets, folder } = change
   const { clientCommand } = change.undo
   // `haywire heal` may be started in any folder.
-  const isElsewhere = clientCommand !== undefined && folder !== folderOf(access.target as never)
+  const isElsewhere = clientCommand !== undefined && folder !== folderOf(access.target)
   const source = {
     ...change.undo,
     ...(isElsewhere && { clientCommand: `cd ${quote(folder)} || exit\n${clientCommand}` }),
@@ -94,11 +94,8 @@ async function attempt(change: StepChange, runsOn: string | undefined, context: 
     )
   try {
     const options = { access, signal, runsOn, called: 'undo', isAction: true, limitMs: actionLimitMs }
-    const {
-      answer,
-      problem = '',
-      output,
-    } = await readSource(source, { ...place, node: place.node ?? runsOn, ...options })
+    const node = place.node ?? runsOn
+    const { answer, problem = '', output } = await readSource(source, { ...place, node, ...options })
     const success = source.expect ? `showed "${source.expect.join('", "')}"` : 'succeeded'
     return {
       proof: answer ? { proven: true, evidence: say(success) } : { proven: false, why: say(problem) },

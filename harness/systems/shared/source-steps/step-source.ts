@@ -64,10 +64,10 @@ export function checkNamed(name: string, { checks = {} }: Target & InspectionKey
 }
 
 /** A path gets its server. Only a page of the product's own GUI gets its login. */
-export function completed(source: ParsedSource, target: Target, ui: WebUi | undefined): ParsedSource {
+export function withServerAndLogin(source: ParsedSource, target: Target, ui: WebUi | undefined): ParsedSource {
   const path = source.page ?? source.url
   if (ui && isProductPage(source, ui.url, target)) return { loginSteps: loginStepsOf(ui), ...source }
-  if (!ui || !path?.startsWith('/')) return withServer(source, target as never)
+  if (!ui || !path?.startsWith('/')) return withServer(source, target)
   const address = ui.url.split('/', 3).join('/') + path
   return source.page === undefined
     ? { ...source, url: address }

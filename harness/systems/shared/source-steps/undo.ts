@@ -56,7 +56,7 @@ export class Undo {
         undo: source,
         place: { node: node?.name, primary: primary?.name, variables },
         on: this.#on,
-        folder: folderOf(target as never),
+        folder: folderOf(target),
         byHand: this.say(place),
         secrets: secrets.filter(secret => Object.values(variables).includes(secret)),
       },
