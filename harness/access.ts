@@ -14,7 +14,7 @@ export interface CommandResult {
   hungUp?: true
   /** the first line of a console script that was not typed, because the line before it failed */
   skipped?: string
-  /** what else a console's output may be, each with the part of the screen that is uncertain */
+  /** other ways to read a console's output; `doubt` names the part of the screen that is uncertain */
   otherReadings?: { doubt: string; text: string }[]
 }
 

@@ -23,13 +23,17 @@ export function announce(
     limitsFor({ ...scenario, bounds: { ...common, ...own } }, target)
   const { bounds, boundSources } = limitsWith(scenario.bounds)
   const inapplicable = inapplicableOn(target, scenario)
-  const unseen = unseenOn(target, scenario)
-  const unasked = checksOutOfScope(target, scenario)
+  const outOfScope = checksOutOfScope(target, scenario)
+  const unseen = [...unseenOn(target, scenario)].map(([check, why]) => ({
+    check,
+    why,
+    ...(outOfScope.includes(check) && { outOfScope: true as const }),
+  }))
   const checks = checksOn(target, scenario).filter(check => !without.includes(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }
   const unused = (scenario.uses ?? []).flatMap(capability => {
     const lacking = lackingFor(target, { needs: [capability] })
-    return lacking && ![...unseen.values()].includes(lacking) ? [{ capability, lacking }] : []
+    return lacking && !unseen.some(({ why }) => why === lacking) ? [{ capability, lacking }] : []
   })
   const customChecks = (scenario.customChecks ?? []).map(({ name, title, statement }) => ({
     name,
@@ -60,15 +64,7 @@ export function announce(
     ...(checks.includes(sameOutputAfterRecovery.name)
       ? { mayDiffer: mayDifferIn(scenario, system, target, uniqueOf(context)) }
       : {}),
-    ...(unseen.size > 0
-      ? {
-          unseen: [...unseen].map(([check, why]) => ({
-            check,
-            why,
-            ...(unasked.includes(check) && { outOfScope: true as const }),
-          })),
-        }
-      : {}),
+    ...(unseen.length > 0 ? { unseen } : {}),
     ...(target.unwatched && Object.keys(target.unwatched).length > 0 ? { unwatched: target.unwatched } : {}),
     faultsMayOverlap: scenario.faultsMayOverlap === true,
     ...(unused.length > 0 ? { lessEvidence: unused.map(({ lacking }) => lacking) } : {}),

@@ -1,7 +1,7 @@
 // Sends nothing but one `echo` to a login that may be a product's console, until it has answered like a Unix shell.
 import { AccessError, type CommandOptions, type Shell } from '../access.ts'
 
-/** A console that only repeats its input does not print the product. */
+/** A console that only repeats its input does not print 42. */
 const question = "sh -c 'echo haywire-$((6*7))'"
 const answer = 'haywire-42'
 

@@ -1,6 +1,6 @@
 // Keeps a command that could not find out from counting as a no, an empty list or a refusal.
 import { AccessError, type CommandResult } from '../access.ts'
-import { noAnswerIn } from '../text/no-answer.ts'
+import { noAnswerIn, timedOut } from '../text/no-answer.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 
 /** A step that ends with this error is inconclusive. */
@@ -18,7 +18,7 @@ export function answered(called: string, output: string): string {
 }
 
 /** The exit codes of `timeout`, of a shell that cannot run a program, and of the signals up to SIGTERM. */
-const [firstOfShell, lastOfShell] = [124, 143]
+const [firstOfShell, lastOfShell] = [timedOut, 143]
 
 /** Returns a Unix command's result, unless the command could not start or was killed. */
 export function completed(called: string, result: CommandResult): CommandResult {

@@ -67,7 +67,8 @@ function clientCertificateOf(name: string, { clientCertificate }: HttpKeys): End
   } catch (cause) {
     throw new AccessError(
       'missing',
-      `the \`clientCertificate\` of the endpoint ${name} cannot be used (${messageOf(cause)}). Both parts must be in PEM and belong together; an encrypted key needs \`passphrase\``,
+      `the \`clientCertificate\` of the endpoint ${name} cannot be used (${messageOf(cause)}). ` +
+        'Both parts must be in PEM and belong together; an encrypted key needs `passphrase`',
       { cause },
     )
   }

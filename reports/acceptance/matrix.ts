@@ -38,13 +38,9 @@ export function matrixTable(report: AcceptanceReport): Table {
 
 /** `5.10, 5.11` in a test plan, and otherwise `S1: 4, 9` for each scenario. */
 function placesOf(id: string, { plan, tested, words }: AcceptanceReport): string[] {
-  if (plan)
-    return [
-      ...Map.groupBy(
-        plan.cases.filter(({ covers }) => covers.includes(id)),
-        ({ result }) => result,
-      ),
-    ].map(([result, cases]) => {
+  const covering = plan?.cases.filter(({ covers }) => covers.includes(id))
+  if (covering)
+    return [...Map.groupBy(covering, ({ result }) => result)].map(([result, cases]) => {
       const ids = cases.map(one => one.id).join(', ')
       return result === 'pass' ? ids : `${ids} (${words.translate(resultWords[result])})`
     })

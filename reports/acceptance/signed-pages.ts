@@ -53,12 +53,8 @@ export function signedPages(report: AcceptanceReport): Block[] {
   ]
 }
 
-function notInScope({
-  details,
-  verdict,
-  runs,
-  words: { t, translate },
-}: AcceptanceReport): string | string[] | undefined {
+function notInScope({ details, verdict, runs, words }: AcceptanceReport): string | string[] | undefined {
+  const { t, translate } = words
   const checks = outOfScopeIn(verdict.scope, runs).map(title => t('quoted', { text: translate(title) }))
   if (checks.length === 0) return details.outOfScope
   return [details.outOfScope ?? [], t('checks-out-of-scope', { checks: checks.join(', ') })].flat()

@@ -9,8 +9,10 @@ export interface HtmlText {
 }
 
 const undisplayed = new Set(['script', 'style', 'template', 'datalist'])
-const inline = new Set('a abbr b code em font i mark s small span strong sub sup tt u wbr'.split(' '))
-const inLine = new Set('td th label input select option button img'.split(' '))
+/** These tags may stand inside a word. */
+const joining = new Set('a abbr b code em font i mark s small span strong sub sup tt u wbr'.split(' '))
+/** These tags separate words, but start no new line. */
+const spacing = new Set('td th label input select option button img'.split(' '))
 
 /** Many servers call their JSON or plain text HTML, and some send HTML without a type. */
 export function isHtml(body: string, contentType = ''): boolean {
@@ -27,8 +29,8 @@ export function htmlText(html: string): HtmlText {
   const open: { isHidden: boolean; isInRow: boolean; keepsLines: boolean }[] = []
   let text = ''
   const border = (name: string): string => {
-    if (inline.has(name)) return ''
-    return name !== 'tr' && (inLine.has(name) || open.at(-1)?.isInRow) ? ' ' : '\n'
+    if (joining.has(name)) return ''
+    return name !== 'tr' && (spacing.has(name) || open.at(-1)?.isInRow) ? ' ' : '\n'
   }
   new Parser({
     onopentag(name, attributes) {

@@ -168,7 +168,8 @@ async function matching(
 ): Promise<Matches> {
   const listing = await asRoot(
     node,
-    `echo "self $$"; echo "main $HAYWIRE_MAIN_PID"; grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup; ${unlessGrepFailed}
+    `echo "self $$"; echo "main $HAYWIRE_MAIN_PID"
+grep -s '' /proc/[0-9]*/stat /proc/[0-9]*/cgroup; ${unlessGrepFailed}
 ls -l /proc/[0-9]*/ns/pid 2>/dev/null
 grep -lsE ${quote(ownPrograms)} /proc/[0-9]*/cmdline | sed 's/^/own /'
 ${argument === undefined ? '' : `grep -lsE -- ${quote(asWholeWords(argument))} /proc/[0-9]*/cmdline; `}exit 0`,

@@ -130,8 +130,11 @@ export class ExpresswayConsole {
 }
 
 /** No document says how a console reports an element that is empty, or that its release lacks. */
-const noElement =
-  /\bno (?:match|such|(?:\w+ )?(?:alarm|call|registration|entrie|item|result)s?)\b|\bnot (?:recogni[sz]ed|found)\b|\b(?:unknown|invalid) (?:command|element|path)\b|XPath/i
+const noElement = new RegExp(
+  String.raw`\bno (?:match|such|(?:\w+ )?(?:alarm|call|registration|entrie|item|result)s?)\b|` +
+    String.raw`\bnot (?:recogni[sz]ed|found)\b|\b(?:unknown|invalid) (?:command|element|path)\b|XPath`,
+  'i',
+)
 
 /** Throws unless an answer without data says that there is none. */
 function requireEmpty(called: string, answer: string): void {

@@ -80,5 +80,6 @@ async function untilConsoleAnswers(node: string, { access, signal }: FaultContex
   )
 }
 
-const damage = `${places(file)} | while read -r it; do [ -e "$it.undamaged" ] || cp -p "$it" "$it.undamaged" || { rm -f "$it.undamaged"; exit 1; };
+const damage = `${places(file)} | while read -r it; do
+[ -e "$it.undamaged" ] || cp -p "$it" "$it.undamaged" || { rm -f "$it.undamaged"; exit 1; }
 echo damaged > "$it"; echo "$it"; done`
