@@ -8,11 +8,6 @@ export function namesItsNode(text: string): boolean {
   return /\bHAYWIRE_(?:NODE|ADDRESS)\b/.test(text)
 }
 
-/** An IPv6 address has colons of its own. */
-export function inUrl(address: string): string {
-  return address.includes(':') ? `[${address}]` : address
-}
-
 export function hostAndPortOf(url: URL): { host: string; port: number } {
   return {
     host: url.hostname.replace(/^\[(.*)\]$/, '$1'),

@@ -19,16 +19,29 @@ export function hasExpectedText(text: string, expected: string, request: string)
   return completion === null || completion === completions.get(id)
 }
 
+/** By request, whether its first good answer had the expected text only in its HTML code. */
+const onlyInCode = new Map<string, boolean>()
+
+/** A name such as `app-root` may be all that a scripted page offers. Its code counts if the healthy page needed that. */
+export function hasExpectedBody(body: string, expected: string, request: string, contentType?: string): boolean {
+  const id = `${request}\n${expected}`
+  const isShown = hasExpectedText(searchedText(body, expected, contentType), expected, request)
+  const mayBeInCode = onlyInCode.get(id) ?? /[a-z][A-Z]|[a-z][-_./][a-z]|["{]/.test(expected)
+  const isFound = isShown || (mayBeInCode && hasExpectedText(body, expected, request))
+  if (isFound && !onlyInCode.has(id)) onlyInCode.set(id, !isShown)
+  return isFound
+}
+
 let lastPage = { body: '', text: '' }
 
-/** The text that a response displays. A name such as `app-root` may be all that the code of a scripted page offers. */
+/** The text that a response displays. */
 export function searchedText(body: string, expected: string, contentType: string | undefined): string {
   if (expected === '' || !isHtml(body, contentType) || hasMarkup(expected)) return body
   if (lastPage.body !== body) {
     const { text, unchecked } = htmlText(body)
     lastPage = { body, text: unchecked.reduce((rest, piece) => rest.replaceAll(piece, ' _ '), text) }
   }
-  return /[a-z][A-Z]|[a-z][-_./][a-z]|["{]/.test(expected) ? `${lastPage.text}\n${body}` : lastPage.text
+  return lastPage.text
 }
 
 /** Bytes are compared if `expect` is in hex, or if the protocol is binary and so has no words. */

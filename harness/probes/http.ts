@@ -9,7 +9,7 @@ import { routed, routeThrough, type Place } from './connect.ts'
 import { send, type Request, type Response } from './http-request.ts'
 import { passwordTrial } from '../access/password-trial.ts'
 import { limited } from '../time/deadline.ts'
-import { hasExpectedText, searchedText } from './expected-text.ts'
+import { hasExpectedBody } from './expected-text.ts'
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
@@ -93,7 +93,7 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
       const next = redirected(request, response)
       const { expect = '' } = http
       const hasExpected = (): boolean =>
-        hasExpectedText(searchedText(body, expect, response.headers['content-type']), expect, `${port} ${path}`)
+        hasExpectedBody(body, expect, `${port} ${path}`, response.headers['content-type'])
       if (!next) return { value: answerIn(http, { status, body, host }, hasExpected) }
       if (redirects === mostRedirects) return { value: { status, server: null, wrong: `${status} in a redirect loop` } }
       request = next

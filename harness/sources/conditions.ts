@@ -50,7 +50,7 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
 
 /** The first text of `absent` that the output has. */
 export function absentTextIn(source: Source, output: Output, judging: Judging): string | undefined {
-  const searched = searchedIn(source, output, judging).flat()
+  const searched = spellingsOf(source, output, judging)
   return source.absent
     ?.map(words => filledIn(words, judging.place))
     .find(words => searched.some(one => hasWords(one, words)))
@@ -67,8 +67,8 @@ export function comparisonsIn(
     .flatMap(rule => valuesIn(source, output, judging).map(value => ({ value, rule, holds: meetsRule(value, rule) })))
 }
 
-/** The texts in which `expect` and `absent` are looked for, each in all its spellings. */
-export function searchedIn(source: Source, output: Output, judging: Judging): string[][] {
+/** The texts in which `expect` is looked for, each in all its spellings. */
+function searchedIn(source: Source, output: Output, judging: Judging): string[][] {
   return judgesValue(source, judging)
     ? valuesIn(source, output, judging).map(value => [value, withFullNames(value, judging.nodes)])
     : [spellingsOf(source, output, judging)]
@@ -110,7 +110,7 @@ export function expectationOf({ exitCode, expect, absent, extract, number, prima
 }
 
 /** The label of an empty checkbox counts only for a text that has the box too. */
-function missingTextIn(source: Source, output: Output, judging: Judging): string | undefined {
+export function missingTextIn(source: Source, output: Output, judging: Judging): string | undefined {
   const searched = searchedIn(source, output, judging)
   const shows = (text: string, words: string): boolean => {
     const unchecked = words.includes('[ ]') ? [] : (output.unchecked ?? [])
@@ -131,14 +131,15 @@ function judgesValue({ extract, expect }: Source, { isValue, isAction }: Judging
 }
 
 /** The first group of each match of `extract`, or else all selected lines. */
-function valuesIn(source: Source, output: Output, judging: Judging): string[] {
-  const text = selected(output.text, source, judging)
+export function valuesIn(source: Source, output: Output, { place }: Pick<Judging, 'place'>): string[] {
+  const text = selected(output.text, source, { place })
   if (source.extract === undefined) return [text.trim()]
   const matches = [...text.matchAll(new RegExp(source.extract, 'gm'))]
   return matches.flatMap(([whole, group]) => (whole === '' || group === undefined ? [] : group.trim()))
 }
 
-function spellingsOf(source: Source, output: Output, judging: Judging): string[] {
+/** The selected lines, as they are printed, as a style sheet shows them, and with the full names of nodes. */
+export function spellingsOf(source: Source, output: Output, judging: Judging): string[] {
   const printed = selected(printedIn(output), source, judging)
   // Capitals could hide a line from `ignore`.
   const styled = source.ignore && !judging.isValue ? '' : selected(output.styled ?? '', source, judging)

@@ -4,9 +4,13 @@ import type { NamedCheck } from './keys.ts'
 import { nearMissIn } from './near-misses.ts'
 import type { Output } from './output.ts'
 import { nodeIn, quoted } from './text.ts'
-import { comparisonsIn, problemIn, searchedIn, selected, type Judging } from './conditions.ts'
+import { comparisonsIn, problemIn, selected, type Judging, printedIn, spellingsOf } from './conditions.ts'
 import { isUndecodable, undecodable } from './non-answers.ts'
 import { expectsText } from '../source.ts'
+import { cutNumberIn } from './cut-numbers.ts'
+import { contradictionOf } from './contradictions.ts'
+import { filledIn } from './placeholders.ts'
+import { hasWords } from '../text/words.ts'
 
 export const loginWords = /\b(?:log|sign)[ -]?[io]n\b|登录|anmeld|connexion|accedi/i
 
@@ -19,12 +23,14 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
     return 'has a login page that passes too: log in, and set `expect` to a text that appears only after the login'
   for (const { holds } of comparisonsIn(source, output, judging))
     if (typeof holds === 'object') return `showed ${sayShown(shown)}, but ${holds.unclear}`
+  const doubt = isAction ? undefined : (whyCut(source, output, judging) ?? whyContradicted(source, output, judging))
+  if (doubt !== undefined) return doubt
   // Any text of a console may be an error message. What an action has done is proven separately.
   if (lacksExitCode && !expectsText(source) && !isAction && !isValue) return provesNothing(shown)
   // The rest concerns what would also hold if a part of the output were missing.
   if (!absent && !isValue) return undefined
   if (isUndecodable(selected(text, source, { place }))) return undecodable(output)
-  const missed = nearMissIn(searchedIn(source, output, judging).flat().join('\n'), source, place)
+  const missed = nearMissIn(spellingsOf(source, output, judging).join('\n'), source, place)
   if (missed !== undefined) return missed
   if (incomplete !== undefined && only === undefined) return incomplete
   if ((expect ?? primary ?? only ?? acceptStatus) !== undefined || exitCode || !isError(text.trim() || errors))
@@ -34,6 +40,28 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
 
 export function provesNothing(shown: string): string {
   return `showed ${sayShown(shown)}, which proves nothing without \`expect\``
+}
+
+function whyCut(source: NamedCheck, { text }: Output, judging: Judging): string | undefined {
+  const { extract, expect, number } = source
+  const { place, isValue } = judging
+  if (extract === undefined || !(number ?? expect ?? isValue)) return undefined
+  const rules = (number ?? []).map(rule => filledIn(rule, place))
+  const cut = cutNumberIn(selected(text, source, { place }), extract, rules)
+  return cut && `showed ${quoted(cut)}, of which \`extract\` takes only a part: take all of it, as with (\\S+)`
+}
+
+/** A degraded primary is still a primary. */
+function whyContradicted(source: NamedCheck, output: Output, judging: Judging): string | undefined {
+  const { expect = [], absent, extract, number, primary } = source
+  const { place, isRole, isValue } = judging
+  const mayBeLabel = Boolean(isRole || isValue || (absent ?? extract ?? number ?? primary))
+  const text = selected(printedIn(output), source, judging)
+  const wanted = expect.map(words => filledIn(words, place))
+  const found = wanted
+    .map(words => contradictionOf(words, text, { mayBeLabel }))
+    .find(beside => beside !== undefined && !wanted.some(words => hasWords(words, beside)))
+  return found && `showed ${quoted(found)}, which seems to say the opposite: if that is right, expect all of it`
 }
 
 function sayShown(shown: string): string {

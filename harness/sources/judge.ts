@@ -4,12 +4,13 @@ import type { Purpose, SourceResult } from '../source-result.ts'
 import type { Target } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
-import { absentTextIn, problemIn, selected, type Judging } from './conditions.ts'
+import { absentTextIn, problemIn, selected, type Judging, missingTextIn, valuesIn } from './conditions.ts'
 import { whyEmptyProof } from './empty-proof.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import { expectsError, isUndecodable, undecodable, whyNoAnswer, dependsOn } from './non-answers.ts'
 import type { Output } from './output.ts'
-import type { Place } from './placeholders.ts'
+import { type Place, filledIn } from './placeholders.ts'
+import { alternatives, spacedPattern } from '../text/words.ts'
 
 export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError'>
 
@@ -37,7 +38,7 @@ export function answerIn(source: NamedCheck, output: Output, judging: Judging): 
     JSON.stringify([
       answerToReading(source, { ...output, text }, judging).answer,
       judging.isRole && absentTextIn(source, { text }, judging) !== undefined,
-      judging.isValue && source.extract && valueIn(source, text),
+      judging.isValue && source.extract && valuesIn(source, { text }, judging),
     ])
   const other = output.otherReadings?.find(({ text }) => gistOf(text) !== gistOf(output.text))
   return other && said.answer !== null ? { answer: null, problem: dependsOn(other.doubt) } : said
@@ -47,7 +48,13 @@ export function answerIn(source: NamedCheck, output: Output, judging: Judging): 
 export function roleIn(source: Source, output: Output, asked: Judging): Judgement {
   const judging = { ...asked, isRole: true }
   const said = answerIn(source, output, judging)
-  if (said.answer || absentTextIn(source, output, judging) !== undefined || output.connection) return said
+  const denial = absentTextIn(source, output, judging)
+  if (denial !== undefined && hasClaimBeside(denial, source, output, judging))
+    return {
+      answer: null,
+      problem: `${said.problem}, but also the text of a primary: select the node's own role with \`only\``,
+    }
+  if (said.answer || denial !== undefined || output.connection) return said
   const errors = output.complaint?.split('\n')
   if (errors && source.expect) {
     const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
@@ -75,6 +82,16 @@ export function withComplaintJudged(output: Output, { expect }: Source, place: P
   return complaint === undefined || expectsError(expect, complaint, place)
     ? output
     : { ...output, failure: 'printed an error' }
+}
+
+/** `Peer: Stopped` does not deny `Local: Active`. But `Local: Standby` denies `Active`, and so does `Active (held)`. */
+function hasClaimBeside(denial: string, source: Source, output: Output, judging: Judging): boolean {
+  const claims = source.expect?.map(words => filledIn(words, judging.place))
+  const hasLabel = (words: string): boolean => /[:=]/.test(words)
+  if (!claims || (hasLabel(denial) && !claims.some(hasLabel))) return false
+  const [claim, gap] = [`(?:${alternatives(claims)})`, String.raw`[^\p{L}\d\n]*`]
+  const denied = new RegExp(`(?:${claim}${gap})?${spacedPattern(denial)}(?:${gap}${claim})?`, 'gu')
+  return missingTextIn(source, { text: displayed(output.text).replaceAll(denied, '_') }, judging) === undefined
 }
 
 function answerToReading(source: NamedCheck, read: Output, judging: Judging): Judgement {

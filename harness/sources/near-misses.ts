@@ -20,7 +20,9 @@ export function nearMissIn(output: string, { absent = [], expect = [] }: Source,
   for (const words of absent.map(written => filledIn(written, place))) {
     const spelling = otherSpellingIn(text, words)
     if (spelling !== undefined)
-      return `showed ${quoted(spelling)}, which is close to ${quoted(words)}: add it to \`absent\`, or \`ignore\` its line`
+      return (
+        `showed ${quoted(spelling)}, which is close to ${quoted(words)}: ` + 'add it to `absent`, or `ignore` its line'
+      )
     if (isMeantAsSeveral(text, words)) return `showed a match for ${quoted(words)}, but \`absent\` ${absentIsText}`
   }
   return undefined

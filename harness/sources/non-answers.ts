@@ -20,7 +20,8 @@ export function whyNoAnswer(source: Source, output: Output, judging: Judging, ho
   const line = streams
     .map(text => noAnswerIn(selected(text, { ignore }, { place })))
     .find(found => found !== undefined && !expectsError([...expect, ...absent], found, place))
-  return line && `could not answer: ${quoted(nearestLine(shown, line))}`
+  const advice = hasEvidence && !isAction ? ' (if that line is harmless, `ignore` it)' : ''
+  return line && `could not answer: ${quoted(nearestLine(shown, line))}${advice}`
 }
 
 const errorWords =

@@ -2,7 +2,8 @@
 import { addressOf, hostOf, type TargetNode } from '../target/target.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
 import { withVariables } from '../text/variables.ts'
-import { eachNode, namesItsNode, inUrl } from '../endpoints/addresses.ts'
+import { eachNode, namesItsNode } from '../endpoints/addresses.ts'
+import { bracketed } from '../text/ip-address.ts'
 
 /** Where and when a source is read. */
 export interface Place {
@@ -12,8 +13,6 @@ export interface Place {
   /** further placeholders, whose names begin with HAYWIRE_ */
   variables?: Record<string, string> | undefined
 }
-
-export { placeholderNames } from '../target/keys/source.ts'
 
 export function variablesAt({ node, primary, variables }: Place): Record<string, string> {
   return {
@@ -46,8 +45,8 @@ export function urlAt(url: string, place: Place): string {
   }
   const withHost = url
     .replace(eachNode, '$1$${HAYWIRE_ADDRESS}')
-    .replace(/^\w+:\/\/[^/?#]*/, origin => withVariables(origin, hosts, inUrl))
-  return filledIn(withHost, place, inUrl)
+    .replace(/^\w+:\/\/[^/?#]*/, origin => withVariables(origin, hosts, bracketed))
+  return filledIn(withHost, place, bracketed)
 }
 
 /** A page at one address is also read for each node if its steps or expected texts name the node. */

@@ -7,7 +7,13 @@ import type { Source, SourceTarget } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
 import { timedOut } from '../text/no-answer.ts'
-import { endsInFilter, endsInQuestion, failingWithPipelines, stoppingAtFailure } from '../text/strict-script.ts'
+import {
+  endsInFilter,
+  endsInQuestion,
+  failingWithPipelines,
+  stoppingAtFailure,
+  countingNone,
+} from '../text/strict-script.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
 
@@ -51,7 +57,7 @@ export function withStrictScript<Read extends Source>(source: Read, { isAction, 
   const needsAll = isValue || source.number
   const isUnnoticed = !expectsText(source) && !endsInTest(source) && (!isAction || endsInFilter(scriptOf(source)))
   return (needsAll || isUnnoticed) && source.exitCode === undefined
-    ? withPipefail(source)
+    ? withPipefail(source.number ? withScript(source, countingNone) : source)
     : withScript(source, stoppingAtFailure)
 }
 

@@ -25,9 +25,9 @@ export async function readVerbatim(
   if (isForShell && access.target.system !== 'described')
     throw new AccessError('missing', `the root shell of ${node.name} takes no \`answers\``)
   const variables = Object.entries(variablesAt(place)).map(([name, value]) => quote(`${name}=${value}`))
-  // ZStack's console is a Unix shell, which gets the whole script at once.
-  const isScript = access.target.system === 'zstack' && node.console.entry === undefined && exitCode !== 'any'
-  const written = isScript ? stoppingAtFailure(command) : command
+  // A product whose login leads straight to root's prompt has a Unix shell, which gets the whole script at once.
+  const isScript = access.target.system !== 'described' && node.console.prompt === '#' && !node.console.entry
+  const written = isScript && exitCode !== 'any' ? stoppingAtFailure(command) : command
   const line = isForShell ? `env ${variables.join(' ')} sh -c ${quote(command)}` : filledIn(written, place, asWords)
   const {
     code,

@@ -3,8 +3,6 @@ import { namesOf, type TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { hasWords, inOneLine } from '../text/words.ts'
 
-export { displayed as printable }
-
 type NamedNode = Pick<TargetNode, 'name' | 'addresses' | 'pod'>
 
 /** Replaces `db-1` with `db-1.example.com`, if that is the only node with this short name. */

@@ -1,18 +1,21 @@
 // Turns answers into values that can be remembered and compared. An empty or failed answer is never a value.
+import { isDeepStrictEqual } from 'node:util'
 import { displayed } from '../text/displayed-text.ts'
-import { valueIn } from './judge.ts'
 import { quotedLines } from './judged-lines.ts'
 import { linesOf } from './synced-lines.ts'
 import type { Answer } from './note.ts'
 import { differencesAmong } from './differences.ts'
 import type { Source, SyncedItem } from './keys.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
+import { valuesIn } from './conditions.ts'
 
 export interface Value {
   /** fit to be shown: a line with a secret has a digest instead */
   lines: string[]
   /** as it was read */
   text: string
+  /** what further matches of `extract` have found */
+  further: string[]
 }
 
 export type ValuedAnswer = Answer & { found?: Value }
@@ -23,11 +26,12 @@ export function withValue(one: Answer, { source, redacted }: Valuing, ifEmpty: f
   const { place, output } = one
   if (one.answer !== true)
     return source.confidential ? { ...one, problem: 'gave no value (its output is confidential)' } : one
-  const picked = extract === undefined ? output : { text: valueIn(source, output.text) ?? '' }
+  const [first = '', ...further] = valuesIn(source, output, { place })
+  const picked = extract === undefined ? output : { text: first }
   // A secret is recognized by its label, which `extract` leaves behind.
   const isSecret =
     extract !== undefined && !withoutSecrets(displayed(output.masked ?? output.text)).includes(picked.text)
-  const item = { only, ignore, confidential: source.confidential || isSecret }
+  const item = { ...(extract === undefined && { only, ignore }), confidential: source.confidential || isSecret }
   const [shown, raw] = [
     linesOf(item, picked, { place, redacted }),
     linesOf(item, picked, { place, redacted, unmasked: true }),
@@ -42,7 +46,7 @@ export function withValue(one: Answer, { source, redacted }: Valuing, ifEmpty: f
   const compared = new Set(shown.lines)
   return {
     ...one,
-    found: { lines: shown.lines, text: lines.join('\n') },
+    found: { lines: shown.lines, text: lines.join('\n'), further },
     said: `showed ${quotedLines(shown.lines)}`,
     isCompared: extract === undefined ? line => compared.has(line) : undefined,
   }
@@ -64,6 +68,12 @@ export function comparedWith(
 ): ValuedAnswer {
   if (!one.found || !reference) return one
   const differs = one.found.text !== reference.text
+  if (!differs && !isDeepStrictEqual(one.found.further, reference.further))
+    return {
+      ...one,
+      answer: null,
+      problem: `${one.said}, but a further match of \`extract\` differs from ${called}: compare lines with \`only\``,
+    }
   if (changed === differs) return one
   const [difference] = differs ? differencesAmong([{ where: '', lines: one.found.lines }], reference.lines, called) : []
   return { ...one, answer: false, problem: difference?.summary.trim() ?? `still ${one.said}` }

@@ -2,7 +2,8 @@
 import { displayed } from './displayed-text.ts'
 
 const busy = [
-  String.raw`\b(?:system|server|device|unit|cli|daemon|database|appliance|controller)(?: is)?(?: currently| too)? busy\b(?!\s*[:=]|\s\d)`,
+  String.raw`\b(?:system|server|device|unit|cli|daemon|database|appliance|controller)` +
+    String.raw`(?: is)?(?: currently| too)? busy\b(?!\s*[:=]|\s\d)`,
   String.raw`\b(?:try again|retry) (?:later|shortly|in a)\b|\bplease (?:wait and )?(?:try again|retry)\b`,
   String.raw`\banother (?:\w+ ){1,2}(?:is )?(?:already )?in progress\b|\blocked by another\b`,
   String.raw`\btoo many (?:clients|connections|sessions|requests)\b|\bmax number of clients reached\b`,
@@ -10,18 +11,22 @@ const busy = [
 ]
 
 const refusedLogin = [
-  String.raw`\b(?:permission|access)(?: is)? denied\b(?!\W+\d+$)`,
-  String.raw`\bauth(?:entic|oriz)ation (?:failed|failure|(?:is )?required)\b(?!\s*[:=]\s*(?:\d+|yes|no|true|false)$)`,
+  String.raw`\b(?:permission|access)(?: is)? denied\b`,
+  String.raw`\bauth(?:entic|oriz)ation (?:failed|failure|(?:is )?required)\b`,
   String.raw`\bnot (?:authori[sz]ed|logged in)\b|\blogin (?:failed|incorrect)\b|\bsession (?:has )?expired\b`,
   String.raw`\ba password is required\b|\bno password supplied\b|\b(?:NOAUTH|WRONGPASS)\b|\b401 unauthorized\b`,
   String.raw`\breturned error: 40[13]\b`,
 ]
 
 const notRun = [
-  String.raw`\bcommand not found\b|sh: (?:line )?\d+: .{1,200}: not found$|^(?:Killed|Segmentation fault)(?: \(core dumped\))?$`,
+  String.raw`\bcommand not found\b|sh: (?:line )?\d+: .{1,200}: not found$`,
+  String.raw`^(?:Killed|Segmentation fault)(?: \(core dumped\))?$`,
 ]
 
-const noAnswer = new RegExp([...busy, ...refusedLogin, ...notRun].join('|'), 'i')
+/** `Login failed: 0` is a counter, but `Login failed: 403` gives a status. */
+const counted = String.raw`(?: attempts| count)?[\s.:=|]+(?!40[13]|429|503)(?:\d+|yes|no|true|false)(?:$|[,;]|\s\s)`
+
+const noAnswer = new RegExp(`(?:${[...busy, ...refusedLogin, ...notRun].join('|')})(?!${counted})`, 'i')
 
 /** Such a line comes with a good answer: psql prints one if `sudo -u postgres` starts it in /root. */
 const warning = /^\W*warning\b|could not change directory|\.(?:bashrc|profile)\b/i

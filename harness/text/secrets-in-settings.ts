@@ -78,7 +78,8 @@ export const secretSettings: RegExp[] = [
   after(within('snmp-server user', 'auth priv')),
   new RegExp(
     String.raw`(snmp-server host \S{1,200} (?:${snmpHostOption}){0,4})` +
-      String.raw`(?!${snmpHostOption}|(?:\S{1,64} (?:poll |trap )?community|community|use-vrf|source-interface|(?:no)?auth|priv) )${value}`,
+      String.raw`(?!${snmpHostOption}|(?:\S{1,64} (?:poll |trap )?community|community|` +
+      String.raw`use-vrf|source-interface|(?:no)?auth|priv) )${value}`,
     'g',
   ),
   /(^ {1,20}set name )(?<=config system snmp community(?:\r?\n .{0,200}){1,100})\S.*/gm,

@@ -3,16 +3,16 @@ import { quote } from '../access.ts'
 
 /** A single line keeps its meaning, so `stop; cleanup` still runs both commands. */
 export function stoppingAtFailure(script: string): string {
-  return hasLines(script) ? `set -e; ${endingAtFailedLists(script.trim())}` : script
+  return shouldStop(script) ? `set -e; ${endingAtFailedLists(script.trim())}` : script
 }
 
 /** Also makes a pipeline fail if any part of it does, which needs bash. Exit code 141 is SIGPIPE, as after `head`. */
 export function failingWithPipelines(script: string): string {
   if (!script.includes('|')) return stoppingAtFailure(script)
   const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
-  const inBash = hasLines(script) ? `trap '${unlessPipeClosed}' ERR; ${endingAtFailedLists(script.trim())}` : script
+  const inBash = shouldStop(script) ? `trap '${unlessPipeClosed}' ERR; ${endingAtFailedLists(script.trim())}` : script
   return `command -v bash >/dev/null || exec sh -c ${quote(stoppingAtFailure(script))}
-bash --posix -o pipefail -c ${quote(inBash)} || { ${unlessPipeClosed}; }`
+bash --posix -E -o pipefail -c ${quote(inBash)} || { ${unlessPipeClosed}; }`
 }
 
 /** For a command whose exit code is its answer. It stays as it is, unless it could never fail, as `status | tail`. */
@@ -28,6 +28,19 @@ export function endsInFilter(script: string): boolean {
 /** Whether its last command is one whose exit code answers a question, as that of `grep` does. */
 export function endsInQuestion(script: string): boolean {
   return /(?:^|[|;&\n])[\s!]*(?:[efp]?grep|test|\[+|cmp|diff|jq -e)\s[^|;\n]*$/.test(unquoted(script))
+}
+
+/** For a line that counts matches: grep exits 1 if there is none, although 0 is a good count. */
+export function countingNone(script: string): string {
+  const line = unquoted(script)
+  if (/[;\n]|&&|\|\|/.test(line) || !/\|\s*wc\b[^|]*$|grep\b[^|]*\s(?:-[a-zA-Z]*c|--count)[^|]*$/.test(line))
+    return script
+  const programs = [...new Set(line.match(/\b[efp]?grep\b/g))]
+  return programs.map(name => `${name}() { command ${name} "$@" || [ $? = 1 ]; }; `).join('') + script.trim()
+}
+
+function shouldStop(script: string): boolean {
+  return hasLines(script) && !/^\s*set \+e\b/.test(script)
 }
 
 function hasLines(script: string): boolean {

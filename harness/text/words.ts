@@ -7,14 +7,27 @@ const [startsWord, endsWord] = [new RegExp(`^${letter}`, 'u'), new RegExp(`${let
 
 /** Matches whole words only: `node-1` is not in `node-10`, nor `active` in `inactive`. Any whitespace is one space. */
 export function hasWords(text: string, words: string): boolean {
-  const wanted = inOneLine(words)
+  const wanted = comparable(words)
   const before = startsWord.test(wanted) ? String.raw`(?<!${letter}-?|\d\.(?=\d))` : ''
   const after = endsWord.test(wanted) ? String.raw`(?!-?${letter}|(?<=\d)\.\d)` : ''
-  return new RegExp(before + RegExp.escape(wanted) + after, 'u').test(inOneLine(text))
+  return new RegExp(before + RegExp.escape(wanted) + after, 'u').test(comparable(text))
 }
 
+/** In JSON, the space after a key is optional. */
+function comparable(text: string): string {
+  return inOneLine(text)
+    .replaceAll(/" ?: ?/g, '": ')
+    .trim()
+}
+
+/** The source of a pattern for what stands between a label and its value: `: `, ` = ` or a row of dots. */
+export const afterLabel = String.raw`["']?[ \t]*(?:[=-]>|[:=?：]|(?:\. ?){2,}:?)[ \t]*["'[]?`
+
+/** A thin `×` is left out, because it usually closes a message. */
+export const cross = '[✗✘✖❌❎⛔🔴]\uFE0F?'
+
 const negation = [
-  String.raw`(?:\bnot|n['’]t|\bcannot|\bnever|\bno longer|\bwithout|\bout of)\s+` +
+  String.raw`(?:\bnot|n['’]t|\bcannot|\bnever|\bno longer|\bwithout|\bout of(?!\s+\d))\s+` +
     String.raw`(?:(?:yet|currently|fully|been|be|the|an?|in)[ \t]+){0,2}`,
   String.raw`\b(?:non(?: è)?|pas|n['’]est plus|nicht) (?:(?:ancora|più|encore|mehr) )?`,
   '[不未非无無没沒][是再能可有法在]?',
@@ -30,7 +43,8 @@ export function withoutDenials(text: string, words: string): string {
   const wanted = spacedPattern(words)
   const denials = [
     `(?:${negation})${wanted}`,
-    String.raw`${wanted}(?<=\p{L})["']?[ \t]*[:=][ \t]*["']?(?:no|false)(?![\w-]| \p{L})`,
+    String.raw`${wanted}(?<=\p{L})${afterLabel}(?:no|false|否|${cross})(?![\w-]| \p{L})`,
+    String.raw`(?<![^\n])[ \t]*${cross}[ \t]*${wanted}`,
     String.raw`(?<![^\s:=(])-(?=\d)${wanted}|${wanted}(?<=\d),\d{3}(?!\d)`,
     // Before a capitalized word or a label, "no" is more likely the previous cell of a table.
     ...(/^\p{Lu}\p{Ll}|[:=]|^\P{L}/u.test(words) ? [] : [String.raw`\bno ${wanted}`]),

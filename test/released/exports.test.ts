@@ -23,7 +23,7 @@ function write(path: string, text: string): string {
 test('every path exports its released values, and no others', async () => {
   for (const [path, { values }] of withValues) {
     const found = await import(`haywire/${path}`).then(Object.keys, error => [error.message])
-    expect.soft(found.toSorted(), `haywire/${path}`).toEqual(values.toSorted())
+    expect.soft(new Set(found), `haywire/${path}`).toEqual(new Set(values))
   }
 })
 

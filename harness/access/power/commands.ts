@@ -66,7 +66,8 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
   async function on(signal: AbortSignal): Promise<void> {
     const before = await outlets(signal).catch((): PowerState[] => [])
     // A script may have failed between two outlets, which a single state does not show.
-    const mayBeHalfDone = stoppingAtFailure(commands.on) !== commands.on && before.join() === 'off'
+    const isScript = stoppingAtFailure(commands.on) !== commands.on
+    const mayBeHalfDone = isScript && before.length === 1 && (before[0] === 'off' || repeatsProgram(commands.on))
     const observe = async (signal: AbortSignal): Promise<PollResult<undefined>> => {
       const states = await outlets(signal)
       return { value: undefined, satisfied: !states.includes('off'), observed: states.join(', ') }
@@ -101,6 +102,12 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
       await ordered(sh('power', commands.off, signal), async () => (await status(signal)) === 'off')
     },
   }
+}
+
+/** As a script does that has a line for each outlet. */
+function repeatsProgram(script: string): boolean {
+  const programs = script.match(/^[\w./-]+(?= )(?<!^export)/gm) ?? []
+  return new Set(programs).size < programs.length
 }
 
 /** If `off` is a single `virsh destroy`, returns the matching `virsh dominfo` command. */

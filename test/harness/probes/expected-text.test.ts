@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { hasExpectedReply, hasExpectedText, searchedText } from '../../../harness/probes/expected-text.ts'
+import { hasExpectedReply, hasExpectedText, hasExpectedBody } from '../../../harness/probes/expected-text.ts'
 
 test.for([
   ['healthy', ['{"status":"unhealthy"}', 'not-healthy', 'healthy'], [false, false, true]],
@@ -18,7 +18,7 @@ test.for([
   ['Shop', true],
 ])('a page offers %j: %s', ([expected, isOffered]) => {
   const page = '<title>Shop</title><app-root class="active">'
-  expect(searchedText(page, expected, 'text/html').includes(expected)).toBe(isOffered)
+  expect(hasExpectedBody(page, expected, 'page', 'text/html')).toBe(isOffered)
 })
 
 test.for([
@@ -28,4 +28,9 @@ test.for([
 ])('the reply %j has "ready": %s', ([reply, result]) => {
   const exchange = { expectHex: Buffer.from('ready').toString('hex'), expectsText: true }
   expect(hasExpectedReply(Buffer.from(reply), exchange)).toBe(result)
+})
+
+test('code does not count if the healthy page displayed the text', () => {
+  const shows = state => hasExpectedBody(`<script>a = 'in-sync'</script><p>${state}`, 'in-sync', '', 'text/html')
+  expect(['in-sync', 'diverged'].map(shows)).toEqual([true, false])
 })

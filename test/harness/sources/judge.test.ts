@@ -19,6 +19,24 @@ test.for([
   ['{"healthy": false}', 'healthy', false],
   ['{"healthy": true}', 'healthy', true],
   ['Synchronized: no', 'Synchronized', false],
+  ['Synchronized....... No', 'Synchronized', false],
+  ['Synchronized....... Yes', 'Synchronized', true],
+  ['| Synchronized | No |', 'Synchronized', null],
+  ['in_sync=0', 'in_sync', null],
+  ['Active: failed (Result: exit-code)', 'Active', null],
+  ['Active (degraded)', 'Active', null],
+  ['quorum lost', 'quorum', null],
+  ['quorum lost', 'quorum lost', true],
+  ['failed to become primary', 'primary', null],
+  ['fw-1 Active No', 'Active', true],
+  ['State: Active Failed: 0', 'Active', true],
+  ['✘ In sync', 'In sync', false],
+  ['Connected ✔ In sync ✘', 'In sync', null],
+  ['✔ Connected ✘ Maintenance', '✔ Connected', true],
+  ['3 out of 3 nodes', '3 nodes', true],
+  ['{"ok":true}', '"ok": true', true],
+  ['port1 is up\nLogin failed: 0', 'up', true],
+  ['Login failed: 403', 'up', null],
   ['OK: no problems', 'OK', true],
   ['fw-1 No Active', 'Active', true],
   ['Seats: 50,000', 'Seats: 50', false],
@@ -40,7 +58,7 @@ test.for([
   ['ha2 FAULT', 'fault', null],
   ['OutOfSync', 'out of sync', null],
   ['OFF\nLINE', 'OFFLINE', null],
-  ['"ok":false', '"ok": false', null],
+  ['"ok":false', '"ok": false', false],
   ['dégradé', 'degrade', null],
   ['ha1 Failed', 'Failed, Down', null],
   ['HA \uFFFD\uFFFD', '故障', null],
@@ -74,7 +92,16 @@ test.for([
 
 test.for([
   ['Local: Faulty\nPeer: Active', { extract: 'Local: (\\S+)', expect: 'Active' }, false],
-  ['Local: Active\nPeer: Faulty', { extract: 'Local: (\\S+)', expect: 'Active', absent: 'Faulty' }, true],
+  ['Local: Active\nPeer: Faulty', { extract: 'Local: (\\S+)', expect: 'Active', absent: 'Faulty' }, false],
+  ['Lag: 1,250', { extract: 'Lag: (\\d+)', number: 'at most 5' }, null],
+  ['Lag: 0:14:02', { extract: 'Lag: (\\d+)', number: 'at most 5' }, null],
+  ['Lag: 120', { extract: 'Lag.*(\\d+)', number: 'at most 5' }, null],
+  ['Lag: 12.3 s', { extract: '(\\d+) s', number: 'at most 5' }, null],
+  ['Free: -7', { extract: '(\\d+)', number: 'at least 5' }, null],
+  ['Lag: 1.25', { extract: 'Lag: (\\d+)', number: 'at most 5' }, true],
+  ['1,250', { extract: '^(\\d+),', number: 'at most 5' }, true],
+  ['Version 8.1', { extract: 'Version (\\d+)', expect: '8' }, true],
+  ['Alarms: 0', { expect: 'Alarms', absent: 'CRITICAL' }, true],
   ['a lag 1\nb lag 9', { extract: 'lag (\\S+)', number: 'at most 5' }, false],
   ['a lag 1\nb lag 9', { only: '^a', extract: 'lag (\\S+)', number: 'at most 5' }, true],
   ['Errors: 0', { expect: 'Errors: 0', absent: 'Error' }, true],
@@ -113,4 +140,26 @@ test.for([
 
 test.for(['null', '<no value>', 'System is busy', '\uFFFD'])('%j is no value', text => {
   expect(valueOf(text)).toMatchObject({ answer: null })
+})
+
+test.for([
+  ['base 50\nextra 20', {}, true],
+  ['base 50\nextra 0', {}, null],
+  ['base 50\nextra 0', { only: '^extra' }, false],
+  ['base 50\nextra 0', { only: '^base' }, true],
+  ['base 50,000\nextra 20', {}, null],
+])('%j is compared by every match of `extract` in %j: %s', ([text, lines, answer]) => {
+  const source = { extract: ' (\\d+)', ...lines }
+  expect(comparedWith(valueOf(text, source), valueOf('base 50\nextra 20', source).found, {}).answer).toBe(answer)
+})
+
+test.for([
+  ['Local: Active, Peer: Stopped', 'Local: Active', 'Stopped', null],
+  ['Local: Stopped, Peer: Active', 'Local: Active', 'Stopped', false],
+  ['Local: Standby, Peer: Active', 'Active', 'Local: Standby', false],
+  ['Standby Leader', 'Leader', 'Standby', false],
+  ['Role: replica', 'Role', 'replica', false],
+  ['Active (degraded)', 'Active', undefined, true],
+])('the role in %j, with expect %j and absent %j: %s', ([text, words, absent, answer]) => {
+  expect(judged(text, { expect: words, absent }, { isRole: true }).answer).toBe(answer)
 })

@@ -85,6 +85,8 @@ const table = [
   [{ command: 'echo FATAL: password authentication failed >&2; exit 2' }, unknown],
   [{ command: 'printf "\\271\\312\\325\\317"', expect: ['正常'] }, unknown],
   [{ command: 'echo 2', number: ['at least 3'] }, no],
+  [{ command: 'echo up | grep down | wc -l', number: ['exactly 0'] }, yes],
+  [{ command: 'false | grep -c down', number: ['exactly 0'] }, no],
 ]
 
 describe.each(Object.keys(callers))('%s', caller => {

@@ -13,6 +13,8 @@ describe.each([stoppingAtFailure, failingWithPipelines])('%o', strict => {
     ['cd no-such-folder && true', false],
     ['cd no-such-folder || true', true],
     ['[ -f no-such-file ] && false', true],
+    ['prepare() {\nfalse\ntrue\n}\nprepare', false],
+    ['set +e\nfalse', true],
     ['yes | head -1', true],
     ['grep -x "a && b" <<END\na && b\nEND', true],
   ])('after %j, the next line runs: %s', ([line, goesOn]) => {

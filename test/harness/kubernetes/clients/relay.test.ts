@@ -13,7 +13,7 @@ const limitMs = 20_000
 
 test('an endpoint follows its member, and says nothing if the relay dies', async () => {
   const { target, put, remove, latest } = localRelay()
-  const port = await serve((_, response) => response.end('x'.repeat(300_000) + 'last'))
+  const port = await serve((_, response) => response.end('x'.repeat(300_000) + ' last'))
   target.doors = { web: { url: `http://NODE:${port}/`, expect: 'last', serves: [] } }
   const closed = expect.poll(() => closedEndpoints(target), { timeout: limitMs })
   await closed.toEqual([])

@@ -52,6 +52,8 @@ function clusterOf(story: Story, both: Peer, second: Peer): Expressway {
     console: (name: string) => ({ run: async (command: string) => ({ stdout: answer(name, command) }) }),
     root: (name: string) => ({
       run: async () => ({
+        code: 0,
+        stderr: '',
         stdout:
           peer(name)
             .log.match(/^.*failed DNS.*$/gm)

@@ -1,0 +1,21 @@
+// Recognizes an `extract` that takes only a part of a number, as `(\d+)` does of `1,250`.
+import { meetsRule } from '../text/number-rules.ts'
+
+/** The first such number whose rest matters. Without `rules` its decimals do not, since it may be a version. */
+export function cutNumberIn(text: string, extract: string, rules: string[]): string | undefined {
+  for (const { 1: value = '', indices = [] } of text.matchAll(new RegExp(extract, 'dgm'))) {
+    const [[from, to] = [0, 0], [start, end] = [0, 0]] = indices
+    if (!/^-?\d[\d.,]*$/.test(value)) continue
+    // A separator that the pattern names is meant as one.
+    const head = start === from ? /(?:(?<!\w)-)?(?:\d+[.,'])*\d*$/ : /(?:(?<!\w)-)?\d*$/
+    const tail = end < to ? /^\d*/ : rules.length > 0 ? anyRest : thousands
+    const before = head.exec(text.slice(Math.max(0, start - longestNumber), start))?.[0] ?? ''
+    const whole = before + value + (tail.exec(text.slice(end, end + longestNumber))?.[0] ?? '')
+    if (whole !== value && (rules.length === 0 || rules.some(rule => meetsRule(whole, rule) !== true))) return whole
+  }
+  return undefined
+}
+
+const longestNumber = 40
+const thousands = /^(?:[,'’\u00A0\u202F]\d{3}(?!\d))*/
+const anyRest = /^\d*(?:[.,:'’\u00A0\u202F]\d+)*(?:e[-+]?\d+|[dhm]\d\w*|[kKMG]\b)?/
