@@ -14,6 +14,8 @@ export interface CommandResult {
   hungUp?: true
   /** the first line of a console script that was not typed, because the line before it failed */
   skipped?: string
+  /** the message at which a console script ended, because it may be an error, and the line that caused it */
+  unfamiliar?: { command: string; message: string }
   /** other ways to read a console's output; `doubt` names the part of the screen that is uncertain */
   otherReadings?: { doubt: string; text: string }[]
 }
@@ -32,6 +34,8 @@ export interface CommandOptions {
   newSession?: boolean
   /** a console keeps the lines that look like log messages */
   readsLog?: boolean
+  /** what the lines of a console script may print: the source's `expect` and `ignore` */
+  foreseen?: { texts: string[]; ignores(line: string): boolean }
   /** after this time, the call rejects with an AccessError of kind `timeout` */
   timeoutMs?: number
   signal?: AbortSignal

@@ -1,5 +1,5 @@
 // Sends the command of a source as it is written: to a console, to Windows, or to a program that asks questions.
-import { AccessError, quote, type Access } from '../access.ts'
+import { AccessError, quote, type Access, type CommandResult } from '../access.ts'
 import { answersFrom } from '../access/console/answers.ts'
 import { complaintIn, rejectionIn } from '../access/console/errors.ts'
 import { doubtOfSilence } from '../access/console/output.ts'
@@ -11,6 +11,8 @@ import { filledIn, variablesAt, type Place } from './placeholders.ts'
 import type { ReadLimits } from './read-command.ts'
 import { stoppingAtFailure } from '../text/strict-script.ts'
 import { dependsOn } from './non-answers.ts'
+import { withoutSecrets } from '../text/secrets-in-text.ts'
+import { selected } from './conditions.ts'
 
 export async function readVerbatim(
   source: Source,
@@ -18,7 +20,7 @@ export async function readVerbatim(
   access: Access,
   { signal, limitS, isAction = false }: ReadLimits,
 ): Promise<Output> {
-  const { command = '', exitCode = 0, expect } = source
+  const { command = '', exitCode = 0, expect, ignore } = source
   const { node } = place
   const isForShell = goesToShell(source, access.target, node)
   if (source.in === 'shell' && !isForShell) throw new AccessError('missing', `${node.name} has no Unix shell`)
@@ -35,12 +37,17 @@ export async function readVerbatim(
     stderr,
     hungUp,
     skipped,
+    unfamiliar,
     otherReadings = [],
   } = await access.console(node.name).run(line.trim(), {
     ...(!isForShell && { verbatim: true }),
     answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, asWords) })),
     newSession: isAction,
     readsLog: exitCode === 'any',
+    foreseen: {
+      texts: (expect ?? []).map(text => filledIn(text, place)),
+      ignores: message => selected(message, { ignore }, { place }) === '',
+    },
     timeoutMs: limitS * 1000,
     signal,
   })
@@ -58,12 +65,20 @@ export async function readVerbatim(
   const rejection = rejectionIn(code === 0 ? output.errors : all, node.console.errors)
   if (rejection !== undefined) return { ...output, failure: 'rejected the command', unanswered: true, isRejected: true }
   const complaint = complaintIn(all)
+  if (unfamiliar) return { ...output, failure: sayUnfamiliar(unfamiliar), unanswered: true }
   if (skipped !== undefined)
     return { ...output, complaint, failure: 'stopped before the last line of its script', unanswered: !complaint }
   const doubt = doubtOfSilence({ stdout, otherReadings })
   if (doubt !== undefined && complaint === undefined) return { ...output, failure: dependsOn(doubt), unanswered: true }
   if (exitCode === 'any' || code === exitCode) return output
   return code === null ? { ...output, complaint } : { ...output, failure: `exited ${code}` }
+}
+
+function sayUnfamiliar({ command, message }: NonNullable<CommandResult['unfamiliar']>): string {
+  return (
+    `answered "${withoutSecrets(command)}" with a message that may be an error, so nothing more was typed ` +
+    `(if "${withoutSecrets(message)}" is harmless, add a pattern for it to \`ignore\`)`
+  )
 }
 
 /** Such a command line has no quoting that Haywire knows, so a value must need none. */

@@ -5,11 +5,12 @@ import { aborted } from '../../time/deadline.ts'
 import { inTime } from '../command-timeout.ts'
 import type { Transport } from '../transport.ts'
 import { answersFrom, answersIn, type Answer } from './answers.ts'
-import { complaintIn, hintsAtFailure, rejectionIn } from './errors.ts'
+import { complaintIn, rejectionIn, linesOf } from './errors.ts'
 import { withoutLogMessages } from './log-lines.ts'
 import { doubtOfSilence, joined, type Printed } from './output.ts'
 import { ConsoleSession, exitedEarly, type ConsoleSettings, type Typing } from './session.ts'
 import { Terminal } from './terminal.ts'
+import { switchesContext, unfamiliarIn, type TypedLine } from './script.ts'
 
 /** An unused session is closed after this time, unless it has no prompt: such a console takes seconds to wake. */
 const idleMs = 15_000
@@ -36,8 +37,9 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
       const printed = await this.#typeLines(session, command, options, signal)
       const { hasEnded } = session
       if (hasEnded && !options.verbatim) throw exitedEarly(this.#connection.name, command)
-      // The next command must not find itself in another mode.
-      if (session.prompt !== prompt || printed.skipped !== undefined) session.close()
+      // The next command must not find itself in another mode or context, which not every prompt shows.
+      const mayHaveMoved = prompt !== '' && linesOf(command).some(switchesContext)
+      if (session.prompt !== prompt || printed.skipped !== undefined || mayHaveMoved) session.close()
       else if (prompt) this.#idle = setTimeout(() => session.close(), idleMs).unref()
       return {
         code: null,
@@ -109,18 +111,23 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
     command: string,
     options: CommandOptions,
     signal: AbortSignal,
-  ): Promise<Printed & Pick<CommandResult, 'skipped'>> {
-    const { newSession: isAction, verbatim, readsLog } = options
+  ): Promise<Printed & Pick<CommandResult, 'skipped' | 'unfamiliar'>> {
+    const { newSession: isAction = false, verbatim, readsLog, foreseen } = options
     const shared = { used: new Set<Answer>(), isAction, isTranscript: !verbatim, readsLog }
-    const lines = command.split('\n').flatMap(line => line.trim() || [])
-    const parts: Printed[] = []
+    const lines = linesOf(command)
+    const hasModes = !this.#settings.learnsPrompt && !this.#settings.answersEnd
+    const prompts = new Set<string>()
+    const parts: TypedLine[] = []
     for (const [index, line] of lines.entries()) {
       if (session.hasEnded) throw exitedEarly(this.#connection.name, line)
+      prompts.add(session.prompt)
       const printed = await session.type(line, { ...this.#typing(signal, answersIn(options)), ...shared })
       const skipped = lines[index + 1]
-      if (this.#hasFailed(printed)) return { ...printed, ...(skipped !== undefined && { skipped }) }
-      if (isAction && skipped !== undefined && hintsAtFailure(printed.stdout)) return { ...printed, skipped }
-      parts.push(printed)
+      const stopped = { ...printed, ...(skipped !== undefined && { skipped }) }
+      if (this.#hasFailed(printed)) return stopped
+      parts.push({ ...printed, command: line, hasNewPrompt: !prompts.has(session.prompt) })
+      const message = unfamiliarIn(parts, { lines, isAction, hasModes, foreseen })
+      if (message !== undefined) return { ...stopped, unfamiliar: { command: line, message } }
     }
     return joined(parts)
   }

@@ -61,6 +61,6 @@ export function hintsAtFailure(output: string): boolean {
   return linesOf(output).length <= firstLines && failureWords.test(output)
 }
 
-function linesOf(output: string): string[] {
+export function linesOf(output: string): string[] {
   return output.split('\n').flatMap(line => line.trim() || [])
 }

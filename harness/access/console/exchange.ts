@@ -128,7 +128,7 @@ export class Exchange {
 
   /** All that the command has shown. */
   #whole(fresh: Shown, keepsQuestions = this.#rules.keepsQuestions): Shown {
-    const [first = '', ...others] = [...fresh.lines, fresh.last]
+    const [first, ...others] = [...fresh.lines, fresh.last]
     const answered = this.#answered
     const isEcho = others.length > 0 && this.#isEchoOfAnswer(first)
     const question = answered && keepsQuestions && !answered.answer.isSecret && answered.question + answered.answer.text

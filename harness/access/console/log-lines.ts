@@ -21,6 +21,12 @@ export function beforeLogMessage(line: string): string | undefined {
   return at < 0 ? undefined : line.slice(0, at)
 }
 
+/** Whether it is a log message of the level warning or worse. A link that goes up or down is logged at such levels. */
+export function isAlarming(line: string): boolean {
+  const isSevere = /[A-Z][-/][0-4][-/][A-Z]|\b(?:WARN|WARNING|ERROR|CRIT|CRITICAL|ALERT)\b/.test(line)
+  return isSevere && beforeLogMessage(line) !== undefined && !/UPDOWN|(?:LINK|IF)_STATE/.test(line)
+}
+
 /** The screen as it was before the log messages at its end, which push the cursor off a prompt or a question. */
 export function beforeLastMessages(shown: Shown): Shown {
   const all = [...shown.lines, shown.last]

@@ -63,14 +63,61 @@ test.for(['go', 'go\nshutdown'])('an error with a timestamp is not taken for sil
   expect([(await device.read({ command }, true)).answer, device.typed]).toEqual([null, 'go\r'])
 })
 
-test.for([
-  ['Port 99 does not exist', 'go\r'],
-  ['Commit failed.', 'go\r'],
-  ['3 changed, 0 failed', 'go\rshutdown\r'],
-])('after %j, an action has typed %j', async ([message, typed]) => {
-  const device = showing([`${message}\n`])
-  await device.read({ command: 'go\nshutdown' }, true)
-  expect(device.typed).toBe(typed)
+describe('a script', () => {
+  const limit = 'Maximum number of subinterfaces (8) reached'
+  const after = async (message: string, keys: object = {}, last = 'Done\n', isAction = true) => {
+    const device = deviceWith({ commands: { 'interface p9': [`${message}\n`], shutdown: [last] } })
+    const result = await device.read({ command: 'interface p9\nshutdown', expect: ['Done'], ...keys }, isAction)
+    return { ...result, wentOn: device.typed.includes('shutdown') }
+  }
+
+  test.for<[string, object?]>([
+    [limit],
+    [`${limit}\nDone`],
+    [limit, { expect: ['subinterfaces'] }],
+    [limit, { exitCode: 'any' }],
+    [`%IFMGR-3-LIMIT: ${limit}`],
+    ['p9 belongs to a bundle', { expect: ['p9'] }],
+    ['Port 99 does not exist'],
+    ['Commit failed.'],
+    ['No interface created'],
+    ['Done, but on p1'],
+    ['接口数量已达上限'],
+    ['Entering configuration mode\nThe configuration has been changed but not committed'],
+  ])('stops at %j with %j', async ([message, keys]) => {
+    const problem = expect.stringContaining('is harmless, add a pattern for it to `ignore`')
+    expect(await after(message, keys)).toMatchObject({ answer: null, wentOn: false, problem })
+  })
+
+  test.for<[string, object?]>([
+    ['Enter configuration commands, one per line.  End with CNTL/Z.'],
+    ['Building configuration...\n[OK]'],
+    ['warning: uncommitted changes will be discarded on exit\nEntering configuration mode\n[edit]'],
+    ['node0:\nconfiguration check succeeds\ncommit complete'],
+    ['Enter system view, return user view with Ctrl+Z.'],
+    ["new entry 'p9' added"],
+    ['OK\n*r Result (status=OK):\n    ID: 1\n*r/end'],
+    [`${log}%LINK-3-UPDOWN: Interface p9, changed state to up`],
+    ['3 changed, 0 failed', { ignore: [' 0 failed'] }],
+    ['Editing port 9', { expect: ['Editing port', 'Done'] }],
+  ])('goes on after %j with %j', async ([message, keys]) => {
+    expect(await after(message, keys)).toMatchObject({ answer: true, wentOn: true })
+  })
+
+  test('does not pass on the confirmation of an earlier line', async () => {
+    expect([(await after('Done', {}, `${limit}\n`)).answer, (await after('Done', {}, '')).answer]).toEqual([null, true])
+  })
+
+  test('that only reads stops if its context is in doubt', async () => {
+    expect(await after(limit, {}, 'Done\n', false)).toMatchObject({ answer: null, wentOn: false })
+  })
+
+  test('may show anything, and leaves no context to the next command', async () => {
+    const device = deviceWith({ commands: { 'context b': [], 'show ha': ['Role: Active\n'], go: ['Done\n'] } })
+    const { answer } = await device.read({ command: 'context b\nshow ha\ngo', expect: ['Done'] }, true)
+    await device.read(go)
+    expect([answer, device.sessions]).toEqual([true, 2])
+  })
 })
 
 describe('the echo', () => {

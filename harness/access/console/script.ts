@@ -1,0 +1,100 @@
+// Decides whether a script may go on after a line. No list has every error, so an unfamiliar message stops it.
+import type { CommandOptions } from '../../access.ts'
+import { affirms, hasWords } from '../../text/words.ts'
+import { hintsAtFailure, linesOf } from './errors.ts'
+import { isAlarming, withoutLogMessages } from './log-lines.ts'
+import type { Printed } from './output.ts'
+
+export interface TypedLine extends Printed {
+  command: string
+  /** it has led to a prompt that the script has not seen before */
+  hasNewPrompt: boolean
+}
+
+interface Script extends Pick<CommandOptions, 'foreseen'> {
+  lines: string[]
+  isAction: boolean
+  /** false for a built-in product, in which no line changes what the next one acts on */
+  hasModes: boolean
+}
+
+/** The message that leaves it open whether the latest of the typed lines has worked. */
+export function unfamiliarIn(typed: TypedLine[], script: Script): string | undefined {
+  const latest = typed.at(-1)
+  if (!latest || !needsConfirmation(latest, typed, script)) return undefined
+  const { command, stdout, otherReadings = [] } = latest
+  const isNew = (line: string): boolean => !isForeseen(line, script)
+  const messages = withoutLogMessages(linesOf(stdout.replaceAll(goodResult, ''))).filter(isNew)
+  if (!script.hasModes || onlyShows(command)) return hintsAtFailure(stdout) ? messages.find(hintsAtFailure) : undefined
+  const alarms = [stdout, ...otherReadings.map(({ text }) => text)].flatMap(linesOf).filter(isAlarming)
+  return messages.find(line => !isConfirmation(line, latest)) ?? alarms.find(isNew)
+}
+
+/** Whether each line is a command such as `show`, whose output is at most filtered. */
+export function onlyShows(command: string): boolean {
+  return linesOf(command).every(line => showing.test(line))
+}
+
+const showing = new RegExp(
+  String.raw`^(?:do |run )?(?:show|display|get|xstatus)(?: [^|;&>\x60(]*)?` +
+    String.raw`(?:\| *(?:i|inc|include|exclude|begin|section|match|except|grep|count|display|no-more)\b[^|;&>\x60(]*)*$`,
+  'i',
+)
+
+/** Whether the command selects what later ones are about. */
+export function switchesContext(command: string): boolean {
+  return switching.test(command) && !onlyShows(command)
+}
+
+const switching =
+  /^(?:cd|use|edit|enter|scope|context|interface|vdom|vsys|vsenv|connect|attach)\s|\b(?:changeto|switchto|manage)\s/i
+
+function needsConfirmation(latest: TypedLine, typed: TypedLine[], { lines, isAction, foreseen }: Script): boolean {
+  const { command, hasNewPrompt } = latest
+  // A reading has output on any line, but must not go on to read another context or node than it has asked for.
+  if (typed.length < lines.length) return isAction || (switchesContext(command) && !hasNewPrompt)
+  // The `Done` of an earlier line says nothing about the last one.
+  const showsExpected = ({ stdout }: Printed): boolean => foreseen?.texts.some(text => affirms(stdout, text)) ?? false
+  return isAction && typed.some(showsExpected) && !showsExpected(latest) && !/^(?:exit|quit|logout)$/i.test(command)
+}
+
+/** An error may quote its command, or have a single expected word by chance. */
+function isForeseen(line: string, { foreseen, lines }: Script): boolean {
+  const announces = (text: string): boolean =>
+    affirms(line, text) &&
+    (text.includes(' ') || line.startsWith(text)) &&
+    !hasWords(lines.join('\n'), text) &&
+    !isQualified(line.replace(text, ''))
+  return (
+    foreseen !== undefined && (foreseen.ignores(line) || foreseen.texts.some(one => one === line || announces(one)))
+  )
+}
+
+function isConfirmation(line: string, { hasNewPrompt }: TypedLine): boolean {
+  const message = line.replace(/^info: */i, '').replace(/[.!]+$/, '')
+  const namesMode = hasNewPrompt && /^(?:[^\s,;:]+ ){1,5}mode$/i.test(message)
+  return (namesMode || confirmation.test(message)) && !isQualified(message)
+}
+
+function isQualified(message: string): boolean {
+  const limiting =
+    /\b(?:not?|nothing|none|never|already|but|only|partly|partially|is|was|(?:must|to) be|max\w*|rollback)\b|n't|^0 /i
+  return limiting.test(message) || hintsAtFailure(message)
+}
+
+/** Expressway's answer to an `xCommand`. */
+const goodResult = /^\*r .*\(status=OK\).*(?:\n .*)*/gm
+
+const confirmation = new RegExp(
+  `^(?:${[
+    String.raw`[-=.*#! ]*|\[?(?:ok|done|success)\]?|\*r/end|\*\* end|\*c xConfiguration .*`,
+    String.raw`(?:\{[\w:.-]+\})?(?:\[edit\b.*\])?|(?:node|re|fpc)\d+:`,
+    String.raw`enter configuration commands\b.*|enter system view\b.*|system view: return to user view\b.*`,
+    String.raw`enter(?:ing|ed) (?:\w+ ){1,2}mode(?: \w+)?|(?:exiting|leaving) config\w* mode|connected to \S+`,
+    String.raw`(?:building|saving) configuration(?:\W+(?:ok|done)\]?)?|screen (?:length|width) set to \d+`,
+    String.raw`warning: uncommitted changes will be discarded on exit`,
+    String.raw`(?:[^\s,;:]+ ){0,3}(?:added|created|deleted|removed|saved|applied|updated|committed|cleared)`,
+    String.raw`(?:[^\s,;:]+ ){0,4}(?:completed?|succeed(?:s|ed)|successful(?:ly)?)`,
+  ].join('|')})$`,
+  'i',
+)
