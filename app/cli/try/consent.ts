@@ -4,17 +4,19 @@
 import { isDeepStrictEqual } from 'node:util'
 import { longForm, saySource } from '../../../harness/source.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
-import type { Source } from '../../../harness/target/keys/source.ts'
+import { type Source, conditionKeys } from '../../../harness/target/keys/source.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { plain } from '../../../reports/redact.ts'
 import { footprintOf } from '../../catalogue/preview/footprint.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { sourceOf, type Trial } from './trial.ts'
+import type { NamedCheck } from '../../../harness/sources/keys.ts'
 
 /** The keys that have no effect on what is sent. */
-const judgingKeys = new Set(
-  'expect absent extract only ignore primary exitCode acceptStatus confidential timeout when on change'.split(' '),
-)
+const judgingKeys = new Set([
+  ...conditionKeys,
+  ...'primary exitCode acceptStatus confidential when on change'.split(' '),
+])
 
 /** Throws ExitError 2. */
 export function requireConsent(trials: Trial[], target: Target, yes: string | undefined): void {
@@ -23,7 +25,7 @@ export function requireConsent(trials: Trial[], target: Target, yes: string | un
   if (yes !== undefined) throw new ExitError(exitCodes.usage, `--yes names ${yes}, but the target is ${name}`)
   const unsure = trials.flatMap(({ step, skipped }) => {
     const source = skipped ? undefined : sourceOf(step, target)
-    if (!source || isDeclaredReading(source, target)) return []
+    if (!source || declarationsOf(source, target).length > 0) return []
     return saySource(source) + (step.on ? ` (on ${step.on.join(', ').replaceAll(/\b(?:role|named) /g, '')})` : '')
   })
   if (kubernetes) unsure.push(...footprintOf(target))
@@ -37,12 +39,16 @@ export function requireConsent(trials: Trial[], target: Target, yes: string | un
   )
 }
 
-/** Whether `target check` sends the very same. */
-export function isDeclaredReading(source: Source, target: Target): boolean {
+/** The target file's readings that send the very same. */
+export function declarationsOf(source: Source, target: Target): NamedCheck[] {
   const { checks = {}, inSync = {}, onNodes } = target as Partial<GenericTarget>
-  return [...Object.values(checks), ...Object.values(inSync), onNodes?.holds, onNodes?.whole].some(
-    declared => declared !== undefined && isDeepStrictEqual(requestOf(longForm(declared)), requestOf(source)),
-  )
+  return [...Object.values(checks), ...Object.values(inSync), onNodes?.holds, onNodes?.whole]
+    .flatMap(declared => (declared === undefined ? [] : longForm(declared)))
+    .filter(declared => sendsTheSame(declared, source))
+}
+
+export function sendsTheSame(one: Source, other: Source): boolean {
+  return isDeepStrictEqual(requestOf(one), requestOf(other))
 }
 
 function requestOf(source: Source): object {

@@ -112,6 +112,9 @@ export const sourceFields = {
     .describe('What the value must be: `at least 3`, `less than 5 s` or `within 10 % of 500`.'),
 }
 
+/** The keys that say what the answer must be, and by when. Sources that differ only in these send the same. */
+export const conditionKeys = ['expect', 'absent', 'extract', 'only', 'ignore', 'number', 'timeout']
+
 /** It has exactly one of `command`, `clientCommand`, `url` and `page`. */
 export type Source = ValuesOf<typeof sourceFields>
 /** A string is short for `{ command }`. */

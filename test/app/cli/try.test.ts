@@ -40,6 +40,7 @@ async function pair() {
       start: { command: 'ha start', expect: 'Done' },
     },
     checks: {
+      locked: { command: 'set motd', expect: 'read-only', when: 'step' },
       'peer-up': { command: 'show ha', expect: 'Peer: up' },
       'peer-lost': { command: 'show ha', expect: 'Peer: down', when: 'during' },
     },
@@ -71,6 +72,7 @@ YES
 test.for<[string[], number, string, number]>([
   [['peer-up'], 0, 'yes', 2],
   [['peer-lost'], 4, 'not-judged', 2],
+  [['{ command: show ha, extract: "Lag (.)", number: at most 3 }'], 1, 'no', 1],
   [['show ha'], 4, 'unknown', 1],
   [['Command: show ha\r\nExpect: master', '--on', 'standby'], 1, 'no', 1],
   [[' - check: { command: show ha, expect: master }\n   within: 1h'], 1, 'no', 2],
@@ -146,6 +148,19 @@ cases:
     code: 4,
     stdout: expect.stringContaining('UNKNOWN: 2 skipped'),
   })
+})
+
+test('a check that relies on a skipped step to be refused is not sent', async () => {
+  const { tried, sent, save } = await pair()
+  const check = (command: string, on = 'primary') => ({ check: { command, expect: 'read-only' }, on })
+  const failover = [check('set a', 'standby'), { fault: 'stop', on: 'primary', as: 'old' }, check('set a', 'old')]
+  const cases = [
+    [...failover, { check: 'locked' }, check('show config | save x'), check('show ntp')],
+    [check('status'), { do: { command: 'lock', expect: 'Done' } }, check('status')],
+    [check('set b')],
+  ].map((steps, index) => ({ id: `C${index}`, title: 'Refusal', steps }))
+  await tried(save('plan.yaml', JSON.stringify({ plan: 'Pair', cases })), ...yes)
+  expect(sent).toEqual(['backup: set a', 'master: show ntp', 'master: status', 'master: status'])
 })
 
 test('a page comes with its buttons and a screenshot', async () => {

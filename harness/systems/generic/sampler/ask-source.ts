@@ -4,7 +4,7 @@ import { redactorFor } from '../../../access/secrets.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { longForm, readSource, type SourceResult } from '../../../source.ts'
-import type { Source } from '../../../target/keys/source.ts'
+import { type Source, conditionKeys } from '../../../target/keys/source.ts'
 import { answerIn, roleIn, valueIn, healthIn } from '../../../sources/judge.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import { quoted } from '../../../sources/text.ts'
@@ -62,8 +62,7 @@ export async function askSource(access: Access, node: string, source: Source, as
 
 /** Conditions also decide whether a pipeline fails with any of its parts, and whether a response keeps its markup. */
 function readingIdOf(source: Source): string {
-  const conditions = ['expect', 'absent', 'extract', 'only', 'ignore', 'number', 'timeout']
-  const how = Object.entries(source).filter(([key]) => !conditions.includes(key))
+  const how = Object.entries(source).filter(([key]) => !conditionKeys.includes(key))
   return JSON.stringify([how, withStrictScript(source, {}).command, source.url && wantsMarkup(source)])
 }
 
