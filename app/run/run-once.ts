@@ -190,7 +190,9 @@ export async function runOnce(options: RunOptions): Promise<{
   if (unhealed.length > 0) notHealed(unhealed.join('\n'))
   if (abandoned.aborted && unhealed.length > 0) {
     noted(() => redactRun(runDir))
-    const changes = remainingChangesIn(outlineOf(readHistory(context.historyPath))).filter(({ undo }) => !undo)
+    const changes = remainingChangesIn(outlineOf(readHistory(context.historyPath))).filter(
+      ({ why }) => why !== 'not-undone',
+    )
     for (const line of changeLines(changes)) screen.say(line)
     throw new ExitError(
       exitCodes.unhealed,

@@ -190,7 +190,7 @@ export async function undoSteps(healing: Healing, signal?: AbortSignal): Promise
     phase === 'healed' && healing.by !== 'heal' ? 'failed' : 'due',
   )
   const { healed, left } = await healOpenLeases(healing, { only: ({ id }) => due.some(one => one.id === id), signal })
-  return { healed, left: [...left, ...failed.map(({ fault }) => `${fault.title} is not healed: its undo has failed`)] }
+  return { healed, left: [...left, ...failed.map(({ fault }) => `${fault.title} is not healed: its undo is unproven`)] }
 }
 
 /** The changes whose undo `haywire heal` has run, without proof that they are gone. */

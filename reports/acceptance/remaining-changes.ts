@@ -1,5 +1,5 @@
-// The changes that runs which did not pass have left on the cluster, for the pages to sign and the spreadsheet.
-import { remainingTitle, sayMadeIn, sayUndo, whyItRemains } from '../verdict/remaining-changes.ts'
+// The changes that the runs have left on the cluster, for the pages to sign and the spreadsheet.
+import { remainingTitle, sayMadeIn, sayUndo, whyItRemains, changesToShow } from '../verdict/remaining-changes.ts'
 import { small, subheading, type Block, type Table } from './blocks.ts'
 import type { AcceptanceReport } from './report.ts'
 
@@ -18,8 +18,8 @@ export function changeTable({ runs, words: { t, translate } }: AcceptanceReport)
       [t('remaining-changes'), 31],
       [t('reason'), 31],
     ],
-    rows: runs.flatMap(({ label, judged: { verdict, remainingChanges: changes = [] } }) =>
-      (verdict === 'pass' ? [] : changes).map(change => [
+    rows: runs.flatMap(({ label, judged: { verdict, remainingChanges: changes } }) =>
+      changesToShow(changes, verdict === 'pass').map(change => [
         [label],
         [translate(sayMadeIn(change))],
         [change.node],

@@ -23,7 +23,7 @@ import { scopeSection } from './scope.ts'
 import { evidenceShownBy, planSections } from './test-plan.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
-import { remainingTitle, sayChange, type RemainingChange } from '../verdict/remaining-changes.ts'
+import { remainingTitle, sayChange, type RemainingChange, changesToShow } from '../verdict/remaining-changes.ts'
 
 export interface PageOptions {
   /** the result of all parts of the run */
@@ -77,7 +77,7 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
 ${icons}
 ${verdictFirst(report, { ...options, listed, packed })}
 <main>
-${report.ending !== 'pass' && changesSection(concluded?.remainingChanges ?? report.remainingChanges)}
+${changesSection(changesToShow(concluded?.remainingChanges ?? report.remainingChanges, report.ending === 'pass'))}
 ${plan ?? (several && overviewSection(listed, known))}
 ${sections}
 ${runChecksSection(report.runChecks)}
@@ -129,7 +129,7 @@ ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
 }
 
-function changesSection(changes: RemainingChange[] = []): Markup | false {
+function changesSection(changes: RemainingChange[]): Markup | false {
   const items = changes.map(change => html`<li>${sayChange(change)}</li>`)
   return items.length > 0 && html`<section class="card"><h2>${remainingTitle}</h2><ul>${items}</ul></section>`
 }

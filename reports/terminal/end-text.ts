@@ -21,6 +21,7 @@ import { atMost, findingIn, reasonLines } from './reason-lines.ts'
 import { noteLines } from './scope-lines.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { changeLines } from './change-lines.ts'
+import { changesToShow } from '../verdict/remaining-changes.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -57,7 +58,10 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   const why = plan
     ? [...(isResumed ? [] : caseLines(plan)), ...whyLines(besidesCases(run, plan), room, logs)]
     : whyLines(run, room, logs)
-  const notes = passed ? noteLines(run.scope, room) : changeLines(run.remainingChanges)
+  const notes = [
+    ...(passed ? noteLines(run.scope, room) : []),
+    ...changeLines(changesToShow(run.remainingChanges, passed)),
+  ]
   return withPlainIds([...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n'))
 }
 

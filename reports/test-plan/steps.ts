@@ -156,7 +156,7 @@ function sayTimeTaken({ timing, within, outcome, from, to = from }: StepReport):
 
 function sayUndone({ change }: StepReport, { stages }: ScenarioReport): string | undefined {
   if (!change?.lease) return undefined
-  if (change.existed) return whyItRemains.existed
+  if (change.uncertain) return whyItRemains.uncertain
   const undone = stages.flatMap(({ steps }) => steps).find(({ undoes }) => undoes === change.lease)
   return undone?.title ?? whyItRemains['not-undone']
 }

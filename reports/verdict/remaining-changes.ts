@@ -21,7 +21,10 @@ export const whyItRemains = {
   unfinished: message('case.change-unfinished', 'The step failed or was interrupted, and may be partly done'),
   task: message('case.change-task', 'A person was asked to do it'),
   'not-undone': message('case.change-not-undone', 'Its undo is not shown to have worked'),
-  existed: message('case.change-existed', 'Its undo was not run, because the step found its result already there'),
+  uncertain: message(
+    'case.change-uncertain',
+    'Its undo was not run, because the step may not have made this change. Check what remains',
+  ),
 }
 
 /** In the order in which they were made. The guardian undoes a change after the end of its scenario. */
@@ -33,7 +36,7 @@ export function remainingChangesIn(outline: Outline): RemainingChange[] {
     const { what, node, undo, byPerson } = change
     const end = steps.find((one, at) => at > index && one.step === step)
     const around = steps.findLast((one, at) => at < index && one.planStep)
-    const withUndo = end?.change?.existed ? 'existed' : 'not-undone'
+    const withUndo = end?.change?.uncertain ? 'uncertain' : 'not-undone'
     const withoutUndo = end?.outcome === 'pass' ? 'no-undo' : 'unfinished'
     return {
       scenario: step.replace(/#\d+$/, ''),
@@ -41,9 +44,14 @@ export function remainingChangesIn(outline: Outline): RemainingChange[] {
       what,
       ...(node !== undefined && { node }),
       why: byPerson ? 'task' : undo === undefined ? withoutUndo : withUndo,
-      ...(undo !== undefined && withUndo !== 'existed' && { undo }),
+      ...(undo !== undefined && { undo }),
     }
   })
+}
+
+/** After a pass, only those that the plan meant to undo: a later step has probably reversed the others. */
+export function changesToShow(changes: RemainingChange[] | undefined, passed: boolean): RemainingChange[] {
+  return (changes ?? []).filter(({ undo }) => !passed || undo !== undefined)
 }
 
 /** `5.1 step 2` */

@@ -57,7 +57,7 @@ export const stepEvent = z
         byPerson: z.literal(true).optional(),
         lease: z.string().optional().describe('Its id in the journal, if it has an undo.'),
         undo: z.string().optional(),
-        existed: z.literal(true).optional().describe('Its result was there before, so the undo is not run.'),
+        uncertain: z.literal(true).optional().describe('The step may not have made it, so the undo is not run.'),
       })
       .optional()
       .describe("What the scenario's own command or task changes."),

@@ -39,7 +39,7 @@ import type { Fault } from '../../../fault.ts'
 import type { StepEvent } from '../../../history/history.ts'
 import { milliseconds } from '../../../time/duration.ts'
 import { Stopwatch, type Look, type Timeline } from './stopwatch.ts'
-import { sayAt, Undo, wasThereBefore } from './undo.ts'
+import { hasMadeChange, sayAt, Undo } from './undo.ts'
 
 /** What a run gives these steps. A dry run has none of the optional parts. */
 export interface StepParts {
@@ -174,6 +174,7 @@ export class Steps implements SourceSteps {
     const on = node === undefined ? reader.source.on : [node]
     const change: StepEvent['change'] = { what: sayAt(place, reader), node, undo: undo?.say(place) }
     let output = ''
+    let isMade = false
     const act = (): Promise<void> =>
       this.#expect(title ?? titleOn(this.#called(reader), on), reader, {
         acts: true,
@@ -183,7 +184,8 @@ export class Steps implements SourceSteps {
           // An aborted command may go on running on its node, and make its change after the undo.
           const answer = await reader.read(place, undo ? new AbortController().signal : signal)
           output = answer.value
-          if (undo && wasThereBefore(answer)) change.existed = true
+          isMade = hasMadeChange(reader.source, answer)
+          if (undo && !isMade) change.uncertain = true
           return reader.concluded([answer])
         },
       })
@@ -195,7 +197,7 @@ export class Steps implements SourceSteps {
       change.lease = lease
       await Promise.allSettled([(acted = act())])
     }
-    await journalled(undo.changeAt(place, { act: underLease, secrets: this.#secrets }), () => !change.existed)
+    await journalled(undo.changeAt(place, { act: underLease, secrets: this.#secrets }), () => isMade)
     await acted
     return output
   }

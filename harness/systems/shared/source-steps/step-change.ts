@@ -1,5 +1,4 @@
 // The change of a step that has an `undo`. It is journalled like a fault, so any process can undo it.
-import { setTimeout as pause } from 'node:timers/promises'
 import { AccessError, quote } from '../../../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../../../fault.ts'
 import { stepChange } from '../../../leases/journal.ts'
@@ -12,9 +11,8 @@ import { messageOf } from '../../../text/error-text.ts'
 export interface StepChange {
   /** Makes the change, and never rejects. The journal does not keep it. */
   act?(lease: string): Promise<void>
-  /** how long that may take, and when it began, in ms since 1970 */
+  /** how long that may take */
   limitMs: number
-  beganMs: number
   undo: Source
   /** what the placeholders meant when the change was made */
   place: { node?: string | undefined; primary?: string | undefined; variables: Record<string, string> }
@@ -33,6 +31,8 @@ export type Recovery = (
   context: FaultContext,
 ) => Promise<{ primary: string | undefined; wasUnhealthy: boolean } | undefined>
 
+const unknownResult = 'the run ended during the step, so `undo` was not run. Check whether the step made its change'
+
 export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
   const proofs = new WeakMap<FaultContext, Proof>()
   return {
@@ -42,19 +42,17 @@ export function stepChangeKind(recovery: Recovery): FaultKind<StepChange> {
     needs: [],
     timeoutMs: ({ limitMs, undo }) => Math.max(limitMs, timeoutOf(undo) ?? actionLimitMs),
     inject: async (change, _, { lease }) => change.act?.(lease),
-    // The step judges its own output. One that has failed may have changed something too.
+    // The step judges its own output.
     prove: async () => ({ proven: true, evidence: 'the step has ended' }),
 
     async heal(change, _, context) {
-      const { unproven, signal } = context
-      // The command of a killed run may still be running, and would make its change after the undo.
-      if (unproven) await pause(Math.max(0, change.beganMs + change.limitMs - Date.now()), undefined, { signal })
+      if (context.unproven) return
       const { proof, hasRun } = await undo(change, context, recovery)
       if (!proof.proven && !hasRun) throw new Error(proof.why)
       proofs.set(context, proof)
     },
 
-    proveHealed: async (_change, _, context) => proofs.get(context) ?? { proven: false, why: '`undo` has not run' },
+    proveHealed: async (_change, _, context) => proofs.get(context) ?? { proven: false, why: unknownResult },
     undo: ({ byHand }) => byHand,
   }
 }

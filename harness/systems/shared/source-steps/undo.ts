@@ -10,6 +10,8 @@ import { machineNamed, sayOn } from './places.ts'
 import type { StepChange } from './step-change.ts'
 import type { Answer } from '../../../sources/note.ts'
 import type { StepReader } from './step-reader.ts'
+import { printedIn } from '../../../sources/conditions.ts'
+import type { Source } from '../../../sources/keys.ts'
 
 export class Undo {
   readonly #action: StepReader
@@ -52,7 +54,6 @@ export class Undo {
       parameters: {
         act,
         limitMs: timeoutOf(this.#action.source) ?? actionLimitMs,
-        beganMs: Date.now(),
         undo: source,
         place: { node: node?.name, primary: primary?.name, variables },
         on: this.#on,
@@ -69,10 +70,10 @@ export function sayAt(place: Place, { source, variables, redacted }: StepReader)
   return redacted(filledIn(saySource(source), { ...place, variables })).trim()
 }
 
-/** Whether an action was refused because its result was there before. Its undo would delete what the user had. */
-export function wasThereBefore({ answer, output: { text, errors = '', failure = '' } }: Answer): boolean {
-  return (
-    answer !== true &&
-    (/\balready\b|\bfile exists\b|\bduplicate\b/i.test(`${text}\n${errors}`) || /\b409\b/.test(failure))
-  )
+/** Whether an action is known to have made its change. Otherwise its undo could delete what the user had before. */
+export function hasMadeChange({ exitCode, acceptStatus, expect, page }: Source, { answer, output }: Answer): boolean {
+  const acceptsRefusal = (exitCode === 'any' ? !expect : exitCode) || acceptStatus?.some(status => status >= 400)
+  if (!answer || acceptsRefusal || output.complaint !== undefined) return false
+  // Most of a page is not about the action.
+  return !(page ? /\balready exists\b/i : /\balready\b|(?<!\d) unchanged$/im).test(printedIn(output))
 }

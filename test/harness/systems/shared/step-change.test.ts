@@ -9,7 +9,7 @@ import { healRun } from '../../../../harness/leases/heal.ts'
 import { Story } from '../../../../harness/scenario/steps/story.ts'
 import { withSources } from '../../../../harness/sources/with-sources.ts'
 import { stepChangeKind } from '../../../../harness/systems/shared/source-steps/step-change.ts'
-import { remainingChangesIn } from '../../../../reports/verdict/remaining-changes.ts'
+import { remainingChangesIn, changesToShow } from '../../../../reports/verdict/remaining-changes.ts'
 import { localShell } from '../../../local-shell.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { runFiles } from '../../../run-files.ts'
@@ -76,12 +76,26 @@ test('the guardian undoes the changes newest first, each with its own node', asy
 })
 
 test.for([
-  ['exit 1', ['n1'], []],
-  ['echo demo already exists; exit 1', [], ['existed']],
-] as const)('after `%s`, the undo runs on %j', async ([command, undone, left]) => {
-  const { t, logs, log, steps, remaining } = lab()
-  await expect(t.run(command, { undo: logs('$HAYWIRE_NODE'), on: ['n1', 'n2'] })).rejects.toThrow('exited 1')
-  expect([await steps.undo(), log(), remaining()]).toEqual([[], undone, left])
+  { command: 'echo monitor is in use; exit 1' },
+  { command: 'echo monitor is taken', expect: 'Added' },
+  { command: 'echo monitor already exists' },
+  { command: 'exit 9', exitCode: 9 },
+  { command: 'exit 9', exitCode: 'any' },
+])('after %j, the undo is listed instead of run', async source => {
+  const { t, logs, log, steps, heal, files } = lab()
+  await t.run('true', { undo: logs('earlier') })
+  await Promise.allSettled([t.run(source, { undo: logs('deleted') })])
+  expect([await steps.undo(), (await heal()).left, log()]).toEqual([[], [], ['earlier']])
+  const changes = remainingChangesIn(readHistory(join(files.folder, 'history.jsonl')))
+  expect(changesToShow(changes, true)).toMatchObject([{ why: 'uncertain', undo: `on n1: ${logs('deleted')}` }])
+})
+
+test('if the run is killed during a step, its undo is left to the user', async () => {
+  const { t, logs, log, heal, files, path } = lab()
+  await t.run(`cp ${files.journal.path} ${path}.journal`, { undo: logs('deleted') })
+  writeFileSync(files.journal.path, readFileSync(`${path}.journal`))
+  for (const by of ['guardian', 'heal', 'heal']) expect((await heal(by)).left[0]).toContain('by hand: on n1: echo')
+  expect([(await heal('heal')).left, log()]).toEqual([[], []])
 })
 
 test('after Ctrl-C, the undo waits for its command, and no other node is changed', async () => {
