@@ -14,6 +14,7 @@ import { findTwin, twinOf } from './twins.ts'
 import { requireFree } from './lock.ts'
 import { requireReachable } from './reachable.ts'
 import { attach } from './containers/attach.ts'
+import { requireNoEarlierFaults } from './earlier-faults.ts'
 
 export interface UpOptions {
   defects: Defect[]
@@ -89,7 +90,10 @@ function openReal(name: string, written: Target): OpenTarget {
     async up({ say, signal, wanted = [] }) {
       // A simulator is outside the engine's group. From inside it, the run would not see the simulator wait for a CPU.
       if (!real.simulator) joinEngine()
-      requireFree(real.name, heldEpoch(real.name))
+      const epoch = heldEpoch(real.name)
+      requireFree(real.name, epoch)
+      // Taking a shared lab has healed it, and the containers of a compose file may be new.
+      if (epoch === undefined && !real.compose) requireNoEarlierFaults(real.name)
       // A real cluster stays as it is. Only what Haywire has added to a user's containers is removed.
       const attached = await attach(real, { say, signal })
       const down = async (): Promise<void> => attached[Symbol.asyncDispose]()
