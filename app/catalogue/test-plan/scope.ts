@@ -9,7 +9,18 @@ import { checksOn, lackingFor } from '../capabilities.ts'
 import type { Case } from './schema.ts'
 
 /** A target that has one of these asks for the checks that need it: they have no other purpose. */
-const statedNeeds: Need[] = ['no-failback', 'majority', 'stored-once', 'stored-in-order', 'cluster-health', 'logs']
+const statedNeeds: Need[] = [
+  'no-failback',
+  'majority',
+  'stored-once',
+  'stored-in-order',
+  'cluster-health',
+  'logs',
+  'lasting-login',
+]
+
+/** It is about the test host, and every run applies it. */
+const probeDelay = 'hostLateMs'
 
 /** The standard checks that decide what these cases explicitly expect. */
 export function checksAskedBy(cases: readonly Case[]): string[] {
@@ -27,7 +38,7 @@ export function checksOutOfScope(target: Target, scenario: Scenario): string[] {
   if (!askedChecks) return []
   const checks = systemOf(target).checks.filter(({ name }) => promises.includes(name))
   const judged = checksOn(target, scenario)
-  const applied = checks.flatMap(({ name, bounds }) => (judged.includes(name) ? bounds : []))
+  const applied = [probeDelay, ...checks.flatMap(({ name, bounds }) => (judged.includes(name) ? bounds : []))]
   const unapplied = Object.keys({ ...target.bounds, ...statedLimits }).filter(limit => !applied.includes(limit))
   return checks
     .filter(({ name, bounds }) => !askedChecks.includes(name) && !bounds.some(limit => unapplied.includes(limit)))
@@ -37,7 +48,9 @@ export function checksOutOfScope(target: Target, scenario: Scenario): string[] {
 
 /** A check that is half set up, or whose reading has failed, was meant to run. */
 function isNotSetUp({ needs = [], optIn, topic }: Check, target: Target): boolean {
-  if (optIn !== undefined || needs.some(need => target.unwatched?.[need] !== undefined)) return false
+  // A target has `loginSteps` to read its pages, and does not ask for a test of sessions by that.
+  const isAskedFor = optIn !== undefined && optIn !== 'logins'
+  if (isAskedFor || needs.some(need => target.unwatched?.[need] !== undefined)) return false
   const met = needs.filter(need => lackingFor({ ...target, unwatched: {} }, { needs: [need] }) === undefined)
   return met.length < needs.length && !met.some(need => topic === 'data loss' || statedNeeds.includes(need))
 }

@@ -25,6 +25,9 @@ test.for<[string, string, string[]]>([
   [stop, '', []],
   [stop, 'limits: { outage: 9s, recoveryWatch: 2s }', []],
   [`${stop}, limits: { dataLoss: 1s }`, '', ['no-data-loss']],
+  [stop, 'limits: { probeDelay: 9s }', []],
+  [stop, 'inSync: { home: { page: "http://NODE/", expect: Home, loginSteps: [{ fill: User, with: a }] } }', []],
+  [stop, 'guarantees: [login-survives]', ['login-survives']],
   [stop, 'limits: { writeStall: 9s }', ['write-stall-within-limit']],
   [stop, 'guarantees: [no-automatic-failback]', ['no-automatic-failback']],
   [
