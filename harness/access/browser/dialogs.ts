@@ -39,10 +39,13 @@ export class Dialogs implements Disposable {
       this.#hasConfirmed = true
     } else if (!isNotice) {
       const question = JSON.stringify(dialog.message())
+      const advice = this.#isExpected
+        ? ', which `confirm` does not match: give whole words of it'
+        : '; add `confirm` to accept'
       this.#declined ??= new Error(
         this.#hasConfirmed
           ? `the page asked a second question, ${question}, which was declined`
-          : `the page asked ${question}; add \`confirm\` to accept`,
+          : `the page asked ${question}${advice}`,
       )
     }
     void (confirms || isNotice ? dialog.accept() : dialog.dismiss()).catch(() => undefined)

@@ -4,12 +4,12 @@ import type { Proof } from '../../fault.ts'
 import { introduction, nodeOf, userEnvOn } from '../../own-commands.ts'
 import { goesToShell, readSource, runSource, expectsText } from '../../source.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
-import { eventually, type PollResult } from '../../time/eventually.ts'
-import { proofOf } from '../on-node.ts'
+import { eventually, type PollResult, NotObserved } from '../../time/eventually.ts'
 import { machineFor, type Aimed, type CustomFault, type FaultSource, type Field } from './parameters.ts'
 import { answerOfExit } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
 import { isFamiliar } from './familiar.ts'
+import { sayMs } from '../../time/duration.ts'
 
 export type ProofField = 'prove' | 'proveUndone'
 
@@ -81,16 +81,15 @@ async function observeAsRoot(field: ProofField, step: string, aimed: Aimed): Pro
   return { value, satisfied: value === true, observed }
 }
 
-export function untilItHolds(field: ProofField, aimed: Aimed, withinMs = aimed.fault.timeoutMs): Promise<Proof> {
-  const state = field === 'prove' ? 'the fault is in effect' : 'the fault is gone'
-  const what = typeof aimed.fault.commands[field] === 'string' ? `\`${field}\` exits 0` : state
-  return proofOf(
-    eventually(what, signal => observe(field, until(signal, aimed)), {
-      within: `${withinMs}ms`,
-      every: '250ms',
-      signal: aimed.context.signal,
-    }),
-  )
+export async function untilItHolds(field: ProofField, aimed: Aimed, withinMs = aimed.fault.timeoutMs): Promise<Proof> {
+  const look = (signal: AbortSignal): ReturnType<typeof observe> => observe(field, until(signal, aimed))
+  const options = { within: `${withinMs}ms`, every: '250ms', signal: aimed.context.signal } as const
+  try {
+    return { proven: true, evidence: (await eventually(field, look, options)).observed }
+  } catch (error) {
+    if (!(error instanceof NotObserved)) throw error
+    return { proven: false, why: `after ${sayMs(withinMs)}, ${error.observations.at(-1)?.observed}` }
+  }
 }
 
 export function until(signal: AbortSignal, aimed: Aimed): Aimed {

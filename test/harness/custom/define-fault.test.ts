@@ -88,7 +88,7 @@ describe.skipIf(noSandbox)(`on a node${noSandbox}`, () => {
       { inject: 'touch /run/broken; false; true' },
       'not proven, so the result is inconclusive: primary-node: `inject` exited 1',
     ],
-    [{ inject: 'true' }, 'not proven, so the result is inconclusive: not within 5000ms: `prove` exits 0'],
+    [{ inject: 'true' }, 'not proven, so the result is inconclusive: after 5 s, `prove` exited'],
   ])('with %j it is not proven, and nothing is left', async (own, message) => {
     const node = await sandbox()
     await expect(inject(node.access, customKind, changed(own))).rejects.toThrow(message)

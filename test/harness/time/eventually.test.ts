@@ -118,6 +118,6 @@ test('always treats a poll that throws as a failure', async () => {
 
 test('observeOnce polls once', async () => {
   const { look: observe, taken } = samples({ observed: 'not yet' }, { satisfied: true })
-  await expect(observeOnce('it', observe, signal)).rejects.toThrow(/^not true now: it\n {2}0 ms – .*: not yet$/)
+  await expect(observeOnce('it', observe, signal)).rejects.toThrow(/^it: not as expected\n {2}0 ms – .*: not yet$/)
   expect(taken()).toBe(1)
 })
