@@ -7,9 +7,13 @@ import { limited } from '../../time/deadline.ts'
 import { askUntilSeen } from '../../by-hand.ts'
 import { taskOf, variablesFor, type Aimed } from './parameters.ts'
 import { act, observe, until, untilItHolds, type ProofField } from './run.ts'
+import { CommandRefused } from '../../source.ts'
 
 /** The proof may need the very machine that the fault has cut off, and must not hold up the undo. */
 const glanceMs = 10_000
+
+/** The leases whose `inject` a console has refused. */
+const refused = new Set<string>()
 
 export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   const { fault, context } = aimed
@@ -19,6 +23,7 @@ export async function injectUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
     return context.doneByHand?.()
   }
   await act('inject', aimed).catch((error: unknown) => {
+    if (error instanceof CommandRefused) refused.add(context.lease)
     // Such a command may take its own session down. The proof decides whether it has worked.
     const isLost = error instanceof AccessError && ['broken', 'timeout'].includes(error.kind)
     if (!isLost || !['off', 'cut-off'].includes(fault.effect)) throw error
@@ -31,6 +36,8 @@ export async function healUnarmed(aimed: Aimed<FaultContext>): Promise<void> {
   if (context.unproven === 'interrupted' && !taskOf(fault.commands.inject)) await untilItHolds('prove', aimed)
   const task = taskFor('undo', aimed)
   if (task !== undefined) return undoByHand(task, aimed)
+  // If the name of a rule was in use, the undo would delete the user's own rule.
+  if (refused.delete(context.lease) && (await staysAway(aimed))) return
   // Days later, someone may have undone it. An unproven fault may be half done, which no proof shows.
   if (context.mayBeLate && !context.unproven && (await isGone(aimed))) return
   await act('undo', aimed).catch(async (error: unknown) => {
@@ -55,6 +62,11 @@ async function undoByHand(task: string, aimed: Aimed<FaultContext>): Promise<voi
 function taskFor(field: 'inject' | 'undo', { fault, node, context }: Aimed): string | undefined {
   const task = taskOf(fault.commands[field])
   return task && withVariables(task, variablesFor(fault, node, context.access.target))
+}
+
+/** A command may take effect after it has printed an error. */
+async function staysAway(aimed: Aimed): Promise<boolean> {
+  return !(await untilItHolds('prove', aimed)).proven && isGone(aimed)
 }
 
 async function isGone(aimed: Aimed): Promise<boolean> {

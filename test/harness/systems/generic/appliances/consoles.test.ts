@@ -17,6 +17,7 @@ import { source } from '../../../../../harness/target/keys/source.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
 import { untilEnd } from '../../../../until-end.ts'
 import { accessWith, consoleOf, password, passwordRef, startAppliance, targetWith } from './appliance.ts'
+import { healUnarmed, injectUnarmed } from '../../../../../harness/faults/custom/unarmed.ts'
 
 const command = 'show ha | include active'
 const onNodes = {
@@ -131,6 +132,21 @@ test("a standby's role does not prove its stop", async () => {
   expect(await stopNodeKind.prepare?.({ stop: 'halt', start: 'resume' }, 'a', onA(access))).toMatchObject({
     provenByHealth: true,
   })
+})
+
+test.for([
+  ['open', false],
+  ['blocked', true],
+] as const)('after a refused fault that leaves the port %s, its undo runs: %s', async ([state, isUndone]) => {
+  using a = await startAppliance(line => ({ add: 'Error: the name is in use', delete: '' })[line] ?? `port ${state}`)
+  await using access = accessWith([consoleOf(a)])
+  const [prove, proveUndone] = ['blocked', 'open'].map(text => ({ command: 'show', expect: [text], timeout: '9s' }))
+  const commands = { inject: { command: 'add', timeout: '9s' }, undo: { command: 'delete', timeout: '9s' } }
+  const fault = { commands: { ...commands, prove, proveUndone }, timeoutMs: 200 } as CustomFault
+  const aimed = { fault, node: 'a', context: onA(access) }
+  await expect(injectUnarmed(aimed)).rejects.toThrow('is in use')
+  await healUnarmed(aimed)
+  expect(a.received.includes('delete')).toBe(isUndone)
 })
 
 test('a missing text does not prove a fault, because an error message lacks it too', () => {
