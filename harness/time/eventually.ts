@@ -92,7 +92,11 @@ export async function observeOnce<T>(
   const tookMs = performance.now() - started
   if (found.satisfied) return { value: found.value as T, tookMs, observed: found.observed }
   const outcome = found.error === undefined ? 'not as expected' : 'no result'
-  throw new NotObserved(`${what}: ${outcome}`, [{ fromMs: 0, toMs: tookMs, observed: found.observed }], found.error)
+  throw new NotObserved(
+    `${what.replaceAll('\n', '; ')}: ${outcome}`,
+    [{ fromMs: 0, toMs: tookMs, observed: found.observed }],
+    found.error,
+  )
 }
 
 /** Polls for the duration `for`, and rejects with `NotObserved` as soon as the condition does not hold. */

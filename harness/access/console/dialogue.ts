@@ -121,8 +121,9 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
     for (const [index, line] of lines.entries()) {
       if (session.hasEnded) throw exitedEarly(this.#connection.name, line)
       prompts.add(session.prompt)
-      const printed = await session.type(line, { ...this.#typing(signal, answersIn(options)), ...shared })
       const skipped = lines[index + 1]
+      const typing = { ...this.#typing(signal, answersIn(options)), ...shared }
+      const printed = await session.type(line, { ...typing, keepsLateMessages: isAction && skipped !== undefined })
       const stopped = { ...printed, ...(skipped !== undefined && { skipped }) }
       if (this.#hasFailed(printed)) return stopped
       parts.push({ ...printed, command: line, hasNewPrompt: !prompts.has(session.prompt) })

@@ -37,7 +37,7 @@ export function onlyShows(command: string): boolean {
 
 const showing = new RegExp(
   String.raw`^(?:do |run )?(?:show|display|get|xstatus)(?: [^|;&>\x60(]*)?` +
-    String.raw`(?:\| *(?:i|inc|include|exclude|begin|section|match|except|grep|count|display|no-more)\b[^|;&>\x60(]*)*$`,
+    String.raw`(?:\| *(?:i|inc\w*|exclude|begin|section|match|except|grep|count|display|no-more)\b[^|;&>\x60(]*)*$`,
   'i',
 )
 

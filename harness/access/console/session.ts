@@ -23,6 +23,8 @@ export interface Typing extends Pick<ExchangeRules, 'answers' | 'used' | 'reject
   /** for a product's parser: answered questions and the closing line stay in the output */
   isTranscript?: boolean
   readsLog?: boolean | undefined
+  /** a message after the prompt is output too: it may be this line's error, and another line is to follow */
+  keepsLateMessages?: boolean
   signal: AbortSignal
 }
 
@@ -102,7 +104,7 @@ export class ConsoleSession {
     const hasEcho = (lines: string[]): boolean => echoIn(startOf(lines), command, prompt) !== undefined
     this.#terminal.type(`${command}\r`, { isCommand: true })
     const lines = await this.#follow(command, typing, shown => {
-      const ending = prompt ? this.#promptIn(shown, command) : this.#answerIn(shown, typing)
+      const ending = prompt ? this.#promptIn(shown, command, typing) : this.#answerIn(shown, typing)
       if (!ending || hasEcho(shown.lines)) return ending
       // A console may show that it is ready once more before it has read the command.
       const hasBegun = startOf(shown.lines).some(
@@ -144,7 +146,7 @@ export class ConsoleSession {
     return this.#exchange.until(endingIn, typing.signal)
   }
 
-  #promptIn(shown: Shown, command: string): Ending | undefined {
+  #promptIn(shown: Shown, command: string, { keepsLateMessages }: Typing): Ending | undefined {
     const { prompt } = this
     const { lines, last } = beforeLastMessages(shown)
     const line = last.trim()
@@ -168,7 +170,8 @@ export class ConsoleSession {
     const [before, after] = [shown.lines.slice(0, at), shown.lines.slice(at)]
     if (at < 1 || shown.last !== '' || !hasName(prompt) || after.length > nearEnd) return undefined
     const mayGoOn = after.some(one => questionIn(one) !== undefined) || echoIn(after, command, prompt)
-    return mayGoOn ? undefined : this.#atPrompt(prompt, before, standing.silent)
+    const late = keepsLateMessages ? after.map(one => one.replace(prompt, '')) : []
+    return mayGoOn ? undefined : this.#atPrompt(prompt, [...before, ...late], standing.silent)
   }
 
   #atPrompt(prompt: string, lines: string[], afterMs: number): Ending {

@@ -108,6 +108,11 @@ describe('a script', () => {
     expect([(await after('Done', {}, `${limit}\n`)).answer, (await after('Done', {}, '')).answer]).toEqual([null, true])
   })
 
+  test('stops at a message that follows the prompt', async () => {
+    const device = showing([{ prompt: `fw# \n${limit}\n` }])
+    expect([(await device.read({ command: 'go\nshutdown' }, true)).answer, device.typed]).toEqual([null, 'go\r'])
+  })
+
   test('that only reads stops if its context is in doubt', async () => {
     expect(await after(limit, {}, 'Done\n', false)).toMatchObject({ answer: null, wentOn: false })
   })
