@@ -66,6 +66,8 @@ export interface Output {
   unanswered?: boolean
   /** the command line does not know the command, or does not allow it */
   isRejected?: boolean
+  /** a page's steps were refused before anything was clicked or sent */
+  isUntouched?: boolean
   /** the request reached no server: the machine has closed that port, or was silent */
   connection?: 'refused' | 'lost'
   /** it comes from a console, so an error message that Haywire does not know looks like a success */

@@ -8,6 +8,7 @@ import { lowerBrowserShare } from '../../engine/share.ts'
 import { membersOfGroup } from '../../host/process-group.ts'
 import { makeBrowserFolder } from './browser-folder.ts'
 import { knownAddressOf, knownNames } from '../../host/host-names.ts'
+import { messageOf } from '../../text/error-text.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -50,6 +51,7 @@ export class KeptBrowser {
   #launching: Promise<Browser> | undefined
   #closing: Promise<void> | undefined
   #folder: string | undefined
+  readonly #leftOpen = new Set<string>()
   /**
    * Logouts to run before closing, each with its own timeout. A product may allow few sessions and keep them for hours.
    */
@@ -73,6 +75,17 @@ export class KeptBrowser {
     // Only the first caller that finds it dead launches a new one.
     if (this.#launching === launching) this.#launching = this.#launch()
     return this.#launching ?? this.launched()
+  }
+
+  /** Awaits a logout, which gives false if it finds no control. Warns once for each GUI whose session may stay open. */
+  async noteLogout(gui: string, logout: Promise<boolean | void>): Promise<void> {
+    const why = await logout.then(
+      hasLeft => (hasLeft === false ? 'it has no single logout control' : undefined),
+      (error: unknown) => messageOf(error).split('\n')[0],
+    )
+    if (why === undefined || this.#leftOpen.has(gui)) return
+    this.#leftOpen.add(gui)
+    process.stderr.write(`warning: Haywire could not log out of ${gui}, so its session may still be open (${why})\n`)
   }
 
   /** Logs out of every GUI first. */

@@ -1,11 +1,15 @@
 // Answers the browser's dialogs. One confirmation accepts one question, and every other question is declined.
 import type { Dialog, Page } from 'playwright-core'
 
+const complaining =
+  /(?<!\b(?:no|0|without) )\b(?:error|failed(?! over)|invalid|denied|unable|could not|not allowed|already exists)\b|失败|错误/i
+
 export class Dialogs implements Disposable {
   readonly #page: Page
   #isExpected: ((question: string) => boolean) | undefined
   #hasConfirmed = false
   #declined: Error | undefined
+  #complaint: string | undefined
 
   constructor(page: Page) {
     this.#page = page
@@ -15,6 +19,11 @@ export class Dialogs implements Disposable {
   /** Whether the expected question has yet to come. */
   get isWaiting(): boolean {
     return this.#isExpected !== undefined && !this.#declined
+  }
+
+  /** The first unexpected notice that reports an error. It leaves no trace in the page's text. */
+  get complaint(): string | undefined {
+    return this.#complaint
   }
 
   /** Sets the one question that is accepted from now on, if any. */
@@ -47,7 +56,7 @@ export class Dialogs implements Disposable {
           ? `the page asked a second question, ${question}, which was declined`
           : `the page asked ${question}${advice}`,
       )
-    }
+    } else if (complaining.test(dialog.message())) this.#complaint ??= dialog.message()
     void (confirms || isNotice ? dialog.accept() : dialog.dismiss()).catch(() => undefined)
   }
 }

@@ -10,9 +10,13 @@ export const contextOptions: BrowserContextOptions = {
   serviceWorkers: 'block',
 }
 
+/** If a connection that was used before breaks, Chromium silently sends the request again, even a POST. */
+export const sentOnce = { connection: 'close' }
+
 export async function freshPageIn(context: BrowserContext): Promise<Page> {
   await context.addInitScript(markScriptedLinks)
   const page = await context.newPage()
+  await page.setExtraHTTPHeaders(sentOnce)
   const devTools = await context.newCDPSession(page)
   await devTools.send('Network.enable')
   await devTools.send('Network.setCacheDisabled', { cacheDisabled: true })

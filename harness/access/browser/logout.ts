@@ -35,7 +35,7 @@ function logoutControls(words: string): HTMLElement[] {
     const isFirst = document.body.innerText.trim().startsWith((item as HTMLElement).innerText.trim())
     return item.localName === 'li' || !isFirst
   }
-  const named = [...document.querySelectorAll<HTMLElement>('body *')].filter(element => {
+  const named = [...document.querySelectorAll<HTMLElement>('body :not(form)')].filter(element => {
     const own = element.matches('[type=submit], [type=button]') ? element.getAttribute('value') : undefined
     const text = element.textContent.trim() || own || element.ariaLabel || element.title || element.getAttribute('alt')
     if (!whole.test(text ?? '') || !(element instanceof HTMLElement)) return false

@@ -2,10 +2,13 @@
 import type { ElementHandle } from 'playwright-core'
 import { listed } from './display/choose.ts'
 import type { Control } from './display/controls.ts'
+import type { Display } from './display/display.ts'
 
 export interface Found {
   element: ElementHandle
   control?: Control
+  /** the page, if it was read again once the element could be clicked */
+  display?: Display
 }
 
 export interface Limits {
@@ -37,4 +40,17 @@ export async function enterValue(element: ElementHandle, value: string, limits: 
     throw new NotDone(`there is no option ${JSON.stringify(value)}${listed(', only', options, value)}`)
   if (others.length > 0) throw new NotDone(`the option ${JSON.stringify(value)} matches ${others.length + 1} times`)
   await element.selectOption({ label }, limits)
+}
+
+/** Takes the focus from a field, as a click would, because that is when many pages change a value. */
+export function leaveField({ element }: Found): Promise<void> {
+  return element.evaluate(({ ownerDocument }) => {
+    const focused = ownerDocument?.activeElement
+    if (focused?.matches('input:not([type=checkbox], [type=radio]), textarea')) (focused as HTMLElement).blur()
+  })
+}
+
+/** Otherwise Enter may choose a suggestion or end an edit, which needs the focus to stay. */
+export function submitsOnEnter({ element }: Found): Promise<boolean> {
+  return element.evaluate(field => (field as Element).matches('form input:not([role=combobox], [aria-autocomplete])'))
 }

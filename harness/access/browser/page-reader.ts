@@ -10,18 +10,26 @@ import { Dialogs } from './dialogs.ts'
 import { choose, matching, type Wanted } from './display/choose.ts'
 import { displayOf, type Display } from './display/display.ts'
 import { maskedTextOf } from './display/text.ts'
-import { click, enterValue, NotDone, type Found, type Limits } from './operate.ts'
+import { click, enterValue, leaveField, NotDone, submitsOnEnter, type Found, type Limits } from './operate.ts'
 import { elementOf } from './display/parts.ts'
 import { messageOf } from '../../text/error-text.ts'
+import { Entries } from './entries.ts'
 
 export class PageReader {
   readonly #page: Page
   readonly #within: Duration
+  readonly #entries = new Entries()
+  #presses = 0
 
   /** `within` is the timeout of every wait and action. */
   constructor(page: Page, { within }: { within: Duration }) {
     this.#page = page
     this.#within = within
+  }
+
+  /** How many clicks, selections and presses of Enter it has begun. */
+  get presses(): number {
+    return this.#presses
   }
 
   /** A reader of the same page with another timeout. */
@@ -69,11 +77,18 @@ export class PageReader {
 
   /** Fills in the one field, or selects from the one list, that has this label. Optionally presses Enter. */
   async fill(label: TextPattern, value: string, signal: AbortSignal, { enter = false } = {}): Promise<void> {
+    const wanted: Wanted = { action: 'fill', name: label }
     await this.#actOn(
-      { action: 'fill', name: label },
-      async ({ element }, limits) => {
-        await enterValue(element, value, limits)
-        if (enter) await this.awaitingAnswers(() => element.press('Enter', limits), signal)
+      wanted,
+      async (found, limits) => {
+        await this.awaitingAnswers(() => enterValue(found.element, value, limits), signal)
+        if (found.control?.part.role === 'list') this.#presses += 1
+        this.#entries.add(wanted, found.control, value)
+        if (enter && (await submitsOnEnter(found))) await this.awaitingAnswers(() => leaveField(found), signal)
+        await this.#entries.verify(await this.untilDisplayed('the page can be read', () => true, signal))
+        if (!enter) return
+        await this.#pressing(() => found.element.press('Enter', limits), signal)
+        this.#entries.clear()
       },
       signal,
     )
@@ -81,7 +96,15 @@ export class PageReader {
 
   /** Clicks the one button, link or menu entry with this name. If there are several, `beside` selects the row. */
   async press(words: TextPattern, signal: AbortSignal, where: { beside?: TextPattern } = {}): Promise<void> {
-    await this.#actOn({ action: 'click', name: words, ...where }, this.#click, signal)
+    await this.#actOn(
+      { action: 'click', name: words, ...where },
+      async (found, limits) => {
+        const { display, control } = found
+        if (display) await this.#entries.verify(display, control?.kind === 'box' ? undefined : control)
+        await this.#click(found, limits)
+      },
+      signal,
+    )
   }
 
   /** Like `press`, for an element that its text does not identify. */
@@ -111,6 +134,7 @@ export class PageReader {
       wanted,
       async (found, limits) => {
         if (found.control?.part.checked !== String(checked)) await this.#click(found, limits)
+        this.#entries.add(wanted, found.control, checked)
       },
       signal,
     )
@@ -149,8 +173,16 @@ export class PageReader {
     }
   }
 
-  readonly #click = (found: Found, limits: Limits): Promise<void> =>
-    this.awaitingAnswers(() => click(found, limits), limits.signal)
+  readonly #click = async (found: Found, limits: Limits): Promise<void> => {
+    await this.#pressing(() => click(found, limits), limits.signal)
+    // A button may send the form and empty it, and a suggestion replaces what was typed.
+    if (found.control?.kind !== 'box' || this.#entries.suggests(found.control)) this.#entries.clear()
+  }
+
+  #pressing(press: () => Promise<void>, signal: AbortSignal): Promise<void> {
+    this.#presses += 1
+    return this.awaitingAnswers(press, signal)
+  }
 
   async #display(signal: AbortSignal): Promise<Display> {
     const display = await displayOf(this.#page, signal)
@@ -199,15 +231,23 @@ export class PageReader {
       const control = choose(wanted, await this.#display(signal))
       const element = await elementOf(control.target)
       if (!element) throw new NotDone('the page keeps changing')
-      if (wanted.beside !== undefined || wanted.action === 'tick') {
+      const sendsEntries = wanted.action === 'click' && !this.#entries.isEmpty
+      if (sendsEntries && !this.#entries.suggests(control))
+        await this.awaitingAnswers(() => leaveField({ element }), signal)
+      if (wanted.beside !== undefined || wanted.action === 'tick' || sendsEntries) {
         // While a spinner covers a list, the list may give this element to another row.
         await click({ element, control }, { signal, timeout: milliseconds(this.#within), trial: true })
-        if (choose(wanted, await this.#display(signal)).part.ref !== control.part.ref)
-          throw new NotDone('the page keeps changing')
+        const display = await this.#display(signal)
+        if (choose(wanted, display).part.ref !== control.part.ref) throw new NotDone('the page keeps changing')
+        return { element, control, display }
       }
       return { element, control }
     }
-    return this.#act(locate, act, signal)
+    return this.#act(locate, act, signal).catch((error: unknown) => {
+      // The caller gives this form up, and may use the reader for another.
+      this.#entries.clear()
+      throw error
+    })
   }
 
   /** Waits for an element, and acts on it. An action that has begun is never repeated. */

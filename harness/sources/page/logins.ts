@@ -1,7 +1,7 @@
 // Decides which login a page uses if it has none of its own. A password goes only to the GUI that it was written for.
-import { addressOf, hostOf } from '../../target/target.ts'
 import { loginWords } from '../empty-proof.ts'
 import type { Source, SourceTarget } from '../keys.ts'
+import { endpointHostsOf, nodeHostsOf } from './hosts.ts'
 
 type AnyTarget = Partial<SourceTarget>
 
@@ -40,13 +40,11 @@ export function isProductPage(source: Source, url: string, target: AnyTarget): b
 }
 
 /** Whether both are one server, or have the same scheme and port on nodes or endpoints of the cluster. */
-function isSameGui(one: string, other: string, { nodes = [], doors = {}, gui }: AnyTarget): boolean {
+function isSameGui(one: string, other: string, target: AnyTarget): boolean {
   const [a, b] = [parsed(one), parsed(other)]
   if (!a || !b || a.protocol !== b.protocol || a.port !== b.port) return false
-  const urls = [gui?.url, ...Object.values(doors).map(endpoint => ('url' in endpoint ? endpoint.url : undefined))]
-  const hosts = [anyNode, ...nodes.flatMap(node => [hostOf(node), addressOf(node)])]
-  const isNode = ({ hostname }: URL): boolean => hosts.includes(hostname.replaceAll(/[[\]]/g, ''))
-  const isEndpoint = ({ hostname }: URL): boolean => urls.some(url => url && parsed(url)?.hostname === hostname)
+  const isNode = ({ hostname }: URL): boolean => [anyNode, ...nodeHostsOf(target).flat()].includes(hostname)
+  const isEndpoint = ({ hostname }: URL): boolean => endpointHostsOf(target).includes(hostname)
   // Two endpoints may be two applications.
   return a.hostname === b.hostname || ([a, b].some(isNode) && [a, b].every(url => isNode(url) || isEndpoint(url)))
 }

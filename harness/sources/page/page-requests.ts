@@ -1,13 +1,14 @@
 // Follows the requests that a page makes itself, because what it shows without their answers is incomplete.
 import type { Page, Request, Response } from 'playwright-core'
 import { dropped } from '../../access/browser/tab.ts'
+import { failedBy } from '../output.ts'
 
 export class PageRequests implements Disposable {
   readonly #page: Page
   readonly #accepted: number[]
   readonly #open = new Set<Request>()
   /** by path, the last request if it went wrong */
-  readonly #failed = new Map<string, { request: Request; how: string }>()
+  readonly #failed = new Map<string, { request: Request; how: string; status?: number | undefined }>()
   #dropped: Error | undefined
 
   constructor(page: Page, acceptStatus: number[] = []) {
@@ -28,7 +29,7 @@ export class PageRequests implements Disposable {
   }
 
   get hasServerError(): boolean {
-    return [...this.#failed.values()].some(({ request }) => !request.isNavigationRequest() && !request.failure())
+    return [...this.#failed.values()].some(({ request, status = 0 }) => !request.isNavigationRequest() && status >= 500)
   }
 
   /** How a visible frame failed, if one did. */
@@ -43,6 +44,10 @@ export class PageRequests implements Disposable {
       if (isVisible) return `has a frame, ${pathOf(request)}, that ${how}`
     }
     return undefined
+  }
+
+  forgetFailures(): void {
+    this.#failed.clear()
   }
 
   /** Chromium drops a page's own requests too when a container starts. */
@@ -63,9 +68,10 @@ export class PageRequests implements Disposable {
 
   readonly #onResponse = (response: Response): void => {
     const [request, status] = [response.request(), response.status()]
-    // A page may ask for data to find out whether it is logged in, or whether a feature exists.
-    const isGood = status < (request.isNavigationRequest() ? 400 : 500) || this.#accepted.includes(status)
-    this.#end(request, isGood ? undefined : `answered ${status}`)
+    // A page may ask for data to find out whether a feature exists.
+    const isProbe = !request.isNavigationRequest() && status < 500 && !failedBy(`http ${status}`).unanswered
+    const isGood = status < 400 || isProbe || this.#accepted.includes(status)
+    this.#end(request, isGood ? undefined : `answered ${status}`, status)
   }
 
   readonly #onFailure = (request: Request): void => {
@@ -74,10 +80,10 @@ export class PageRequests implements Disposable {
     this.#end(request, error.message.includes('ERR_ABORTED') ? undefined : 'gave no answer')
   }
 
-  #end(request: Request, how: string | undefined): void {
+  #end(request: Request, how: string | undefined, status?: number): void {
     if (!this.#open.delete(request)) return
     if (how === undefined) this.#failed.delete(pathOf(request))
-    else this.#failed.set(pathOf(request), { request, how })
+    else this.#failed.set(pathOf(request), { request, how, status })
   }
 }
 

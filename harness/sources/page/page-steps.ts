@@ -9,7 +9,7 @@ import { logoutWords } from '../../access/browser/logout.ts'
 import type { PageStep } from '../keys.ts'
 import { filledIn, type Place } from '../placeholders.ts'
 import { loginWords } from '../empty-proof.ts'
-import { hasWords, alternatives } from '../../text/words.ts'
+import { affirms, alternatives, hasWords } from '../../text/words.ts'
 
 /** A step of a built-in product's login, whose field or button has one of these labels. */
 export type LabelledStep = PageStep & { labels?: readonly string[] }
@@ -39,7 +39,7 @@ async function perform(step: PageStep, { reader, place, signal }: Acting): Promi
   else if ('tick' in step) await reader.tick(at(step.tick), signal)
   else {
     const words = at(step.waitFor)
-    await reader.untilDisplayed(`the text ${words}`, display => hasWords(textOf(display), words), signal)
+    await reader.untilDisplayed(`the text ${words}`, display => affirms(textOf(display), words), signal)
   }
 }
 

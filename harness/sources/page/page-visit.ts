@@ -6,6 +6,7 @@ import { AccessError } from '../../access.ts'
 import { Dialogs } from '../../access/browser/dialogs.ts'
 import type { Display } from '../../access/browser/display/display.ts'
 import { textOf } from '../../access/browser/display/text.ts'
+import { sentOnce } from '../../access/browser/fresh-page.ts'
 import { PageReader } from '../../access/browser/page-reader.ts'
 import { dropped, NoPage, type Tab } from '../../access/browser/tab.ts'
 import { timeoutOf } from '../../source.ts'
@@ -23,6 +24,8 @@ export interface Visit {
   source: Source
   url: string
   isAction?: boolean | undefined
+  /** the hosts at which another node than that of `url` may answer */
+  otherHosts?: string[]
 }
 
 /** What the visits of one session share. */
@@ -55,6 +58,8 @@ export class PageVisit {
   readonly #shared: Shared
   readonly #limitMs: number
   readonly #reader: PageReader
+  /** a step was refused before anything was clicked or sent */
+  #isUntouched = false
 
   constructor(page: Page, visit: Visit, place: Place, shared: Shared) {
     this.#page = page
@@ -68,11 +73,12 @@ export class PageVisit {
   /** Calls `onSent` when it has sent the login form. */
   async read(onSent: () => void, signal: AbortSignal): Promise<Output> {
     const [page, { source, isAction }] = [this.#page, this.#visit]
-    // If a connection that was used before breaks, Chromium silently sends the request again, even a POST.
-    await page.setExtraHTTPHeaders(isAction ? { connection: 'close' } : {})
+    await page.setExtraHTTPHeaders(isAction ? sentOnce : {})
     using requests = new PageRequests(page, source.acceptStatus)
     using answers = new StepAnswers(page, source.acceptStatus, isAction)
     const asksForLogin = await this.open(signal)
+    // Before the login, a refusal is to be expected.
+    if (asksForLogin) requests.forgetFailures()
     let returned: unknown
     let failed: Partial<Output> | undefined
     try {
@@ -82,7 +88,11 @@ export class PageVisit {
       if (error instanceof AccessError || signal.aborted || page.isClosed() || dropped(error)) throw error
       const timedOut = error instanceof Error && error.name === 'TimeoutError'
       const outcome = error instanceof StepFailed ? error.outcome : { timedOut, unanswered: true }
-      failed = { failure: `failed (${messageOf(error).split('\n')[0]})`, ...outcome }
+      failed = {
+        failure: `failed (${messageOf(error).split('\n')[0]})`,
+        ...outcome,
+        ...(this.#isUntouched && { isUntouched: true }),
+      }
     }
     const display = await settled(this.#reader, signal)
     const shown = outputOf(display)
@@ -172,6 +182,12 @@ export class PageVisit {
   /** Takes the steps, and returns the result of the module, if there is one. */
   async #act(requests: PageRequests, answers: StepAnswers, signal: AbortSignal): Promise<unknown> {
     const { steps = [], module } = this.#visit.source
+    // A standby often sends its visitors to the primary.
+    const { hostname } = new URL(this.#page.url())
+    if (this.#visit.otherHosts?.includes(hostname) && !actsByLoading(this.#visit)) {
+      this.#isUntouched = true
+      throw new Error(`it redirects to ${hostname}, which may be another node`)
+    }
     if (steps.length > 0) await this.#takeSteps(requests, answers, signal)
     const returned = module === undefined ? undefined : await this.#call(module)
     if (steps.length === 0 || module !== undefined) await this.#data(requests, signal)
@@ -184,11 +200,27 @@ export class PageVisit {
     using dialogs = new Dialogs(this.#page)
     const comes = (what: string, holds: () => boolean): Promise<boolean> | true =>
       holds() || happens(reader.untilDisplayed(what, holds, signal))
+    const throwIfFailed = (): void => {
+      dialogs.throwIfDeclined()
+      answers.throwIfFailed()
+      if (dialogs.complaint !== undefined)
+        throw new Error(`the page reported ${JSON.stringify(dialogs.complaint)}; add \`confirm\` if that is expected`)
+    }
     // A list that is still loading may have one match now, and two later.
     if (isAction) await this.#data(requests, signal)
     answers.begin()
+    const { presses } = reader
+    let hasTyped = false
+    const refused = (error: unknown): never => {
+      // A field may save itself.
+      this.#isUntouched = reader.presses === presses && !(hasTyped && answers.hasSent) && !actsByLoading(this.#visit)
+      throw error
+    }
     for (const step of source.steps ?? []) {
-      await take(step, { reader, dialogs, place: this.#place, signal }).finally(() => answers.throwIfFailed())
+      hasTyped ||= 'fill' in step
+      await take(step, { reader, dialogs, place: this.#place, signal })
+        .catch(refused)
+        .finally(() => answers.throwIfFailed())
       if (!(await comes('the dialog', () => !dialogs.isWaiting)))
         throw new Error(
           'the browser showed no dialog to `confirm`; if the question is part of the page, `click` its button',
@@ -198,14 +230,12 @@ export class PageVisit {
           timedOut: true,
           unanswered: true,
         })
-      dialogs.throwIfDeclined()
-      answers.throwIfFailed()
+      throwIfFailed()
     }
     // A page may react a moment after the last click.
     if (isAction) await settled(reader, signal, reactionMs)
     await this.#data(requests, signal)
-    dialogs.throwIfDeclined()
-    answers.throwIfFailed()
+    throwIfFailed()
   }
 
   /** Waits for what the page is still fetching. */

@@ -98,7 +98,11 @@ export class PageSession {
 
   async #windDown(reading: Promise<Output>): Promise<Output> {
     using limit = limited(windDownMs)
-    return await Promise.race([reading, aborted(limit.signal).finally(() => this.#tab.close())])
+    try {
+      return await Promise.race([reading, aborted(limit.signal)])
+    } finally {
+      if (limit.expired) await this.#tab.close()
+    }
   }
 
   async #turnTo(visit: Visit): Promise<void> {
@@ -205,11 +209,11 @@ export class PageSession {
     }
     const leaving = this.#tab.attempt(async () => {
       const { openPage } = this.#tab
-      if (openPage && (!steps || this.#forgetsLogins) && (await leave(openPage))) return
+      if (openPage && (!steps || this.#forgetsLogins) && (await leave(openPage))) return true
       const page = await this.#tab.page()
-      if (!(await new PageVisit(page, visit, place, this.#shared).open(signal))) await leave(page)
+      return (await new PageVisit(page, visit, place, this.#shared).open(signal)) || leave(page)
     }, signal)
-    await Promise.race([leaving, aborted(signal)]).catch(() => undefined)
+    await this.#browser.noteLogout(new URL(visit.url).origin, Promise.race([leaving, aborted(signal)]))
     this.#home = undefined
   }
 }

@@ -8,6 +8,7 @@ import { folderOf, type ReadLimits } from '../read-command.ts'
 import { PageSession } from './read-page.ts'
 import { accountOf, withLogin } from './logins.ts'
 import { serverOf } from '../paths.ts'
+import { hostsBesides } from './hosts.ts'
 
 interface PageReading extends ReadLimits {
   key: string
@@ -31,7 +32,7 @@ export function readPage(written: Source, place: Place, reading: PageReading): P
   const known = sessions.get(browser) ?? new Map<string, PageSession>()
   const session = known.get(id) ?? new PageSession(source, browser, { url, folder: folderOf(target), pods })
   sessions.set(browser, known.set(id, session))
-  return session.read(place, signal, { source, url, isAction })
+  return session.read(place, signal, { source, url, isAction, otherHosts: place.node ? hostsBesides(url, target) : [] })
 }
 
 export async function closePagesIn(browser: KeptBrowser): Promise<void> {

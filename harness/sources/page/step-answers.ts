@@ -20,6 +20,7 @@ export class StepAnswers implements Disposable {
   readonly #background = new Set<Request>()
   readonly #open = new Set<Request>()
   #hasBegun = false
+  #hasSent = false
   #failure: StepFailed | undefined
 
   constructor(page: Page, acceptStatus: number[] = [], isAction = false) {
@@ -32,6 +33,11 @@ export class StepAnswers implements Disposable {
   /** The path of a form or page that a step has asked for, and that has no answer yet. */
   get pending(): string | undefined {
     return [...this.#open].filter(request => this.#isDeliberate(request)).map(pathOf)[0]
+  }
+
+  /** Whether the page has made any request since the first step. */
+  get hasSent(): boolean {
+    return this.#hasSent
   }
 
   begin(): void {
@@ -59,6 +65,7 @@ export class StepAnswers implements Disposable {
       other.method() === request.method() &&
       pathOf(other) === pathOf(request) &&
       other.postData() === request.postData()
+    this.#hasSent ||= this.#hasBegun
     if (this.#isPage(request)) {
       // The former page's requests end without an event.
       this.#open.clear()
@@ -76,10 +83,7 @@ export class StepAnswers implements Disposable {
     const isGood = status < 400 || isProbe || this.#accepted.includes(status)
     if (isGood) this.#background.delete(request)
     if (this.#open.delete(request) && !isGood)
-      this.#failure ??= new StepFailed(
-        `${pathOf(request)} answered ${status}`,
-        status === 403 ? {} : failedBy(`http ${status}`),
-      )
+      this.#failure ??= new StepFailed(`${pathOf(request)} answered ${status}`, failedBy(`http ${status}`))
   }
 
   readonly #onFailure = (request: Request): void => {

@@ -52,7 +52,9 @@ const steps = z
         }),
         z.strictObject({
           click: text.describe('The whole text of the button, link, tab or menu entry to click.'),
-          beside: text.optional().describe('The whole name of its row, which selects one of several.'),
+          beside: text
+            .optional()
+            .describe('The whole name of its row, or a column and its value, as in `Owner: demo`.'),
           confirm: text.optional().describe("A text of the browser's confirmation dialog, which is accepted once."),
         }),
         z.strictObject({ tick: text.describe('The text beside the checkbox or radio button to check.') }),

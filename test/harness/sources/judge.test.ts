@@ -114,7 +114,17 @@ test.for([
 
 test.for([
   ['<a class="tab active">Status</a><p>DOWN', { expect: 'active' }, false],
-  ['<!-- up --><script>"up"</script><p hidden>up</p><select><option>up</select>', { expect: 'up' }, false],
+  ['<!-- up --><script>"up"</script><p hidden>up</p><select><option>down<option>up</select>', { expect: 'up' }, false],
+  ['Link <select><option disabled>down<option>up</select>', { expect: 'Link up' }, true],
+  ['Link <select><option>down<option selected>up</select>', { expect: 'Link up', absent: 'down' }, true],
+  ['Sync enabled <input type=checkbox> (recommended)', { expect: 'Sync enabled' }, false],
+  ['Alarms <input type=checkbox checked> Sync <input type=checkbox>', { expect: 'Sync' }, false],
+  ['Alarms <input type=checkbox> Sync <input type=checkbox checked>', { expect: 'Sync' }, true],
+  ['<s>Active</s> Standby', { expect: 'Active' }, false],
+  ['<i class="fa fa-times"></i> In sync', { expect: 'In sync' }, false],
+  ['<button><i class="fa fa-times"></i></button> In sync', { expect: 'In sync' }, true],
+  ['<tr><td>Peers<td><ul><li>east Active<li>west Failed</ul>', { only: 'west', expect: 'Active' }, false],
+  ['<tr><td>Peers<td>east Active<br>west Failed', { only: 'west', expect: 'Peers west Failed' }, true],
   ['<p>not <b>healthy</b>', { expect: 'healthy' }, false],
   ['<p>R&amp;D <b>db</b>: up', { expect: 'R&D db: up' }, true],
   ['<table><tr><td>a<td>Active<tr><td>b<td>Failed</table>', { only: '^b', expect: 'Active' }, false],

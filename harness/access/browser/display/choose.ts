@@ -1,9 +1,10 @@
 // Chooses the one control that an action names. If there is none, or more than one, it says what the page offers.
 import type { TextPattern } from '../page-query.ts'
-import { bareName, wholeName, type Control } from './controls.ts'
+import { bareName, exactName, wholeName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
 import { isBeside, isPlain, isVague, isWording } from './labels.ts'
-import { headingOf, piecesIn, tableOf, type Piece } from './pieces.ts'
+import { piecesIn, tableOf, type Piece } from './pieces.ts'
+import { columnOf, namesAmong, namesOfRow } from './row-names.ts'
 import { maskerFor } from './secrets.ts'
 
 export interface Wanted {
@@ -27,16 +28,24 @@ export function choose(wanted: Wanted, display: Display): Control {
   if (found.length > 1)
     throw new Error(`${called} matches ${found.length} times${listed(', beside', rowNames(found), name)}`)
   if (!only) {
+    refuseMention(wanted, display)
     const elsewhere = rowNames(matching({ action, name }, display))
     if (beside !== undefined && elsewhere.length > 0)
       throw new Error(`there is no ${called}${listed(', only beside', elsewhere, beside)}`)
     const names = display.controls.filter(({ kind }) => kinds[action].includes(kind)).map(one => nameOf(one, display))
     throw new Error(`there is no ${nouns[action]} ${called}${listed(', only', names, name)}`)
   }
-  // The row that is meant may lack the control, while another row mentions its name.
+  // The row that is meant may lack the control, while another row has the same name.
   const rowName = beside ?? (hasName(only, name) ? undefined : name)
   const rows =
-    rowName && placesOf(rowName, display).filter(({ row }) => row && only.row && tableOf(row) === tableOf(only.row))
+    rowName &&
+    placesOf(rowName, display).filter(
+      place =>
+        place.row &&
+        only.row &&
+        tableOf(place.row) === tableOf(only.row) &&
+        (!shows(place, rowName) || namesOfRow(place, display.pieces).includes(place)),
+    )
   if (rows && new Set(rows.map(({ line }) => line)).size > 1) throw new Error(`several rows show ${say(rowName)}`)
   if (only.part.isDisabled) throw new Error(`${called} is disabled`)
   return only
@@ -45,18 +54,21 @@ export function choose(wanted: Wanted, display: Display): Control {
 /** The different controls that the action could mean. */
 export function matching({ action, name, beside }: Wanted, display: Display): Control[] {
   const near = (words: TextPattern, controls: Control[]): Control[] => {
-    const places = placesOf(words, display).filter(place => !isMention(place, display))
-    return controls.filter(control => places.some(place => isBeside(place, control, display.pieces)))
+    const places = placesOf(words, display)
+    const isName = (place: Piece, control: Control): boolean =>
+      isBeside(place, control, display.pieces) && (!shows(place, words) || rowNamesOf(control, display).includes(place))
+    return controls.filter(control => places.some(place => isName(place, control)))
   }
   const offered = display.controls.filter(({ kind }) => kinds[action].includes(kind))
-  let found = offered.filter(control => hasName(control, name))
+  let found = offered.filter(control => hasName(control, name) && !selectsOtherRow(control, display))
   if (action === 'tick' && found.length === 0) found = near(name, offered.filter(belongsToLine))
   if (beside !== undefined) found = near(beside, found)
   found = preferring(found, ({ part }) => part.around.some(({ isModal }) => isModal))
-  // In a table, the state of a button must not select the row.
+  // In a table or list, the state of a button must not select the row.
   if (new Set(found.flatMap(({ row }) => row ?? [])).size < 2) {
     found = preferring(found, ({ kind }) => kind !== 'clickable')
-    if (beside === undefined) found = preferring(found, ({ part }) => !part.isDisabled && !part.isUnseen)
+    const isList = found.length > 1 && found.every(one => rowNamesOf(one, display).some(isPlain))
+    if (beside === undefined && !isList) found = preferring(found, ({ part }) => !part.isDisabled && !part.isUnseen)
   }
   return found.filter((one, index) => !found.slice(0, index).some(other => isSame(one, other)))
 }
@@ -69,7 +81,8 @@ export function nameOf(control: Control, display: Display): string {
     piece,
   } = control
   if (name === undefined) return (kind === 'box' && rowNameOf(control, display)) || ''
-  return bareName(maskerFor(display)(name, kind === 'field' ? undefined : piece))
+  const masked = maskerFor(display)
+  return kind === 'field' ? bareName(masked(name, undefined)) : exactName(masked(name, piece))
 }
 
 /** `, only "a", "b"`, beginning with the names that resemble the wanted one. Empty if there are none. */
@@ -80,25 +93,53 @@ export function listed(opening: string, names: string[], wanted: TextPattern): s
   return all.length === 0 ? '' : `${opening} ${all.slice(0, listedNames).map(say).join(', ')}${more}`
 }
 
-function hasName({ names, part }: Control, wanted: TextPattern): boolean {
-  return wanted === '' ? part.role === 'field' : names.some(name => isCalled(name, wanted, 'i'))
+/** If the wanted text is in a row that has another name, throws an error that says how to choose that row. */
+function refuseMention({ action, name, beside }: Wanted, display: Display): void {
+  const { pieces, controls } = display
+  const words = beside ?? name
+  const offered =
+    beside === undefined
+      ? controls.filter(one =>
+          action === 'tick'
+            ? one.kind === 'box' && belongsToLine(one)
+            : action === 'click' && selectsOtherRow(one, display),
+        )
+      : matching({ action, name }, display)
+  for (const place of placesOf(words, display)) {
+    const control = offered.find(one => isBeside(place, one, pieces))
+    const rowName = control && rowNameOf(control, display)
+    if (rowName === undefined) continue
+    const column = beside !== undefined || action === 'tick' ? columnOf(place, pieces) : undefined
+    const other = column === undefined ? '' : ` or ${say(`${bareName(column)}: ${String(words)}`)}`
+    throw new Error(`${say(words)} is not the name of its row; if you mean that row, write ${say(rowName)}${other}`)
+  }
+}
+
+function hasName({ names, part, kind }: Control, wanted: TextPattern): boolean {
+  if (wanted === '') return part.role === 'field'
+  return names.some(name => isCalled(name, wanted, 'i') || (kind === 'field' && isCalled(bareName(name), wanted, 'i')))
+}
+
+/** A click on any text of a clickable row selects that row. */
+function selectsOtherRow({ kind, piece, row }: Control, { pieces }: Display): boolean {
+  if (kind !== 'clickable' || !piece?.owner || !row?.around.includes(piece.owner) || !isWording(piece)) return false
+  return piece.cell?.role === 'cell' && !namesOfRow(piece, pieces).includes(piece)
+}
+
+/** The texts that are the wanted one, by themselves or with the heading of their column, as in `Owner: demo`. */
+function placesOf(wanted: TextPattern, { pieces }: Display): Piece[] {
+  const [, column, value] = (typeof wanted === 'string' && /^(.+?): (.+)$/.exec(wanted)) || []
+  const isInColumn = (piece: Piece): boolean =>
+    column !== undefined &&
+    value !== undefined &&
+    shows(piece, value) &&
+    isCalled(bareName(columnOf(piece, pieces) ?? ''), column, 'i')
+  return pieces.filter(piece => !piece.isUnseen && (shows(piece, wanted) || isInColumn(piece)))
 }
 
 /** Case counts in the name of a row, because `Demo` and `demo` may be two accounts. */
-function placesOf(wanted: TextPattern, { pieces }: Display): Piece[] {
-  return pieces.filter(
-    piece =>
-      !piece.isUnseen &&
-      (isCalled(wholeName(piece), wanted, '') || (piece.styled !== piece.text && isCalled(piece.styled, wanted, ''))),
-  )
-}
-
-/** Whether its column refers to something other than the row itself, as Owner does. */
-function isMention(piece: Piece, { pieces }: Display): boolean {
-  const referring = /\b(?:owner|by|of|from|to|parent|group|peer|source|target|description|comment|notes?)\b/i
-  return (
-    piece.line.find(isWording) !== piece && (headingOf(piece, pieces) ?? []).some(({ text }) => referring.test(text))
-  )
+function shows(piece: Piece, wanted: TextPattern): boolean {
+  return isCalled(wholeName(piece), wanted, '') || (piece.styled !== piece.text && isCalled(piece.styled, wanted, ''))
 }
 
 function isCalled(name: string, wanted: TextPattern, flags: string): boolean {
@@ -114,20 +155,35 @@ function isCalled(name: string, wanted: TextPattern, flags: string): boolean {
           flags,
         )
       : new RegExp(`^(?:${wanted.source})$`, `${wanted.flags.replaceAll(/[giy]/g, '')}i`)
-  return whole.test(name.replaceAll(/\s+/g, ' ').trim()) || whole.test(bareName(name))
+  return (
+    whole.test(name.replaceAll(/\s+/g, ' ').trim()) ||
+    whole.test(typeof wanted === 'string' ? exactName(name) : bareName(name))
+  )
 }
 
 function rowNameOf(control: Control, display: Display): string | undefined {
-  const { pieces } = display
-  const names = (control.row ? piecesIn(control.row.ref, pieces) : pieces).filter(
-    one =>
-      isBeside(one, control, pieces) &&
-      isWording(one) &&
-      !one.part.around.includes(control.part) &&
-      !control.label.includes(one),
+  const [first] = rowNamesOf(control, display)
+  return first && exactName(maskerFor(display)(wholeName(first), first))
+}
+
+function rowNamesOf(control: Control, { pieces }: Display): Piece[] {
+  const { row, part, label, cell } = control
+  const texts = (piecesIn(row?.ref, pieces).find(one => !one.isUnseen)?.line ?? pieces).filter(
+    one => isBeside(one, control, pieces) && isWording(one) && !(label.includes(one) && (!row || isVague(label))),
   )
-  const first = names.find(one => isPlain(one) || one.cell !== control.cell) ?? names[0]
-  return first && bareName(maskerFor(display)(wholeName(first), first))
+  // The name of a row may itself be the link.
+  const others = texts.filter(
+    one => !one.part.around.includes(part) || (row && one.cell === texts[0]?.cell && columnOf(one, pieces)),
+  )
+  const names = namesAmong(others, pieces)
+  const [first] = names
+  // A link that follows a text may only be mentioned by it.
+  if (!row && first && !isPlain(first) && first.line.slice(0, first.line.indexOf(first)).slice(-1).some(isPlain))
+    return []
+  // In a list inside a cell, the control belongs to its entry, and not to the row.
+  const entry = row ? others.filter(one => one.cell === cell && isPlain(one)) : []
+  const isInList = entry.length > 0 && piecesIn(cell?.ref, pieces).some(one => one.isBelow && isPlain(one))
+  return isInList ? entry.slice(0, 1) : names
 }
 
 /** Whether any name beside a box may stand for it, because no label says that it means something else. */

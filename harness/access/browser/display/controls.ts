@@ -1,7 +1,8 @@
 // Lists a page's fields, boxes, buttons and links under their whole names.
 import { declaredLabelOf, isWording, labelBefore, labelNextTo, isPlain, type Spot } from './labels.ts'
 import { isButton, type Part } from './parts.ts'
-import type { Piece } from './pieces.ts'
+import { headingOf, type Piece } from './pieces.ts'
+import { namesOfRow } from './row-names.ts'
 
 export interface Control extends Spot {
   kind: 'field' | 'box' | 'button' | 'clickable'
@@ -56,13 +57,20 @@ export function bareName(name: string): string {
   return spaced.replaceAll(/^(?:[^\p{L}\p{N}]+ |\*+)|[:：*†▾▼⌄]*(?: [^\p{L}\p{N}]+)?$/gu, '') || spaced
 }
 
+/** Like `bareName`, but it keeps what may be a wildcard or a negation: `demo*` and `! demo` are not `demo`. */
+export function exactName(name: string): string {
+  return /[*!]/.test(name) ? name.replaceAll(/\s+/g, ' ').trim() : bareName(name)
+}
+
 /** Its text, with the neighbours that continue it: a link `demo` that is followed by `-production` is not `demo`. */
 export function wholeName(piece: Piece): string {
   const { line } = piece
   const [before, after] = [line[line.indexOf(piece) - 1], line[line.indexOf(piece) + 1]]
   // In `demo Delete`, the link is no part of the name.
   const goesOn = (other: Piece, { joint }: Piece): boolean =>
-    joint !== undefined && isWording(other) && (!other.owner || (joint === '' && /[-_]/.test(piece.text + other.text)))
+    joint !== undefined &&
+    (isWording(other) || /[*!]/.test(other.text)) &&
+    (!other.owner || (joint === '' && /[-_]/.test(piece.text + other.text)))
   const start = before && goesOn(before, piece) && !/[:：]\s*$/.test(before.text) ? before.text : ''
   return start + piece.text + (after && goesOn(after, after) ? after.text : '')
 }
@@ -79,11 +87,12 @@ function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piec
   const declared = declaredLabelOf(piece, pieces)
   const shown = part.role === 'radio' || kind === 'field' || declared.some(isPlain) ? declared.filter(isWording) : []
   const label =
-    shown.length > 0 ? shown : [(kind === 'box' ? labelNextTo(piece) : labelBefore(piece, pieces)) ?? []].flat()
+    shown.length > 0 ? shown : [(kind === 'box' ? labelNextTo(piece) : fieldLabelOf(piece, pieces)) ?? []].flat()
   // A help text or a unit may be between the name of a row and its only field.
   const isOnlyField =
     kind === 'field' && piece.row && shown.length === 0 && line.every(one => one === piece || one.kind !== 'field')
-  const rowName = isOnlyField ? line.slice(0, line.indexOf(piece)).find(isWording) : undefined
+  const rowName =
+    isOnlyField && !headingOf(piece, pieces)?.length ? line.slice(0, line.indexOf(piece)).find(isWording) : undefined
   // A label may go on with a description on its next line, or with a unit after the field.
   const isAfter = (one: Piece): boolean => line.indexOf(one) > line.indexOf(piece)
   const title = label.filter(one => label[0] && one.line === label[0].line && isAfter(one) === isAfter(label[0]))
@@ -91,6 +100,13 @@ function input(piece: Piece, labels: Map<string | undefined, Part>, pieces: Piec
   const isStyled = kind === 'box' && (part.isUnseen || part.box.width <= 1)
   const target = (isStyled && labels.get(part.labels?.[0])) || part
   return { ...piece, kind, names: names.flatMap(name => name || []), piece, label, target }
+}
+
+/** Under headings, the cell before a field is just another column. */
+function fieldLabelOf(field: Piece, pieces: Piece[]): Piece | undefined {
+  const before = labelBefore(field, pieces)
+  const isColumn = before?.line === field.line && before.cell !== field.cell && headingOf(field, pieces)?.length
+  return isColumn ? namesOfRow(field, pieces)[0] : before
 }
 
 function textOf(pieces: Piece[]): string {

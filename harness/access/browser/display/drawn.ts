@@ -24,12 +24,15 @@ export interface Drawn {
   url?: string
   /** equal for the parts of a grid's row, whose fixed columns are drawn separately */
   rowKey?: string
+  /** the classes, image address and text of an element that may be an icon */
+  icon?: { marks: string; ligature: string }
   isBlock?: boolean
   /** it is transparent, clipped away, or off the screen */
   isUnseen?: boolean
   isDecoration?: boolean
   isDisabled?: boolean
   isModal?: boolean
+  isStruck?: boolean
   isUppercase?: boolean
   keepsBreaks?: boolean
   /** it looks or is marked as clickable */
@@ -48,6 +51,7 @@ export function drawnInFrame(): string {
   const registry = ((globalThis as Registry)[Symbol.for('haywire')] ??= { refs: new WeakMap(), elements: new Map() })
   registry.elements.clear()
   const all: Drawn[] = []
+  const document = unshadowed(globalThis.document)
   const range = document.createRange()
   const labelled = new Map<Element | null, Element[]>()
   noteLabels(document)
@@ -82,8 +86,20 @@ export function drawnInFrame(): string {
     Object.assign(list, { toJSON: undefined })
   return JSON.stringify(all)
 
-  function visit(element: Element, parentIndex: number, isInUnseen: boolean): void {
-    const style = getComputedStyle(element)
+  /** A field's name hides the property of that name on its form, and so does a form's name on the document. */
+  function unshadowed<T extends Node>(node: T): T {
+    if (!(node instanceof HTMLFormElement) && node !== (globalThis.document as Node)) return node
+    return new Proxy(node, {
+      get(_, key) {
+        const value: unknown = Reflect.get(Object.getPrototypeOf(node) as object, key, node)
+        return typeof value === 'function' ? (value.bind(node) as unknown) : value
+      },
+    })
+  }
+
+  function visit(node: Element, parentIndex: number, isInUnseen: boolean): void {
+    const element = unshadowed(node)
+    const style = getComputedStyle(node)
     const role = roleOf(element)
     const labels = labelsOf(element)
     const isBox = ['checkbox', 'radio', 'switch'].includes(role)
@@ -99,7 +115,7 @@ export function drawnInFrame(): string {
       parentIndex,
       role: isVisible || isStyled ? role : 'div',
       box,
-      ref: refOf(element),
+      ref: refOf(node),
       names: ['aria-label', 'placeholder', 'alt', 'title'].flatMap(name => element.getAttribute(name) || []),
       labels: labels.map(refOf),
       isBlock: !['inline', 'contents'].includes(style.display),
@@ -107,11 +123,17 @@ export function drawnInFrame(): string {
       isDecoration: element.ariaHidden === 'true' || /\bmaterial-(?:icons|symbols)/.test(element.classList.value),
       isDisabled: element.matches(':disabled, [aria-disabled=true]'),
       isModal: isVisible && element.matches(':modal, [aria-modal=true]'),
+      isStruck: style.textDecorationLine.includes('line-through'),
       isUppercase: style.textTransform === 'uppercase',
       keepsBreaks: /^(?:pre|break-spaces)/.test(style.whiteSpace),
       hasHand: isVisible && (style.cursor === 'pointer' || element.matches('a:not([name]), [onclick]:not(body)')),
     }
     if (text !== undefined && isVisible) own.text = text
+    if (isVisible && element.matches('svg, img, :is(i, span, em, mat-icon):not(:has(*))'))
+      own.icon = {
+        marks: `${element.classList.value} ${element.getAttribute('src')?.slice(-80) ?? ''}`,
+        ligature: element.textContent.trim(),
+      }
     if (isBox) own.checked = stateOf(element)
     if (
       element instanceof HTMLAnchorElement &&
@@ -123,12 +145,12 @@ export function drawnInFrame(): string {
       own.rowKey = `${refOf(element.closest('table, [role$=grid], [role=table]') ?? element)} ${element.ariaRowIndex}`
     const index = all.push(own) - 1
     if (text !== undefined || role === 'iframe') return
-    if (isVisible) addGenerated(element, '::before', index, box)
+    if (isVisible) addGenerated(node, '::before', index, box)
     const hasInk = style.color !== 'rgba(0, 0, 0, 0)' || style.backgroundClip === 'text'
     for (const child of childrenOf(element))
-      if (child.nodeType === 1) visit(child as Element, index, isVisible ? isUnseen : isInUnseen)
+      if (unshadowed(child).nodeType === 1) visit(child as Element, index, isVisible ? isUnseen : isInUnseen)
       else if (child.nodeType === 3 && isVisible && hasInk) addText(child, index)
-    if (isVisible) addGenerated(element, '::after', index, box)
+    if (isVisible) addGenerated(node, '::after', index, box)
   }
 
   function roleOf(element: Element): string {
@@ -223,7 +245,7 @@ export function drawnInFrame(): string {
 
   function addGenerated(element: Element, side: string, parentIndex: number, box: Box): void {
     const style = getComputedStyle(element, side)
-    const text = /^"([^"\\]+)"$/.exec(style.content)?.[1]
+    const text = /^"([^"\\]+)"(?: \/ ".*")?$/.exec(style.content)?.[1]
     if (text && style.display !== 'none' && style.visibility === 'visible' && style.opacity !== '0')
       all.push({ parentIndex, role: 'generated', text, box })
   }

@@ -1,4 +1,5 @@
 // Groups what a page draws into lines of pieces. A piece is a whole name or value, whatever markup divides it.
+import { isCrossIcon } from '../../http/cross-icons.ts'
 import { sharedHeight, type Box } from '../phrases.ts'
 import { isBox, isButton, isField, type Part } from './parts.ts'
 
@@ -18,6 +19,9 @@ export interface Piece {
   owner: Part | undefined
   /** what joins it to the piece before it, if they are one run of text in which a link begins or ends */
   joint?: '' | ' '
+  /** it begins another line of its cell */
+  isBelow?: boolean
+  isStruck: boolean
   isUnseen: boolean
 }
 
@@ -42,7 +46,12 @@ export function piecesOf(parts: Part[]): Piece[] {
       const piece = pieceOf(part, text, rows)
       if (index > 0) isBroken = true
       if (piece.isUnseen) pieces.push(piece)
-      else if (last && !isBroken && continues(last, piece) && (last.owner === piece.owner || isBlank(piece))) {
+      else if (
+        last &&
+        !isBroken &&
+        continues(last, piece) &&
+        ((last.owner === piece.owner && last.isStruck === piece.isStruck) || isBlank(piece))
+      ) {
         append(last, piece)
       } else if (!isBlank(piece)) {
         const key = piece.row?.rowKey ?? piece.row
@@ -50,6 +59,7 @@ export function piecesOf(parts: Part[]): Piece[] {
         else if (last && !isBroken && sharesLine(last, piece)) piece.line = last.line
         if (last && !isBroken && continues(last, piece) && !(last.owner && piece.owner))
           piece.joint = isAttached(last, piece) && !/\s/.test(last.text.slice(-1) + text.charAt(0)) ? '' : ' '
+        if (piece.cell && last?.cell === piece.cell) piece.isBelow = isBroken || !isLevel(last, piece)
         piece.line.push(piece)
         pieces.push((last = piece))
         isBroken = false
@@ -115,6 +125,7 @@ function isCell({ role }: Part): boolean {
 function textsOf(part: Part): string[] {
   if (isBox(part))
     return part.around.slice(1).some(isBox) ? [] : [{ true: '[x]', mixed: '[-]' }[part.checked ?? ''] ?? '[ ]']
+  if (part.around.slice(0, 2).some(isCross)) return part.icon ? ['✘'] : []
   // Icon fonts use private characters.
   const text = part.text?.replaceAll(/[\p{Co}\u00ad\u200b]/gu, '').replaceAll('\u00a0', ' ')
   if (text === undefined) return []
@@ -122,12 +133,18 @@ function textsOf(part: Part): string[] {
   return part.around[1]?.keepsBreaks ? text.split('\n') : [text.replaceAll(/\s+/g, ' ')]
 }
 
+/** A cross that can be clicked closes or deletes something, and one with a description is read as that. */
+function isCross({ icon, names = [], around }: Part): boolean {
+  if (!icon || names.length > 0 || !isCrossIcon(icon.marks, icon.ligature)) return false
+  return !around.some(isButton) && [undefined, 'row'].includes(around.findLast(({ hasHand }) => hasHand)?.role)
+}
+
 function pieceOf(part: Part, text: string, rows: Set<Part>): Piece {
   const { around, role } = part
   const element = (part.ref && !isBox(part) ? part : around[1]) ?? part
   const box = isBox(part) && (part.box.height <= 1 || part.box.x < 0) ? element.box : part.box
   const row = around.findLast(outer => rows.has(outer))
-  const isImage = role === 'image' || around.slice(0, 2).some(({ isDecoration }) => isDecoration)
+  const isImage = role === 'image' || isCross(part) || around.slice(0, 2).some(({ isDecoration }) => isDecoration)
   return {
     kind: isBox(part) ? 'box' : isField(part) ? 'field' : isImage ? 'image' : 'text',
     text,
@@ -139,6 +156,7 @@ function pieceOf(part: Part, text: string, rows: Set<Part>): Piece {
     row,
     cell: row && around.slice(0, around.indexOf(row)).findLast(isCell),
     owner: around.find(isButton) ?? around.findLast(({ hasHand }) => hasHand),
+    isStruck: !isBox(part) && around.some(({ isStruck }) => isStruck),
     isUnseen: element.isUnseen === true,
   }
 }
@@ -177,7 +195,10 @@ function isHyphenated(last: Piece, next: Piece): boolean {
 
 /** A paragraph that wraps is one line, so that the window's width does not matter. */
 function sharesLine(last: Piece, next: Piece): boolean {
-  if (last.row || last.part.frame !== next.part.frame) return false
+  return !last.row && last.part.frame === next.part.frame && isLevel(last, next)
+}
+
+function isLevel(last: Piece, next: Piece): boolean {
   return (
     isInOneBlock(last, next) || overlap(last.end, next.box) || (overlap(last.box, next.box) && next.box.x > last.box.x)
   )

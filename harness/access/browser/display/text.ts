@@ -1,4 +1,6 @@
 // Writes a page as lines of text, with the values of its fields and the state of its boxes.
+import { cross } from '../../../text/words.ts'
+import { linesOfRow } from '../../http/row-lines.ts'
 import { nameOf } from './choose.ts'
 import { bareName, type Control } from './controls.ts'
 import type { Display } from './display.ts'
@@ -41,13 +43,14 @@ function written(lines: Piece[][], say: (piece: Piece) => string): string {
   const write = (piece: Piece, index: number): string => {
     // A field's own line breaks must not divide its row.
     const text = piece.row ? say(piece).replaceAll('\n', ' ') : say(piece)
-    if (index > 0) return (piece.joint ?? ' ') + text.trim()
+    if (index > 0)
+      return (piece.line[piece.line.indexOf(piece) - 1]?.isStruck ? ' ' : (piece.joint ?? ' ')) + text.trim()
     return piece.part.around[1]?.keepsBreaks ? text.trimEnd() : text.trim()
   }
   return lines
     .map(line =>
       line
-        .filter(({ text }) => text.trim() !== '')
+        .filter(({ text, isStruck }) => text.trim() !== '' && !isStruck)
         .map(write)
         .join(''),
     )
@@ -57,8 +60,10 @@ function written(lines: Piece[][], say: (piece: Piece) => string): string {
 
 /** Puts each box on the line of its label. A box that only selects its row comes last, and only if it is ticked. */
 function arranged({ pieces, controls }: Display): { lines: Piece[][]; unchecked: Piece[][] } {
-  const lines = new Map([...new Set(pieces.map(({ line }) => line))].map(line => [line, [...line]]))
-  const unchecked: Piece[][] = []
+  const lines = new Map(
+    [...new Set(pieces.map(({ line }) => line))].map(line => [line, line.map(one => setApart(one, pieces))]),
+  )
+  const denied: { line: Piece[]; box: Piece; label: Piece[] }[] = []
   for (const control of controls) {
     const { piece: box, kind, part } = control
     if (kind !== 'box' || !box) continue
@@ -69,17 +74,55 @@ function arranged({ pieces, controls }: Display): { lines: Piece[][]; unchecked:
       own.splice(own.indexOf(box), 1)
       if (!isSelector || part.checked === 'true') line.push(box)
     }
-    const isPart = (one: Piece): boolean => one === box || label.includes(one)
-    if (part.checked !== 'true' && label.length > 0)
-      unchecked.push(line.slice(line.findIndex(isPart), line.findLastIndex(isPart) + 1))
+    if (part.checked !== 'true' && label.length > 0) denied.push({ line, box, label })
   }
-  return { lines: [...lines.values()], unchecked }
+  const unchecked = denied.flatMap(({ line, box, label }) => {
+    const isPart = (one: Piece): boolean => one === box || label.includes(one)
+    return divided(line)
+      .filter(one => one.includes(box))
+      .map(one => one.slice(one.findIndex(isPart), one.findLastIndex(isPart) + 1))
+  })
+  return { lines: [...lines.values()].flatMap(divided), unchecked }
+}
+
+const onlyCross = new RegExp(String.raw`^\s*${cross}\s*$`, 'u')
+
+/** A cross says nothing about its neighbours if it is a button, or alone in a column such as Maintenance. */
+function setApart(piece: Piece, pieces: Piece[]): Piece {
+  if (!onlyCross.test(piece.text)) return piece
+  const { owner, cell, line } = piece
+  const isAloneIn = (ref: string | undefined): boolean => piecesIn(ref, pieces).length === 1
+  const heading = headingOf(piece, pieces)?.find(isWording)?.text
+  const isOtherColumn =
+    heading &&
+    isAloneIn(cell?.ref) &&
+    line.length > 2 &&
+    !switching.test(heading) &&
+    !/result|health|\bok\b/i.test(heading)
+  const text = `(${piece.text.trim()})`
+  return isOtherColumn || isAloneIn(owner?.ref) ? { ...piece, text, styled: text } : piece
+}
+
+function divided(line: Piece[]): Piece[][] {
+  if (!line.some(({ isBelow }) => isBelow)) return [line]
+  const cells = [...Map.groupBy(line, ({ cell }) => cell)].map(([cell, own]) => {
+    const entries = own.map(({ part }) =>
+      part.around.findLast(({ role, around }) => ['li', 'listitem'].includes(role) && cell && around.includes(cell)),
+    )
+    const begins = (one: Piece, index: number): boolean =>
+      entries[index] ? entries[index] !== entries[index - 1] : one.isBelow === true
+    const isMenu = own.every(({ owner }) => owner?.role === 'button')
+    const starts = own.flatMap((one, index) => (index === 0 || (begins(one, index) && !isMenu) ? index : []))
+    return { items: starts.map((start, index) => own.slice(start, starts[index + 1])), isList: entries.every(Boolean) }
+  })
+  return linesOfRow(cells, item => written([item], ({ text }) => text)).map(items => items.flat())
 }
 
 const selecting = /^\s*(?:select|all\b|modify|#|选择|全选|sélect|selezion)/i
 const switching = /\b(?:enabled?|active|on|yes|value|state|status|setting)\b|启用|状态|值|activé|abilitat/i
 
-function selectsRow({ label, names, part }: Control, box: Piece, pieces: Piece[]): boolean {
+/** Whether the box is no setting, but chooses its row for an action. */
+export function selectsRow({ label, names, part }: Control, box: Piece, pieces: Piece[]): boolean {
   const [first, ...rest] = box.line
   if (first !== box || part.role === 'switch') return false
   // A grid of plain elements has no cells.

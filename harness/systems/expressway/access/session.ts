@@ -95,8 +95,7 @@ export class PeerSession {
   async #close(): Promise<void> {
     await this.#entered
     using limit = limited(farewellMs)
-    // A peer that is down has no session to end.
-    await this.#logOut(limit.signal).catch(() => undefined)
+    await this.#browser.noteLogout(this.url, this.#logOut(limit.signal))
     const opened = this.#opened
     this.#opened = undefined
     this.#cookies = []

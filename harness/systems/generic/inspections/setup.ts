@@ -63,16 +63,20 @@ function tryCheck(name: string, check: NamedCheck): Trial {
 }
 
 /** Trials run at the same time. They share one browser, which the last of them closes. */
-let shared: { browser: KeptBrowser; trials: number } | undefined
+let shared: { browser: KeptBrowser; trials: number; lastPage?: Promise<unknown> } | undefined
 
 function withSources({ page }: Source, see: (sources: Sources, signal: AbortSignal) => Promise<string>): Trial {
   return async (access, signal) => {
     const own = (shared ??= { browser: new KeptBrowser(), trials: 0 })
     own.trials += 1
     try {
-      // Its start does not count toward the time that a page has.
-      if (page !== undefined) await own.browser.launched()
-      return await see(new Sources(access, own.browser, undefined, () => mostTimeoutMs / 1000), signal)
+      const trial = (): Promise<string> =>
+        see(new Sources(access, own.browser, undefined, () => mostTimeoutMs / 1000), signal)
+      if (page === undefined) return await trial()
+      // Pages take turns. Neither that wait nor the browser's start counts toward the time that a page has.
+      const turn = Promise.all([own.browser.launched(), own.lastPage]).then(trial)
+      own.lastPage = turn.catch(() => undefined)
+      return await turn
     } finally {
       own.trials -= 1
       if (own.trials === 0) {

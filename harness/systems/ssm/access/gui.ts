@@ -231,13 +231,12 @@ export class SsmGui {
     this.#isIn = false
     this.#browser.farewells.delete(this.#farewell)
     using limit = limited(pageLimitMs * 3 * this.#timeoutFactor, signal)
-    await this.#tab
-      .attempt(async () => {
-        const reader = await this.#load(limit.signal)
-        if ((await this.#loginState(reader, limit.signal)) === 'logged in')
-          await reader.press(this.#label('logOut'), limit.signal)
-      }, limit.signal)
-      .catch(() => undefined)
+    const leaving = this.#tab.attempt(async () => {
+      const reader = await this.#load(limit.signal)
+      if ((await this.#loginState(reader, limit.signal)) === 'logged in')
+        await reader.press(this.#label('logOut'), limit.signal)
+    }, limit.signal)
+    await this.#browser.noteLogout(this.#target.gui.url, leaving)
   }
 
   async #load(signal: AbortSignal): Promise<PageReader> {

@@ -100,9 +100,9 @@ export class ZstackGui {
     // A platform that is down cannot end the session.
     const leaving = this.#tab.attempt(async () => {
       const reader = await this.#load(signal)
-      if ((await this.#loginState(reader, signal)) === 'logged in') await logOut(await this.#tab.page(), reader, signal)
+      return (await this.#loginState(reader, signal)) !== 'logged in' || logOut(await this.#tab.page(), reader, signal)
     }, signal)
-    await Promise.race([leaving, aborted(signal)]).catch(() => undefined)
+    await this.#browser.noteLogout('the web UI', Promise.race([leaving, aborted(signal)]))
     this.#browser.farewells.delete(this.#farewell)
   }
 

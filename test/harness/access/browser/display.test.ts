@@ -6,6 +6,7 @@ import { choose, type Wanted } from '../../../../harness/access/browser/display/
 import { displayOf, type Display } from '../../../../harness/access/browser/display/display.ts'
 import { elementOf } from '../../../../harness/access/browser/display/parts.ts'
 import { maskedTextOf, offeredOn, textOf, uncheckedOn } from '../../../../harness/access/browser/display/text.ts'
+import { isSameValue } from '../../../../harness/access/browser/entries.ts'
 import { logOut } from '../../../../harness/access/browser/logout.ts'
 import { enterValue } from '../../../../harness/access/browser/operate.ts'
 import { PageReader } from '../../../../harness/access/browser/page-reader.ts'
@@ -19,6 +20,19 @@ const tr = (row: string): string => `<tr>${row.startsWith('<t') ? '' : '<td>'}${
 const table = (...rows: string[]): string => `<table>${rows.map(tr).join('')}</table>`
 const flex = (...cells: string[]): string =>
   `<div style="display:flex;gap:9px;align-items:center"><div>${cells.join('</div><div>')}</div></div>`
+
+test.each([
+  ['aa-bb-cc-00-11-22', 'AA:BB:CC:00:11:22', true],
+  ['abcd1234', 'ABCD-1234', true],
+  ['1500', '1,500.0', true],
+  ['30', '30 s', true],
+  ['15', '1.5', false],
+  ['12', '1-2', false],
+  ['0', '', false],
+  ['sales-vpn', 'salesvpn', false],
+])('whether %j is only formatted as %j', (typed, held, isSame) => {
+  expect(isSameValue(typed, held)).toBe(isSame)
+})
 
 describe.skipIf(!findBrowser())('with a browser', () => {
   const browser = new KeptBrowser()
@@ -53,8 +67,26 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     'fw-1 Active<iframe srcdoc="fw-2 Failed"></iframe><iframe hidden srcdoc=Active></iframe>',
     '<p>fw-1 Active<p>fw-2 Failed <i style=opacity:0>Active</i><i style=position:absolute;left:-999px>Active</i>',
     '<p>fw-1 Active<details><summary>fw-2 Failed</summary>Active</details><p style=height:0;overflow:hidden>Active',
+    '<p>fw-1 Active<p>fw-2 <s><b>Active</b></s> Failed',
+    table('fw-1<br>fw-2|Active<br>Failed', '|'),
+    `<form name=createRange>fw-1 Active<br>fw-2 Failed
+      ${['matches', 'childNodes', 'nodeType', 'getAttribute'].map(name => `<input hidden name=${name}>`).join('')}`,
   ])('each peer is a line in %s', async html => {
     expect(textOf(await showing(html))).toBe('fw-1 Active\nfw-2 Failed')
+  })
+
+  const cross = '<i class="fa fa-times" style="padding:5px"></i>'
+  test.each([
+    [table('ha|<ul><li>east Active<li>west Failed</ul>|2'), 'ha east Active 2\nha west Failed 2'],
+    [table('ha|east Active<br>west Failed|2'), 'ha east Active 2\nha west Failed 2'],
+    [table('fw-2<br>10.0.0.2|Peer is not<br>in sync|2'), 'fw-2 10.0.0.2 Peer is not in sync 2'],
+    [`${cross} In sync`, '✘ In sync'],
+    ['<i class=material-icons>cancel</i> In sync', '✘ In sync'],
+    ['<style>p:before { content: "✘" / "" }</style><p>In sync', '✘ In sync'],
+    [`Saved <a href=#>${cross}</a> <button>✖</button>`, 'Saved (✖)'],
+    [table('<th>Name<th>Role<th>Drain', `fw-2|Active|${cross}`), 'Name Role Drain\nfw-2 Active (✘)'],
+  ])('the lists and icons of %s', async (html, text) => {
+    expect(textOf(await showing(html))).toBe(text)
   })
 
   test('a cell that spans rows is on each of their lines', async () => {
@@ -106,14 +138,35 @@ describe.skipIf(!findBrowser())('with a browser', () => {
 
   const deleteDemo: Wanted = { action: 'click', name: 'Delete', beside: 'demo' }
   const onlyBeside = (name: string): string => `there is no "Delete" beside "demo", only beside "${name}"`
+  const mention = '"demo" is not the name of its row; if you mean that row, write "sales"'
+  const asSpare = `${mention} or "Spare: demo"`
 
   test.each<[string, Wanted, string]>([
+    [table(`demo*|${button}`), deleteDemo, onlyBeside('demo*')],
+    [table(`<a href=/>demo</a> *|${button}`), deleteDemo, onlyBeside('demo *')],
+    [table('<th>Spare<th>Name<th>', `demo|sales|${button}`), deleteDemo, asSpare],
+    [table('Pool|Spare|', `sales|demo|${button}`), deleteDemo, asSpare],
+    [table('<th><th>Pool<th>Spare', `${box}|sales|demo`), { action: 'tick', name: 'demo' }, asSpare],
+    [table(`sales|demo|${button}`), deleteDemo, mention],
+    [table(`sales<br>demo|${button}`), deleteDemo, mention],
+    [flex('sales', 'demo', button), deleteDemo, mention],
+    ['<table><tr onclick=""><td>sales<td>demo</table>', { action: 'click', name: 'demo' }, mention],
+    [
+      table('<th>Pool<th>Spare<th>Weight', 'sales|demo|<input>'),
+      { action: 'fill', name: 'demo' },
+      'there is no field "demo", only "sales"',
+    ],
+    [
+      flex('a', '<button disabled>Delete</button>') + flex('b', button),
+      { action: 'click', name: 'Delete' },
+      '"Delete" matches 2 times, beside "a", "b"',
+    ],
     [table(`demo-production|${button}`), deleteDemo, onlyBeside('demo-production')],
     [table(`<mark>demo</mark>-production|${button}`), deleteDemo, onlyBeside('demo-production')],
     [table(`<a href=/>demo</a>-production|${button}`), deleteDemo, onlyBeside('demo-production')],
     [table(`<b>demo</b> old|${button}`), deleteDemo, onlyBeside('demo old')],
     [table(`<a href=/>demo</a> (old)|${button}`), deleteDemo, onlyBeside('demo (old)')],
-    [table('<th>Name<th>Owner<th>', `sales|demo|${button}`), deleteDemo, onlyBeside('sales')],
+    [table('<th>Name<th>Spare<th>', `sales|demo|${button}`), deleteDemo, asSpare],
     [
       `<label>${box} Erase <a href=/>all</a></label>`,
       { action: 'tick', name: 'Erase' },
@@ -124,7 +177,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     [`demo <a href=/>Edit</a><br>sales ${button}`, deleteDemo, onlyBeside('sales')],
     [`demo <a href=/>Edit</a> sales ${button}`, deleteDemo, onlyBeside('sales')],
     [flex('demo', `sales ${button}`), deleteDemo, onlyBeside('sales')],
-    [table('demo|root|', `sales|demo|${button}`), deleteDemo, 'several rows show "demo"'],
+    [table('demo|root|', `demo|sales|${button}`), deleteDemo, 'several rows show "demo"'],
     [table('demo|<button disabled>Delete</button>'), deleteDemo, '"Delete" beside "demo" is disabled'],
     [
       table('a|<a href=#>Delete</a>', 'b|<a href=#>Delete</a>'),
@@ -150,6 +203,15 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   })
 
   test.each<[string, Wanted]>([
+    [table(`sales|demo|${button}`, `demo|sales|${meant}`), deleteDemo],
+    [table('<th>#<th>Status<th>Pool<th>', `1|Draining|● demo|${meant}`), deleteDemo],
+    [table(`${meant}|1|up|demo`), deleteDemo],
+    [table(`<td rowspan=2>fw-1|sales|${button}`, `demo|${meant}`), deleteDemo],
+    [table(`fw-1|up|sales ${button}<br>demo ${meant}`), deleteDemo],
+    [
+      table('<th>Name<th>Spare<th>', `demo|sales|${button}`, `sales|demo|${meant}`),
+      { ...deleteDemo, beside: 'Spare: demo' },
+    ],
     [table(`demo-production|${button}`, `demo<br>10.0.0.1|${meant}`), deleteDemo],
     [`sales ${button}<br>demo - <a href=/>Edit</a> ${meant}`, deleteDemo],
     [flex('sales', '1 user', button) + flex('demo', '2 users', meant), deleteDemo],
@@ -172,6 +234,33 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     await showing('<select><option>On<option>Offline<option>On</select>')
     const list = await page.waitForSelector('select')
     await expect(enterValue(list, option, { signal: untilEnd(), timeout: 0 })).rejects.toThrow(message)
+  })
+
+  const go = '<button onclick="document.title = `sent`">Go</button>'
+  async function sending(html: string): Promise<string> {
+    await showing(html + go)
+    await reader.tick('Sync', untilEnd())
+    await reader.fill('Name', 'demo', untilEnd())
+    await reader.press('Go', untilEnd())
+    return page.title()
+  }
+  const form = (field: string): string => `<p><input type=checkbox id=sync> Sync<p>Name <input ${field}>`
+
+  test.each([
+    [form('maxlength=3'), 'the page cut "Name" to 3 characters'],
+    [form('onchange="value += `-production`"'), 'the page put another value into "Name"'],
+    [form('oninput="sync.checked = false"'), 'the page cleared "Sync" again'],
+    [
+      `${table(`${box}|Sync|up`, `${ticked}|sales|up`)}Name <input>`,
+      'other rows are selected too: "sales"; add `tick` or `untick` for each',
+    ],
+  ])('the form %s is not sent', async (html, message) => {
+    await expect(sending(html)).rejects.toThrow(message)
+    expect(await page.title()).toBe('')
+  })
+
+  test('a form that only formats a value is sent', async () => {
+    expect(await sending(form('onchange="value = value.toUpperCase()"'))).toBe('sent')
   })
 
   test('a styled box is ticked through its label, and only once', async () => {

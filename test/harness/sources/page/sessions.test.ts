@@ -29,6 +29,17 @@ test.each<[Source, boolean]>([
   expect(withLogin(source, target, 'https://192.0.2.10').loginSteps).toBe(inherits ? loginSteps : undefined)
 })
 
+test('a session that stays open is named once', async () => {
+  using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const browser = new KeptBrowser()
+  for (const gui of ['fw-1', 'fw-2', 'fw-2']) await browser.noteLogout(gui, Promise.resolve(gui === 'fw-1'))
+  expect(write.mock.calls).toEqual([
+    [
+      'warning: Haywire could not log out of fw-2, so its session may still be open (it has no single logout control)\n',
+    ],
+  ])
+})
+
 describe.skipIf(!findBrowser())('with a browser', () => {
   const browser = new KeptBrowser()
   let body = ''
@@ -39,6 +50,9 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     if (method === 'POST' || url === '/logout' || (url === '/gui/reboot' && headers.cookie)) changes.push(url)
     if (url === '/crash') return void socket.destroy()
     if (url === '/error') return void response.writeHead(500).end('Sorry')
+    if (url === '/denied') return void response.writeHead(403).end()
+    if (url === '/standby')
+      return void response.writeHead(302, { location: `http://localhost:${socket.localPort}/` }).end()
     if (url === '/login') return void response.writeHead(303, { location: headers.referer, 'set-cookie': 'in=1' }).end()
     if (!url.startsWith('/gui/')) return void response.end(body)
     if (!headers.cookie) return void response.end('<form method=post action=/login>User <input></form>')
@@ -58,9 +72,10 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     more: { isAction?: boolean; browser?: KeptBrowser } = {},
   ): Promise<Output> {
     const page = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`
-    const target = { nodes: [] } as unknown as SourceTarget
+    const nodes = ['127.0.0.1', 'localhost'].map(name => ({ name, addresses: { public: name } }))
+    const target = { nodes } as unknown as SourceTarget
     const reading = { key: `checks.${path}`, target, browser, pods: undefined, signal: untilEnd(), limitS: 20 }
-    return readPage({ ...source, page }, {}, { ...reading, ...more })
+    return readPage({ ...source, page }, { node: target.nodes[0] }, { ...reading, ...more })
   }
 
   test('a page never comes from the cache', async () => {
@@ -76,7 +91,8 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   const doing = (script: string): string => `<button onclick="${script}">Go</button>`
   test.each([
     ['<form method=post action=/error><button>Go</button></form>', {}, '/error answered 500', undefined, ['/error']],
-    [doing(post('/error')), {}, '/error answered 500', undefined, ['/error']],
+    [doing(post('/denied')), {}, '/denied answered 403', true, ['/denied']],
+    [doing(`alert('Sync failed')`), {}, 'the page reported "Sync failed"; add `confirm` if that is expected', true, []],
     [doing(post('/crash')), {}, '/crash gave no answer', true, ['/crash']],
     [
       doing(`confirm('Sure?') && confirm('Erase. Sure?') && ${post('/erase')}`),
@@ -88,8 +104,18 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   ])('the steps stop after %s', async (html, keys, why, isUnknown, sent) => {
     body = html
     const steps = [{ click: 'Go', ...keys }, { click: 'Go' }]
-    const { failure, unanswered } = await read('/', { steps }, { isAction: true })
+    const { failure, unanswered, isUntouched } = await read('/', { steps }, { isAction: true })
     expect([failure, unanswered, changes]).toEqual([`failed (${why})`, isUnknown, sent])
+    expect(isUntouched).toBeUndefined()
+  })
+
+  test.each([
+    ['/', 'the page cut "Name" to 3 characters'],
+    ['/standby', 'it redirects to localhost, which may be another node'],
+  ])('an action on %s changes nothing, because %s', async (path, why) => {
+    body = '<form method=post>Name <input maxlength=3></form>'
+    const output = await read(path, { steps: [{ fill: 'Name', with: 'demo', enter: true }] }, { isAction: true })
+    expect([output.failure, output.isUntouched, changes]).toEqual([`failed (${why})`, true, []])
   })
 
   test('pages share one login, which is typed into no other form, repeats no action, and ends', async () => {

@@ -1,0 +1,71 @@
+// Decides which texts of a row name it. Any other text, such as its owner or fallback, may name another object.
+import { isWording } from './labels.ts'
+import { piecesIn, tableOf, type Piece } from './pieces.ts'
+
+const oneOf = (...words: string[]): RegExp => new RegExp(String.raw`^\P{L}*(?:${words.join('|')})\P{L}*$`, 'iu')
+
+const nameHeading = oneOf('name|名称|nome?')
+const keyHeading = oneOf('(?:uu)?id|user(?: ?name)?|login|host ?name')
+const addressHeading = oneOf('(?:uu)?id|(?:host |物理机 ?)?ip(?: address|地址)?|serial(?: number)?')
+/** Such columns and texts often come before the name. */
+const leadingHeading = oneOf('|no|seq|index|priority|status|state|health|enabled?|actions?|序号|状态')
+const leadingText = oneOf('up|down|ok|on|off|(?:in)?active|standby|o(?:n|ff)line|(?:en|dis)abled?|edit|view|delete')
+const referring =
+  /\b(?:owner|by|of|from|to|on|for|parent|source|target|fallback|backup|failover|description|comment|notes?)\b/i
+
+/** Takes the texts of one row, in order. The best name comes first. */
+export function namesAmong(texts: Piece[], pieces: Piece[]): Piece[] {
+  const cells = texts
+    .filter((one, index) => !one.cell || texts[index - 1]?.cell !== one.cell || isCaption(texts[index - 1]))
+    .map(piece => ({ piece, column: columnOf(piece, pieces) }))
+  const under = (heading: RegExp): typeof cells => cells.filter(({ column = '' }) => heading.test(column))
+  const main = cells.findIndex(({ piece, column }) => !precedesName(piece, column))
+  const first = cells
+    .slice(0, Math.max(0, main) + 1)
+    .filter(({ column = '' }, index) => index === 0 || !referring.test(column))
+    .reverse()
+  const named = under(nameHeading)
+  const names = named.length > 0 ? [...named, ...under(keyHeading).filter(one => first.includes(one))] : first
+  return [...names, ...under(addressHeading)].map(({ piece }) => piece)
+}
+
+/** The names of the table row that has this piece. */
+export function namesOfRow({ line }: Piece, pieces: Piece[]): Piece[] {
+  return namesAmong(line.filter(isWording), pieces)
+}
+
+/** The heading above it, even if the markup does not declare one. */
+export function columnOf(piece: Piece, pieces: Piece[]): string | undefined {
+  const { x, width } = (piece.cell ?? piece.part.around.find(({ isBlock }) => isBlock) ?? piece).box
+  const headings = headingsAbove(piece, pieces).filter(({ box }) => x - 2 <= box.x && box.x < x + width)
+  return (headings.find(isWording) ?? headings.find(({ kind }) => kind === 'text'))?.text.trim()
+}
+
+function headingsAbove({ row, line, part }: Piece, pieces: Piece[]): Piece[] {
+  const item = part.around.find(outer => line.every(one => one.part.around.includes(outer)))
+  const list = row ? tableOf(row) : item?.around[1]
+  const first = piecesIn(list?.ref, pieces).find(one => one.line.length > 1)
+  if (!first) return []
+  // Headings that stay in view while the rows scroll are a table of their own.
+  const lines = [first.line, pieces[pieces.indexOf(first) - 1]?.line ?? []]
+  const looksLikeHeadings =
+    first.line.every(({ kind, owner }) => kind === 'text' && !owner) ||
+    first.line.some(({ text }) => nameHeading.test(text))
+  const headings = lines.find(one => one.at(-1)?.cell?.role === 'columnheader') ?? (looksLikeHeadings ? first.line : [])
+  return headings === line ? [] : headings
+}
+
+function precedesName(piece: Piece, column: string | undefined): boolean {
+  const { text, cell, row } = piece
+  const spansRows = cell && row && cell.box.height > 1.5 * row.box.height && row.box.height > 0
+  if (spansRows || isCaption(piece)) return true
+  const isNumber = /^\W*\d+\W*$/.test(text)
+  if (column === undefined) return isNumber || leadingText.test(text)
+  return leadingHeading.test(column) || (isNumber && keyHeading.test(column))
+}
+
+/** As `Pool:` is in `Pool: demo`. */
+function isCaption(piece: Piece | undefined): boolean {
+  if (!piece || piece.line.find(isWording) !== piece) return false
+  return nameHeading.test(piece.text) || (/^\s*\p{Lu}[\p{L} ]+:\s*$/u.test(piece.text) && !referring.test(piece.text))
+}
