@@ -35,6 +35,7 @@ export function remainingChangesIn(outline: Outline): RemainingChange[] {
     if (phase !== 'begin' || !change || undone.has(change.lease ?? '')) return []
     const { what, node, undo, byPerson } = change
     const end = steps.find((one, at) => at > index && one.step === step)
+    if (end?.change?.untouched) return []
     const around = steps.findLast((one, at) => at < index && one.planStep)
     const withUndo = end?.change?.uncertain ? 'uncertain' : 'not-undone'
     const withoutUndo = end?.outcome === 'pass' ? 'no-undo' : 'unfinished'

@@ -57,6 +57,7 @@ export const stepEvent = z
         byPerson: z.literal(true).optional(),
         lease: z.string().optional().describe('Its id in the journal, if it has an undo.'),
         undo: z.string().optional(),
+        untouched: z.literal(true).optional().describe('The step was refused before it had changed anything.'),
         uncertain: z.literal(true).optional().describe('The step may not have made it, so the undo is not run.'),
       })
       .optional()

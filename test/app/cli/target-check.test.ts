@@ -210,6 +210,7 @@ test('`power` that leaves a node out is worth what it would be with all of them'
 
 const refusing = {
   farewells: new Set(),
+  noteLogout: async () => undefined,
   launched: async () => ({
     newContext: async () => ({
       addInitScript: async () => undefined,
@@ -220,6 +221,7 @@ const refusing = {
       newCDPSession: async () => ({ send: async () => undefined }),
       newPage: async () => ({
         isClosed: () => false,
+        setExtraHTTPHeaders: async () => undefined,
         addInitScript: async () => undefined,
         on: () => undefined,
         goto: () => Promise.reject(new Error('page.goto: net::ERR_CONNECTION_REFUSED')),

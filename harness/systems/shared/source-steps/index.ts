@@ -186,6 +186,7 @@ export class Steps implements SourceSteps {
           output = answer.value
           isMade = hasMadeChange(reader.source, answer)
           if (undo && !isMade) change.uncertain = true
+          if (answer.output.isUntouched) change.untouched = true
           return reader.concluded([answer])
         },
       })

@@ -12,7 +12,7 @@ const signal = new AbortController().signal
 /** A browser whose page is there, until it is killed. */
 function browser(): { kept: KeptBrowser; kill(): void } {
   let alive = true
-  const page = { isClosed: () => !alive }
+  const page = { isClosed: () => !alive, setExtraHTTPHeaders: async () => undefined }
   const context = {
     addInitScript: async () => undefined,
     addCookies: async () => undefined,
