@@ -107,11 +107,11 @@ function refuseMention({ action, name, beside }: Wanted, display: Display): void
       : matching({ action, name }, display)
   for (const place of placesOf(words, display)) {
     const control = offered.find(one => isBeside(place, one, pieces))
-    const rowName = control && rowNameOf(control, display)
-    if (rowName === undefined) continue
+    if (!control) continue
     const column = beside !== undefined || action === 'tick' ? columnOf(place, pieces) : undefined
-    const other = column === undefined ? '' : ` or ${say(`${bareName(column)}: ${String(words)}`)}`
-    throw new Error(`${say(words)} is not the name of its row; if you mean that row, write ${say(rowName)}${other}`)
+    const names = [rowNameOf(control, display), column && `${bareName(column)}: ${String(words)}`]
+    const advice = names.flatMap(one => (one ? say(one) : [])).join(' or ')
+    if (advice) throw new Error(`${say(words)} is not the name of its row; if you mean that row, write ${advice}`)
   }
 }
 

@@ -41,6 +41,8 @@ export function labelNextTo(box: Piece): Piece | undefined {
 export function isBeside(name: Piece, control: Spot, pieces: Piece[]): boolean {
   if (name.part.frame !== control.part.frame) return false
   if ((name.row?.rowKey ?? name.row) !== (control.row?.rowKey ?? control.row)) return false
+  const menu = name.part.around.find(({ role }) => ['nav', 'navigation', 'aside'].includes(role))
+  if (menu && !control.part.around.includes(menu)) return false
   if (name.cell !== control.cell) return true
   if (![name.box, name.end].some(box => sharedHeight(box, control.box) > 2)) return false
   // In `demo Edit sales Delete`, another item begins after the first one's buttons.

@@ -5,11 +5,14 @@ import { piecesIn, tableOf, type Piece } from './pieces.ts'
 const oneOf = (...words: string[]): RegExp => new RegExp(String.raw`^\P{L}*(?:${words.join('|')})\P{L}*$`, 'iu')
 
 const nameHeading = oneOf('name|名称|nome?')
-const keyHeading = oneOf('(?:uu)?id|user(?: ?name)?|login|host ?name')
+const keyHeading = oneOf('(?:uu)?id|user(?: ?name)?|login|account|host ?name')
 const addressHeading = oneOf('(?:uu)?id|(?:host |物理机 ?)?ip(?: address|地址)?|serial(?: number)?')
 /** Such columns and texts often come before the name. */
 const leadingHeading = oneOf('|no|seq|index|priority|status|state|health|enabled?|actions?|序号|状态')
-const leadingText = oneOf('up|down|ok|on|off|(?:in)?active|standby|o(?:n|ff)line|(?:en|dis)abled?|edit|view|delete')
+const leadingText = oneOf(
+  'up|down|ok|on|off|(?:in)?active|standby|o(?:n|ff)line|(?:en|dis)abled?|edit|view|delete|clone|copy',
+)
+const groupHeading = oneOf('type|role|group|zone|site|tenant')
 const referring =
   /\b(?:owner|by|of|from|to|on|for|parent|source|target|fallback|backup|failover|description|comment|notes?)\b/i
 
@@ -19,13 +22,25 @@ export function namesAmong(texts: Piece[], pieces: Piece[]): Piece[] {
     .filter((one, index) => !one.cell || texts[index - 1]?.cell !== one.cell || isCaption(texts[index - 1]))
     .map(piece => ({ piece, column: columnOf(piece, pieces) }))
   const under = (heading: RegExp): typeof cells => cells.filter(({ column = '' }) => heading.test(column))
-  const main = cells.findIndex(({ piece, column }) => !precedesName(piece, column))
-  const first = cells
+  const headings = (texts[0] ? headingsAbove(texts[0], pieces) : []).filter(isWording).map(({ text }) => text.trim())
+  const isGroup = (column = ''): boolean =>
+    /^owner$/i.test(column) || (groupHeading.test(column) && headings.some(one => /\bname$/i.test(one)))
+  // If the cell of the name is empty, a field or a symbol, the next column does not take its place.
+  const last = headings.findIndex(
+    one =>
+      !leadingHeading.test(one) &&
+      !isGroup(one) &&
+      !cells.some(({ piece, column }) => column === one && precedesName(piece, one)),
+  )
+  const early = cells.filter(({ column = '' }) => !isGroup(column) && (last < 0 || headings.indexOf(column) <= last))
+  const main = early.findIndex(({ piece, column }) => !precedesName(piece, column))
+  const first = early
     .slice(0, Math.max(0, main) + 1)
-    .filter(({ column = '' }, index) => index === 0 || !referring.test(column))
+    .filter(one => one === cells[0] || !referring.test(one.column ?? ''))
     .reverse()
-  const named = under(nameHeading)
-  const names = named.length > 0 ? [...named, ...under(keyHeading).filter(one => first.includes(one))] : first
+  const names = headings.some(one => nameHeading.test(one))
+    ? [...under(nameHeading), ...under(keyHeading).filter(one => first.includes(one))]
+    : first
   return [...names, ...under(addressHeading)].map(({ piece }) => piece)
 }
 

@@ -145,6 +145,8 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     [table(`demo*|${button}`), deleteDemo, onlyBeside('demo*')],
     [table(`<a href=/>demo</a> *|${button}`), deleteDemo, onlyBeside('demo *')],
     [table('<th>Spare<th>Name<th>', `demo|sales|${button}`), deleteDemo, asSpare],
+    [table('<th>Pool<th>Spare<th>', `*|demo|${button}`), deleteDemo, mention.replace('sales', 'Spare: demo')],
+    [table('<th>Group<th>Pool name<th>', `demo|sales|${button}`), deleteDemo, `${mention} or "Group: demo"`],
     [table('Pool|Spare|', `sales|demo|${button}`), deleteDemo, asSpare],
     [table('<th><th>Pool<th>Spare', `${box}|sales|demo`), { action: 'tick', name: 'demo' }, asSpare],
     [table(`sales|demo|${button}`), deleteDemo, mention],
@@ -205,6 +207,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   test.each<[string, Wanted]>([
     [table(`sales|demo|${button}`, `demo|sales|${meant}`), deleteDemo],
     [table('<th>#<th>Status<th>Pool<th>', `1|Draining|● demo|${meant}`), deleteDemo],
+    [flex('<nav>Pools</nav>', `demo ${meant}`), deleteDemo],
     [table(`${meant}|1|up|demo`), deleteDemo],
     [table(`<td rowspan=2>fw-1|sales|${button}`, `demo|${meant}`), deleteDemo],
     [table(`fw-1|up|sales ${button}<br>demo ${meant}`), deleteDemo],
