@@ -63,6 +63,7 @@ test.for([
   const { folder, context, lit } = pdu(driver, 'locked-3')
   await expect(powerOffKind.heal({}, node, context)).rejects.toThrow('exited with 1')
   expect(lit()).toEqual(['2'])
+  await expect(powerOffKind.heal({}, node, context)).rejects.toThrow('exited with 1')
   rmSync(join(folder, 'locked-3'))
   await powerOffKind.heal({}, node, context)
   expect(lit()).toEqual(['2', '3'])
