@@ -43,6 +43,8 @@ export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>
   if (!asserted || upgrades || isUnsettled(view) || phaseAt(view, last).name !== 'failed-over') return undefined
   // The peers' side of a partition does nothing to them.
   const faults = inForce(view).filter(({ effect, drops }) => effect !== 'unharmed' || !drops)
+  // A change such as a registration may outlast the faults, and has no survivors.
+  if (faults.every(({ effect }) => effect === 'unharmed')) return undefined
   const notice = noticeOf(view, system)
   return {
     faulted: [...new Set(faults.map(({ node }) => node))].sort(),

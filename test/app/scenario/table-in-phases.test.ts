@@ -83,11 +83,15 @@ test('while a fault changes things on purpose, an entry must still answer', asyn
 
 const step: HistoryEvent = { t: 30_000, type: 'step', step: 'a', phase: 'end', stage: 'observe', title: 'a step' }
 const passed = { ...step, check: 'service-is-held', outcome: 'pass' } as const
+const registered = fault(5, 'r', 'product-registration').map(event => ({ ...event, effect: 'unharmed' }))
+const loss = fault(10, 'f', 'power-off')
+const healed = { ...loss[0], t: 25_000, phase: 'healed' }
 
 test.each([
   ['after a power loss', [...fault(10, 'f', 'power-off'), passed], { faulted: [primary], answersOnly: false }],
   ['after another fault', [...fault(10, 'f', 'clock-offset'), passed], { faulted: [primary], answersOnly: true }],
   ['not during a fault that is only timed', [...fault(10, 'f', 'power-off'), step], undefined],
+  ['not if only a harmless change remains', [...registered, ...loss, healed, passed], undefined],
   ['not before the failover', [...fault(10, 'f', 'power-off').slice(0, 1), passed], undefined],
 ])('any scenario reads the table %s', (_, events, expected) => {
   const view = viewOf({}, events)
