@@ -14,16 +14,16 @@ const intention =
 export function contradictionOf(
   words: string,
   text: string,
-  { mayBeLabel }: { mayBeLabel: boolean },
+  { mayBeLabel, mayBeUnhealthy }: { mayBeLabel: boolean; mayBeUnhealthy: boolean },
 ): string | undefined {
   const wanted = spacedPattern(words)
   const beside = [
     intention + wanted,
     ...(/[✓✔✅]/u.test(words) ? [] : [String.raw`${cross}[ \t]*${wanted}`, String.raw`${wanted}[ \t]*${cross}`]),
   ]
+  if (!mayBeUnhealthy) beside.push(String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${failure})(?![\w:=-]| \w)`)
   const asLabel = [
     String.raw`${wanted}(?<=\p{L})${afterLabel}(?:${denial}|not .*|0|f|null|none)(?![\w-]|[.,]\d| \p{L})`,
-    String.raw`${wanted}(?: - | ?[([]| )(?:${failure})(?![\w:=-]| \w)`,
     // A table of two columns.
     String.raw`^[ \t|]*${wanted}(?<=\p{L})[ \t|([-]+(?:${denial})[ \t|)\]]*$`,
   ]

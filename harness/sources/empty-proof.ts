@@ -55,11 +55,12 @@ function whyCut(source: NamedCheck, { text }: Output, judging: Judging): string 
 function whyContradicted(source: NamedCheck, output: Output, judging: Judging): string | undefined {
   const { expect = [], absent, extract, number, primary } = source
   const { place, isRole, isValue } = judging
-  const mayBeLabel = Boolean(isRole || isValue || (absent ?? extract ?? number ?? primary))
+  const mayBeUnhealthy = Boolean(isRole || isValue)
+  const mayBeLabel = mayBeUnhealthy || Boolean(absent ?? extract ?? number ?? primary)
   const text = selected(printedIn(output), source, judging)
   const wanted = expect.map(words => filledIn(words, place))
   const found = wanted
-    .map(words => contradictionOf(words, text, { mayBeLabel }))
+    .map(words => contradictionOf(words, text, { mayBeLabel, mayBeUnhealthy }))
     .find(beside => beside !== undefined && !wanted.some(words => hasWords(words, beside)))
   return found && `showed ${quoted(found)}, which seems to say the opposite: if that is right, expect all of it`
 }

@@ -89,7 +89,7 @@ function hasClaimBeside(denial: string, source: Source, output: Output, judging:
   const claims = source.expect?.map(words => filledIn(words, judging.place))
   const hasLabel = (words: string): boolean => /[:=]/.test(words)
   if (!claims || (hasLabel(denial) && !claims.some(hasLabel))) return false
-  const [claim, gap] = [`(?:${alternatives(claims)})`, String.raw`[^\p{L}\d\n]*`]
+  const [claim, gap] = [`(?:${alternatives(claims)})`, String.raw`[^\p{L}\d\n,;]*`]
   const denied = new RegExp(`(?:${claim}${gap})?${spacedPattern(denial)}(?:${gap}${claim})?`, 'gu')
   return missingTextIn(source, { text: displayed(output.text).replaceAll(denied, '_') }, judging) === undefined
 }

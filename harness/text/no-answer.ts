@@ -23,10 +23,10 @@ const notRun = [
   String.raw`^(?:Killed|Segmentation fault)(?: \(core dumped\))?$`,
 ]
 
-/** `Login failed: 0` is a counter, but `Login failed: 403` gives a status. */
-const counted = String.raw`(?: attempts| count)?[\s.:=|]+(?!40[13]|429|503)(?:\d+|yes|no|true|false)(?:$|[,;]|\s\s)`
+const noAnswer = new RegExp([...busy, ...refusedLogin, ...notRun].join('|'), 'i')
 
-const noAnswer = new RegExp(`(?:${[...busy, ...refusedLogin, ...notRun].join('|')})(?!${counted})`, 'i')
+const counter = /[\s.:=|](?:\d+|yes|no|true|false)(?:$|[,;]|\s\s)/i
+const countedEvent = new RegExp(`(?:${noAnswer.source})(?: attempts| count)?[\\s.:=|]*${counter.source}`, 'i')
 
 /** Such a line comes with a good answer: psql prints one if `sudo -u postgres` starts it in /root. */
 const warning = /^\W*warning\b|could not change directory|\.(?:bashrc|profile)\b/i
@@ -39,7 +39,11 @@ export function noAnswerIn(output: string): string | undefined {
   const lines = displayed(output)
     .split('\n')
     .flatMap(line => line.trim() || [])
-  return lines.length > mostLines ? undefined : lines.find(line => noAnswer.test(line) && !warning.test(line))
+  if (lines.length > mostLines) return undefined
+  // By itself, `Login failed: 1045` gives an error code. Among other counters, it is one of them.
+  const hasCounters = lines.some(line => counter.test(line) && !noAnswer.test(line))
+  const isCount = (line: string): boolean => countedEvent.test(line) && (hasCounters || !/[1-9]/.test(line))
+  return lines.find(line => noAnswer.test(line) && !warning.test(line) && !isCount(line))
 }
 
 /** From this exit code on, `timeout` or the shell reports that the command was killed or could not run. */

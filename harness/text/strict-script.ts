@@ -35,8 +35,9 @@ export function countingNone(script: string): string {
   const line = unquoted(script)
   if (/[;\n]|&&|\|\|/.test(line) || !/\|\s*wc\b[^|]*$|grep\b[^|]*\s(?:-[a-zA-Z]*c|--count)[^|]*$/.test(line))
     return script
-  const programs = [...new Set(line.match(/\b[efp]?grep\b/g))]
-  return programs.map(name => `${name}() { command ${name} "$@" || [ $? = 1 ]; }; `).join('') + script.trim()
+  // With two, the first may have found nothing because the very node that it looks for is missing.
+  const [name, other] = line.match(/\b[efp]?grep\b/g) ?? []
+  return name && !other ? `${name}() { command ${name} "$@" || [ $? = 1 ]; }; ${script.trim()}` : script
 }
 
 function shouldStop(script: string): boolean {

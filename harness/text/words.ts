@@ -46,6 +46,8 @@ export function withoutDenials(text: string, words: string): string {
     String.raw`${wanted}(?<=\p{L})${afterLabel}(?:no|false|否|${cross})(?![\w-]| \p{L})`,
     String.raw`(?<![^\n])[ \t]*${cross}[ \t]*${wanted}`,
     String.raw`(?<![^\s:=(])-(?=\d)${wanted}|${wanted}(?<=\d),\d{3}(?!\d)`,
+    // `1 of 3 nodes` are not `3 nodes`.
+    String.raw`(?<![\w./-])(?<part>\d+)(?: (?:out )?of | ?/ ?)(?=\d+\s)(?!\k<part>\s)${wanted}(?<=\p{L})`,
     // Before a capitalized word or a label, "no" is more likely the previous cell of a table.
     ...(/^\p{Lu}\p{Ll}|[:=]|^\P{L}/u.test(words) ? [] : [String.raw`\bno ${wanted}`]),
   ]

@@ -86,6 +86,7 @@ const table = [
   [{ command: 'printf "\\271\\312\\325\\317"', expect: ['正常'] }, unknown],
   [{ command: 'echo 2', number: ['at least 3'] }, no],
   [{ command: 'echo up | grep down | wc -l', number: ['exactly 0'] }, yes],
+  [{ command: 'echo db-1 up | grep db-2 | grep -c down', number: ['exactly 0'] }, no],
   [{ command: 'false | grep -c down', number: ['exactly 0'] }, no],
 ]
 
