@@ -32,6 +32,8 @@ export interface CommandOptions {
   verbatim?: true
   /** a console opens a new session for it, because an idle one may have died unnoticed */
   newSession?: boolean
+  /** it ends a fault, so a console script must not stop at a mere progress message */
+  isHeal?: boolean
   /** a console keeps the lines that look like log messages */
   readsLog?: boolean
   /** what the lines of a console script may print: the source's `expect` and `ignore` */

@@ -19,6 +19,8 @@ export interface SourceOptions extends Purpose {
 export interface Purpose {
   /** it changes something, so it gets a new session, and may leave processes behind */
   isAction?: boolean | undefined
+  /** it is an action that ends a fault, and its result is proven separately */
+  isHeal?: boolean | undefined
   /** it gives a value, and its conditions are about the whole output of which that is a part */
   isValue?: boolean | undefined
   /** it is an `isPrimary`, whose "no" needs more evidence than a missing text */

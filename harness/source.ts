@@ -27,7 +27,8 @@ export async function runSource(source: SourceLike, options: Options): Promise<s
   const name = typeof node === 'string' ? node : node?.name
   if (name !== undefined && !primary && !variables && !options.runsOn && isPlainCommand(source, access.target, name))
     return runFor(name, called, longForm(source).command ?? '', { access, signal, limitMs })
-  const { problem, shown, value, output } = await readSource(source, { ...options, limitMs, isAction: true })
+  const isHeal = ['start', 'afterBoot', 'undo'].includes(called)
+  const { problem, shown, value, output } = await readSource(source, { ...options, limitMs, isAction: true, isHeal })
   const where = name === undefined ? '' : ` on ${options.runsOn ?? name}`
   note(called + where, { title: called + where, text: () => shown, ...(output.picture && { picture: output.picture }) })
   if (problem === undefined) return value.slice(-keptCharacters)

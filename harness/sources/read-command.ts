@@ -17,10 +17,9 @@ import {
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
 
-export interface ReadLimits {
+export interface ReadLimits extends Pick<Purpose, 'isAction' | 'isHeal'> {
   signal: AbortSignal
   limitS: number
-  isAction?: boolean | undefined
 }
 
 export async function readOnNode(

@@ -18,7 +18,7 @@ export async function readVerbatim(
   source: Source,
   place: Place & { node: TargetNode },
   access: Access,
-  { signal, limitS, isAction = false }: ReadLimits,
+  { signal, limitS, isAction = false, isHeal = false }: ReadLimits,
 ): Promise<Output> {
   const { command = '', exitCode = 0, expect, ignore } = source
   const { node } = place
@@ -43,6 +43,7 @@ export async function readVerbatim(
     ...(!isForShell && { verbatim: true }),
     answers: answersFrom(source.answers).map(one => ({ ...one, text: filledIn(one.text, place, asWords) })),
     newSession: isAction,
+    isHeal,
     readsLog: exitCode === 'any',
     foreseen: {
       texts: (expect ?? []).map(text => filledIn(text, place)),

@@ -17,11 +17,10 @@ export function withSources(access: Access, shared?: KeptBrowser): Access {
     typeof node === 'string' ? nodeOf(target, node) : node
   return {
     ...access,
-    async readSource(
-      source,
-      { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS, isAction, isRole, isValue },
-    ) {
-      const reading = { key: called, access, browser, signal, isAction, isValue, limitS: limitMs / 1000 }
+    async readSource(source, options) {
+      const { called, signal, node, runsOn, primary, variables, limitMs = 1000 * readLimitS } = options
+      const { isAction, isHeal, isRole, isValue } = options
+      const reading = { key: called, access, browser, signal, isAction, isHeal, isValue, limitS: limitMs / 1000 }
       const meant = { node: known(node), primary: known(primary), variables }
       const place = runsOn === undefined ? meant : { ...meant, node: known(runsOn), variables: variablesAt(meant) }
       const output = await read(source, place, reading).catch((error: unknown) => {

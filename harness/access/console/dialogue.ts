@@ -112,7 +112,7 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
     options: CommandOptions,
     signal: AbortSignal,
   ): Promise<Printed & Pick<CommandResult, 'skipped' | 'unfamiliar'>> {
-    const { newSession: isAction = false, verbatim, readsLog, foreseen } = options
+    const { newSession: isAction = false, isHeal = false, verbatim, readsLog, foreseen } = options
     const shared = { used: new Set<Answer>(), isAction, isTranscript: !verbatim, readsLog }
     const lines = linesOf(command)
     const hasModes = !this.#settings.learnsPrompt && !this.#settings.answersEnd
@@ -127,7 +127,7 @@ export class Dialogue implements Pick<Shell, 'run'>, Disposable {
       const stopped = { ...printed, ...(skipped !== undefined && { skipped }) }
       if (this.#hasFailed(printed)) return stopped
       parts.push({ ...printed, command: line, hasNewPrompt: !prompts.has(session.prompt) })
-      const message = unfamiliarIn(parts, { lines, isAction, hasModes, foreseen })
+      const message = unfamiliarIn(parts, { lines, isAction, isHeal, hasModes, foreseen })
       if (message !== undefined) return { ...stopped, unfamiliar: { command: line, message } }
     }
     return joined(parts)

@@ -11,7 +11,7 @@ export interface TypedLine extends Printed {
   hasNewPrompt: boolean
 }
 
-interface Script extends Pick<CommandOptions, 'foreseen'> {
+interface Script extends Pick<CommandOptions, 'foreseen' | 'isHeal'> {
   lines: string[]
   isAction: boolean
   /** false for a built-in product, in which no line changes what the next one acts on */
@@ -26,6 +26,8 @@ export function unfamiliarIn(typed: TypedLine[], script: Script): string | undef
   const isNew = (line: string): boolean => !isForeseen(line, script)
   const messages = withoutLogMessages(linesOf(stdout.replaceAll(goodResult, ''))).filter(isNew)
   if (!script.hasModes || onlyShows(command)) return hintsAtFailure(stdout) ? messages.find(hintsAtFailure) : undefined
+  // A heal that stops halfway leaves the fault, so it needs a sign of failure, or a doubt about what it would act on.
+  if (script.isHeal && !mayBeInOldContext(latest)) return messages.find(hintsAtFailure)
   const alarms = [stdout, ...otherReadings.map(({ text }) => text)].flatMap(linesOf).filter(isAlarming)
   return messages.find(line => !isConfirmation(line, latest)) ?? alarms.find(isNew)
 }
@@ -49,10 +51,14 @@ export function switchesContext(command: string): boolean {
 const switching =
   /^(?:cd|use|edit|enter|scope|context|interface|vdom|vsys|vsenv|connect|attach)\s|\b(?:changeto|switchto|manage)\s/i
 
+function mayBeInOldContext({ command, hasNewPrompt }: TypedLine): boolean {
+  return switchesContext(command) && !hasNewPrompt
+}
+
 function needsConfirmation(latest: TypedLine, typed: TypedLine[], { lines, isAction, foreseen }: Script): boolean {
-  const { command, hasNewPrompt } = latest
+  const { command } = latest
   // A reading has output on any line, but must not go on to read another context or node than it has asked for.
-  if (typed.length < lines.length) return isAction || (switchesContext(command) && !hasNewPrompt)
+  if (typed.length < lines.length) return isAction || mayBeInOldContext(latest)
   // The `Done` of an earlier line says nothing about the last one.
   const showsExpected = ({ stdout }: Printed): boolean => foreseen?.texts.some(text => affirms(stdout, text)) ?? false
   return isAction && typed.some(showsExpected) && !showsExpected(latest) && !/^(?:exit|quit|logout)$/i.test(command)

@@ -26,6 +26,7 @@ export interface Device {
   /** all keys, with one character for each byte */
   typed: string
   sessions: number
+  access: Access
   read(source: Source, isAction?: boolean): Promise<{ answer: boolean | null; problem?: string; text: string }>
 }
 
@@ -52,6 +53,7 @@ export function deviceWith(behaviour: Behaviour): Device {
   const device: Device = {
     typed: '',
     sessions: 0,
+    access,
     async read(source, isAction) {
       const limits = { signal: new AbortController().signal, limitS: 30, isAction }
       const output = await readVerbatim(source, { node }, access, limits)

@@ -2,6 +2,8 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import { simulateTime } from '../../../until-end.ts'
 import { password, passwordRef } from '../../systems/generic/appliances/appliance.ts'
+import { runSource } from '../../../../harness/source.ts'
+import { withSources } from '../../../../harness/sources/with-sources.ts'
 import { deviceWith, key, line, type Behaviour, type Step } from './device.ts'
 
 beforeEach(simulateTime)
@@ -111,6 +113,20 @@ describe('a script', () => {
   test('stops at a message that follows the prompt', async () => {
     const device = showing([{ prompt: `fw# \n${limit}\n` }])
     expect([(await device.read({ command: 'go\nshutdown' }, true)).answer, device.typed]).toEqual([null, 'go\r'])
+  })
+
+  test.for<[string, string, string, boolean]>([
+    ['start', 'ha enable', 'Joining the pair', true],
+    ['undo', 'ha enable', 'Joining the pair', true],
+    ['stop', 'ha disable', 'Leaving the pair', false],
+    ['start', 'ha enable', 'The join has failed', false],
+    ['undo', 'interface p9', limit, false],
+  ])('as `%s`, with %j answered by %j, goes on: %s', async ([called, line, message, wentOn]) => {
+    const device = deviceWith({ commands: { [line]: [`${message}\n`], commit: ['Done\n'] } })
+    const access = withSources(device.access)
+    const options = { access, called, node: access.target.nodes[0], signal: new AbortController().signal }
+    const [result] = await Promise.allSettled([runSource({ command: `${line}\ncommit`, expect: ['Done'] }, options)])
+    expect([result.status === 'fulfilled', device.typed.includes('commit')]).toEqual([wentOn, wentOn])
   })
 
   test('that only reads stops if its context is in doubt', async () => {
