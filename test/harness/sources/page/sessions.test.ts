@@ -78,6 +78,14 @@ describe.skipIf(!findBrowser())('with a browser', () => {
     return readPage({ ...source, page }, { node: target.nodes[0] }, { ...reading, ...more })
   }
 
+  test('`waitFor` waits while its text is negated', async () => {
+    const becomeReady = "setTimeout(() => (state.innerText = 'ready'), 1500)"
+    body = `<p id=state>not ready</p><button onclick="${becomeReady}">Start</button>
+      <button onclick="this.innerText = 'It was ' + state.innerText">Go</button>`
+    const { text } = await read('/', { steps: [{ click: 'Start' }, { waitFor: 'ready' }, { click: 'Go' }] })
+    expect(text).toContain('It was ready')
+  })
+
   test('a page never comes from the cache', async () => {
     body = 'Normal'
     const session = { loginSteps, expect: ['Normal'] }
