@@ -7,6 +7,8 @@ import { readSource, timeoutOf } from '../../../source.ts'
 import { folderOf } from '../../../sources/read-command.ts'
 import type { Source } from '../../../target/keys/source.ts'
 import { messageOf } from '../../../text/error-text.ts'
+import { machineNamed } from './places.ts'
+import { unlessRefused } from './refusals.ts'
 
 export interface StepChange {
   /** Makes the change, and never rejects. The journal does not keep it. */
@@ -93,7 +95,9 @@ async function attempt(change: StepChange, runsOn: string | undefined, context: 
   try {
     const options = { access, signal, runsOn, called: 'undo', isAction: true, limitMs: actionLimitMs }
     const node = place.node ?? runsOn
-    const { answer, problem = '', output } = await readSource(source, { ...place, node, ...options })
+    const result = await readSource(source, { ...place, node, ...options })
+    const [own, primary] = [node, place.primary].map(name => (name ? machineNamed(name, access.target) : undefined))
+    const { answer, problem = '', output } = unlessRefused(result, source, { ...place, node: own, primary })
     const success = source.expect ? `showed "${source.expect.join('", "')}"` : 'succeeded'
     return {
       proof: answer ? { proven: true, evidence: say(success) } : { proven: false, why: say(problem) },

@@ -10,6 +10,7 @@ import type { PollResult } from '../../../time/eventually.ts'
 import { NoEvidence } from '../../../sources/output.ts'
 import { isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
 import { machineNamed } from './places.ts'
+import { unlessRefused } from './refusals.ts'
 import type { ParsedSource, Use } from './step-source.ts'
 import { placeName, placesOf, type Reach, noPrimary, primaryAmong } from '../../../sources/where.ts'
 import { readEach } from '../../../sources/read.ts'
@@ -83,7 +84,9 @@ export class StepReader {
         output: { text: '' },
       }
     })
-    return { ...this.#unlessUnverified(result), where: placeName(this.source, place), place }
+    const verified = this.#unlessUnverified(result)
+    const judged = this.#use === 'run' ? unlessRefused(verified, this.source, place) : verified
+    return { ...judged, where: placeName(this.source, place), place }
   }
 
   /** Unlike a fault, a step has no proof of what it did. So a console must show an expected text, or be silent. */

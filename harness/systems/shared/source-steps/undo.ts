@@ -71,9 +71,17 @@ export function sayAt(place: Place, { source, variables, redacted }: StepReader)
 }
 
 /** Whether an action is known to have made its change. Otherwise its undo could delete what the user had before. */
-export function hasMadeChange({ exitCode, acceptStatus, expect, page }: Source, { answer, output }: Answer): boolean {
+export function hasMadeChange(source: Source, { answer, output }: Answer): boolean {
+  const { exitCode, acceptStatus, expect, page } = source
   const acceptsRefusal = (exitCode === 'any' ? !expect : exitCode) || acceptStatus?.some(status => status >= 400)
   if (!answer || acceptsRefusal || output.complaint !== undefined) return false
+  const printed = printedIn(output)
   // Most of a page is not about the action.
-  return !(page ? /\balready exists\b/i : /\balready\b|(?<!\d) unchanged$/im).test(printedIn(output))
+  if (page) return !/\balready exists\b/i.test(printed)
+  return !noChange.test(printed) && !(creation.test(saySource(source)) && existed.test(printed))
 }
+
+const noChange = /\balready\b|(?<!\d) unchanged$|^\W*(?:no changes?|nothing)(?: to \w+| (?:were )?made| changed)\W*$/im
+const creation = /add\b|\b(?:create|new|mkdir|import)\b|^POST /i
+const existed =
+  /(?<!\b(?:now|not|longer|if) )\bexist(?:s|ed)\b(?!\W+false)|\b(?:updat|modif|overwr|replac|reus)\w+ (?:the |an )?existing\b/i
