@@ -6,6 +6,7 @@ import { unnoted } from '../scenario/steps/notes.ts'
 import { goesToShell, timeoutOf } from '../source.ts'
 import { withComplaintJudged } from './judge.ts'
 import type { Source } from './keys.ts'
+import { withListedLogs } from './listed-logs.ts'
 import { mostCharacters, tooMuch, type Output } from './output.ts'
 import { readPage } from './page/sessions.ts'
 import { withServer } from './paths.ts'
@@ -70,9 +71,9 @@ function readByKind(source: Source, place: Place, reading: Reading): Promise<Out
   if (!node) throw new AccessError('missing', `\`${key}\` is a command, so it needs a node`)
   const isScript = goesToShell(source, access.target, node)
   const sent = isScript ? withStrictScript(source, reading) : source
-  return isScript && !source.answers
-    ? readOnNode(sent, place, access, reading)
-    : readVerbatim(sent, { ...place, node }, access, reading)
+  if (isScript && !source.answers) return readOnNode(sent, place, access, reading)
+  const type = (typed: Source): Promise<Output> => readVerbatim(typed, { ...place, node }, access, reading)
+  return reading.isValue && !isScript ? withListedLogs(sent, place, type, reading.signal) : type(sent)
 }
 
 function readOverHttp(source: Source, place: Place, reading: Reading): Promise<Output> {

@@ -37,8 +37,16 @@ export function countingNone(script: string): string {
     return script
   // With two, the first may have found nothing because the very node that it looks for is missing.
   const [name, other] = line.match(/\b[efp]?grep\b/g) ?? []
-  return name && !other ? `${name}() { command ${name} "$@" || [ $? = 1 ]; }; ${script.trim()}` : script
+  if (!name || other) return script
+  // A shell variable cannot hold the separators of `grep -z`.
+  const readsLines = /\|\s*[efp]?grep\b(?![^|]*\s-(?:[a-zA-Z]*z|-null-data))/.test(line)
+  return `${name}() { ${readsLines ? requiringInput : ''}command ${name} "$@" || [ $? = 1 ]; }; ${script.trim()}`
 }
+
+/** A status that prints nothing has no failures either. The point keeps the line breaks at the end. */
+const requiringInput =
+  'input=$(cat; echo .); case $input in *[![:space:]]*.) ;; ' +
+  '*) echo "grep got no input (if that is right, set exitCode: any)" >&2; return 1 ;; esac; printf %s "${input%.}" | '
 
 function shouldStop(script: string): boolean {
   return hasLines(script) && !/^\s*set \+e\b/.test(script)

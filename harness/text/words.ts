@@ -51,7 +51,15 @@ export function withoutDenials(text: string, words: string): string {
     // Before a capitalized word or a label, "no" is more likely the previous cell of a table.
     ...(/^\p{Lu}\p{Ll}|[:=]|^\P{L}/u.test(words) ? [] : [String.raw`\bno ${wanted}`]),
   ]
-  return legible(text).replaceAll(new RegExp(denials.join('|'), 'giu'), '_')
+  // The name of an XML element is the label of its text.
+  const element = new RegExp(String.raw`<((?:\w+:)?${wanted})(\s[^<>]*)?>([^<]*)</\1>`, 'gu')
+  return legible(text)
+    .replaceAll(
+      element,
+      (_, name: string, attributes: string | undefined, value: string) =>
+        `<${attributes ?? ''}>${name}: ${value.trim()}<>`,
+    )
+    .replaceAll(new RegExp(denials.join('|'), 'giu'), '_')
 }
 
 /** The source of a pattern that matches these words with any whitespace between them. */

@@ -87,6 +87,8 @@ const table = [
   [{ command: 'echo 2', number: ['at least 3'] }, no],
   [{ command: 'echo up | grep down | wc -l', number: ['exactly 0'] }, yes],
   [{ command: 'echo db-1 up | grep db-2 | grep -c down', number: ['exactly 0'] }, no],
+  [{ command: 'echo | grep -c down', number: ['exactly 0'] }, no],
+  [{ command: 'seq 12 | grep -c 1', number: ['exactly 4'] }, yes],
   [{ command: 'false | grep -c down', number: ['exactly 0'] }, no],
 ]
 
