@@ -71,7 +71,8 @@ export interface Since {
   byHand: boolean
   /** ends the reading */
   signal: AbortSignal
-  defer(assert: () => Promise<void>): void
+  /** `abandon` is called when the case is over, whether or not the step had its turn */
+  defer(assert: () => Promise<void>, abandon?: () => void): void
 }
 
 /** How these steps find their nodes. */

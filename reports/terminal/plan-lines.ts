@@ -36,9 +36,9 @@ export function caseLines({ cases }: Pick<PlanResults, 'cases'>): string[] {
 /** One cause trips many checks, and the report has them all. */
 const mostReasons = 2
 
-function findingOf({ reasons, steps }: CaseResults): string[] {
+function findingOf({ result: ofCase, reasons, steps }: CaseResults): string[] {
   const { expected = [], observed = [] } =
-    steps.find(({ result }) => result === 'fail' || result === 'inconclusive') ?? {}
+    steps.find(({ result }) => result === 'fail' || (result === 'inconclusive' && ofCase !== 'fail')) ?? {}
   const compared = Object.entries({ expected, observed }).flatMap(([name, texts]) =>
     texts.length > 0 ? `  ${name}: ${short(texts.join('; '))}` : [],
   )

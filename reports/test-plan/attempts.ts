@@ -78,10 +78,12 @@ function judged({ planned, steps }: Link, context: Context): Pick<CaseAttempt, '
   const isFirst = chain[0]?.planned === planned
   const began = steps.length === 0 ? scenario.stages.length + scenario.checks.length > 0 : steps[0]?.from !== undefined
   const broken = began || isFirst ? failedChecks(context).map(sayFailedCheck) : []
-  const own = [...steps.filter(hasGoneWrong).map(sayStep), ...broken]
+  const wrong = steps.filter(hasGoneWrong).map(sayStep)
+  const hasFailedStep = steps.some(({ result }) => result === 'fail')
+  // The verdict quotes only the first reason.
+  const own = hasFailedStep ? [...wrong, ...broken] : [...broken, ...wrong]
   const unhealed = scenario.ending === 'unhealed' ? [labelled(endingWords.unhealed, inShort(scenario))] : []
-  if (broken.length > 0 || steps.some(({ result }) => result === 'fail'))
-    return { result: 'fail', reasons: [...own, ...unhealed] }
+  if (broken.length > 0 || hasFailedStep) return { result: 'fail', reasons: [...own, ...unhealed] }
   const ofScenario = scenario.reasons.slice(0, 1).map(reason => labelled(reason.title, inShort(reason)))
   if ((began || isFirst) && unhealed.length > 0) return { result: 'inconclusive', reasons: [...own, ...unhealed] }
   if (!began || scenario.ending === 'skipped' || scenario.ending === 'unfit')

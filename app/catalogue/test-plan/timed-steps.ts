@@ -9,7 +9,10 @@ import { originOf, type Origin } from './since.ts'
 export class TimedSteps implements Disposable {
   readonly #chain: readonly Case[]
   readonly #steps: Step[]
-  readonly #started = new Map<Step, { assert: () => Promise<void>; over: AbortController }>()
+  readonly #started = new Map<
+    Step,
+    { assert: () => Promise<void>; abandon: (() => void) | undefined; over: AbortController }
+  >()
 
   constructor(chain: readonly Case[]) {
     this.#chain = chain
@@ -23,7 +26,7 @@ export class TimedSteps implements Disposable {
   ): Promise<void> {
     for (const step of this.#steps) {
       const over = new AbortController()
-      const defer: Since['defer'] = assert => void this.#started.set(step, { assert, over })
+      const defer: Since['defer'] = (assert, abandon) => void this.#started.set(step, { assert, abandon, over })
       try {
         const origin = this.#originOf(step)
         if (origin?.step !== acting || origin.action !== action.action || (origin.fault ?? fault) !== fault) continue
@@ -49,7 +52,10 @@ export class TimedSteps implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const { over } of this.#started.values()) over.abort()
+    for (const { over, abandon } of this.#started.values()) {
+      over.abort()
+      abandon?.()
+    }
   }
 
   #originOf(step: Step): Origin | undefined {

@@ -246,6 +246,13 @@ export class Story {
     }
   }
 
+  /** @internal Records an assertion of the scenario's own that failed before its turn, even after an abort. */
+  recordFailure(found: Pick<StepEvent, 'title' | 'expected' | 'observed' | 'timing'>): void {
+    if (this.#without.has(stepsCheck)) return
+    const common = { type: 'step' as const, step: this.#next(), stage: this.#stage, check: stepsCheck }
+    this.#history.append({ ...common, ...found, seenLast: found.observed, phase: 'end', outcome: 'fail' })
+  }
+
   /** Asks a person, and records the answer as attested. Rejects unless they confirm it, or have done the task. */
   async ask(question: Question, signal: AbortSignal = this.signal): Promise<Attestation> {
     const { text: title, expected = title, task } = question

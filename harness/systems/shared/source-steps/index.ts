@@ -221,11 +221,17 @@ export class Steps implements SourceSteps {
     { look, expected = expectationOf(reader.source) }: { look: Look; expected?: string },
   ): void {
     const { within, for: length } = options
-    const { timeline } = this.#parts
+    const { story, timeline } = this.#parts
     const since = sinceIn(options)
     if (!within || !since?.defer) throw new TypeError('`since` works only in a test plan, and needs `within`')
     const watch = timeline && new Stopwatch(look, milliseconds(within), since, timeline)
     const shown = reader.redacted(filledIn(expected, { variables: reader.variables }))
+    // Neither Ctrl-C nor an earlier step without a result may hide a limit that has already been missed.
+    const abandon = (): void => {
+      const observed = watch?.missed()
+      if (watch && observed !== undefined)
+        story.recordFailure({ title, expected: shown, observed, timing: watch.timing })
+    }
     since.defer(async () => {
       await this.#expect<unknown>(
         title,
@@ -235,7 +241,7 @@ export class Steps implements SourceSteps {
           : { expected: `${shown}, counted from the ${since.action} in step ${since.step}`, within, look },
       )
       if (length !== undefined) await this.#expect(title, reader, { for: length, look })
-    })
+    }, abandon)
   }
 
   #reader(use: Use, written: string | StepSource, options: SourceOptions, usual: On): StepReader {

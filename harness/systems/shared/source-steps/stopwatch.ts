@@ -40,6 +40,7 @@ export class Stopwatch {
   readonly #readings: Reading[] = []
   readonly #watching: Promise<void>
   #isDue = false
+  #isJudged = false
 
   /** Create it just before the action. */
   constructor(look: Look, limitMs: number, since: Since, timeline: Timeline) {
@@ -63,6 +64,19 @@ export class Stopwatch {
       const isOver = last.from > action.latest + this.timing.limitMs + overtimeMs
       if (isOver || (last.holds && isConfirmed)) return this.#judged(last, action)
       await pause(restMs, undefined, { signal })
+    }
+  }
+
+  /** What was observed, if there is no result yet and the readings so far prove that the limit was missed. */
+  missed(): string | undefined {
+    const last = this.#readings.findLast(({ holds }) => holds !== null)
+    if (this.#isJudged || !last) return undefined
+    try {
+      const { satisfied, observed } = this.#judged(last, this.#action())
+      return satisfied ? undefined : observed
+    } catch (error) {
+      if (error instanceof NoEvidence) return undefined
+      throw error
     }
   }
 
@@ -97,6 +111,7 @@ export class Stopwatch {
   }
 
   #judged(last: Reading, { earliest, latest }: { earliest: number; latest: number }): PollResult<undefined> {
+    this.#isJudged = true
     const { timing } = this
     const { observed } = last
     const readings = this.#readings.filter(({ from }) => from >= earliest)
