@@ -68,6 +68,8 @@ export interface Output {
   unanswered?: boolean
   /** the command line does not know the command, or does not allow it */
   isRejected?: boolean
+  /** the error message with which a page reacted to an action, if nothing shows that the action worked */
+  refusal?: string
   /** a page's steps were refused before anything was clicked or sent */
   isUntouched?: boolean
   /** the request reached no server: the machine has closed that port, or was silent */

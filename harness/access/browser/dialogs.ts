@@ -1,7 +1,7 @@
 // Answers the browser's dialogs. One confirmation accepts one question, and every other question is declined.
 import type { Dialog, Page } from 'playwright-core'
 
-const complaining =
+export const complaining =
   /(?<!\b(?:no|0|without) )\b(?:error|failed(?! over)|invalid|denied|unable|could not|not allowed|already exists)\b|失败|错误/i
 
 export class Dialogs implements Disposable {

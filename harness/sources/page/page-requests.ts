@@ -3,23 +3,33 @@ import type { Page, Request, Response } from 'playwright-core'
 import { dropped } from '../../access/browser/tab.ts'
 import { failedBy } from '../output.ts'
 
+type Addressed = Pick<Request, 'url'>
+
 export class PageRequests implements Disposable {
   readonly #page: Page
   readonly #accepted: number[]
   readonly #open = new Set<Request>()
   /** by path, the last request if it went wrong */
   readonly #failed = new Map<string, { request: Request; how: string; status?: number | undefined }>()
+  /** by path, when the page first opened a WebSocket or an event stream */
+  readonly #streams = new Map<string, number>()
   #dropped: Error | undefined
 
   constructor(page: Page, acceptStatus: number[] = []) {
     this.#page = page
     this.#accepted = acceptStatus
+    page.on('websocket', this.#onStream)
     page.on('request', this.#onRequest).on('response', this.#onResponse).on('requestfailed', this.#onFailure)
   }
 
   /** The paths of the frames and data that have no answer yet. */
   get pending(): string[] {
     return Array.from(this.#open, pathOf)
+  }
+
+  /** How long the server has had to push data through the newest stream. Infinity if there is none. */
+  get streamAgeMs(): number {
+    return performance.now() - Math.max(...this.#streams.values())
   }
 
   /** How a request for data failed, if one did. */
@@ -56,6 +66,7 @@ export class PageRequests implements Disposable {
   }
 
   [Symbol.dispose](): void {
+    this.#page.off('websocket', this.#onStream)
     this.#page.off('request', this.#onRequest).off('response', this.#onResponse).off('requestfailed', this.#onFailure)
   }
 
@@ -63,7 +74,14 @@ export class PageRequests implements Disposable {
     if (request.isNavigationRequest() && request.frame() === this.#page.mainFrame()) {
       this.#open.clear()
       this.#failed.clear()
-    } else if (isOwn(request, this.#page)) this.#open.add(request)
+      this.#streams.clear()
+    } else if (request.resourceType() === 'eventsource') this.#onStream(request)
+    else if (isOwn(request, this.#page)) this.#open.add(request)
+  }
+
+  readonly #onStream = (stream: Addressed): void => {
+    if (isOnHostOf(this.#page, stream) && !this.#streams.has(pathOf(stream)))
+      this.#streams.set(pathOf(stream), performance.now())
   }
 
   readonly #onResponse = (response: Response): void => {
@@ -88,14 +106,15 @@ export class PageRequests implements Disposable {
 }
 
 /** Without parameters, which may hold a session's token. */
-export function pathOf(request: Request): string {
+export function pathOf(request: Addressed): string {
   return new URL(request.url()).pathname.replace(/;.*/, '')
 }
 
 /** Whether it asks the page's host for a frame or data. A vendor's news are often out of a lab's reach. */
 export function isOwn(request: Request, page: Page): boolean {
-  return (
-    ['document', 'fetch', 'xhr'].includes(request.resourceType()) &&
-    URL.parse(request.url())?.hostname === URL.parse(page.url())?.hostname
-  )
+  return ['document', 'fetch', 'xhr'].includes(request.resourceType()) && isOnHostOf(page, request)
+}
+
+function isOnHostOf(page: Page, request: Addressed): boolean {
+  return URL.parse(request.url())?.hostname === URL.parse(page.url())?.hostname
 }

@@ -18,6 +18,8 @@ import { PageRequests } from './page-requests.ts'
 import { isLoginForm, isPossible, offersLogout, sendingStepOf, take } from './page-steps.ts'
 import { outputOf } from './page-text.ts'
 import { happens, idle, isLoading, settled } from './page-waits.ts'
+import { decidingStepOf, refusalOf } from './refusal.ts'
+import { scrolledOutputOf } from './scrolled-text.ts'
 import { StepAnswers, StepFailed } from './step-answers.ts'
 
 export interface Visit {
@@ -45,6 +47,8 @@ type PageFunction = (page: Page, about: { node?: string; primary?: string }) => 
 
 const stepLimitMs = 8000
 const reactionMs = 400
+/** Nothing marks the end of a stream's first data: it may greet first, or have nothing to say. */
+const pushMs = 3000
 
 /** Whether the mere request for its URL may change something. */
 export function actsByLoading({ source, isAction = false }: Visit): boolean {
@@ -57,9 +61,11 @@ export class PageVisit {
   readonly #place: Place
   readonly #shared: Shared
   readonly #limitMs: number
+  readonly #readLimitMs: number
   readonly #reader: PageReader
   /** a step was refused before anything was clicked or sent */
   #isUntouched = false
+  #refusal: string | undefined
 
   constructor(page: Page, visit: Visit, place: Place, shared: Shared) {
     this.#page = page
@@ -67,6 +73,7 @@ export class PageVisit {
     this.#place = place
     this.#shared = shared
     this.#limitMs = timeoutOf(visit.source) ?? stepLimitMs
+    this.#readLimitMs = timeoutOf(visit.source) ?? readLimitS * 1000
     this.#reader = new PageReader(page, { within: `${this.#limitMs}ms` })
   }
 
@@ -95,7 +102,16 @@ export class PageVisit {
       }
     }
     const display = await settled(this.#reader, signal)
-    const shown = outputOf(display)
+    const look = async (): Promise<Display> => {
+      const drawn = await settled(this.#reader, signal)
+      if (requests.pending.length === 0 && !isLoading(drawn)) return drawn
+      await this.#data(requests, signal)
+      return settled(this.#reader, signal)
+    }
+    const shown =
+      failed || typeof returned === 'string'
+        ? outputOf(display)
+        : await scrolledOutputOf(display, look, this.#readLimitMs / 2)
     const brokenFrame = await requests.brokenFrame()
     requests.throwIfDropped()
     if (failed && !failed.unanswered) return { ...shown, ...failed, loginPage: undefined }
@@ -103,7 +119,10 @@ export class PageVisit {
       ...(typeof returned === 'string' ? { text: returned } : shown),
       // A module may check the page itself.
       loginPage: source.module === undefined ? (shown.loginPage ?? this.#shared.loginPage) : undefined,
-      incomplete: isLoading(display) ? `was still loading after ${this.#limitMs / 1000} s` : requests.missingData,
+      incomplete: isLoading(display)
+        ? `was still loading after ${this.#limitMs / 1000} s`
+        : (requests.missingData ?? shown.incomplete),
+      ...(this.#refusal !== undefined && { refusal: this.#refusal }),
       ...(requests.hasServerError && !isLoading(display) && { serverError: true }),
       ...(failed ?? (brokenFrame !== undefined && { failure: brokenFrame, unanswered: true })),
     }
@@ -131,7 +150,7 @@ export class PageVisit {
   async #load(signal: AbortSignal): Promise<void> {
     const { source, url } = this.#visit
     await this.#shared.tab
-      .goTo(this.#page, url, signal, timeoutOf(source) ?? readLimitS * 1000, { once: actsByLoading(this.#visit) })
+      .goTo(this.#page, url, signal, this.#readLimitMs, { once: actsByLoading(this.#visit) })
       .catch((error: unknown) => {
         if (!(error instanceof NoPage && source.acceptStatus?.some(status => error.message === `http ${status}`)))
           throw error
@@ -216,7 +235,10 @@ export class PageVisit {
       this.#isUntouched = reader.presses === presses && !(hasTyped && answers.hasSent) && !actsByLoading(this.#visit)
       throw error
     }
+    const deciding = isAction && decidingStepOf(source.steps ?? [])
+    let before: Display | undefined
     for (const step of source.steps ?? []) {
+      if (step === deciding) before = await settled(reader, signal)
       hasTyped ||= 'fill' in step
       await take(step, { reader, dialogs, place: this.#place, signal })
         .catch(refused)
@@ -236,13 +258,16 @@ export class PageVisit {
     if (isAction) await settled(reader, signal, reactionMs)
     await this.#data(requests, signal)
     throwIfFailed()
+    this.#refusal = before && refusalOf(source, { before, after: await settled(reader, signal) }, this.#place)
   }
 
   /** Waits for what the page is still fetching. */
   async #data(requests: PageRequests, signal: AbortSignal): Promise<void> {
     const { keptOpen } = this.#shared
     const hasArrived = (display: Display): boolean =>
-      !isLoading(display) && requests.pending.every(path => keptOpen.has(path))
+      !isLoading(display) &&
+      requests.streamAgeMs >= Math.min(pushMs, this.#limitMs / 2) &&
+      requests.pending.every(path => keptOpen.has(path))
     if (await happens(this.#reader.untilDisplayed('the data', hasArrived, signal))) return
     for (const path of requests.pending) keptOpen.add(path)
   }

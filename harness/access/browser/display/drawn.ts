@@ -26,6 +26,10 @@ export interface Drawn {
   rowKey?: string
   /** the classes, image address and text of an element that may be an icon */
   icon?: { marks: string; ligature: string }
+  /** its position and the height of its content, if it scrolls vertically */
+  scroll?: { top: number; height: number; viewHeight: number }
+  /** it is marked as a message to the user */
+  isNotice?: boolean
   isBlock?: boolean
   /** it is transparent, clipped away, or off the screen */
   isUnseen?: boolean
@@ -56,6 +60,7 @@ export function drawnInFrame(): string {
   const labelled = new Map<Element | null, Element[]>()
   noteLabels(document)
   const spanning: HTMLTableCellElement[] = []
+  const notice = /^status |alert|dialog|toast|snack|flash|noti[cf]|message|msg|feedback|error|danger/i
   const roles: Record<string, string> = {
     tr: 'row',
     td: 'cell',
@@ -134,6 +139,9 @@ export function drawnInFrame(): string {
         marks: `${element.classList.value} ${element.getAttribute('src')?.slice(-80) ?? ''}`,
         ligature: element.textContent.trim(),
       }
+    if (/auto|scroll/.test(style.overflowY) && element.clientHeight > 0 && element.scrollHeight > element.clientHeight)
+      own.scroll = { top: element.scrollTop, height: element.scrollHeight, viewHeight: element.clientHeight }
+    if (parentIndex >= 0 && notice.test(`${role} ${element.id} ${element.classList.value}`)) own.isNotice = true
     if (isBox) own.checked = stateOf(element)
     if (
       element instanceof HTMLAnchorElement &&

@@ -1,4 +1,4 @@
-// Recognizes a console that shows the expected text of a `do` or `undo`, but has refused all or a part of the work.
+// Recognizes a console or page that shows the expected text of a `do` or `undo`, but has refused some of the work.
 import { linesOf } from '../../../access/console/errors.ts'
 import { onlyShows } from '../../../access/console/script.ts'
 import type { SourceResult } from '../../../source-result.ts'
@@ -11,6 +11,10 @@ import { hasWords } from '../../../text/words.ts'
 /** Makes such a result unknown. A fault does not need this, because its proof shows what it has done. */
 export function unlessRefused(result: SourceResult, source: Source, place: Place): SourceResult {
   const { answer, output, shown } = result
+  if (answer && output.refusal !== undefined) {
+    const problem = `reported ${quoted(nearestLine(shown, output.refusal))}; if that is harmless, \`ignore\` it`
+    return { ...result, answer: null, problem, isProductError: true }
+  }
   const { command = '', expect = [], exitCode } = source
   // What `show` prints is no message, and a script has already stopped at one of an earlier line.
   if (!answer || !output.lacksExitCode || exitCode === 'any' || linesOf(command).some(onlyShows)) return result

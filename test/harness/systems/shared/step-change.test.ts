@@ -137,3 +137,37 @@ test("commands without an undo and tasks remain, but not a fault's task", async 
   await expect(t.run('false')).rejects.toThrow('exited 1')
   expect(remaining()).toEqual(['no-undo', 'task', 'unfinished'])
 })
+
+const deletion = { page: 'http://127.0.0.1/', steps: [{ click: 'Delete' }], expect: 'Users' }
+
+test.for([
+  [true, []],
+  [false, ['uncertain']],
+])(
+  'if a failed click has left the page untouched (%s), the remaining changes are %j',
+  async ([isUntouched, listed]) => {
+    const { t, access, logs, log, steps, remaining } = lab()
+    access.readSource = async () => ({
+      answer: null,
+      problem: 'failed',
+      shown: '',
+      value: '',
+      output: { text: '', isUntouched },
+    })
+    await expect(t.run(deletion, { undo: { clientCommand: logs('undone') } })).rejects.toThrow('failed')
+    expect([await steps.undo(), log(), remaining()]).toEqual([[], [], listed])
+  },
+)
+
+test('neither a step nor its undo passes if the page refuses it', async () => {
+  const { t, access, heal } = lab()
+  await t.run('true', { undo: deletion })
+  access.readSource = async () => ({
+    answer: true,
+    shown: 'Denied',
+    value: '',
+    output: { text: '', refusal: 'Denied' },
+  })
+  await expect(t.run(deletion)).rejects.toThrow('reported "Denied"')
+  expect((await heal()).left).toEqual([expect.stringContaining('reported "Denied"')])
+})
