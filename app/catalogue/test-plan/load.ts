@@ -83,7 +83,7 @@ function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undef
       number: index + 1,
       title: titleOf(step),
       expected: step.expected,
-      warning: warningFor(step, chainSteps.slice(0, chainSteps.indexOf(step))),
+      warning: warningFor(step, chainSteps.slice(0, chainSteps.indexOf(step)), testCase),
       digest: digests[index],
     })),
   }

@@ -36,6 +36,16 @@ test.for([
 })
 
 test.for([
+  ['expected: Healthy within 5 s of its start', true],
+  ['expected: Healthy within 5 s of its start, since: step', false],
+  ['expected: Healthy within 60 s of its start', false],
+  ['expected: The page loads within 5 s', false],
+] as const)('with %s, the time counts from the heal: %s', async ([keys, isTimed]) => {
+  const text = await planned(`${stop}; heal: old; ${check}, on: old, ${keys}`)
+  expect(text.includes('counted from the heal in step 2')).toBe(isTimed)
+})
+
+test.for([
   [`${stop}; ${check}, since: old`, 'as in `since: heal old`'],
   [`${stop}; ${check}, since: heal old`, 'no earlier step heals old'],
   [`${stop}; ${check}, since: fault olde`, 'did you mean old?'],
