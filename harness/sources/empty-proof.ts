@@ -2,7 +2,7 @@
 import { displayed } from '../text/displayed-text.ts'
 import type { NamedCheck } from './keys.ts'
 import { nearMissIn } from './near-misses.ts'
-import type { Output } from './output.ts'
+import { unreadRows, type Output } from './output.ts'
 import { nodeIn, quoted } from './text.ts'
 import { comparisonsIn, problemIn, selected, type Judging, printedIn, spellingsOf } from './conditions.ts'
 import { isUndecodable, undecodable } from './non-answers.ts'
@@ -32,7 +32,8 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
   if (isUndecodable(selected(text, source, { place }))) return undecodable(output)
   const missed = nearMissIn(spellingsOf(source, output, judging).join('\n'), source, place)
   if (missed !== undefined) return missed
-  if (incomplete !== undefined && only === undefined) return incomplete
+  // The lines that `only` has found show that their part of the page has loaded, but not that a list has no more.
+  if (incomplete !== undefined && (only === undefined || incomplete === unreadRows)) return incomplete
   if ((expect ?? primary ?? only ?? acceptStatus) !== undefined || exitCode || !isError(text.trim() || errors))
     return undefined
   return `printed the error ${quoted(shown)}, but reported success: fix it, and add \`expect\``

@@ -2,7 +2,7 @@
 import type { Display } from '../../access/browser/display/display.ts'
 import { elementOf, type Part } from '../../access/browser/display/parts.ts'
 import { piecesIn, type Piece } from '../../access/browser/display/pieces.ts'
-import type { Output } from '../output.ts'
+import { unreadRows, type Output } from '../output.ts'
 import { outputOf } from './page-text.ts'
 
 /** `look` returns the page once it has been drawn. The output is incomplete if the scrolling takes over `limitMs`. */
@@ -22,7 +22,7 @@ export async function scrolledOutputOf(
     if (reachOf(list, await lookAt(top > 0 ? 0 : height)) === reachOf(list, display)) continue
     for (let y = 0; y < height; y += viewHeight) {
       if (performance.now() > deadline)
-        return { ...output, incomplete: 'has a list that is too long to scroll through: filter it, or set `timeout`' }
+        return { ...output, incomplete: unreadRows }
       output = merged(output, outputOf(await lookAt(y)))
     }
   }
