@@ -21,8 +21,7 @@ export async function scrolledOutputOf(
     // The room may be mere padding.
     if (reachOf(list, await lookAt(top > 0 ? 0 : height)) === reachOf(list, display)) continue
     for (let y = 0; y < height; y += viewHeight) {
-      if (performance.now() > deadline)
-        return { ...output, incomplete: unreadRows }
+      if (performance.now() > deadline) return { ...output, incomplete: unreadRows }
       output = merged(output, outputOf(await lookAt(y)))
     }
   }
