@@ -61,7 +61,7 @@ describe.skipIf(!findBrowser())('with a browser', () => {
   })
 
   test('a list that is too long for that proves no absence', async () => {
-    expect(await read(list(5000), { only: ['^web'], absent: ['Down'], timeout: '3s' })).toMatchObject({
+    expect(await read(list(5000), { only: '^web', absent: ['Down'], timeout: '3s' })).toMatchObject({
       answer: null,
       problem: 'has a list that is too long to scroll through: filter it, or set `timeout`',
     })
