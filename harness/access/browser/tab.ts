@@ -38,6 +38,7 @@ export class Tab {
   /** kept when the connections are dropped, as a session may survive a failover */
   #cookies: Cookies = []
   #storage: WebStorage | undefined
+  #hasKeptConnection = false
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
   constructor(
@@ -66,6 +67,11 @@ export class Tab {
   /** Whether any cookie or storage has been saved. */
   get hasState(): boolean {
     return [this.#cookies, this.#storage?.local, this.#storage?.session].some(entries => entries?.length)
+  }
+
+  /** Whether a server has kept a connection open. If it was asked to close it, it may refuse the next request there. */
+  get hasKeptConnection(): boolean {
+    return this.#hasKeptConnection
   }
 
   /** The page, if one is open. */
@@ -153,6 +159,10 @@ export class Tab {
       ...this.#login,
       ...(this.#proxy && { proxy: { server: this.#proxy.server } }),
       ...contextOptions,
+    })
+    this.#hasKeptConnection = false
+    this.#context.on('response', response => {
+      this.#hasKeptConnection ||= /keep-alive/i.test(response.headers().connection ?? '')
     })
     await this.#context.addInitScript(preventRefresh)
     if (this.#storage) await this.#context.addInitScript(restoreStorage, this.#storage)

@@ -75,8 +75,11 @@ export class ZstackGui {
   visit<T>(work: (reader: PageReader) => Promise<T>, signal: AbortSignal): Promise<T> {
     return this.#tab.attempt(async () => {
       const reader = await this.#load(signal)
-      if ((await this.#loginState(reader, signal)) === 'logged out') await this.#logIn(reader, signal)
-      return work(reader)
+      if ((await this.#loginState(reader, signal)) === 'logged in') return work(reader)
+      await this.#logIn(reader, signal)
+      if (!this.#tab.hasKeptConnection) return work(reader)
+      await this.#tab.close()
+      return work(await this.#load(signal))
     }, signal)
   }
 
