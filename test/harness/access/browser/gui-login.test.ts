@@ -97,6 +97,23 @@ describe.skipIf(noBrowser)('a GUI login', { timeout: 120_000 }, () => {
     expect(await visits(system, ['rejecting', 'rejecting'])).toEqual(['failed', 'withheld'])
   })
 
+  test('zstack does not use a connection that the server should have closed', async () => {
+    await using web = await serve(({ method, headers }, response) => {
+      response.setHeader('content-type', 'text/html')
+      if (method !== 'POST') return response.end(headers.cookie ? inside : form)
+      response.writeHead(200, { 'set-cookie': 'session=1', connection: 'keep-alive' }).end(inside)
+    })
+    await using api = createServer((_, response) => response.end('{"inventory":{"uuid":"1"}}'))
+    await once(api.listen(0, '127.0.0.1'), 'listening')
+    const urls = { ui: `https://127.0.0.1:${web.port}/`, api: `http://127.0.0.1:${api.address().port}` }
+    const signal = untilEnd()
+    const shown = await new ZstackGui({ managementVm: { ...urls, ...account } }, browser).visit(async reader => {
+      await reader.press('Status', signal)
+      return reader.until('the page', seen => seen.phrases.map(({ text }) => text), signal)
+    }, signal)
+    expect(shown).toContain('all is well')
+  })
+
   test.each([
     ['ssm', ['failing over', 'dying', 'healthy'], ['failed', 'failed', 'in']],
     ['ssm', ['healthy', 'rejecting', 'healthy'], ['in', 'failed', 'withheld']],
