@@ -1,5 +1,5 @@
 // Runs a user's command on the test host. If it hangs or prints too much, it is killed with all its children.
-import type { Readable } from 'node:stream'
+import type { Readable, Writable } from 'node:stream'
 import { gistOf } from '../text/gist.ts'
 import { startGroup } from './process-group.ts'
 import { limited } from '../time/deadline.ts'
@@ -23,6 +23,8 @@ export interface CommandLimits {
   limitMs: number
   characters?: number
   signal?: AbortSignal
+  /** For a command that answers its input while it runs. Its stdout is then not collected. */
+  pipes?: { input: Readable; output: Writable }
 }
 
 interface RunningCommand {
@@ -30,6 +32,7 @@ interface RunningCommand {
   events: NodeJS.EventEmitter
   stdout: Readable
   stderr: Readable
+  write(input: Buffer): void
   kill(): void
 }
 
@@ -38,15 +41,19 @@ export async function runHere(
   command: string,
   { env, folder, ...limits }: CommandLimits & { env: NodeJS.ProcessEnv; folder: string },
 ): Promise<CommandExit> {
-  const group = startGroup(['sh', '-c', command], { env, folder })
+  const group = startGroup(['sh', '-c', command], { env, folder, keepsInput: limits.pipes !== undefined })
   const { child } = group
-  return untilExit({ events: child, stdout: child.stdout, stderr: child.stderr, kill: () => group.end() }, limits)
+  const write = (input: Buffer): void => void child.stdin?.write(input)
+  return untilExit(
+    { events: child, stdout: child.stdout, stderr: child.stderr, write, kill: () => group.end() },
+    limits,
+  )
 }
 
 /** Collects a command's output, and kills it at a limit. */
 export function untilExit(
   running: RunningCommand,
-  { limitMs, characters = usualCharacters, signal }: CommandLimits,
+  { limitMs, characters = usualCharacters, signal, pipes }: CommandLimits,
 ): Promise<CommandExit> {
   return new Promise((resolve, reject) => {
     let cutShort: string | undefined
@@ -57,9 +64,11 @@ export function untilExit(
     const printed = { stdout: '', stderr: '' }
     for (const name of ['stdout', 'stderr'] as const)
       running[name].setEncoding('utf8').on('data', (text: string) => {
-        printed[name] += text
+        if (name === 'stderr' || !pipes) printed[name] += text
+        else if (pipes.output.writable) pipes.output.write(text)
         if (printed[name].length > characters) end(`it printed more than ${characters / 1024} KiB`)
       })
+    pipes?.input.on('data', (input: Buffer) => running.write(input))
     const limit = limited(limitMs, signal)
     const abort = (): void => end(limit.expired ? 'timeout' : 'it was aborted')
     limit.signal.addEventListener('abort', abort, { once: true })
@@ -71,6 +80,7 @@ export function untilExit(
     running.events.once('close', (code?: number | null) => {
       if (code === undefined) cutShort ??= 'the connection to it broke'
       limit[Symbol.dispose]()
+      pipes?.input.pause()
       const { stdout, stderr } = printed
       resolve({
         code: cutShort === undefined ? (code ?? null) : null,

@@ -10,19 +10,29 @@ export interface ProcessGroup {
   end(): void
 }
 
+interface GroupOptions {
+  env: NodeJS.ProcessEnv
+  folder: string | undefined
+  /** the program's whole input */
+  stdin?: string | undefined
+  /** the caller writes to `child.stdin` instead */
+  keepsInput?: boolean
+}
+
 /** The program has no terminal, so it cannot prompt for a password. */
 export function startGroup(
   [program, ...options]: [string, ...string[]],
-  { env, folder, stdin }: { env: NodeJS.ProcessEnv; folder: string | undefined; stdin?: string | undefined },
+  { env, folder, stdin, keepsInput }: GroupOptions,
 ): ProcessGroup {
   const child = spawn(program, options, {
     detached: true,
-    stdio: [stdin === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
+    stdio: [stdin === undefined && !keepsInput ? 'ignore' : 'pipe', 'pipe', 'pipe'],
     env: { ...process.env, ...env },
     cwd: folder,
   }) as ProcessGroup['child']
   // The program may exit without reading it.
-  child.stdin?.on('error', () => undefined).end(stdin)
+  child.stdin?.on('error', () => undefined)
+  if (!keepsInput) child.stdin?.end(stdin)
   return {
     child,
     end() {

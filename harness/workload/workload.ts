@@ -1,4 +1,5 @@
 // Runs clients that keep writing numbered records, and logs each write as acknowledged, refused or indeterminate.
+import { addAbortListener } from 'node:events'
 import { textOf } from '../text/error-text.ts'
 import type { Access } from '../access.ts'
 import { contentOf, type ContentField } from './content.ts'
@@ -52,6 +53,12 @@ export function readerOf(node: string, readContent: NonNullable<RecordReader['re
   }
 }
 
+/** A client that stays connected through faults, as a pool does. It reconnects only after a write has failed. */
+export interface KeptConnection extends Pick<Writer, 'create'> {
+  /** Also ends a write that is waiting for its answer. */
+  close(): Promise<void>
+}
+
 /** Creates, reads back and deletes the workload's records in one product. */
 export interface Writer {
   /** the maximum length of a name; absent if unlimited */
@@ -70,6 +77,8 @@ export interface Writer {
   readonly field?: ContentField | undefined
   /** Tries one write, with its own timeout and no retry. Network and product errors are results, not rejections. */
   create(name: string, content?: string): Promise<CreateAnswer>
+  /** Further clients, if `create` connects anew for each write. */
+  keptConnections?(): KeptConnection[]
   /**
    * Every place where records can be read back: through the VIP, and from each node's database once it has caught up.
    */
@@ -102,6 +111,10 @@ interface Attempt {
  * would block too early.
  */
 const usualClients = 24
+/** The shortest interval between the writes of a kept connection. */
+const keptEveryMs = 1000
+/** At the end, a kept connection that has not answered within this time is taken to be stuck. */
+const lastAnswerMs = 2000
 
 export class Workload {
   readonly #writer: Writer
@@ -114,12 +127,14 @@ export class Workload {
   readonly #lastsMs: number
   readonly #over = new AbortController()
   #running: Promise<void>[] = []
+  #kept: KeptConnection[] = []
   #operations = 0
   #created = 0
   #storesNothing = false
   readonly #ended = new Waiters<Attempt>()
   readonly #acknowledged: string[] = []
   readonly #failed: FailedWrite[] = []
+  readonly #unanswered = new Set<string>()
   readonly #lists: RecordList[] = []
 
   constructor({
@@ -172,9 +187,36 @@ export class Workload {
           `records, such as ${unlisted[0]}. Check that \`write\` fails unless the cluster stores the record, and ` +
           'that `read` lists its name',
       )
+    await this.#connectKept(signal)
     this.#running = Array.from({ length: this.#clients }, (_, index) =>
       this.#create(`${this.#writer.writes.clients}-${index + 1}`, index),
     )
+    this.#running.push(...this.#kept.map((connection, index) => this.#keepWriting(connection, index)))
+  }
+
+  /** They must be open before the first fault. A cluster that takes no write at all is left for the checks to judge. */
+  async #connectKept(signal: AbortSignal): Promise<void> {
+    this.#kept = this.#writer.keptConnections?.() ?? []
+    using _ = addAbortListener(signal, () => void this.#closeKept())
+    const errorOfAll = async (): Promise<string | undefined> => {
+      signal.throwIfAborted()
+      const answers = await Promise.all(this.#kept.map(connection => this.#createKept(connection)))
+      signal.throwIfAborted()
+      const errors = answers.flatMap(answer => (answer.phase === 'ok' ? [] : answer.error))
+      return errors.length === answers.length ? errors[0] : undefined
+    }
+    if ((await errorOfAll()) === undefined || !(await this.#createOne(`${this.#writer.writes.clients}-1`))) return
+    // The cluster may have begun to take writes only just now.
+    const error = await errorOfAll()
+    if (error !== undefined)
+      throw new Error(
+        `\`write\` works before the first fault, but \`writeEach\` does not (${error}). Check that it prints ` +
+          "each record's name at once, and nothing else",
+      )
+  }
+
+  async #closeKept(): Promise<void> {
+    await Promise.all(this.#kept.map(connection => connection.close()))
   }
 
   /**
@@ -227,7 +269,10 @@ export class Workload {
   /** Stops the clients, and resolves when the writes in flight have finished or timed out. */
   async stop(signal: AbortSignal): Promise<void> {
     this.#over.abort(new Error('the workload is over'))
+    const giveUp = setTimeout(() => void this.#closeKept(), lastAnswerMs)
     await Promise.all(this.#running)
+    clearTimeout(giveUp)
+    await this.#closeKept()
     signal.throwIfAborted()
   }
 
@@ -246,13 +291,12 @@ export class Workload {
   /** Returns the clients' list. A reader is asked again if it lacks only writes that may have taken effect since. */
   async #readEverywhere(access: Access, signal: AbortSignal): Promise<RecordList | undefined> {
     let ofClients: RecordList | undefined
-    const unanswered = new Set(this.#failed.flatMap(({ name, refused }) => (refused ? [] : name)))
     let readers = this.#writer.readers(access)
     while (readers.length > 0) {
       const lists = await Promise.all(readers.map(reader => this.#readAll(reader, signal)))
       ofClients = lists[readers.findIndex(({ forClients }) => forClients)] ?? ofClients
       const outdated = readers.flatMap(({ node }, index) => {
-        const lacked = lists[index] && lackedBy(lists[index], this.#lists, unanswered)
+        const lacked = lists[index] && lackedBy(lists[index], this.#lists, this.#unanswered)
         return lacked && lacked.late.size > 0 && lacked.absent.size === 0 ? node : []
       })
       // A reader may keep its first answer, so these have to be new ones.
@@ -324,10 +368,18 @@ export class Workload {
     client: string,
     value: string,
     content: string | undefined,
+    kept?: KeptConnection,
   ): Promise<{ answer: CreateAnswer; invokedT: number; endedT: number }> {
-    const operation = { type: 'op' as const, id: (this.#operations += 1), client, f, value }
+    const operation = {
+      type: 'op' as const,
+      id: (this.#operations += 1),
+      client,
+      f,
+      value,
+      ...(kept && { kept: true as const }),
+    }
     const [invokedT = 0] = this.#history.append({ ...operation, phase: 'invoke', ...(content && { content }) })
-    const answer = await this.#writer.create(value, content)
+    const answer = await (kept ?? this.#writer).create(value, content)
     const [endedT = 0] = this.#history.append({ ...operation, ...answer })
     return { answer, invokedT, endedT }
   }
@@ -345,18 +397,48 @@ export class Workload {
     }
   }
 
-  async #createOne(client: string): Promise<void> {
+  async #keepWriting(connection: KeptConnection, index: number): Promise<void> {
+    const everyMs = Math.max(keptEveryMs, this.everyMs * this.#kept.length)
+    const pacing = new Pacing(this.#history.clock, ((index + 0.5) * everyMs) / this.#kept.length)
+    while (await pacing.slot(this.#over.signal)) {
+      await this.#createKept(connection)
+      pacing.advance(everyMs)
+    }
+  }
+
+  /** No step waits for such a write, because a deposed primary may be the one that acknowledges it. */
+  async #createKept(connection: KeptConnection): Promise<CreateAnswer> {
+    const { create, clients } = this.#writer.writes
+    const { value, content } = this.#nextRecord()
+    const client = `${clients}-${this.#clients + this.#kept.indexOf(connection) + 1}`
+    const { answer } = await this.#recordWrite(create, client, value, content, connection)
+    this.#remember(value, answer)
+    return answer
+  }
+
+  #nextRecord(): { value: string; content: string | undefined } {
     this.#created += 1
+    const { field } = this.#writer
     const value = `${this.#prefix}${String(this.#created).padStart(6, '0')}`
-    const { field, writes } = this.#writer
-    const content = field && contentOf(this.#created, field)
+    return { value, content: field && contentOf(this.#created, field) }
+  }
+
+  #remember(name: string, { phase }: CreateAnswer): void {
+    if (phase === 'ok') this.#acknowledged.push(name)
+    if (phase === 'info') this.#unanswered.add(name)
+  }
+
+  /** Resolves with whether the write was acknowledged. */
+  async #createOne(client: string): Promise<boolean> {
+    const { value, content } = this.#nextRecord()
+    const { writes } = this.#writer
     using taker = new NoteTaker()
     const { answer, invokedT, endedT } = await taker.during(() =>
       this.#recordWrite(writes.create, client, value, content),
     )
     const acknowledged = answer.phase === 'ok'
-    if (acknowledged) this.#acknowledged.push(value)
-    else this.#failed.push({ name: value, content, refused: answer.phase === 'fail' })
+    this.#remember(value, answer)
+    if (!acknowledged) this.#failed.push({ name: value, content, refused: answer.phase === 'fail' })
     const { notes } = taker
     const text = (): string =>
       [
@@ -365,6 +447,7 @@ export class Workload {
         ...notes.map(({ title, text }) => `${title}\n${text()}`),
       ].join('\n\n')
     this.#ended.wake({ invokedT, acknowledged, text })
+    return acknowledged
   }
 }
 

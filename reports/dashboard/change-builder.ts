@@ -189,13 +189,13 @@ export class ChangeBuilder {
     return this.#run?.target.nodes.find(({ addresses }) => Object.values(addresses).includes(address))?.name ?? address
   }
 
-  #count({ t, f, phase }: OpEvent): Change[] {
+  #count({ t, f, phase, kept }: OpEvent): Change[] {
     const writes = this.#system?.allWrites.find(({ create }) => create === f)
     if (!writes) return []
     const { thing } = writes
     const stall = this.#stalls.get(thing) ?? new WriteStall()
     this.#stalls.set(thing, stall)
-    stall.take({ t, phase })
+    if (!kept) stall.take({ t, phase })
     if (phase === 'invoke') return []
     const counts = this.#made.get(thing) ?? { of: 'made', thing, acknowledged: 0, refused: 0, unknown: 0 }
     counts[({ ok: 'acknowledged', fail: 'refused', info: 'unknown' } as const)[phase]] += 1

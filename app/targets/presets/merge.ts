@@ -6,7 +6,7 @@ import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
 import type { Chain, Layer } from './chain.ts'
 import { grantsIn } from './permissions.ts'
 import { dropUnusedVariables, missingVariables } from './required.ts'
-import { dropUnusable, noteRemovedUpstream } from './unusable.ts'
+import { dropOutdatedWriteEach, dropUnusable, noteRemovedUpstream } from './unusable.ts'
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
 const namedValues = ['env', 'headers', 'answers']
@@ -23,6 +23,7 @@ export function mergedContentOf([file, ...presets]: Chain, format: Format): Cont
   if (isKeys(merged.value)) {
     delete merged.value.extends
     dropUnusable(merged.value, own.value)
+    dropOutdatedWriteEach(merged.value, layers)
     dropUnusedVariables(merged.value)
     noteRemovedUpstream(merged.value, layers)
   }

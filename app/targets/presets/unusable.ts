@@ -48,6 +48,13 @@ export function fittedToNodes(target: unknown, merged: Content): unknown {
   return fitted
 }
 
+/** A `write` that overrides a preset's may store its records elsewhere, or wait for more replicas. */
+export function dropOutdatedWriteEach({ onThisHost }: Keys, layers: Content[]): void {
+  const depthOf = (key: string): number =>
+    layers.findIndex(({ value }) => valueAt(value, ['onThisHost', key]) !== undefined)
+  if (isKeys(onThisHost) && depthOf('writeEach') > Math.max(0, depthOf('write'))) delete onThisHost.writeEach
+}
+
 /** A preset with `replicatesFrom` shows that the software replicates, so a result must say what it did not check. */
 export function noteRemovedUpstream(merged: Keys, layers: Content[]): void {
   const isRemoved = !valueAt(merged, upstreamKey) && layers.some(({ value }) => valueAt(value, upstreamKey))

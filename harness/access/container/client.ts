@@ -32,7 +32,9 @@ export function disconnectClient({ id }: ContainerAccess): void {
 /** The command's process group is killed when its input closes: at a timeout, and if Haywire dies. */
 async function runOver(transport: Transport, command: string, { env, ...limits }: Options): Promise<CommandExit> {
   const [script, { stdin }] = withEnvAsInput(
-    `exec 3<&0; { read -r _ <&3; kill -KILL 0; } >/dev/null 2>&1 &
+    limits.pipes
+      ? `{ cat; kill -KILL 0; } | { sh -c ${quote(command)}; kill -KILL 0; }`
+      : `exec 3<&0; { read -r _ <&3; kill -KILL 0; } >/dev/null 2>&1 &
 sh -c ${quote(command)} </dev/null 3<&-; code=$?; kill $!; exit $code`,
     { userEnv: env },
   )
@@ -43,5 +45,14 @@ sh -c ${quote(command)} </dev/null 3<&-; code=$?; kill $!; exit $code`,
     return { code: null, stdout: '', printed: '', cutShort: messageOf(error) }
   }
   channel.write(stdin)
-  return untilExit({ events: channel, stdout: channel, stderr: channel.stderr, kill: () => channel.close() }, limits)
+  return untilExit(
+    {
+      events: channel,
+      stdout: channel,
+      stderr: channel.stderr,
+      write: input => channel.write(input),
+      kill: () => channel.close(),
+    },
+    limits,
+  )
 }

@@ -8,6 +8,8 @@ export interface SortedEvents {
   samples: ReadonlyMap<string, SampleEvent[]>
   /** in order of time */
   ops: OpEvent[]
+  /** The writes on kept connections. These may be stuck on a lost node, or be served by a deposed primary. */
+  keptOps: OpEvent[]
   faults: FaultEvent[]
   powers: PowerEvent[]
   steps: StepEvent[]
@@ -132,6 +134,7 @@ function sort(view: ScenarioView): SortedEvents {
   const samples = new Map<string, SampleEvent[]>()
   const evidence = {
     ops: [] as OpEvent[],
+    keptOps: [] as OpEvent[],
     faults: [] as FaultEvent[],
     powers: [] as PowerEvent[],
     steps: [] as StepEvent[],
@@ -144,7 +147,7 @@ function sort(view: ScenarioView): SortedEvents {
       const list = samples.get(event.probe)
       if (list) list.push(event)
       else samples.set(event.probe, [event])
-    } else if (event.type === 'op') evidence.ops.push(event)
+    } else if (event.type === 'op') evidence[event.kept ? 'keptOps' : 'ops'].push(event)
     else if (event.type === 'fault') evidence.faults.push(event)
     else if (event.type === 'power') evidence.powers.push(event)
     else if (event.type === 'step') evidence.steps.push(event)

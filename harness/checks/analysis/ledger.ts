@@ -46,11 +46,19 @@ export interface Ledger {
 }
 
 /** The operations, each from its invocation to its answer. Those on registers are in `registersOf`. */
-export const operationsOf = memoized((view): Operation[] => {
+export const operationsOf = memoized((view): Operation[] => paired(evidenceOf(view).ops))
+
+/** The same with the writes on kept connections. */
+const allOperationsOf = memoized((view): Operation[] => {
+  const kept = paired(evidenceOf(view).keptOps)
+  return kept.length === 0 ? operationsOf(view) : [...operationsOf(view), ...kept].sort((a, b) => a.invoked - b.invoked)
+})
+
+function paired(events: OpEvent[]): Operation[] {
   const open = new Map<string, { operation: Operation }>()
   const operations: Operation[] = []
   const lines = new Set<string>()
-  for (const event of evidenceOf(view).ops) {
+  for (const event of events) {
     if (event.key !== undefined) continue
     const key = `${event.client} ${event.id}`
     // A line that is in the file twice, time included, is one event. A second answer has another time or id.
@@ -85,15 +93,25 @@ export const operationsOf = memoized((view): Operation[] => {
     complete(operation, event)
   }
   return operations
-})
+}
 
-/** Every attempt to create a record, except those that failed in Haywire's own relay. */
+/** The attempts to create a record that show whether the cluster was available. */
 export function attemptsOf(view: ScenarioView, { create }: Pick<Writes, 'create'>): Operation[] {
-  return operationsOf(view).filter(({ f, outcome, relayFailed }) => f === create && (outcome === 'ok' || !relayFailed))
+  return attemptsAmong(operationsOf(view), create)
+}
+
+/** Also those on kept connections, for a check of what the cluster may acknowledge. */
+export function allAttemptsOf(view: ScenarioView, { create }: Pick<Writes, 'create'>): Operation[] {
+  return attemptsAmong(allOperationsOf(view), create)
+}
+
+/** It leaves out those that failed in Haywire's own relay. */
+function attemptsAmong(operations: Operation[], create: string): Operation[] {
+  return operations.filter(({ f, outcome, relayFailed }) => f === create && (outcome === 'ok' || !relayFailed))
 }
 
 export function ledgerOf(view: ScenarioView, { create: operation, read: readBack, thing }: Writes): Ledger {
-  const operations = operationsOf(view)
+  const operations = allOperationsOf(view)
   const odd: Finding[] = []
   const made = new Map<string, LedgerEntry>()
   const attempts = operations.filter(({ f }) => f === operation)

@@ -27,7 +27,8 @@ export function floodsIn(
   const volumes = logs.flatMap(({ log, from, to, lines = 0, dropped, usualPerSecond }) => {
     if (usualPerSecond === undefined) return []
     const seconds = (to - from) / 1000
-    const operations = evidenceOf(view).ops.filter(
+    const { ops, keptOps } = evidenceOf(view)
+    const operations = [...ops, ...keptOps].filter(
       ({ t, phase, key }) => (phase === 'invoke' || key !== undefined) && t >= from && t <= to,
     )
     const usual = usualPerSecond * seconds

@@ -114,9 +114,9 @@ function partOf(
   const from = previous ? (previous.recovered < requested ? previous.recovered : previous.healed) : -Infinity
   const to = next?.requested ?? Infinity
   const isInside = (t: number): boolean => t >= from && t < to
-  const { ops, samples } = evidenceOf(view)
+  const { ops, keptOps, samples } = evidenceOf(view)
   const idOf = ({ client, id }: OpEvent): string => `${client} ${id}`
-  const outside = new Set(ops.filter(({ t }) => !isInside(t)).map(idOf))
+  const outside = new Set([...ops, ...keptOps].filter(({ t }) => !isInside(t)).map(idOf))
   // What was read only before the scenario's first fault is the baseline of every round.
   const baselineEnd = timelineOf(view).episodes[0]?.requested ?? requested
   const readOnce = new Set(

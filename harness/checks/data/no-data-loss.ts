@@ -4,7 +4,7 @@ import { evidenceOf } from '../analysis/evidence.ts'
 import { sinceFault } from '../analysis/faults.ts'
 import { finalReads, lateWrites } from '../analysis/final-reads.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
-import { attemptsOf, ledgerOf, type LedgerEntry, type Operation } from '../analysis/ledger.ts'
+import { allAttemptsOf, attemptsOf, ledgerOf, type LedgerEntry, type Operation } from '../analysis/ledger.ts'
 import { atTime, fromTo, isSetByTarget, limitOf } from '../analysis/say.ts'
 import { acceptedLoss, judgeLoss, type LossWindows } from '../tolerances/accepted-loss.ts'
 import { windowsOf } from '../analysis/phases.ts'
@@ -186,7 +186,7 @@ function tallyOf(
   view: ScenarioView,
   { writes, readers, forClients, lossWindows }: Pick<LossFacts, 'writes' | 'readers' | 'forClients' | 'lossWindows'>,
 ): Tally[] {
-  const attempts = attemptsOf(view, writes)
+  const attempts = allAttemptsOf(view, writes)
   if (attempts.length === 0) return []
   const ledger = ledgerOf(view, writes)
   const { surfaces } = finalReads(ledger, writes.thing, readers(view))
@@ -202,7 +202,9 @@ function tallyOf(
   const everywhere = lostEverywhere(acknowledged, lists)
   const { figure } = judgeLoss(view, everywhere, lossWindows)
   const failedOver = windowsOf(view, ['failed-over'])
-  const sent = attempts.filter(({ invoked }) => failedOver.some(({ from, to }) => from <= invoked && invoked < to))
+  const sent = attemptsOf(view, writes).filter(({ invoked }) =>
+    failedOver.some(({ from, to }) => from <= invoked && invoked < to),
+  )
   const failed = sent.filter(({ outcome }) => outcome !== 'ok').length
   const isMeasured = lists.length > 0 && everywhere.length === lost.length
   return [

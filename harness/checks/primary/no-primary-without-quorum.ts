@@ -7,7 +7,7 @@ import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
 import { faultsOf, named } from '../analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
-import { attemptsOf } from '../analysis/ledger.ts'
+import { allAttemptsOf } from '../analysis/ledger.ts'
 import { withoutMajority } from '../analysis/majority.ts'
 import { minoritiesOf, steppedDownAt, type Minority } from '../analysis/minorities.ts'
 import { fromTo, listed, sayAgainstLimit } from '../analysis/say.ts'
@@ -105,7 +105,7 @@ function bootedInto(view: ScenarioView, { faults, from, to }: Minority, node: st
 /** Writes that the minority acknowledged although none of its nodes was primary any more. */
 function acknowledged(view: ScenarioView, minority: Minority, held: RoleHistory['held'], writes: Writes): Finding[] {
   const { proven, healing, nodes, isAlone } = minority
-  const [first, ...more] = attemptsOf(view, writes)
+  const [first, ...more] = allAttemptsOf(view, writes)
     .filter(({ outcome, invoked, completed }) => outcome === 'ok' && invoked > proven && completed < healing)
     .filter(({ node }) => isAlone || nodes.some(one => one.node === node))
     .filter(({ node, invoked }) => invoked > steppedDownAt(view, minority, held, node))

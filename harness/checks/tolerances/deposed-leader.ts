@@ -4,7 +4,7 @@ import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { ended, faultsOf, unheard } from '../analysis/faults.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
-import { attemptsOf } from '../analysis/ledger.ts'
+import { allAttemptsOf } from '../analysis/ledger.ts'
 import { spansOf, takeoversIn, type Takeover } from '../analysis/roles.ts'
 import { limitOf } from '../analysis/say.ts'
 import type { TimeWindow } from '../analysis/watch.ts'
@@ -53,7 +53,7 @@ export function deposalsOf(
 }
 
 function isWrittenDuring(view: ScenarioView, writes: Writes, { from, to }: Takeover): boolean {
-  return attemptsOf(view, writes).some(
+  return allAttemptsOf(view, writes).some(
     ({ outcome, invoked, completed }) => outcome === 'ok' && invoked >= to.first.end && completed <= from.last.t,
   )
 }
@@ -63,7 +63,7 @@ function isWrittenDuring(view: ScenarioView, writes: Writes, { from, to }: Takeo
  * node answered, it did so if the answer came before its successor led.
  */
 function acknowledged(view: ScenarioView, writes: Writes, { from, to }: Takeover, since: number): boolean {
-  return attemptsOf(view, writes).some(
+  return allAttemptsOf(view, writes).some(
     ({ outcome, node, invoked, completed }) =>
       outcome === 'ok' &&
       invoked > since &&

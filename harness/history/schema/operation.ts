@@ -48,6 +48,10 @@ export const opEvent = z
       .optional()
       .describe('For a read of a replica, at ok: how long it was seen to lack records that clients could read.'),
     error: z.string().optional(),
+    kept: z
+      .literal(true)
+      .optional()
+      .describe('A write on a connection that is kept through faults. It is no evidence about availability.'),
     relayFailed: z
       .literal(true)
       .optional()

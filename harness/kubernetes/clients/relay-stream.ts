@@ -6,7 +6,9 @@ import { join } from 'node:path'
 import { createInterface } from 'node:readline'
 import { gistOf } from '../../text/gist.ts'
 
-export type Opening = { host: string; port: number } | { command: string; env: Record<string, string> }
+export type Opening =
+  | { host: string; port: number }
+  | { command: string; env: Record<string, string>; hasInput: boolean }
 
 /** `data` and `stderr` are in base64. */
 export interface Reply {
@@ -97,7 +99,7 @@ export class RelayStream {
       openedAt: performance.now(),
       awaitsReply: true,
       receive(reply) {
-        channel.awaitsReply = 'command' in opening
+        channel.awaitsReply = 'command' in opening && !opening.hasInput
         receive(reply)
       },
       send: request => {

@@ -104,28 +104,37 @@ def apply(message: dict[str, Any], writer: asyncio.StreamWriter) -> None:
         option(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack('ii', 1, 0))
 
 
-async def run(channel: int, command: str, env: dict[str, str]) -> None:
+async def feed(inputs: asyncio.Queue[bytes] | None, writer: asyncio.StreamWriter | None) -> None:
+    while inputs and writer:
+        writer.write(await inputs.get())
+
+
+async def run(channel: int, command: str, env: dict[str, str], inputs: asyncio.Queue[bytes] | None) -> None:
     pipe = asyncio.subprocess.PIPE
     variables = {**os.environb, **{name.encode(): value.encode() for name, value in env.items()}}
     child = await asyncio.create_subprocess_shell(
         command.encode(),
         env=variables,
-        stdin=asyncio.subprocess.DEVNULL,
+        stdin=pipe if inputs else asyncio.subprocess.DEVNULL,
         stdout=pipe,
         stderr=pipe,
         start_new_session=True,
     )
+    feeding = asyncio.create_task(feed(inputs, child.stdin))
     try:
         await asyncio.gather(forward(child.stdout, channel, 'data'), forward(child.stderr, channel, 'stderr'))
         send(channel=channel, code=await child.wait())
     except asyncio.CancelledError:
         os.killpg(child.pid, signal.SIGKILL)
+    finally:
+        feeding.cancel()
 
 
 class Relay:
     def __init__(self) -> None:
         self.tasks: dict[int, asyncio.Task[None]] = {}
         self.writers: dict[int, asyncio.StreamWriter] = {}
+        self.inputs: dict[int, asyncio.Queue[bytes]] = {}
         self.heard = time.monotonic()
 
     def obey(self, message: dict[str, Any]) -> None:
@@ -134,19 +143,24 @@ class Relay:
         if channel is None:
             send(pong=True)
         elif 'host' in message or 'command' in message:
+            if message.get('hasInput'):
+                self.inputs[channel] = asyncio.Queue()
             self.tasks[channel] = asyncio.create_task(self.serve(channel, message))
+        elif 'data' in message and channel in self.inputs:
+            self.inputs[channel].put_nowait(binascii.a2b_base64(message['data']))
         else:
             with contextlib.suppress(KeyError, OSError):
                 apply(message, self.writers[channel])
             if 'close' in message:
                 self.tasks.pop(channel).cancel()
+                self.inputs.pop(channel, None)
                 with contextlib.suppress(KeyError):
                     self.writers.pop(channel).close()
 
     async def serve(self, channel: int, message: dict[str, Any]) -> None:
         try:
             if 'command' in message:
-                await run(channel, message['command'], message['env'])
+                await run(channel, message['command'], message['env'], self.inputs.get(channel))
                 return
             reader, self.writers[channel] = await open_connection(message['host'], message['port'])
             send(channel=channel, connected=True)

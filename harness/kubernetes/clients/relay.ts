@@ -10,7 +10,7 @@ import { aborted, limited } from '../../time/deadline.ts'
 import { membersOf } from '../members.ts'
 import { spawnRelay } from './in-pod.ts'
 import { clientPod } from './pods.ts'
-import { relayLost, RelayStream } from './relay-stream.ts'
+import { relayLost, RelayStream, type Opening } from './relay-stream.ts'
 import { RelayedSocket } from './relayed-socket.ts'
 
 export interface RelayParts {
@@ -82,7 +82,7 @@ export class Relay {
     using wait = limited(limits.limitMs, limits.signal)
     const stream = await Promise.race([aborted(wait.signal), this.#current()]).catch(textOf)
     if (typeof stream === 'string') return { code: null, stdout: '', printed: '', cutShort: stream, relayFailed: true }
-    const ended = await runOver(stream, { command, env }, limits)
+    const ended = await runOver(stream, { command, env, hasInput: limits.pipes !== undefined }, limits)
     // A command that exited ran wholly in the pod, so the relay can only have delayed it.
     return (await this.hasSpoiled(began, ended.cutShort === undefined)) ? { ...ended, relayFailed: true } : ended
   }
@@ -178,11 +178,7 @@ export class Relay {
   }
 }
 
-function runOver(
-  stream: RelayStream,
-  opening: { command: string; env: Record<string, string> },
-  limits: CommandLimits,
-): Promise<CommandExit> {
+function runOver(stream: RelayStream, opening: Opening, limits: CommandLimits): Promise<CommandExit> {
   const [events, stdout, stderr] = [new EventEmitter(), new PassThrough(), new PassThrough()]
   const finish = (code?: number | null): void => {
     channel.close()
@@ -196,5 +192,6 @@ function runOver(
     else if (error === relayLost) finish()
     else stderr.write(`sh cannot be started: ${error}`, () => finish(126))
   })
-  return untilExit({ events, stdout, stderr, kill: finish }, limits)
+  const write = (input: Buffer): void => channel.send({ data: input.toString('base64') })
+  return untilExit({ events, stdout, stderr, write, kill: finish }, limits)
 }

@@ -41,12 +41,12 @@ export function clientCommandsOf({
   doors: endpoints,
   onThisHost,
 }: GenericTarget): { path: string[]; command: string }[] {
-  const { once, write, read, readContent, set, get, remove, logIn, useLogin, logOut } = onThisHost
+  const { once, write, writeEach, read, readContent, set, get, remove, logIn, useLogin, logOut } = onThisHost
   return [
     ...Object.entries(endpoints).flatMap(([name, one]) =>
       'url' in one ? [] : { path: ['doors', name], command: one.command },
     ),
-    ...Object.entries({ once, write, read, readContent, set, get, remove, logIn, useLogin, logOut }).flatMap(
+    ...Object.entries({ once, write, writeEach, read, readContent, set, get, remove, logIn, useLogin, logOut }).flatMap(
       ([key, command]) => (command === undefined ? [] : { path: ['onThisHost', key], command }),
     ),
   ]

@@ -100,6 +100,9 @@ export const clientCommandKeys = {
     .describe(
       'Writes the record `$HAYWIRE_NAME` with the text `$HAYWIRE_CONTENT`, and exits 0 once it is acknowledged.',
     ),
+  writeEach: command
+    .optional()
+    .describe('Stays connected, writes each input line `NAME TEXT`, and prints the name once it is acknowledged.'),
   refused: pattern
     .optional()
     .describe('A regular expression. If `write` fails and prints this, the record was definitely not written.'),

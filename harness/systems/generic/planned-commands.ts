@@ -9,7 +9,7 @@ import { needsClientContainer, runsInClientPod } from './client-command.ts'
 
 export function plannedCommands(target: GenericTarget): PlannedCommand[] {
   const { nodes, checks = {}, inSync = {}, onNodes, onThisHost: clients, workload } = target
-  const { once: setup, write, read, readContent, set, get, remove, logIn, useLogin, logOut } = clients
+  const { once: setup, write, writeEach, read, readContent, set, get, remove, logIn, useLogin, logOut } = clients
   const described = ({ on = 'all', primary, ...source }: NamedCheck): string =>
     describeSource(source, undefined, target) +
     (primary === undefined ? '' : `; ${primary} finds the primary`) +
@@ -30,7 +30,7 @@ export function plannedCommands(target: GenericTarget): PlannedCommand[] {
       ...listed('to compare the nodes', 'inSync', { [name]: described(item) }),
       ...listed('on the primary in each scenario that takes a node away', `inSync.${name}.change`, item.change),
     ]),
-    ...listed(asClient, 'clientCommands', workload && { setup, write, read, readContent, set, get, remove }),
+    ...listed(asClient, 'clientCommands', workload && { setup, write, writeEach, read, readContent, set, get, remove }),
     ...listed(asClient, 'clientCommands', { logIn, useLogin, logOut }),
     ...listed(asClient, 'workload', { module: workload?.module }),
     ...listed(

@@ -7,6 +7,7 @@ import { unlistedTrialWrites } from '../../workload/trial-writes.ts'
 import {
   readerOf,
   type CreateAnswer,
+  type KeptConnection,
   type RecordReader,
   type StoredRecord,
   type Writer,
@@ -15,6 +16,7 @@ import { sayEnded, type CommandExit, type CommandLimits } from '../../host/comma
 import { userShellOn } from '../../own-commands.ts'
 import { dataNodesOf } from '../../target/target.ts'
 import { BaselineTimeout } from './baseline-timeout.ts'
+import { keptConnectionsOf } from './kept-connection.ts'
 import { removesOne, type GenericTarget } from './target.ts'
 import { records } from './writes.ts'
 import { displayed } from '../../text/displayed-text.ts'
@@ -68,6 +70,10 @@ export class CommandWriter implements Writer {
       this.#run(write, { HAYWIRE_NAME: name, HAYWIRE_CONTENT: content }, { limitMs }),
     )
     return writeAnswerOf(ended, refused)
+  }
+
+  keptConnections(): KeptConnection[] {
+    return keptConnectionsOf(this.#client)
   }
 
   readers(access?: Access): RecordReader[] {

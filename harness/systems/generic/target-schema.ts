@@ -18,6 +18,7 @@ import { validatePodRoutes } from './pod-routes.ts'
 
 /** Keys of `clientCommands`, each with the key that it depends on. */
 const dependentKeys = [
+  ['writeEach', 'write'],
   ['readContent', 'read'],
   ['longestContent', 'readContent'],
   ['logIn', 'useLogin'],

@@ -191,6 +191,12 @@ test('a later preset overrides an earlier one, but their common base overrides n
   expect([onNodes.services, recognize]).toEqual([['own'], expect.stringContaining('patroni')])
 })
 
+test('`writeEach` is left out if a later file overrides `write`', () => {
+  writeFileSync(preset, 'extends: postgres\nclientCommands: { writeEach: kept }')
+  const writeEachWith = (keys: string): unknown => shipped(`extends: ${preset}\n${keys}`).onThisHost.writeEach
+  expect([writeEachWith(''), writeEachWith('clientCommands: { write: own }')]).toEqual(['kept', undefined])
+})
+
 test('keys that do not fit the nodes are left out', () => {
   const galera = shipped('extends: galera')
   expect([galera.onWitnesses, galera.onNodes.logs]).toEqual([undefined, undefined])

@@ -56,6 +56,22 @@ describe('the workload', () => {
   const operations = (): OpEvent[] => readHistory(path).filter(event => event.type === 'op')
   const signal = new AbortController().signal
 
+  test('marks the writes of a kept connection, which is open before the others start', async () => {
+    let isClosed = false
+    const close = async (): Promise<void> => void (isClosed = true)
+    const workload = workloadWith({ keptConnections: () => [{ create: async () => ({ phase: 'ok' }), close }] })
+    await workload.start(signal)
+    await workload.stop(signal)
+    expect(operations()[1]).toMatchObject({ client: 'accounts-5', phase: 'ok', kept: true })
+    expect(isClosed).toBe(true)
+  })
+
+  test('does not start if only the kept connections cannot write', async () => {
+    const create = async (): Promise<CreateAnswer> => ({ phase: 'info', error: 'timeout' })
+    const workload = workloadWith({ keptConnections: () => [{ create, close: async () => undefined }] })
+    await expect(workload.start(signal)).rejects.toThrow('but `writeEach` does not (timeout)')
+  })
+
   test('has at most one write in flight per client, records start and result, and stops when all have finished', async () => {
     const open: ((answer: CreateAnswer) => void)[] = []
     const four = Promise.withResolvers<void>()

@@ -4,7 +4,7 @@ import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { faultsOf, named } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
-import { attemptsOf, type Operation } from '../../../checks/analysis/ledger.ts'
+import { allAttemptsOf, type Operation } from '../../../checks/analysis/ledger.ts'
 import { minoritiesOf, steppedDownAt, type Minority } from '../../../checks/analysis/minorities.ts'
 import { fromTo, listed } from '../../../checks/analysis/say.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
@@ -96,7 +96,7 @@ function periodsOf(view: ScenarioView): Period[] {
         steppedDownAt(view, minority, primaries(view).held),
       )
       const to = Math.min(minority.healing, evidenceOf(view).last)
-      const tried = attemptsOf(view, records).filter(({ invoked }) => invoked > from && invoked < to)
+      const tried = allAttemptsOf(view, records).filter(({ invoked }) => invoked > from && invoked < to)
       return { minority, from, to, tried }
     })
 }
@@ -115,5 +115,7 @@ function isConclusive({ minority, to }: Period): boolean {
 }
 
 function isAcknowledgedIn(view: ScenarioView, { from, to }: TimeWindow): boolean {
-  return attemptsOf(view, records).some(({ outcome, invoked }) => outcome === 'ok' && invoked > from && invoked <= to)
+  return allAttemptsOf(view, records).some(
+    ({ outcome, invoked }) => outcome === 'ok' && invoked > from && invoked <= to,
+  )
 }

@@ -9,6 +9,7 @@ import { sharedEndpointsOf } from './places.ts'
 export const replacedByModule = Object.entries({
   once: 'setup',
   write: 'write',
+  writeEach: 'write',
   refused: 'isRefused',
   read: 'read',
   readContent: 'read',

@@ -26,7 +26,7 @@ export async function notInstalled(access: Access<GenericTarget>, signal: AbortS
     const programs = programsIn(longForm(onNodes[key] ?? '').clientCommand ?? '')
     found(`onNodes.${key}`, 'this host', await absentAmong(programs, script => runHere(script, here)))
   }
-  for (const key of workload ? (['write', 'read', 'readContent', 'remove', 'set', 'get'] as const) : []) {
+  for (const key of workload ? (['write', 'writeEach', 'read', 'readContent', 'remove', 'set', 'get'] as const) : []) {
     // `setup` may build a client.
     const programs = programsIn(onThisHost[key] ?? '').filter(name => !onThisHost.once || !name.includes('/'))
     const absent = await absentAmong(programs, script => runAsClient(access.target, script, here))
