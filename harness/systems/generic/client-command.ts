@@ -4,6 +4,7 @@ import { runHere, type CommandExit, type CommandLimits } from '../../host/comman
 import { knownAddressOf } from '../../host/host-names.ts'
 import { clientVariables, forTestHost } from '../../own-commands.ts'
 import { hasContainers } from '../../target/target.ts'
+import { withMemo } from './client-memo.ts'
 import { isOnEachNode } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 import { relayOf } from '../../kubernetes/clients/relay.ts'
@@ -11,10 +12,18 @@ import { relayOf } from '../../kubernetes/clients/relay.ts'
 export type ClientSettings = Pick<GenericTarget, 'onThisHost'> &
   Partial<Pick<GenericTarget, 'nodes' | 'doors' | 'clientContainer' | 'kubernetes'>>
 
-export async function runAsClient(
+type Options = CommandLimits & { env?: Record<string, string> }
+
+export function runAsClient(client: ClientSettings, command: string, options: Options): Promise<CommandExit> {
+  return withMemo(client.onThisHost, HAYWIRE_MEMO =>
+    runWhereClientsAre(client, command, { ...options, env: { HAYWIRE_MEMO, ...options.env } }),
+  )
+}
+
+async function runWhereClientsAre(
   { onThisHost, nodes = [], doors = {}, clientContainer, kubernetes }: ClientSettings,
   command: string,
-  options: CommandLimits & { env?: Record<string, string> },
+  options: Options,
 ): Promise<CommandExit> {
   const endpoints = sharedTcpUrls(doors).map(
     ({ hostname, port }) => `${clientContainer ? hostname : knownAddressOf(hostname)}:${port}`,

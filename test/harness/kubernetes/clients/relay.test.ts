@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { relayOf } from '../../../../harness/kubernetes/clients/relay.ts'
 import { runAsClient } from '../../../../harness/systems/generic/client-command.ts'
 import { closedEndpoints } from '../../../../harness/systems/generic/health.ts'
+import { keptConnectionsOf } from '../../../../harness/systems/generic/kept-connection.ts'
 import { writeAnswerOf } from '../../../../harness/systems/generic/records.ts'
 import { fakePod } from '../fake-kubectl.ts'
 import { localRelay, serve } from './local-relay.ts'
@@ -43,6 +44,14 @@ test('a command gets its variables as text, and dies with its children at an abo
   stop.abort()
   expect((await running).cutShort).toBe('it was aborted')
   await expect.poll(() => existsSync(program()), { timeout: limitMs }).toBe(false)
+})
+
+test('one command in the pod gets all the records of a kept connection', async () => {
+  const { target } = localRelay()
+  target.onThisHost.writeEach = 'read -r first _; echo $first; read -r line; echo "$first $line"; cat'
+  const [connection] = keptConnectionsOf(target)
+  expect(await connection?.create('hw-1')).toEqual({ phase: 'ok' })
+  expect(await connection?.create('hw-2', 'ä')).toEqual({ phase: 'info', error: 'hw-1 hw-2 ä' })
 })
 
 test('a command finishes in a pod that is leaving, while new ones run in the next', async () => {

@@ -26,6 +26,12 @@ const commands = {
 const recordsBy = (more = {}) => new CommandWriter({ onThisHost: { folder, ...commands, ...more } })
 const list = (records: CommandWriter) => records.readers()[0]?.read('hw-', untilEnd())
 
+test('a command gets the memo of an earlier one, which is no part of its error', async () => {
+  const records = recordsBy({ write: 'echo "after $HAYWIRE_MEMO."; echo HAYWIRE_MEMO=$HAYWIRE_NAME >&2; exit 1' })
+  await records.create('hw-1')
+  expect(await records.create('hw-2')).toEqual({ phase: 'info', error: 'exit code 1: after hw-1.' })
+})
+
 test('what ended with 0 is acknowledged, listed and removed', async () => {
   const records = recordsBy()
   expect(await records.create('hw-1')).toEqual({ phase: 'ok' })
