@@ -1,0 +1,56 @@
+// Derives the outage and the data loss from a client's writes, each with the error that its sampling causes.
+
+export interface Attempt {
+  record: string
+  ok: boolean
+  /** when it ended */
+  atMs: number
+}
+
+export interface Figure {
+  ms: number
+  errorMs: number
+}
+
+/** Clients write at different rates, so a loss is compared as the time from the first lost record to the last. */
+export interface Loss extends Figure {
+  records: number
+}
+
+/** The longest time without an acknowledgement between `fromMs` and `toMs`, less the client's own pace. */
+export function outageOf(attempts: Attempt[], { fromMs, toMs }: { fromMs: number; toMs: number }): Figure {
+  const acknowledged = timesOf(attempts.filter(({ ok, atMs }) => ok && atMs < toMs))
+  const paceMs = medianGapMs(acknowledged)
+  const [longest] = acknowledged
+    .map((from, index) => ({ from, to: acknowledged[index + 1] ?? toMs }))
+    .filter(({ to }) => to > fromMs)
+    .sort((a, b) => b.to - b.from - (a.to - a.from))
+  if (!longest) throw new Error('the independent client had no write acknowledged')
+  const { from, to } = longest
+  // The service returned at some time after the last failed attempt began. A write that waits ends when it returns.
+  const lastFailureBegan = timesOf(attempts)
+    .filter(atMs => atMs >= from && atMs < to)
+    .at(-2)
+  const endErrorMs = lastFailureBegan === undefined ? paceMs : to - lastFailureBegan
+  return { ms: Math.max(0, to - from - paceMs), errorMs: paceMs + endErrorMs }
+}
+
+/** Each end of the loss is known to one interval between writes. */
+export function lossOf(attempts: Attempt[], isLost: (record: string) => boolean): Loss {
+  const acknowledged = attempts.filter(({ ok }) => ok)
+  const lost = timesOf(acknowledged.filter(({ record }) => isLost(record)))
+  return {
+    records: lost.length,
+    ms: (lost.at(-1) ?? 0) - (lost[0] ?? 0),
+    errorMs: 2 * Math.max(medianGapMs(timesOf(acknowledged)), lost.length > 2 ? medianGapMs(lost) : 0),
+  }
+}
+
+function timesOf(attempts: Attempt[]): number[] {
+  return attempts.map(({ atMs }) => atMs).sort((a, b) => a - b)
+}
+
+function medianGapMs(times: number[]): number {
+  const gaps = times.slice(1).map((atMs, index) => atMs - (times[index] ?? atMs))
+  return gaps.sort((a, b) => a - b)[(gaps.length - 1) >> 1] ?? 0
+}

@@ -1,0 +1,55 @@
+// Runs the parts of one case, on one cluster for as long as that stays intact.
+import { mkdirSync } from 'node:fs'
+import { join } from 'node:path'
+import { readTargetFile } from '../../app/targets/target-file.ts'
+import type { BaseImage } from '../../harness/engine/base.ts'
+import { messageOf } from '../../harness/text/error-text.ts'
+import { interrupted, say } from '../stages.ts'
+import type { Case } from './cases.ts'
+import type { Comparison } from './compare.ts'
+import { Deployment } from './deployment.ts'
+import { runFault } from './fault-run.ts'
+import { tryHealthCheck } from './health.ts'
+import { buildImagesOf } from './images.ts'
+import type { Row } from './table.ts'
+
+/** An error becomes a row. After Ctrl-C it removes the cluster and ends. */
+export async function* runParts(
+  one: Case,
+  parts: string[],
+  { base, out }: { base: BaseImage; out: string },
+): AsyncGenerator<Row> {
+  const { name } = one
+  await using deployment = new Deployment(one)
+  for (const part of new Set(['image', ...parts])) {
+    try {
+      interrupted.throwIfAborted()
+      if (part === 'image') await buildImagesOf(one, base)
+      else
+        for await (const found of runPart(one, part, deployment, join(out, name, part))) yield { name, part, ...found }
+    } catch (error) {
+      if (interrupted.aborted) return
+      say(messageOf(error))
+      deployment.markDamaged()
+      const [firstLine = ''] = messageOf(error).split('\n')
+      yield { name, part, subject: 'error', result: 'failed', haywire: '', expected: firstLine }
+      if (part === 'image') return
+    }
+  }
+}
+
+async function* runPart(one: Case, part: string, deployment: Deployment, out: string): AsyncGenerator<Comparison> {
+  const truth = one.runs[part]
+  const file = join(one.folder, truth?.target ?? 'target.yaml')
+  const target = readTargetFile(file)
+  if (target.compose === undefined) throw new Error(`${file} names no compose file`)
+  mkdirSync(out, { recursive: true })
+  try {
+    await deployment.ensure(target.compose)
+    yield* truth
+      ? runFault(truth, { deployment, target, file, out })
+      : tryHealthCheck(one.health, { deployment, target })
+  } finally {
+    await deployment.saveLogs(out)
+  }
+}
