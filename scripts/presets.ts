@@ -28,7 +28,7 @@ await script(async () => {
   for (const one of cases)
     for await (const row of runParts(one, parts.length > 0 ? parts : partsOf(one), { base, out })) rows.push(row)
 
-  process.stdout.write(`\n${tableOf(rows)}\n`)
+  if (rows.length > 0) process.stdout.write(`\n${tableOf(rows)}\n`)
   interrupted.throwIfAborted()
   const counts = { passed: 0, failed: 0, skipped: 0 }
   for (const { result } of rows) counts[result] += 1

@@ -29,7 +29,7 @@ export async function* tryHealthCheck(
   await using stack = new AsyncDisposableStack()
   const access = await open(target, stack)
   const container = await deployment.containerOf(service)
-  const node = access.target.nodes.find(node => node.container?.id === container)?.name
+  const node = access.target.nodes.find(({ container: own }) => own && 'id' in own && own.id === container)?.name
   if (node === undefined) throw new Error(`the service ${service} is not a node`)
   const send = (name: string): Promise<void> => sendSignal(name, { process, container, deployment })
   const judge = async (subject: string, cause: () => Promise<unknown>): Promise<Comparison> => {
