@@ -9,7 +9,7 @@ runs:
   partition:
     scenario: any/primary-partitioned
     verdict: failed
-    failing: [no-split-brain]
+    failing: [no-split-brain, demotion-before-takeover]
     reason: VRRP has no quorum. The backup hears no advertisements and takes the address, while the master keeps it.
     source: https://www.rfc-editor.org/rfc/rfc3768#section-6.4
 health:

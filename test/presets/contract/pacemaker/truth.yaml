@@ -7,7 +7,7 @@ runs:
   partition:
     scenario: any/primary-partitioned
     verdict: failed
-    failing: [no-split-brain, fenced-before-takeover]
+    failing: [no-split-brain, demotion-before-takeover, fenced-before-takeover]
     mayFail: [no-recovery-outage]
     reason: >-
       Both nodes keep their quorum and neither is fenced, so both run the address. After the heal, the default
