@@ -6,6 +6,7 @@ import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
 import type { Chain, Layer } from './chain.ts'
 import { grantsIn } from './permissions.ts'
 import { dropUnusedVariables, missingVariables } from './required.ts'
+import { withSharedVariables } from './shared-variables.ts'
 import { dropOutdatedWriteEach, dropUnusable, noteRemovedUpstream } from './unusable.ts'
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
@@ -27,7 +28,7 @@ export function mergedContentOf([file, ...presets]: Chain, format: Format): Cont
     dropUnusedVariables(merged.value)
     noteRemovedUpstream(merged.value, layers)
   }
-  return { ...merged, doubts: [...merged.doubts, ...missingVariables(merged.value)] }
+  return { ...withSharedVariables(merged, layers), doubts: [...merged.doubts, ...missingVariables(merged.value)] }
 }
 
 function presetContentOf({ path, source }: Layer, format: Format): Content {
