@@ -96,11 +96,11 @@ export function userShellOn(access: Access, name: string): Pick<Shell, 'run'> {
 /** `onNodes.env`: each variable has a value, or refers to a secret. */
 export type NodeEnv = Record<string, string | { secret: SecretRef }>
 
-/** `onNodes.env`, and the facts of the target that `onNodes` uses. Throws an AccessError if a secret cannot be read. */
-export function nodeEnvOf(target: Target & { onNodes?: { env?: NodeEnv } }): Record<string, string> {
-  const { nodes, workload, onNodes = {} } = target
+/** `onNodes.env`, and the facts of the target that commands use. Throws an AccessError if a secret cannot be read. */
+export function nodeEnvOf(target: Target & { onNodes?: { env?: NodeEnv }; checks?: object }): Record<string, string> {
+  const { nodes, workload, checks, onNodes = {} } = target
   const facts = { HAYWIRE_NODES: nodes.map(({ name }) => name).join(' '), ...(workload && { HAYWIRE_WORKLOAD: '1' }) }
-  const used = Object.entries(facts).filter(([name]) => JSON.stringify(onNodes).includes(name))
+  const used = Object.entries(facts).filter(([name]) => JSON.stringify([onNodes, checks]).includes(name))
   return { ...valuesOf(onNodes.env), ...Object.fromEntries(used) }
 }
 

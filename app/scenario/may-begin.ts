@@ -61,8 +61,8 @@ export async function resultIfNotStarted(
 }
 
 /**
- * A real cluster must be healthy before the first fault; returns the scenario's result if it is not. A twin with a
- * planted defect is tested as it is.
+ * A real cluster must be healthy and meet its preconditions before the first fault; returns the scenario's result if
+ * it does not. A twin with a planted defect is tested as it is.
  */
 export async function becomesSteady(
   scenario: Scenario,
@@ -70,8 +70,24 @@ export async function becomesSteady(
   opened: Opened<unknown>,
   signal: AbortSignal,
 ): Promise<ScenarioResult | undefined> {
-  const { context, history, interrupted } = session
+  const { context, system, access, browser, interrupted } = session
   if (context.defects.length > 0) return undefined
+  const unhealthy = await resultIfUnhealthy(scenario, session, opened, signal)
+  // A cluster that is still forming cannot answer. If it stays unhealthy, a precondition may name the cause.
+  const unmet = (await system.unmetPreconditions?.(access, browser, signal)) ?? []
+  if (unmet.length === 0) return unhealthy
+  if (interrupted.aborted) return unhealthy ?? notBegun(scenario, 'interrupted', 'interrupted before it began')
+  const why = [...unmet, ...(unhealthy ? [unhealthy.why] : [])].join('\n')
+  return { ...unhealthy, ...notBegun(scenario, 'unfit', why), clusterInDoubt: true }
+}
+
+async function resultIfUnhealthy(
+  scenario: Scenario,
+  session: Session,
+  opened: Opened<unknown>,
+  signal: AbortSignal,
+): Promise<ScenarioResult | undefined> {
+  const { context, history, interrupted } = session
   const leftovers = await earlierLeftovers(session, signal)
   if (leftovers !== undefined) return { ...notBegun(scenario, 'unfit', leftovers), clusterInDoubt: true }
   // This comes first, because a broken command would make the cluster look unhealthy. If a node cannot be reached

@@ -45,11 +45,11 @@ export const syncedItem = z.strictObject({
 export const namedCheck = z.strictObject({
   ...sourceFields,
   primary: pattern.optional().describe('A regular expression whose first group names the primary.'),
-  when: oneOrMore(z.enum([...moments, 'step']))
+  when: oneOrMore(z.enum([...moments, 'step', 'precondition']))
     .optional()
     .describe(
       'When to check. Default: `[before, after]`, and also `during` if the check refers to the primary. ' +
-        '`step`: only where a step names it.',
+        '`step`: only where a step names it. `precondition`: no scenario starts unless it holds.',
     ),
   on: z
     .union([z.enum(['all', 'primary', 'standbys']), nodeNames], {

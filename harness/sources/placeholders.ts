@@ -67,9 +67,18 @@ export function refersToPrimary(check: NamedCheck): boolean {
 /** By default, only a check about the primary holds during a fault: any other may rightly show the fault. */
 export function momentsOf(check: NamedCheck): Moment[] {
   return (
-    check.when?.filter(moment => moment !== 'step') ??
+    check.when?.filter(moment => moment !== 'step' && moment !== 'precondition') ??
     (refersToPrimary(check) ? ['before', 'during', 'after'] : ['before', 'after'])
   )
+}
+
+export function isPrecondition({ when }: NamedCheck): boolean {
+  return when?.includes('precondition') ?? false
+}
+
+/** Whether it says nothing about the product, and so is no GUI or CLI check. */
+export function isOnlyPrecondition(check: NamedCheck): boolean {
+  return isPrecondition(check) && momentsOf(check).length === 0
 }
 
 function textsOf(source: Source): string {

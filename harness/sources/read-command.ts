@@ -83,7 +83,10 @@ export async function readOnThisHost(
   { signal, limitS }: ReadLimits,
 ): Promise<Output> {
   const { code, stdout, printed, cutShort } = await runHere(clientCommand, {
-    env: forTestHost({ ...clientVariables(target), ...variablesAt(place) }, target),
+    env: forTestHost(
+      { ...clientVariables(target), ...(target.workload && { HAYWIRE_WORKLOAD: '1' }), ...variablesAt(place) },
+      target,
+    ),
     folder: folderOf(target),
     limitMs: limitS * 1000,
     characters: mostCharacters,

@@ -128,6 +128,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   watch(target: T): SlowProbe<T>[]
   /** Measures the user's commands, once per run. */
   calibrate?(access: Access<T>, signal: AbortSignal): Promise<Calibrated>
+  /** Says why the cluster must not be tested now, even if it is healthy. */
+  unmetPreconditions?(access: Access<T>, browser: KeptBrowser, signal: AbortSignal): Promise<string[]>
   /** what records evidence before, during and after each scenario */
   observers(parts: ObserverParts<T>): Observer[]
   /** how long a cluster that is healthy again is watched: by then a failback or a late outage has shown */

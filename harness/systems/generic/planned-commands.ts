@@ -1,7 +1,7 @@
 // For `--plan`: the commands of a target file that run alongside the scenarios, and not as one of their steps.
 import { describeSource } from '../../source.ts'
 import type { PlannedCommand } from '../contract/system.ts'
-import { momentsOf } from '../../sources/placeholders.ts'
+import { isPrecondition, momentsOf } from '../../sources/placeholders.ts'
 import { statusSourcesOn } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
 import type { NamedCheck } from '../../sources/keys.ts'
@@ -20,6 +20,9 @@ export function plannedCommands(target: GenericTarget): PlannedCommand[] {
   const inImage = needsClientContainer(target) || runsInClientPod(target)
   const asClient = `as a client ${inImage ? "in a container with a node's image" : 'on the test host'}`
   return [
+    ...Object.entries(checks).flatMap(([name, check]) =>
+      isPrecondition(check) ? listed('before each scenario', 'checks', { [name]: described(check) }) : [],
+    ),
     ...status.map(one => ({ when: 'all the time', ...one })),
     ...Object.entries(checks).flatMap(([name, check]) =>
       momentsOf(check).length === 0

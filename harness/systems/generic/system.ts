@@ -12,6 +12,7 @@ import { stopNodeKind } from './faults/stop-node.ts'
 import { dropFromPeerKind } from './faults/drop-from-peer.ts'
 import { features, merged } from './features.ts'
 import { forAny } from './for-any.ts'
+import { unmetPreconditions } from './inspections/preconditions.ts'
 import { heldLogins } from './login.ts'
 import { productLog } from './logs.ts'
 import { notedEndpoints, sayEndpoint } from './noted-endpoints.ts'
@@ -53,6 +54,7 @@ export const generic = systemWith<GenericDriver, GenericTarget>({
   mayFence: true,
   record: { script: join(import.meta.dirname, 'on-node/flight-look.py'), options: () => ({}) },
   calibrate,
+  unmetPreconditions,
   log: productLog,
   readings,
   capabilities: { ...capabilities, ...merged(feature => feature.capabilities) },

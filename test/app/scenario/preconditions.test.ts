@@ -5,6 +5,9 @@ import { nodesThatAreOff, sayLeftovers } from '../../../app/scenario/preconditio
 import type { Session } from '../../../app/scenario/session.ts'
 import type { Shell } from '../../../harness/access.ts'
 import type { Scenario } from '../../../harness/scenario/scenario.ts'
+import { unmetPreconditions } from '../../../harness/systems/generic/inspections/preconditions.ts'
+import { trioWith } from '../../harness/systems/generic/trio.ts'
+import { localShell } from '../../local-shell.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
 import { untilEnd } from '../../until-end.ts'
@@ -38,6 +41,30 @@ test.each([
   const healthy = { health: async () => ({ value: 'primary-node', satisfied: true, observed: '' }) }
   const result = await becomesSteady(scenario, sessionWith(ours), healthy as never, untilEnd())
   expect(result?.verdict).toBe(verdict)
+})
+
+const paused = 'the precondition `it` does not hold: n2 exited 1: It is paused.'
+const pausedOnN2 = '[ $HAYWIRE_NODE = n1 ] || { echo It is paused. >&2; exit 1; }'
+
+test.each([
+  ['[ "$HAYWIRE_WORKLOAD" ]', true, undefined],
+  [pausedOnN2, true, paused],
+  [pausedOnN2, false, expect.stringMatching(`^${paused}\n.*\n.*n2 is down$`)],
+  ['exit 125', true, 'the precondition `it` could not be checked: n1 and n2 exited 125'],
+])('the precondition %j, healthy: %s', async (command, satisfied, why) => {
+  const target = trioWith(
+    'endpoints: { web: "http://127.0.0.1/" }',
+    'clientCommands: { write: a, read: b, remove: c }',
+    'workload: { prefix: hw, perSecond: 1, cleanUp: remove }',
+    `checks: { it: ${JSON.stringify({ when: 'precondition', command })}, other: { command: exit 1 } }`,
+  )
+  const session = sessionWith([])
+  const access = new MemoryCluster({ root: localShell, target })
+  session.system.unmetPreconditions = (_, ...rest) => unmetPreconditions(access as never, ...rest)
+  const scenario = { id: 'any/a', title: '', covers: [], bounds: {} } as never as Scenario
+  const opened = { health: async () => ({ value: 'n1', satisfied, final: true, observed: 'n2 is down' }) }
+  const result = await becomesSteady(scenario, session, opened as never, untilEnd())
+  expect([result?.verdict, result?.why]).toEqual([why && 'unfit', why])
 })
 
 test('a node that is powered off is named', async () => {

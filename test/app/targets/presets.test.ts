@@ -53,6 +53,26 @@ test("a preset's data directories are only candidates, and the target's own are 
   expect(() => read('compose: c.yml', 'dataDirectories: [db]', services)).toThrow(`${preset}, line 2: dataDirectories`)
 })
 
+test("the target's variables reach a preset's client, and a mistake in one is reported once", () => {
+  const own = `onNodes: { env: { PASSWORD: 'env:DB', PORT: '1', CA: /ca.pem } }\nclientCommands: { env: { PORT: '2' } }`
+  const shared = { PASSWORD: { secret: 'env:DB' }, PORT: '2' }
+  expect(read(own).onThisHost.env).toEqual(shared)
+  writeFileSync(join(folder, 'c.yml'), 'services: { a: { image: db }, b: { image: db } }')
+  const inImage = read(
+    `${own}\ncompose: c.yml`,
+    'clientCommands: { inImage: true }',
+    '[{ service: a }, { service: b }]',
+  )
+  expect(inImage.onThisHost.env).toEqual({ ...shared, CA: '/ca.pem' })
+  expect(() => read('onNodes: { env: { PASSWORD: plain } }')).toThrow(/file:\n {2}line 4: onNodes.env.PASSWORD: .*$/)
+})
+
+test('preconditions do not count toward the most checks', () => {
+  const own = `checks: { ${Array.from({ length: 20 }, (_, index) => `c${index}: { command: a }`).join(', ')} }`
+  expect(Object.keys(read(own, 'checks: { safe: { command: b, when: precondition } }').checks)).toHaveLength(21)
+  expect(() => read(own, 'checks: { safe: { command: b } }')).toThrow('at most 20')
+})
+
 test('maps merge under any spelling, lists and sources replace, and null removes', () => {
   const target = read(
     `ONNODES: { isPrimary: { url: 'http://NODE/primary' }, whole: null }

@@ -7,7 +7,7 @@ import { checkByMoment, nodesStayInSync, statusLag } from './checks.ts'
 import type { Moment } from '../../../sources/keys.ts'
 import { measuredCommands } from './measured.ts'
 import { Inspector } from './observer.ts'
-import { momentsOf } from '../../../sources/placeholders.ts'
+import { isOnlyPrecondition, momentsOf } from '../../../sources/placeholders.ts'
 import { checksSchema, inSyncSchema, targetMistakes } from './schema.ts'
 import { trials } from './setup.ts'
 import {
@@ -47,7 +47,7 @@ export const inspections: Feature = {
   probes: shownPrimaryProbes,
   presenters: { [shownPrimaryProbe]: presentShownPrimary },
   observers: parts =>
-    (parts.access.target.inSync ?? parts.access.target.checks)
+    parts.access.target.inSync || !Object.values(parts.access.target.checks ?? {}).every(isOnlyPrecondition)
       ? [new Inspector(parts, sharedStatus(parts.facts, parts.history.clock))]
       : [],
   faults: [inSyncChangeKind],

@@ -6,7 +6,7 @@ import type { Sources } from './sources.ts'
 import { placeName, placesOf, type Reach, noPrimary } from '../../../sources/where.ts'
 import { readEach } from '../../../sources/read.ts'
 import { judge } from '../../../sources/judge.ts'
-import { noteAnswers } from '../../../sources/note.ts'
+import { noteAnswers, type Answer } from '../../../sources/note.ts'
 
 /** Undefined if the check refers to the primary, and there is not exactly one. */
 export async function placesFor(
@@ -32,12 +32,21 @@ export async function lookAtCheck(
     const observed = places ? 'there is no node to ask' : `${noPrimary} (\`isPrimary\`)`
     return { value: undefined, satisfied: false, observed }
   }
-  const { target, redacted } = sources
-  const answers = await readEach(check, places, async place => {
-    const output = await sources.read(`checks.${name}`, check, place, signal)
-    return { ...judge(check, output, { place, target }), where: placeName(check, place), place }
-  })
+  const { redacted } = sources
+  const answers = await answersAt(name, check, { places, sources }, signal)
   const { satisfied, observed } = await noteAnswers(check, answers, { titleAt: where => `${name}: ${where}`, redacted })
   const primary = places[0]?.primary
   return { value: undefined, satisfied, observed: `${observed}${primary ? `, while ${primary.name} is primary` : ''}` }
+}
+
+export function answersAt(
+  name: string,
+  check: NamedCheck,
+  { places, sources }: { places: Place[]; sources: Sources },
+  signal: AbortSignal,
+): Promise<Answer[]> {
+  return readEach(check, places, async place => {
+    const output = await sources.read(`checks.${name}`, check, place, signal)
+    return { ...judge(check, output, { place, target: sources.target }), where: placeName(check, place), place }
+  })
 }

@@ -2,12 +2,12 @@
 import { z } from 'zod'
 import type { GenericTarget } from '../target.ts'
 import { namedCheck, syncedItem, type NamedCheck, type SyncedItem } from '../../../sources/keys.ts'
-import { isOnEachNode, refersToPrimary, usesPrimary } from '../../../sources/placeholders.ts'
+import { isOnEachNode, isOnlyPrecondition, refersToPrimary, usesPrimary } from '../../../sources/placeholders.ts'
 import { sourceMistakes } from '../../../target/keys/source.ts'
 import { mistakeIf, type Mistake } from '../../../target/keys/fields.ts'
 import { checkMistakes } from '../../../sources/check-mistakes.ts'
 
-/** All entries are read at the same time, on every node. */
+/** All entries except preconditions are read at the same time, on every node. */
 const mostEntries = 20
 
 export const inSyncSchema = byName<SyncedItem>(syncedItem, itemMistakes)
@@ -52,7 +52,10 @@ function byName<T extends NamedCheck>(entry: z.ZodType, mistakesIn: (entry: T) =
           context.addIssue({ code: 'custom', path, message })
       }),
     )
-    .refine(entries => Object.keys(entries).length <= mostEntries, `may have at most ${mostEntries} entries`)
+    .refine(
+      entries => Object.values(entries).filter(one => !isOnlyPrecondition(one as T)).length <= mostEntries,
+      `may have at most ${mostEntries} entries`,
+    )
 }
 
 function entryMistakes(entry: NamedCheck): Mistake[] {

@@ -9,7 +9,8 @@ import { lookAtItem } from './in-sync.ts'
 import type { NamedCheck, Source, SyncedItem } from '../../../sources/keys.ts'
 import { lookAtCheck } from './named-check.ts'
 import { NoEvidence, readLimitS } from '../../../sources/output.ts'
-import { isOnEachNode, momentsOf } from '../../../sources/placeholders.ts'
+import { isOnEachNode, isOnlyPrecondition, isPrecondition, momentsOf } from '../../../sources/placeholders.ts'
+import { whyUnmet } from './preconditions.ts'
 import { Sources } from './sources.ts'
 import { requireValidSyntax } from './change.ts'
 import { placesOf } from '../../../sources/where.ts'
@@ -45,6 +46,9 @@ function tryItem(name: string, item: SyncedItem): Trial {
 /** A check that is only for faults or steps need not hold now, but what it shows now helps to write it. */
 function tryCheck(name: string, check: NamedCheck): Trial {
   return withSources(check, async (sources, signal) => {
+    const unmet = isPrecondition(check) ? await whyUnmet(name, check, sources, signal) : undefined
+    if (unmet !== undefined) throw new Error(`the precondition ${unmet}`)
+    if (isOnlyPrecondition(check)) return 'the precondition holds'
     const reach = { intact: sources.target.nodes, impaired: [] }
     const mustHold = momentsOf(check).some(moment => moment === 'before' || moment === 'after')
     const { result, output } = await tryOut(
