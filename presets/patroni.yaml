@@ -56,6 +56,9 @@ faults:
       status=$(switch "${candidate:+, \"candidate\": \"$candidate\"}")
       [ "$status" != 412 ] || status=$(switch)
       [ "$status" = 200 ] || fail "Patroni answered the switchover with status $status"
+onWitnesses:
+  recognize: (etcd|zookeeper|consul)([-_.]?(node|server)?[-_.]?\d*|[-_.][a-z])($|[ :@])
+voters: witnesses
 lockServicePorts: [2181, 2379, 8500] # ZooKeeper, etcd, Consul
 guarantees: [no-automatic-failback, no-record-stored-twice, records-keep-their-order]
 dataDirectories:

@@ -81,6 +81,9 @@ onNodes:
   readContent: eval "$REDIS_FUNCTIONS"; records on_node
   services: [redis-server]
   logs: { units: [redis-server.service, redis-sentinel.service], failOn: REDIS BUG REPORT START }
+onWitnesses:
+  recognize: sentinel([-_.]?(node)?[-_.]?\d+|[-_.][a-z]|\.sh|\.conf)?($|[ :@])
+voters: witnesses
 clientCommands:
   inImage: true
   env: { REDIS_FUNCTIONS: *functions }

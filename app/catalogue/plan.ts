@@ -6,6 +6,7 @@ import { sayMinutes } from '../../reports/terminal/progress.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { previewOf, type Preview, type PreviewOptions, type ScenarioPreview } from './preview/preview.ts'
 import type { PreviewStep } from './preview/steps.ts'
+import { untestedLines } from '../../harness/target/untested.ts'
 
 export async function printPlan(
   target: Target,
@@ -39,7 +40,7 @@ export function readable(duration: Duration): Duration {
 
 const indent = ' '.repeat(10)
 
-function openingOf({ target, footprint = [], testPlan }: Preview): string[] {
+function openingOf({ target, footprint = [], untested = [], testPlan }: Preview): string[] {
   const { name, description, nodes, workload, commands } = target
   return [
     ...labelled('test plan:', testPlan?.title),
@@ -49,6 +50,7 @@ function openingOf({ target, footprint = [], testPlan }: Preview): string[] {
     `target: ${name}, ${description}`,
     `nodes: ${nodes.join(', ')}`,
     ...footprint,
+    ...untestedLines(untested),
     `workload: ${workload}`,
     ...[...Map.groupBy(commands, ({ when }) => when)].flatMap(([when, all]) => [
       `${when}, Haywire runs:`,

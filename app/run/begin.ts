@@ -74,6 +74,7 @@ export function beginRun(
       ...(target.simulator && { simulator: true }),
       ...(target.ignoreFirewallRules && { ignoreFirewallRules: target.ignoreFirewallRules }),
       ...(target.notApplicable && { notApplicable: target.notApplicable }),
+      ...(target.untested && { untested: target.untested }),
       ...systemOf(target).noted(target),
       client: client !== undefined,
       lacks: lackedBy(target),

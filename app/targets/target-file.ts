@@ -12,7 +12,7 @@ import { hasConsole, type Target } from '../../harness/target/target.ts'
 import { everyFaultProvenAndHealed } from '../../harness/checks/recovery/every-fault-proven-and-healed.ts'
 import type { FileAliases, KeyAlias } from '../aliases.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import type { Format } from '../input/content.ts'
+import type { Content, Format } from '../input/content.ts'
 import { validated, type ParseResult } from '../input/read.ts'
 import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
@@ -22,11 +22,13 @@ import { mergedContentOf } from './presets/merge.ts'
 import { candidatesIn, withDirectoriesAmong } from './presets/data-directories.ts'
 import { fittedToNodes } from './presets/unusable.ts'
 import { aliasesOf, textKindsOf } from '../input/schema-facts.ts'
-import { chosenNodes, composeFileOf, type Chosen } from './compose/nodes.ts'
+import { deploymentOf, type Deployment } from './compose/deployment.ts'
+import { composeFileOf } from './compose/nodes.ts'
 import { hideSecretsOf } from './console-secrets.ts'
 import { displayId, plainIdsOf } from '../../harness/history/stored-ids.ts'
 import { namesPods } from '../../harness/systems/generic/pod-schema.ts'
 import { withMembers } from './kubernetes/nodes.ts'
+import { isServiceId } from '../../harness/target/untested.ts'
 
 /** The renamed keys and keywords of all systems. */
 export const targetAliases = aliasesOf(Object.values(systems).map(({ targetSchema }) => targetSchema))
@@ -67,23 +69,30 @@ export function readTargetName(path: string): string {
 export function readTargetText(bytes: Uint8Array, path: string, completed?: (content: unknown) => unknown): Target {
   const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
-  let chosen: Chosen | undefined
-  const read = readChain(chainOf({ path, source }), written => {
+  let deployment: Deployment | undefined
+  const read = readChain(chainOf({ path, source }), (written, merged) => {
     const content = completed?.(written) ?? written
     if (namesPods(content)) return withMembers(content, path)
-    chosen = chosenNodes(content, path)
-    return chosen ? { ...Object(content), nodes: chosen.nodes } : content
+    deployment = deploymentOf(content, path, merged)
+    return deployment ? { ...Object(content), ...deployment.keys } : content
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
-  const target = withComposeFound(read.value, path, chosen)
-  return withModuleFound(withDirectoriesAmong(read.directories, target, chosen?.from), path)
+  const target = withComposeFound(read.value, path, deployment)
+  return withModuleFound(withDirectoriesAmong(read.directories, target, deployment?.services), path)
 }
 
-function withComposeFound(target: Target, path: string, chosen: Chosen | undefined): Target {
+function withComposeFound(target: Target, path: string, deployment: Deployment | undefined): Target {
   if (target.compose === undefined) return target
   const compose = composeFileOf(target.compose, path)
-  return { ...target, compose, ...(chosen && { nodesChosenFrom: chosen.from.map(({ name }) => name) }) }
+  if (!deployment) return { ...target, compose }
+  const { isChosen, services, untested } = deployment
+  return {
+    ...target,
+    compose,
+    ...(untested.length > 0 && { untested }),
+    ...(isChosen && { nodesChosenFrom: services.map(({ name }) => name) }),
+  }
 }
 
 /** A workload module's path is relative to the target file. Other processes of a run may start elsewhere. */
@@ -105,14 +114,14 @@ export function readTargetContent(content: unknown): ParseResult<Target> {
 /** `directories` are the presets' candidates for `dataDirectories`. */
 function readChain(
   chain: Chain,
-  completed?: (content: unknown) => unknown,
+  completed?: (content: unknown, merged: Content) => unknown,
 ): { value: Target; directories: string[] } | { mistakes: string } {
   const format = formatFor(chain)
   const content = mergedContentOf(chain, format)
   // Until `system` is known, no key can be matched with that of a preset.
   const isOutline = chain.length > 1 && Object.is(format, outlineFormat)
   const read = validated(isOutline ? { ...content, doubts: [] } : content, format, written =>
-    fittedToNodes(completed?.(written) ?? written, content),
+    fittedToNodes(completed?.(written, content) ?? written, content),
   )
   if ('mistakes' in read) return read
   const candidates = candidatesIn(content, format)
@@ -197,7 +206,7 @@ function buildFormat(base: z.ZodType<Target>, outline: Pick<Target, 'system'>): 
       const path = ['notApplicable', check]
       if (check === everyFaultProvenAndHealed.name)
         context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
-      else if (!checks.some(known => known.name === check))
+      else if (!isServiceId(check) && !checks.some(known => known.name === check))
         context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
     }
   })

@@ -7,6 +7,7 @@ import { nameOf } from '../cluster.ts'
 import type { Effect } from '../history/history.ts'
 import { addressOf, type Target, type TargetNode } from '../target/target.ts'
 import type { Reach } from './where.ts'
+import { isMajority } from '../target/votes.ts'
 
 export interface ActiveFaults {
   active: FaultTimeline[]
@@ -26,7 +27,8 @@ export function activeFaultsIn(view: ScenarioView): ActiveFaults {
 }
 
 /** Leaves out the nodes that are off, frozen, isolated, stopped or fenced. */
-export function reachIn(view: ScenarioView, { nodes }: Target): Reach {
+export function reachIn(view: ScenarioView, target: Target): Reach {
+  const { nodes } = target
   const { active, effectsOn, fenced } = activeFaultsIn(view)
   const isCut = ({ name }: TargetNode, kind: Effect, covers: (drops: FaultTimeline['drops']) => boolean): boolean =>
     active.some(({ node, effect, drops }) => node === name && effect === kind && covers(drops))
@@ -44,7 +46,7 @@ export function reachIn(view: ScenarioView, { nodes }: Target): Reach {
   const intact = present.filter(node => effectsOn(node.name).length === 0)
   const outvoted = present.filter(
     node =>
-      2 * intact.length > nodes.length &&
+      isMajority(intact, target) &&
       isCut(
         node,
         'cut-apart',

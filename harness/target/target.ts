@@ -4,6 +4,7 @@ import type { LimitValues } from '../history/history.ts'
 import type { CommonKeys } from './keys/common.ts'
 import type { Answers } from './keys/source.ts'
 import type { HostNames } from '../host/host-names.ts'
+import type { UntestedPart } from './untested.ts'
 
 /** `env:NAME` or `file:/absolute/path`: a target file never contains a secret itself. */
 export type SecretRef = `env:${string}` | `file:${string}`
@@ -257,6 +258,8 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   kubernetes?: KubernetesAccess
   /** all services of the compose file, if the target file lists no nodes */
   nodesChosenFrom?: string[]
+  /** the services beside the nodes that every result names as not checked */
+  untested?: UntestedPart[]
   /** set if `dataDirectories` were chosen among those of a preset */
   inheritsDataDirectories?: true
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */

@@ -12,6 +12,7 @@ import type { ObservedScenario } from './observed.ts'
 import { topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
+import { isServiceId, untestedIn } from '../../harness/target/untested.ts'
 
 export interface Scope {
   /** numbers of checks; a check counts once in each scenario */
@@ -33,7 +34,7 @@ export interface RunScope extends Scope {
   skipped: { id: string; why: string }[]
 }
 
-/** A whole check, or one assertion of a check that was otherwise judged. */
+/** A whole check, one assertion of a check that was otherwise judged, or a part of the deployment. */
 export type NotChecked = {
   scenario?: string
   why: string
@@ -223,8 +224,13 @@ function notCheckedIn(
     }),
     ...steps.map(step => ({ check: step.check ?? '', ...reasonOf(step) })),
     ...without.map(check => ({ check, why: 'left out with --without' })),
-  ].filter(({ check }) => !judged.has(check))
+  ].filter(({ check }) => !judged.has(check) && !isServiceId(check))
   return [
+    ...untestedIn(view.run?.target).map(({ id, why, notApplicable }) => ({
+      assertion: id,
+      why,
+      ...(notApplicable && { notApplicable }),
+    })),
     ...withTitles(
       unjudged.filter((item, index) => unjudged.findIndex(({ check }) => check === item.check) === index),
       checks,

@@ -12,8 +12,12 @@ export default scenario(
   },
   async t => {
     const primary = await t.primary()
-    const [standby, ...others] = othersThan(primary, t.cluster)
-    const lagging = others.slice(Math.floor(t.cluster.nodes.length / 2) - 1)
+    const { target, nodes, dataNodes } = t.cluster
+    // Witnesses that decide alone are no members.
+    const members = 'voters' in target && target.voters === 'witnesses' ? dataNodes : nodes
+    const [standby, ...rest] = othersThan(primary, t.cluster)
+    const others = rest.filter(node => members.includes(node))
+    const lagging = others.slice(Math.floor(members.length / 2) - 1)
     const current = [primary, ...others.filter(node => !lagging.includes(node))]
 
     t.stage('fault')
@@ -25,7 +29,8 @@ export default scenario(
     await powerLoss.heal()
     await Promise.all(firstFreezes.map(fault => fault.heal()))
     t.stage('observe')
-    if (t.mustServe([standby, ...lagging])) await t.expectServed([standby, ...lagging])
+    const running = [standby, ...rest.filter(node => !current.includes(node))]
+    if (t.mustServe(running)) await t.expectServed(running)
 
     t.stage('heal')
     await Promise.all(secondFreezes.map(fault => fault.heal()))

@@ -13,8 +13,11 @@ export default scenario(
     const primary = await t.primary()
     await t.expectServed([primary])
     const others = othersThan(primary, t.cluster)
+    const { target, nodes, dataNodes } = t.cluster
+    // Witnesses that decide alone are no members.
+    const members = 'voters' in target && target.voters === 'witnesses' ? dataNodes : nodes
     // The majority needs a node with data.
-    const companions = Math.min(Math.ceil(t.cluster.nodes.length / 2) - 2, t.cluster.dataNodes.length - 2)
+    const companions = Math.max(0, Math.min(Math.ceil(members.length / 2) - 2, dataNodes.length - 2))
     const minority = [primary, ...others.slice(0, companions)]
     const majority = others.slice(companions)
 

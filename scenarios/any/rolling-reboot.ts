@@ -15,7 +15,9 @@ export default scenario(
 
     for (const node of [...othersThan(primary, t.cluster), primary]) {
       await using fault = await t.cluster.inject(shutDown(node))
-      await t.expectServed(othersThan(node, t.cluster))
+      const others = othersThan(node, t.cluster)
+      // A lock service of one node has no quorum while it reboots.
+      if (node.role !== 'witness' || t.mustServe(others)) await t.expectServed(others)
 
       await fault.heal()
       await t.expectHealthy()

@@ -65,7 +65,7 @@ async function recover(
 
   t.stage('heal')
   await second.heal()
-  if (returnsWith === 'majority' || t.mustServe(survivors)) await t.expectServed(returned)
+  if (t.mustServe(returnsWith === 'majority' ? returned : survivors)) await t.expectServed(returned)
   await first.heal()
   t.stage('settle')
   await t.expectHealthy()

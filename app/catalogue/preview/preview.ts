@@ -23,6 +23,7 @@ import { safeToShare } from './safe-to-share.ts'
 import { stepsOf, type PreviewStep } from './steps.ts'
 import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
 import { footprintOf } from './footprint.ts'
+import { untestedIn, type UntestedPart } from '../../../harness/target/untested.ts'
 
 export interface PreviewOptions extends ScheduleOptions {
   without?: string[]
@@ -33,6 +34,8 @@ export interface Preview {
   target: { name: string; description: string; nodes: string[]; workload: string; commands: PlannedCommand[] }
   /** on Kubernetes: what Haywire adds and may touch */
   footprint?: string[]
+  /** the services that are neither nodes nor endpoints */
+  untested?: UntestedPart[]
   testPlan?: Pick<TestPlanEvent, 'title' | 'cases'>
   scenarios: ScenarioPreview[]
   times: Times
@@ -68,6 +71,7 @@ export async function previewOf(target: Target, entries: CatalogueEntry[], optio
   return safeToShare(target, {
     target: targetPreview(target),
     ...(target.kubernetes && { footprint: footprintOf(target) }),
+    ...(target.untested && { untested: untestedIn(target) }),
     ...(planned && { testPlan: { title: planned.title, cases: planned.cases } }),
     scenarios,
     times: { fixedMs: total('fixedMs'), expectedMs: total('expectedMs'), timeoutMs: total('timeoutMs') },
@@ -90,7 +94,7 @@ function targetPreview(target: Target): Preview['target'] {
   return {
     name,
     description: `${kind} (${system.described(target)})`,
-    nodes: nodes.map(node => `${node.name} (${placeOf(node)})`),
+    nodes: nodes.map(node => `${node.name} (${node.role ? `${node.role}, ` : ''}${placeOf(node)})`),
     workload: workloadOf(target),
     commands: [...(system.plannedCommands?.(target) ?? []), ...afterBoot, ...(version ? [version] : [])],
   }

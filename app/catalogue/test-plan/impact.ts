@@ -12,6 +12,7 @@ import { milliseconds } from '../../../harness/time/duration.ts'
 import { lackingFor } from '../capabilities.ts'
 import type { Moment } from './nodes.ts'
 import type { Step } from './schema.ts'
+import { isMajority } from '../../../harness/target/votes.ts'
 
 type Service = NonNullable<Step['service']>
 
@@ -126,7 +127,7 @@ function usualService(hit: Hit, { t, primary, away, handsOver }: Circumstances):
   if (!haveToServe(spared, t)) return 'may-stop'
   const isSplit = failureOf[effect] === 'partition' && !isLost(hit)
   // Either half may win.
-  if (isSplit && 2 * spared.length <= nodes.length) return 'recovers'
+  if (isSplit && !isMajority(spared, target)) return 'recovers'
   if (primary && hasOnePrimary(t) && !victims.includes(primary)) return 'stays'
   const mustStepDown = isSplit && !hit.isPartial && lackingFor(target, { needs: ['majority'] }) === undefined
   return isLost(hit) || handsOver || mustStepDown ? 'moves' : 'recovers'
@@ -136,11 +137,11 @@ function isLost({ effect, isPartial }: Hit): boolean {
   return ['off', 'frozen', 'stopped'].includes(effect) || (effect === 'cut-off' && !isPartial)
 }
 
-/** Every cluster has to survive the loss of one node. */
+/** Every cluster has to survive the loss of one node, unless the witnesses alone decide and need that one. */
 function haveToServe(nodes: readonly ClusterNode[], t: ScenarioContext): boolean {
   const { length } = t.cluster.nodes
   if (nodes.every(({ role }) => role === 'witness')) return false
-  if (nodes.length >= length - 1) return true
+  if (nodes.length >= length - 1 && (t.cluster.target as GenericTarget).voters !== 'witnesses') return true
   return t.cluster.target.system === 'described' ? t.mustServe(nodes) : 2 * nodes.length > length
 }
 

@@ -23,6 +23,7 @@ import { displayIds } from '../../../harness/history/stored-ids.ts'
 import { jsonText } from '../../../reports/plain-ids.ts'
 import { footprintOf } from '../../catalogue/preview/footprint.ts'
 import { surveyed } from '../../targets/kubernetes/survey.ts'
+import { untestedIn, untestedLines } from '../../../harness/target/untested.ts'
 
 export function checkCommand(): Command {
   return new Command('check')
@@ -61,6 +62,8 @@ async function check(
     found: finding => print(describeFinding(finding)),
     signal: new AbortController().signal,
   })
+  const untested = untestedIn(target)
+  for (const line of untestedLines(untested)) print(line)
   const healthy = findings.some(({ what, works }) => what === 'health' && works)
   const { readings, accepted } = healthy ? await readInPeace(target, print) : nothingRead
   const proposals = describeAccepted(accepted)
@@ -93,7 +96,7 @@ async function check(
   if (json) {
     const works = broken.length === 0
     const result = { target: target.name, works, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }
-    process.stdout.write(`${jsonText(result)}\n`)
+    process.stdout.write(`${jsonText({ ...result, ...(untested.length > 0 && { untested }) })}\n`)
   }
   if (broken.length > 0)
     throw new ExitError(

@@ -5,7 +5,7 @@ import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import { pattern } from '../../../harness/target/keys/fields.ts'
 import { attachedContainerOf, type Target, type TargetNode } from '../../../harness/target/target.ts'
-import { chooseNodes, isProxy, mayBeCluster, recognized } from '../../targets/compose/choose-nodes.ts'
+import { chooseNodes, mayBeCluster, recognized } from '../../targets/compose/choose-nodes.ts'
 import { nodesOf } from '../../targets/compose/nodes.ts'
 import { servicesOf } from '../../targets/compose/project.ts'
 import { attach, untilFormed } from '../../targets/containers/attach.ts'
@@ -21,6 +21,10 @@ import { addWhatRuns } from './what-runs.ts'
 import { describeFinding } from './check.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
 import { missingKeysOf, shortYaml } from './short-file.ts'
+import { nodeNameOf } from '../../../harness/systems/generic/container-schema.ts'
+import { deploymentOf } from '../../targets/compose/deployment.ts'
+import { isProxy } from '../../targets/compose/traits.ts'
+import { witnessesAmong } from '../../targets/compose/witnesses.ts'
 
 interface FromCompose {
   file: string
@@ -46,7 +50,13 @@ export async function newFromCompose(
       : mayBeCluster(all, marks)
   await offerPreset(answers, runs, say)
   const recognize = answers.effective('recognize')
-  const chosen = await askServices(all, {
+  const marks = {
+    node: pattern.safeParse(recognize).data,
+    witness: pattern.safeParse(answers.effective('onWitnesses.recognize')).data,
+  }
+  const witnesses = witnessesAmong(all, marks)
+  const eligible = all.filter(service => !witnesses.includes(service))
+  const chosen = await askServices(services.length > 0 ? all : eligible, {
     named: services,
     recognize,
     asker: answers.asker,
@@ -54,12 +64,20 @@ export async function newFromCompose(
   })
   const nodes = nodesOf(chosen)
   const proxies = all.filter(service => isProxy(service) && !chosen.includes(service)).map(service => service.name)
-  say(`nodes: ${nodes.map(({ service, replica }) => (replica ? `${service}-${replica}` : service)).join(', ')}`)
+  say(`nodes: ${nodes.map(nodeNameOf).join(', ')}`)
   const head = { name, system: 'generic', compose: relative(dirname(path), file), nodes }
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
   const hasPreset = answers.get('extends') !== undefined
   if (hasPreset) await askWorkload(answers, { allowed: workload, thing: 'record', head })
-  const bare = { ...head, dataDirectories: answers.get('dataDirectories'), endpoints: { none: { command: ':' } } }
+  // The finished file gets its witnesses in the same way.
+  const { nodes: withWitnesses } =
+    deploymentOf({ ...head, recognize, onWitnesses: { recognize: marks.witness } }, path)?.keys ?? head
+  const bare = {
+    ...head,
+    nodes: withWitnesses,
+    dataDirectories: answers.get('dataDirectories'),
+    endpoints: { none: { command: ':' } },
+  }
   const candidates = [answers.inherited.dataDirectories ?? []].flat().map(String)
   const confirm = answers.asker?.confirm.bind(answers.asker)
   const withDisks = withDirectoriesAmong(candidates, read(shortYaml(bare)), all)
@@ -73,7 +91,7 @@ export async function newFromCompose(
       ? '# Add `onNodes.isPrimary`, a command that exits 0 only on the primary, or `activeActive: true`.\n'
       : ''
   const offer = attached.target.dataDirectories === undefined ? await offerDisks(attached.target) : ''
-  const isEvident = hasPreset && services.length === 0 && 'nodes' in chooseNodes(all, pattern.safeParse(recognize).data)
+  const isEvident = hasPreset && services.length === 0 && 'nodes' in chooseNodes(eligible, marks.node)
   const { extends: _, ...own } = answers.content
   const place = { compose: head.compose, ...(!isEvident && { nodes }) }
   const keys = shortYaml({ name, ...softwareKeys(answers, head.system, path), ...place, ...own })

@@ -22,7 +22,9 @@ function show(target: string, { json = false }: { json?: boolean }): void {
   const read = isFolder ? undefined : readTargetFile(target)
   const file = isFolder ? targetFileIn(target) : target
   const { name, system, compose, nodes, ...rest } = mergedKeysOf(readLimited(file), file)
-  const chosen = read?.kubernetes ? undefined : read?.nodes.map(({ container }) => container)
+  const chosen = read?.kubernetes
+    ? undefined
+    : read?.nodes.map(({ container, role }) => container && { ...container, role })
   // In a copy of the output, a preset's other candidates would count as the user's own.
   const { dataDirectories } = read ?? rest
   const keys = { name, system, compose, nodes: nodes ?? chosen, ...rest, dataDirectories }

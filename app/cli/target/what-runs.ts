@@ -2,7 +2,7 @@
 import { quote, type Access } from '../../../harness/access.ts'
 import { overviewBeside, overviewOf, type Overview } from '../../../harness/engine/attached/overview.ts'
 import { readIfThere } from '../../../harness/host/read-file.ts'
-import { attachedContainerOf, type TargetNode } from '../../../harness/target/target.ts'
+import { attachedContainerOf, dataNodesOf, type TargetNode } from '../../../harness/target/target.ts'
 import type { Duration } from '../../../harness/time/duration.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
@@ -69,7 +69,7 @@ export function portsIn(table: string): number[] {
 
 async function membersOf({ access, signal }: Project): Promise<Member[]> {
   const members = await Promise.all(
-    access.target.nodes.map(async node => {
+    dataNodesOf(access.target.nodes).map(async node => {
       const { socket = '', id = '' } = attachedContainerOf(node) ?? {}
       const listeners = await whenSeen(listensWithin, signal, async () =>
         listenersIn((await access.root(node.name).run('ss -Hltnp', { signal })).stdout),

@@ -1,14 +1,9 @@
 // Decides which services of a compose project are the nodes, or finds that only the user can tell.
 import type { Service } from './project.ts'
+import { familyOf, isNamedAsMember, isProxy, isSameImage, isServer, programOf, softwareOf } from './traits.ts'
 
-/** `candidates` are groups of similar services, the largest first. */
+/** `candidates` are groups of similar services, the likeliest first. */
 export type Choice = { nodes: Service[] } | { candidates: Service[][] }
-
-const jobName = /(?:^|[-_.])(?:init|setup|migrate|migrations?)(?:$|[-_.\d])/i
-const idleProgram = /^(?:sleep|tail|true)(?: |$)/
-const proxyName = /proxy|balancer|bouncer|nginx|traefik|envoy|(?:^|[-_. ])lb(?:$|[-_. \d])/i
-/** What the names of one cluster's members differ in. */
-const memberMark = /primary|secondary|master|slave|replica|standby|leader|follower|\d+$|[-_.][a-z]$/gi
 
 /** The texts that may name a service's software, the most specific first. */
 const evidence: ((service: Service) => string[])[] = [
@@ -21,7 +16,9 @@ const evidence: ((service: Service) => string[])[] = [
 export function chooseNodes(services: Service[], recognize?: string): Choice {
   const servers = services.filter(isServer)
   const marked = recognize === undefined ? [] : recognized(services, recognize)
-  const [nodes = [], ...rest] = groupsOf(marked.length > 0 ? marked : servers)
+  const [largest = [], ...smaller] = groupsOf(marked.length > 0 ? marked : servers)
+  const nodes = withFounder(largest, servers)
+  const rest = smaller.map(group => group.filter(service => !nodes.includes(service)))
   const mayBeMember = (other: Service, node: Service): boolean => {
     // The member that founds a cluster may be named like a job.
     if (!isServer(other)) return !other.isAwaited && roleOf(other) === roleOf(node)
@@ -30,9 +27,14 @@ export function chooseNodes(services: Service[], recognize?: string): Choice {
     return recognize !== undefined && (marked.length === 0 || sharesMark(other, node, recognize))
   }
   const others = services.filter(service => !nodes.includes(service) && !isProxy(service))
-  const isComplete = !others.some(other => nodes.some(node => mayBeMember(other, node)))
-  const standsOut = sizeOf(nodes) > 1 ? rest.every(group => sizeOf(group) === 1) : servers.length === 1
-  return standsOut && isComplete ? { nodes } : { candidates: groupsOf(services) }
+  const doubtful = others.filter(other => nodes.some(node => mayBeMember(other, node)))
+  const standsOut = sizeOf(nodes) > 1 ? rest.every(group => sizeOf(group) <= 1) : servers.length === 1
+  if (standsOut && doubtful.length === 0) return { nodes }
+  const alike = doubtful.filter(other => nodes.some(node => isSameImage(node, other) || isSameFamily(node, other)))
+  const union = services.filter(service => nodes.includes(service) || alike.includes(service))
+  const groups = groupsOf(services)
+  const isOffered = groups.some(group => union.every(service => group.includes(service)))
+  return { candidates: isOffered || !isOneSeries(union) ? groups : [union, ...groups] }
 }
 
 /**
@@ -55,22 +57,28 @@ export function mayBeCluster(services: Service[], recognize: string): boolean {
   return sizeOf(alike) > 1 || (marked.length > 0 && services.filter(isServer).length === 1)
 }
 
-/** Whether its name, program or image is that of a load balancer. */
-export function isProxy(service: Service): boolean {
-  const program = programOf(service)
-  return isServer(service) && [service.name, program || service.image].some(text => proxyName.test(text))
+/** The member that founds a cluster often has another command than those that join it, but their image and name. */
+function withFounder(group: Service[], servers: Service[]): Service[] {
+  const isRelated = (a: Service, b: Service): boolean => kindOf(a) === kindOf(b) && isSameFamily(a, b)
+  const related = servers.filter(server => group.some(member => isRelated(member, server)))
+  return isOneSeries(related) ? related : group
+}
+
+/** Two series of containers are two tiers or two clusters. */
+function isOneSeries(services: Service[]): boolean {
+  return groupsOf(services).filter(group => sizeOf(group) > 1).length <= 1
+}
+
+/** A name such as `replica-1` fits any member whose name is of that kind too, such as `db-primary` or `db1`. */
+function isSameFamily(a: Service, b: Service): boolean {
+  const fits = (bare: Service, other: Service): boolean => familyOf(bare) === '' && isNamedAsMember(other)
+  return familyOf(a) === familyOf(b) || fits(a, b) || fits(b, a)
 }
 
 /** Whether `recognize` matches the same text in both, and `other` names no different program. */
 function sharesMark(other: Service, node: Service, recognize: string): boolean {
   const shared = evidence.flatMap(textsOf => textsOf(other).filter(text => textsOf(node).includes(text)))
   return ['', programOf(node)].includes(programOf(other)) && shared.some(text => new RegExp(recognize, 'i').test(text))
-}
-
-function isServer(service: Service): boolean {
-  // A script that ends by idling may have started a server first.
-  const idles = idleProgram.test(programOf(service)) && stepsOf(service).length === 1
-  return !service.isAwaited && !jobName.test(service.name) && !idles
 }
 
 /** Services with the same role are still told apart by their names, if those form series such as `broker-1`. */
@@ -84,34 +92,13 @@ function groupsOf(services: Service[]): Service[][] {
 }
 
 function roleOf(service: Service): string {
+  return `${kindOf(service)} ${programOf(service).replaceAll(/\d+/g, '')}`
+}
+
+/** Its software, and the role that its variables give it. */
+function kindOf(service: Service): string {
   const roles = Object.entries(service.environment).filter(([name]) => /(?:^|[_.])roles?$/i.test(name))
-  return JSON.stringify([softwareOf(service), programOf(service), roles, isProxy(service)]).replaceAll(/\d+/g, '')
-}
-
-/** The words before the first option, in the last step of a script. Options often name other services' software. */
-function programOf(service: Service): string {
-  return (stepsOf(service).at(-1) ?? '').replace(/^(?:exec\s+)?(?:\S*\/bin\/)?/, '').replace(/(?:^|\s+)-.*/s, '')
-}
-
-function stepsOf({ command }: Service): string[] {
-  return command
-    .replaceAll(/^\S*sh(?:\s+-\w+)*\s+-\w*c\w*\s|["']|\\\n/g, '')
-    .split(/&|;|\n(?!\s*-)/)
-    .map(step => step.trim())
-    .filter(step => step !== '')
-}
-
-function familyOf({ name }: Service): string {
-  return name.replaceAll(memberMark, '').replaceAll(/[-_.]/g, '')
-}
-
-/** Its image without the version. */
-function softwareOf({ image }: Service): string {
-  return image.replace(/[:@][^/]*$/, '')
-}
-
-function isSameImage(a: Service, b: Service): boolean {
-  return softwareOf(a) === softwareOf(b)
+  return JSON.stringify([softwareOf(service), roles, isProxy(service)]).replaceAll(/\d+/g, '')
 }
 
 function sizeOf(group: Service[]): number {

@@ -1,26 +1,19 @@
 // Fills in the nodes of a target file that names only a compose file.
 import { statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
-import { pattern } from '../../../harness/target/keys/fields.ts'
 import type { ComposeService } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { chooseNodes } from './choose-nodes.ts'
-import { servicesOf, type Service } from './project.ts'
+import type { Service } from './project.ts'
 
-export interface Chosen {
-  nodes: ComposeService[]
-  /** all services */
-  from: Service[]
-}
-
-/** The nodes for the content of the target file at `path`, if it lists none. Throws ExitError 2 if they are unclear. */
-export function chosenNodes(content: unknown, path: string): Chosen | undefined {
-  const { compose, nodes, recognize } = Object(content) as Record<string, unknown>
-  const marks = pattern.optional().safeParse(recognize)
-  if (typeof compose !== 'string' || nodes !== undefined || !marks.success) return undefined
-  const services = servicesOf(composeFileOf(compose, path))
-  const choice = chooseNodes(services, marks.data)
-  if ('nodes' in choice) return { nodes: nodesOf(choice.nodes), from: services }
+/** The nodes for the target file at `path`. Throws ExitError 2 if they are unclear. */
+export function chosenNodes(
+  services: Service[],
+  { compose, recognize }: { compose: string; recognize?: string | undefined },
+  path: string,
+): ComposeService[] {
+  const choice = chooseNodes(services, recognize)
+  if ('nodes' in choice) return nodesOf(choice.nodes)
   const lines = choice.candidates.map(group => `  nodes: [${nodesOf(group).map(asYaml).join(', ')}]`)
   throw new ExitError(
     exitCodes.usage,

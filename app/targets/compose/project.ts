@@ -7,6 +7,7 @@ import { findCompose, installCompose, withOverride } from '../../../harness/engi
 import { readIfThere } from '../../../harness/host/read-file.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { newVolumesOf, type Mounting } from './volumes.ts'
+import { portsOf, type Listening, type Port } from './ports.ts'
 
 /** A service that `compose up` starts. Its command and environment may contain secrets. */
 export interface Service {
@@ -21,9 +22,18 @@ export interface Service {
   isAwaited: boolean
   /** where it has volumes of its own that start empty */
   newVolumes: string[]
+  ports: Port[]
+  /** the names and fixed addresses by which other containers reach it */
+  hosts: string[]
+  /** it uses the network of the host or another container */
+  sharesNetwork: boolean
 }
 
-interface Printed extends Mounting {
+interface Printed extends Mounting, Listening {
+  container_name?: string
+  hostname?: string
+  network_mode?: string
+  networks?: Record<string, { aliases?: string[]; ipv4_address?: string } | null>
   image?: string
   build?: { context?: string; dockerfile?: string; target?: string }
   entrypoint?: string | string[] | null
@@ -60,6 +70,16 @@ export function servicesOf(path: string): Service[] {
   throw new ExitError(exitCodes.usage, `${file} starts no service. If it has profiles, set COMPOSE_PROFILES`)
 }
 
+/** Undefined if Compose cannot tell: a running project can be tested without Compose and the file's variables. */
+export function servicesIfReadable(path: string): Service[] | undefined {
+  try {
+    return servicesOf(path)
+  } catch (error) {
+    if (error instanceof ExitError) return undefined
+    throw error
+  }
+}
+
 /** Parses `compose config`. Compose 1, which prints no project name, also prints the services of inactive profiles. */
 export function servicesIn(config: string, folder: string): Service[] {
   const project = Object(parse(config, { maxAliasCount: -1 })) as { name?: string; services?: Record<string, Printed> }
@@ -70,17 +90,25 @@ export function servicesIn(config: string, folder: string): Service[] {
       activeProfiles(folder).some(profile => profiles.includes(profile)),
   )
   return started
-    .map(([name, { image, build, entrypoint, command, environment = {}, scale, deploy }]) => ({
+    .map(([name, { image, build, entrypoint, command, environment = {}, scale, deploy, ...rest }]) => ({
       name,
       image: image ?? [relative(folder, build?.context ?? folder), build?.dockerfile, build?.target].join(' ').trim(),
       command: [entrypoint ?? [], command ?? []].flat().join(' '),
       environment,
       replicas: deploy?.replicas ?? scale ?? 1,
       newVolumes: newVolumesOf(name, project),
+      ports: portsOf(rest),
+      hosts: [name, ...otherHostsOf(rest)],
+      sharesNetwork: /^(?:host$|service:|container:)/.test(rest.network_mode ?? ''),
       isAwaited: started.some(([, other]) => other.depends_on?.[name]?.condition === 'service_completed_successfully'),
     }))
     .filter(({ replicas }) => replicas > 0)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+}
+
+function otherHostsOf({ container_name: container, hostname, networks = {} }: Printed): string[] {
+  const onNetworks = Object.values(networks).flatMap(network => [network?.ipv4_address, ...(network?.aliases ?? [])])
+  return [container, hostname, ...onNetworks].flatMap(host => host || [])
 }
 
 function activeProfiles(folder: string): string[] {

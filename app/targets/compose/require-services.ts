@@ -6,7 +6,7 @@ import { findEngine } from '../../../harness/engine/open.ts'
 import type { ComposeService, Target } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { nodesOf } from './nodes.ts'
-import { servicesOf } from './project.ts'
+import { servicesIfReadable } from './project.ts'
 
 /** Throws ExitError 2 if the target lists a node that the project does not have. Starts nothing. */
 export async function requireServices(target: Target): Promise<void> {
@@ -16,8 +16,8 @@ export async function requireServices(target: Target): Promise<void> {
     listedIn(target)
       .map(node => whyNoContainer(node, services))
       .find(Boolean)
-  const declared = declaredIn(file)
-  const mistake = declared && mistakeAmong(declared)
+  const declared = servicesIfReadable(file)
+  const mistake = declared && mistakeAmong(nodesOf(declared).map(({ service }) => service))
   // The user may have started the project with more files, profiles or replicas.
   if (mistake && mistakeAmong(await startedFrom(file))) throw new ExitError(exitCodes.usage, `${file}: ${mistake}`)
 }
@@ -46,16 +46,6 @@ export function requireNoOtherMember(
 
 function listedIn({ nodes }: Target): ComposeService[] {
   return nodes.flatMap(({ container }) => (container && 'service' in container ? [container] : []))
-}
-
-/** Undefined if Compose cannot tell: a running project can be tested without Compose and the file's variables. */
-function declaredIn(file: string): string[] | undefined {
-  try {
-    return nodesOf(servicesOf(file)).map(({ service }) => service)
-  } catch (error) {
-    if (error instanceof ExitError) return undefined
-    throw error
-  }
 }
 
 async function startedFrom(file: string): Promise<string[]> {

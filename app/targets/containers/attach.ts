@@ -15,7 +15,7 @@ import { resolveNames } from '../../../harness/host/host-names.ts'
 import { identityOf } from '../../../harness/host/process-identity.ts'
 import { openHealth } from '../../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../../harness/systems/index.ts'
-import { kubernetesOf, type ContainerDisk, type Target } from '../../../harness/target/target.ts'
+import { dataNodesOf, kubernetesOf, type ContainerDisk, type Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
 import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
@@ -179,11 +179,12 @@ async function disksFor(
   say: AttachOptions['say'],
 ): Promise<Map<string, ContainerDisk[]> | undefined> {
   if (!dataDirectories) return undefined
-  if (nodes.some(({ container = {} }) => 'replica' in container)) {
+  const withData = dataNodesOf(nodes)
+  if (withData.some(({ container = {} }) => 'replica' in container)) {
     say('no disk could be made: the replicas of a service would share it')
     return undefined
   }
-  const services = nodes.flatMap(({ container = {} }) => ('service' in container ? [String(container.service)] : []))
+  const services = withData.flatMap(({ container = {} }) => ('service' in container ? [String(container.service)] : []))
   return makeDisks(services, dataDirectories, shared).catch((error: unknown) => {
     say(`no disk could be made: ${messageOf(error)}`)
     return undefined

@@ -1,11 +1,10 @@
 // Chooses among a preset's `dataDirectories`. A disk replaces only a volume that starts empty, so it hides no data.
 import { z } from 'zod'
 import { dataDirectory } from '../../../harness/target/keys/common.ts'
-import type { Target } from '../../../harness/target/target.ts'
-import { ExitError } from '../../exit.ts'
+import { dataNodesOf, type Target } from '../../../harness/target/target.ts'
 import type { Content, Format } from '../../input/content.ts'
 import { validated, type ParseResult } from '../../input/read.ts'
-import { servicesOf, type Service } from '../compose/project.ts'
+import type { Service } from '../compose/project.ts'
 
 /** Candidates may be many, and inside each other. */
 const schema = z
@@ -18,24 +17,13 @@ export function candidatesIn(merged: Content, format: Format): ParseResult<strin
   return validated({ ...merged, doubts: [] }, { ...format, schema })
 }
 
-export function withDirectoriesAmong(candidates: string[], target: Target, known?: Service[]): Target {
+export function withDirectoriesAmong(candidates: string[], target: Target, services: Service[] = []): Target {
   if (candidates.length === 0 || target.dataDirectories || target.compose === undefined) return target
-  const services = known ?? servicesIfReadable(target.compose)
-  const volumes = target.nodes.map(({ container = {} }) =>
+  const volumes = dataNodesOf(target.nodes).map(({ container = {} }) =>
     services.flatMap(({ name, replicas, newVolumes }) =>
       'service' in container && container.service === name && replicas === 1 ? newVolumes : [],
     ),
   )
   const dataDirectories = [...new Set(candidates)].filter(directory => volumes.every(own => own.includes(directory)))
   return dataDirectories.length > 0 ? { ...target, dataDirectories, inheritsDataDirectories: true } : target
-}
-
-/** A target that lists its nodes can attach to a running project without Compose. */
-function servicesIfReadable(file: string): Service[] {
-  try {
-    return servicesOf(file)
-  } catch (error) {
-    if (error instanceof ExitError) return []
-    throw error
-  }
 }

@@ -16,6 +16,7 @@ const presetKeys = [
   'activeActive',
   'quorumReturnsWith',
   'lockServicePorts',
+  'voters',
   'inSync',
   'checks',
   'faults',

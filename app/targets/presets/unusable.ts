@@ -41,6 +41,8 @@ export function fittedToNodes(target: unknown, merged: Content): unknown {
   // These are only candidates: see data-directories.ts.
   if (merged.fileOf?.(['dataDirectories'])) delete fitted.dataDirectories
   if (witnesses === 0 && merged.fileOf?.(['onWitnesses'])) delete fitted.onWitnesses
+  // On machines, the nodes with data usually run a voter too.
+  if ((witnesses === 0 || !namesContainers(target)) && merged.fileOf?.(['voters'])) delete fitted.voters
   if (nodes.length - witnesses === 1 && merged.fileOf?.(upstreamKey) && isKeys(target.onNodes)) {
     const { replicatesFrom: _, ...onNodes } = target.onNodes
     fitted.onNodes = onNodes

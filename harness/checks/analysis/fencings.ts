@@ -6,6 +6,7 @@ import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
 import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import type { Span } from './roles.ts'
+import { hasMajorityWithout } from './votes.ts'
 
 export interface Fencing {
   node: string
@@ -108,11 +109,15 @@ function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'
     faults.findLast(({ node, effect }) => node === down.node && effect !== 'redundancy-lost') ??
     faults.findLast(fault => {
       const side = peersCutBy(view, fault)
-      return side.includes(down.node) && side.length * 2 <= count
+      const others = nodesOf(view).filter(node => !side.includes(node))
+      return side.includes(down.node) && !hasMajorityWithout(view, others)
     }) ??
     losses.findLast(({ began }) => {
       const lost = losses.filter(fault => fault.began <= began && began < ended(fault))
-      return new Set(lost.map(({ node }) => node)).size * 2 >= count
+      return !hasMajorityWithout(
+        view,
+        lost.map(({ node }) => node),
+      )
     })
   )
 }

@@ -5,15 +5,16 @@ import { ended, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { isLoss } from './losses.ts'
 import type { TimeWindow } from './watch.ts'
+import { hasMajorityWithout } from './votes.ts'
 
 type Stretch = TimeWindow & { faults: FaultTimeline[] }
 
-/** The periods in which at most half of the nodes could reach each other, each with its faults. */
+/** The periods in which at most half of the voters could reach each other, each with its faults. */
 export const withoutMajority = memoized((view): Stretch[] =>
   withTooFew(
     view,
     fault => isLoss(fault.effect),
-    left => left * 2 <= nodesOf(view).length,
+    (_, lost) => !hasMajorityWithout(view, lost),
   ),
 )
 
@@ -21,7 +22,7 @@ export const withoutMajority = memoized((view): Stretch[] =>
 export function withTooFew(
   view: ScenarioView,
   takesAway: (fault: FaultTimeline) => boolean,
-  areTooFew: (left: number) => boolean,
+  areTooFew: (left: number, lost: string[]) => boolean,
 ): Stretch[] {
   const nodes = nodesOf(view)
   const faults = faultsAndFencingsOf(view).filter(fault => nodes.includes(fault.node) && takesAway(fault))
@@ -29,8 +30,8 @@ export function withTooFew(
   const stretches: Stretch[] = []
   for (const [index, from] of turns.entries()) {
     const inForce = faults.filter(fault => fault.began <= from && ended(fault) > from)
-    const left = nodes.length - new Set(inForce.map(({ node }) => node)).size
-    if (!areTooFew(left)) continue
+    const lost = [...new Set(inForce.map(({ node }) => node))]
+    if (!areTooFew(nodes.length - lost.length, lost)) continue
     const to = turns[index + 1] ?? Infinity
     const last = stretches.at(-1)
     if (last?.to === from) Object.assign(last, { to, faults: [...new Set([...last.faults, ...inForce])] })

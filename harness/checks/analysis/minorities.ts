@@ -7,6 +7,7 @@ import { withoutMajority } from './majority.ts'
 import { clockSkew } from './node-state.ts'
 import { answersIn, wasPrimary, type RoleSamples } from './roles.ts'
 import type { TimeWindow } from './watch.ts'
+import { keepsMajority } from './votes.ts'
 
 export interface Minority extends TimeWindow {
   faults: FaultTimeline[]
@@ -40,7 +41,7 @@ export function minoritiesOf(view: ScenarioView): Minority[] {
     isAlone: true,
   }))
   const partitioned = faultsOf(view)
-    .filter(fault => nodes.includes(fault.node) && leavesNoMajority(fault, nodes.length))
+    .filter(fault => nodes.includes(fault.node) && leavesNoMajority(view, fault))
     .map(fault => ({ fault, from: provenAt(fault), to: ended(fault) }))
     .filter(({ from, to }) => !everywhere.some(stretch => stretch.from <= from && stretch.to >= to))
     .map(({ fault, from, to }) => ({
@@ -75,9 +76,8 @@ export function steppedDownAt(
   return Math.max(proven, ...times)
 }
 
-function leavesNoMajority(fault: FaultTimeline, count: number): boolean {
-  const unreachable = fault.drops?.peers?.length ?? count - 1
-  return unheard(fault) && fault.drops?.ports === undefined && (count - unreachable) * 2 <= count
+function leavesNoMajority(view: ScenarioView, fault: FaultTimeline): boolean {
+  return unheard(fault) && fault.drops?.ports === undefined && !keepsMajority(view, fault)
 }
 
 function provenAt({ phases, began }: FaultTimeline): number {

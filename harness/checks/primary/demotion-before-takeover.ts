@@ -16,6 +16,7 @@ import { notRunning, samplingTolerances } from '../analysis/watch.ts'
 import type { Writes } from '../../presentation.ts'
 import { losesThePrimary } from '../../scenario/disruption.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { sayPossibleVoters } from '../../target/untested.ts'
 
 export interface LettingGoFacts {
   statement: string
@@ -76,7 +77,7 @@ export function demotionBeforeTakeover({
           ...(unseen.length > 0 ? unseen : takeovers.flatMap(takeover => unproven(view, takeover, held))),
           ...missing,
           ...(takeovers.length === 0 && !stayed
-            ? [finding('no node took over, so the order could not be checked')]
+            ? [finding(`no node took over, so the order could not be checked${sayPossibleVoters(view.run?.target)}`)]
             : []),
         ],
         seen: () =>

@@ -2,12 +2,12 @@
 import type { ScenarioView } from '../../check.ts'
 import { message } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { nodesOf } from '../analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
 import { faultsAndFencingsOf } from '../analysis/fencings.ts'
 import { faultedNode } from './outages.ts'
 import type { Surface } from '../analysis/surfaces.ts'
 import { powerCycleMs, type TimeWindow } from '../analysis/watch.ts'
+import { keepsMajority } from '../analysis/votes.ts'
 
 /** Whether the fault may take its node's endpoints down: the node is off, frozen, stopped, upgraded or unreachable. */
 export function takesEndpointAway({ effect }: FaultTimeline): boolean {
@@ -39,12 +39,11 @@ export function withItsNode(view: ScenarioView, { door: { node }, readings }: Su
     })
 }
 
-/** When a partition leaves the endpoint's node with half of the nodes or fewer. Old histories do not list the peers. */
+/** When a partition leaves the endpoint's node with half of the votes or fewer. */
 export function inMinority(view: ScenarioView, { door: { node } }: Surface): ExclusionWindow[] {
-  const nodes = nodesOf(view).length
   return faultsOf(view)
     .filter(fault => fault.node === node && fault.effect === 'cut-apart')
-    .filter(({ drops }) => 2 * (nodes - (drops?.peers?.length ?? nodes - 1)) <= nodes)
+    .filter(fault => !keepsMajority(view, fault))
     .map(fault => ({
       from: fault.began,
       to: ended(fault),

@@ -17,12 +17,13 @@ export async function addClientContainer(node: ContainerAccess, names: HostNames
   const [main, ...others] = node.networks.filter(({ name }) => !onLan.some(({ Name }) => Name === name))
   if (main !== node.networks[0])
     throw new Error('a client container would take an address of your LAN. Set `clientCommands.inImage: false`')
-  const client = await docker.createContainer(clientOptions(node, await docker.getContainer(node.id).inspect(), names))
+  const original = await docker.getContainer(node.id).inspect()
+  const client = await docker.createContainer(clientOptions(node, original, names))
   await client.putArchive(await sidecarOf(node).getArchive({ path: idle.from }), { path: idle.folder })
   for (const { name } of others) await docker.getNetwork(name).connect({ Container: client.id })
   await client.start()
   const added = { socket, image, attachment, id: client.id, networks: networksOf(await client.inspect()) }
-  await createSidecar(added)
+  await createSidecar(added, original)
   await sidecarOf(added).start()
   return added
 }

@@ -22,13 +22,17 @@ export function sidecarOf(node: ContainerAccess): Docker.Container {
   return dockerAt(node.socket).getContainer(sidecarName(node))
 }
 
-/** Rejects with status 409 if the node has one already. The first command starts it. */
-export async function createSidecar(node: ContainerAccess): Promise<void> {
+/**
+ * Rejects with status 409 if the node has one already. The first command starts it. `original` is the container that
+ * this one is an idle copy of.
+ */
+export async function createSidecar(node: ContainerAccess, original?: Docker.ContainerInspectInfo): Promise<void> {
   const docker = dockerAt(node.socket)
   const { Config, AppArmorProfile } = await docker.getContainer(node.id).inspect()
   const variables = (Config.Env ?? []).map(entry => entry.split(/=(.*)/s, 2) as [string, string?])
   const environment = Object.fromEntries(variables.filter(([name]) => ofImage.test(name) && name !== 'LD_PRELOAD'))
   const image = { user: Config.User, directory: Config.WorkingDir, environment: { PATH: usualPath, ...environment } }
+  const { Entrypoint, Cmd } = original?.Config ?? Config
   const [main] = node.networks
   const [kind = '', ...words] = Config.Healthcheck?.Test ?? []
   const healthCheck = { CMD: words, 'CMD-SHELL': ['sh', '-c', ...words] }[kind]
@@ -40,6 +44,8 @@ export async function createSidecar(node: ContainerAccess): Promise<void> {
       `HAYWIRE_IMAGE=${JSON.stringify(image)}`,
       // A target file refers to it instead of copying it, because it may contain a password.
       ...(healthCheck ? [`HAYWIRE_HEALTH_CHECK=in-container ${healthCheck.map(quote).join(' ')}`] : []),
+      // A server may overwrite its own command line in /proc.
+      `HAYWIRE_CONTAINER_COMMAND=${[Entrypoint ?? [], Cmd ?? []].flat().join('\n')}`,
       'HAYWIRE_CGROUPS=/proc/1/root/sys/fs/cgroup',
       // In the format of SSH_CONNECTION. Port 0 says that there is no session for a partition to spare.
       `HAYWIRE_CONNECTION=${main?.gateway} 0 ${main?.address} 0`,

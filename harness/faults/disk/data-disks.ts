@@ -38,5 +38,7 @@ export async function inspectDisks(access: Access): Promise<string> {
 
 export async function syncDisks(access: Access): Promise<void> {
   const { target } = access
-  await Promise.all(target.nodes.map(({ name }) => disksOf(name, access).sync(dataDirectoriesOf(target))))
+  // A witness in a compose project gets no disk.
+  const nodes = target.compose === undefined ? target.nodes : dataNodesOf(target.nodes)
+  await Promise.all(nodes.map(({ name }) => disksOf(name, access).sync(dataDirectoriesOf(target))))
 }

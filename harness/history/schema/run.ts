@@ -38,6 +38,11 @@ const target = z.object({
     .optional()
     .describe('By the id of a check, why the target file says that it does not apply.'),
   nodes: z.array(node),
+  untested: z
+    .array(z.object({ id: z.string(), why: z.string(), notApplicable: z.literal(true).optional() }))
+    .optional()
+    .describe('The services of the deployment that are neither nodes nor endpoints.'),
+  voters: z.enum(['all', 'witnesses']).optional().describe('Which nodes elect the primary.'),
   power: z.string().optional().describe('The power driver; engine means that nodes are containers.'),
   dataDirectories: z
     .array(z.string())

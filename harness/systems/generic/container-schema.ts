@@ -84,11 +84,16 @@ interface WrittenNode {
   container?: string | undefined
 }
 
+export function nodeNameOf({ name: called, service, replica, container = '' }: WrittenNode): string {
+  return called ?? (replica ? `${service}-${replica}` : service) ?? container
+}
+
 /** The address stands in until Haywire attaches. It is from a range for documentation (RFC 5737). */
-function nodeFrom({ name: called, service, replica, container = '', ...rest }: WrittenNode, index: number): TargetNode {
+function nodeFrom(written: WrittenNode, index: number): TargetNode {
+  const { service, replica, container = '', ...rest } = written
   return {
     ...rest,
-    name: called ?? (replica ? `${service}-${replica}` : service) ?? container,
+    name: nodeNameOf(written),
     addresses: { public: `192.0.2.${index + 1}` },
     console: { prompt: '$' },
     container: service === undefined ? { name: container } : { service, ...(replica && { replica }) },

@@ -29,6 +29,7 @@ import { onService } from './services.ts'
 import type { GenericTarget } from './target.ts'
 import { shutDown } from '../../faults/node/shut-down.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { sayPossibleVoters } from '../../target/untested.ts'
 
 /** A busy node may answer late. */
 const primaryWithin = '30s'
@@ -52,6 +53,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   protected readonly timeouts: ReturnType<typeof timeoutsFor>
   /** the service whose primary the scenario asked for last */
   #service: string | undefined
+  #hasPartitioned = false
   readonly #status: Status
   readonly #returnedEarly: () => string[]
 
@@ -135,7 +137,8 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   }
 
   partitionFromPeers(nodes: ClusterNode | readonly ClusterNode[]): Fault[] {
-    const side = nodes instanceof Array ? smallerSide(nodes, this.cluster) : [nodes]
+    this.#hasPartitioned = true
+    const side = nodes instanceof Array ? smallerSide(nodes, this.cluster, this.cluster.target.voters) : [nodes]
     return side.flatMap(node => {
       const others = othersThan(node, this.cluster).filter(other => !side.some(({ name }) => name === other.name))
       return partitionFromPeers(node, others, this.cluster.target)
@@ -190,6 +193,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   protected async expectServedBy(by: ClusterNode[]): Promise<void> {
     const { target } = this.cluster
     const how = target.kubernetes ? 'runs in a new container' : 'was rebooted'
+    const advice = this.#hasPartitioned ? sayPossibleVoters(target) : ''
     let returned: ClusterNode | undefined
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
@@ -206,7 +210,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
           return {
             value: holding,
             satisfied,
-            observed: satisfied ? sayNodes(holding) : explained(`not ${by.join(' or ')}`),
+            observed: satisfied ? sayNodes(holding) : explained(`not ${by.join(' or ')}`) + advice,
           }
         },
       })

@@ -1,6 +1,6 @@
 // A node takes over only after the old primary was fenced, lost power or stepped down.
 import type { Check, ScenarioView } from '../../../check.ts'
-import { evidenceOf, nodesOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
+import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, named, unheard, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { fencingsOf, peersCutBy, sayFencing, sayPeerFenced } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
@@ -15,6 +15,7 @@ import { primaries } from '../checks/readings.ts'
 import { periodMs } from '../sampler/pace.ts'
 import { unknownBoots } from './boots.ts'
 import { losesNodes, losesThePrimary } from '../../../scenario/disruption.ts'
+import { hasMajorityWithout } from '../../../checks/analysis/votes.ts'
 
 /** The next sample may be this much later than usual, because the command takes time too. */
 const lateSampleMs = 1000
@@ -130,5 +131,5 @@ function needsFencing(view: ScenarioView, fault: FaultTimeline, t: number): bool
   if (view.run?.target?.alwaysFences !== true || ended(fault) < t) return false
   const { effect, drops } = fault
   const isTotal = unheard(fault) && drops !== undefined && !drops.ports && !drops.networks
-  return effect === 'frozen' || (isTotal && peersCutBy(view, fault).length * 2 >= nodesOf(view).length)
+  return effect === 'frozen' || (isTotal && !hasMajorityWithout(view, peersCutBy(view, fault)))
 }

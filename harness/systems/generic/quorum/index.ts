@@ -18,16 +18,18 @@ const neededToWipe = { isEmpty: 'isEmpty', stop: 'stop', start: 'start', holds: 
 export const quorum: Feature = {
   ...quorumKeys,
 
-  validate({ onNodes, promises: guarantees, nodes, quorumReturnsWith }, wrong) {
+  validate({ onNodes, promises: guarantees, nodes, quorumReturnsWith, voters }, wrong) {
     const lacking = Object.entries(neededToWipe).filter(([key]) => !onNodes[key as keyof typeof neededToWipe])
     if (onNodes.wipe !== undefined && lacking.length > 0)
       wrong(['onNodes', 'wipe'], `needs ${lacking.map(([, name]) => `\`onNodes.${name}\``).join(' and ')}`)
     if (quorumReturnsWith !== undefined && !guarantees.includes('minority-holds-nothing'))
       wrong(['quorumReturnsWith'], 'needs `no-primary-without-quorum` in `guarantees`')
+    const hasWitness = dataNodesOf(nodes).length < nodes.length
+    if (voters === 'witnesses' && !hasWitness) wrong(['voters'], 'needs a node with `role: witness`')
     if (!guarantees.includes('last-node-serves')) return
     if (guarantees.includes('minority-holds-nothing'))
       wrong(['promises'], '`last-node-serves` contradicts `no-primary-without-quorum`: remove one of them')
-    else if (dataNodesOf(nodes).length < nodes.length)
+    else if (hasWitness && voters !== 'witnesses')
       wrong(['promises'], '`last-node-serves` cannot hold if the last node is a witness')
   },
 
@@ -73,7 +75,10 @@ export const quorum: Feature = {
     ...leaderOverlapTrials(target),
   ],
 
-  noted: ({ quorumReturnsWith }) => ({ ...(quorumReturnsWith && { quorumReturnsWith }) }),
+  noted: ({ quorumReturnsWith, voters }) => ({
+    ...(voters && { voters }),
+    ...(quorumReturnsWith && { quorumReturnsWith }),
+  }),
 
   faults: [partitionAtPeersKind, wipeNodeKind],
   checks: [noWriteWithoutQuorum],

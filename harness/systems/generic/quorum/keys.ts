@@ -8,6 +8,10 @@ export const quorumKeys = {
       .enum(['majority', 'all-members'])
       .optional()
       .describe('Which nodes must be back before a cluster that has lost quorum serves again. Default: `majority`.'),
+    voters: z
+      .enum(['all', 'witnesses'])
+      .optional()
+      .describe('Which nodes elect the primary: `witnesses` if they are a lock service or monitors. Default: `all`.'),
     lockServicePorts: z
       .array(z.int().min(1).max(32_767, 'must be below 32768, because clients connect from the ports above'))
       .optional()

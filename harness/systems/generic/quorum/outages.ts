@@ -1,6 +1,6 @@
 // When a cluster that needs a quorum is right to serve no client.
 import type { ScenarioView } from '../../../check.ts'
-import { lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
+import { dataNodesIn, lacks } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
@@ -11,18 +11,23 @@ import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { withoutMajority, withTooFew } from '../../../checks/analysis/majority.ts'
 import { records } from '../writes.ts'
 import { usualNoticeMs } from '../limits.ts'
+import { hasMajorityWithout } from '../../../checks/analysis/votes.ts'
 
 /** The periods in which too few nodes were left to serve. */
 export function withoutQuorum(view: ScenarioView): TimeWindow[] {
-  const { length } = nodesOf(view)
   const needsMajority = !lacks(view, 'majority')
   // Without a need for quorum, a cluster that fences its last node has caused the outage itself.
   const isTakenDown = (fault: FaultTimeline): boolean => isDown(fault.effect) && faultsOf(view).includes(fault)
+  const areTooMany = (lost: string[]): boolean => {
+    const leavesNoData = lost.length > 1 && dataNodesIn(view).every(node => lost.includes(node))
+    const votesCount = view.run?.target?.voters === 'witnesses' || (needsMajority && lost.length > 1)
+    return leavesNoData || (votesCount && !hasMajorityWithout(view, lost))
+  }
   // A stopped node neither votes nor serves. Some clusters shrink their quorum for it, so it only excuses an outage.
   const withStops = withTooFew(
     view,
     fault => fault.effect === 'stopped' || (needsMajority ? isLoss(fault.effect) : isTakenDown(fault)),
-    left => length - left > 1 && (needsMajority ? left * 2 <= length : left === 0),
+    (_, lost) => areTooMany(lost),
   ).map(({ from, to }) => ({ from, to }))
   return mergeWindows([...(needsMajority ? afterLosses(view) : []), ...withStops])
 }

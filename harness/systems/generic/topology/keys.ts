@@ -1,6 +1,6 @@
 // The keys of a target file that say which nodes serve what.
 import { z } from 'zod'
-import { listed, type ValuesOf } from '../../../target/keys/fields.ts'
+import { listed, pattern, type ValuesOf } from '../../../target/keys/fields.ts'
 import { source } from '../../../target/keys/source.ts'
 
 /** Every sample of a node runs the commands of all services, one after the other. */
@@ -20,11 +20,16 @@ const service = z.strictObject({
 export const topologyKeys = {
   onWitnesses: z
     .strictObject({
+      recognize: pattern
+        .optional()
+        .describe(
+          'A regular expression that marks the compose services that are witnesses, by name, program or image.',
+        ),
       healthCheck: source.optional().describe('Succeeds if the witness is healthy.'),
       afterBoot: source.optional().describe('Runs after each boot of the witness.'),
     })
     .optional()
-    .describe('Commands that run on each witness, in place of `onNodes`.'),
+    .describe('How to find the witnesses, and the commands that run on them in place of `onNodes`.'),
   services: z
     .record(
       z.string().regex(/^[a-z][a-z0-9-]*$/, 'a service name may have only lowercase letters, digits and dashes'),

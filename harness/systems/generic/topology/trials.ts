@@ -4,6 +4,7 @@ import { dataNodesOf } from '../../../target/target.ts'
 import type { CommandInspection } from '../../contract/setup.ts'
 import { askNodes, holdsService, sayAnswers, type ExplainedWord } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
+import { isMajority } from '../../../target/votes.ts'
 
 export function topologyTrials({
   nodes,
@@ -11,6 +12,7 @@ export function topologyTrials({
   onWitnesses,
   activeActive,
   onNodes,
+  voters,
 }: GenericTarget): CommandInspection<GenericTarget>[] {
   const witnesses = nodes.filter(({ role }) => role === 'witness')
   return [
@@ -25,16 +27,17 @@ export function topologyTrials({
       ? [{ key: 'onNodes.holds' as const, see: asking(dataNodesOf(nodes), ({ holds }) => holds, 'every node') }]
       : []),
     ...(nodes.some(({ site }) => site !== undefined)
-      ? [{ key: 'nodes.site' as const, see: () => Promise.resolve(saySites(nodes)) }]
+      ? [{ key: 'nodes.site' as const, see: () => Promise.resolve(saySites(nodes, voters)) }]
       : []),
   ]
 }
 
-function saySites(nodes: GenericTarget['nodes']): string {
+function saySites(nodes: GenericTarget['nodes'], voters: GenericTarget['voters']): string {
   const lines = [...Map.groupBy(nodes, ({ site }) => site)].map(([site, members]) => {
     const names = members.map(({ name }) => name).join(', ')
     if (site === undefined) return `no site: ${names}; scenarios about sites need one for every node`
-    return `${site}: ${names}; ${2 * members.length < nodes.length ? 'a' : 'no'} majority remains without it`
+    const others = nodes.filter(node => !members.includes(node))
+    return `${site}: ${names}; ${isMajority(others, { nodes, voters }) ? 'a' : 'no'} majority remains without it`
   })
   return lines.join('\n')
 }

@@ -31,6 +31,8 @@ WITH_MODULES = ('su', 'runuser', 'perl')
 LOADER = (TOOLS / 'usr/bin/ld.so').resolve()
 BUSYBOX = (TOOLS / 'usr/bin/busybox').resolve()
 CERTIFICATES = 'etc/ssl/certs/ca-certificates.crt'
+# As in Linux.
+MOST_LINKS = 40
 
 
 def link_programs(
@@ -59,7 +61,25 @@ def programs_in(root: Path, path: str) -> dict[str, Path]:
     found = {}
     for folder in path.split(':'):
         with contextlib.suppress(OSError):
-            found.update({program.name: program for program in (root / folder.lstrip('/')).iterdir()})
+            found.update({program.name: program for program in resolved_in(root, folder).iterdir()})
+    return found
+
+
+def resolved_in(root: Path, path: str) -> Path:
+    """Follows symbolic links as a process with this root directory would. The kernel would use the sidecar's."""
+    found, left, links = root, list(Path(path).parts), 0
+    while left:
+        part = left.pop(0)
+        if part.startswith('/'):
+            found = root
+        elif part == '..':
+            found = root if found == root else found.parent
+        elif not (found / part).is_symlink():
+            found /= part
+        elif (links := links + 1) > MOST_LINKS:
+            raise OSError(f'too many symbolic links in {path}')
+        else:
+            left[:0] = (found / part).readlink().parts
     return found
 
 
@@ -108,7 +128,8 @@ def account(user: str, groups: list[str] | None) -> tuple[str, str]:
 
 def accounts() -> list[list[str]]:
     try:
-        return [line.split(':') for line in (NODE_ROOT / 'etc/passwd').read_text(errors='replace').splitlines()]
+        text = resolved_in(NODE_ROOT, '/etc/passwd').read_text(errors='replace')
+        return [line.split(':') for line in text.splitlines()]
     except OSError:
         return []
 

@@ -1,0 +1,99 @@
+// Accounts for every service of a target's compose project: it is a node, a witness or an endpoint, or is not checked.
+import { dirname, resolve } from 'node:path'
+import { z } from 'zod'
+import { nodeNameOf } from '../../../harness/systems/generic/container-schema.ts'
+import { pattern } from '../../../harness/target/keys/fields.ts'
+import { serviceId, type UntestedPart } from '../../../harness/target/untested.ts'
+import type { Content } from '../../input/content.ts'
+import { leadsTo, likelyPorts, proxyEndpoint, withOwnPorts, type Endpoints } from './endpoints.ts'
+import { chosenNodes, composeFileOf, nodesOf } from './nodes.ts'
+import { servicesIfReadable, servicesOf, type Service } from './project.ts'
+import { isProxy, isServer } from './traits.ts'
+import { witnessesAmong, witnessesOf } from './witnesses.ts'
+
+export interface Deployment {
+  /** the keys of the target file that the project completes */
+  keys: { nodes: Node[]; doors: Endpoints }
+  services: Service[]
+  /** the target file lists no nodes */
+  isChosen: boolean
+  untested: UntestedPart[]
+}
+
+const node = z.looseObject({
+  service: z.string(),
+  name: z.string().optional(),
+  replica: z.number().optional(),
+  role: z.string().optional(),
+})
+type Node = z.output<typeof node>
+
+/** The keys that matter here. The target's own schema reports mistakes in them. */
+const outline = z.object({
+  compose: z.string(),
+  nodes: z.array(node).optional(),
+  recognize: pattern.optional(),
+  onWitnesses: z.object({ recognize: pattern.optional() }).optional(),
+  doors: z.record(z.string(), z.unknown()).catch({}),
+  notApplicable: z.record(z.string(), z.unknown()).catch({}),
+})
+type Outline = z.output<typeof outline>
+
+/** For the content of the target file at `path`. Throws ExitError 2 if it lists no nodes, and they are unclear. */
+export function deploymentOf(content: unknown, path: string, merged?: Content): Deployment | undefined {
+  const { data: written } = outline.safeParse(content)
+  if (!written) return undefined
+  const services = written.nodes
+    ? servicesIfReadable(resolve(dirname(path), written.compose))
+    : servicesOf(composeFileOf(written.compose, path))
+  if (!services) return undefined
+  const nodes = nodesAmong(services, written, path)
+  const others = services.filter(({ name }) => !nodes.some(({ service }) => service === name))
+
+  const { inherited = [], own = [] } = Object.groupBy(Object.entries(written.doors), ([name]) =>
+    merged?.fileOf?.(['doors', name]) ? 'inherited' : 'own',
+  )
+  const ofPreset = Object.fromEntries(inherited)
+  const wanted = others.filter(service => !isProxy(service) || !isRuledOut(service, written))
+  const entrances = own.length > 0 || inherited.length === 0 ? Object.fromEntries(own) : proxyEndpoint(ofPreset, wanted)
+  const doors = { ...written.doors, ...withOwnPorts(ofPreset, dataServices(nodes, services)), ...entrances }
+
+  const untested = others.filter(other => !leadsTo(entrances, other)).map(other => asUntested(other, doors))
+  return { keys: { nodes, doors }, services, isChosen: !written.nodes, untested }
+}
+
+/** Witnesses are added unless the file lists one, or there is no second node to fail over to. */
+function nodesAmong(services: Service[], written: Outline, path: string): Node[] {
+  const marked = witnessesAmong(services, { node: written.recognize, witness: written.onWitnesses?.recognize })
+  const rest = services.filter(service => !marked.includes(service))
+  const nodes: Node[] = written.nodes ?? chosenNodes(rest, written, path).map(chosen => ({ ...chosen }))
+  if (nodes.length < 2 || nodes.some(({ role }) => role !== undefined)) return nodes
+  const members = [...dataServices(nodes, services).values()]
+  const witnesses = witnessesOf(members, marked).filter(
+    witness => !members.includes(witness) && !witness.sharesNetwork && !isRuledOut(witness, written),
+  )
+  return [...nodes, ...nodesOf(witnesses).map(witness => ({ ...witness, role: 'witness' }))]
+}
+
+function isRuledOut({ name }: Service, { notApplicable }: Outline): boolean {
+  return serviceId(name) in notApplicable
+}
+
+/** By the name of the node. */
+function dataServices(nodes: Node[], services: Service[]): Map<string, Service> {
+  return new Map(
+    nodes.flatMap(one => {
+      const service = services.find(({ name }) => name === one.service)
+      return service && one.role === undefined ? [[nodeNameOf(one), service] as const] : []
+    }),
+  )
+}
+
+function asUntested(service: Service, endpoints: Endpoints): UntestedPart {
+  const id = serviceId(service.name)
+  if (!isServer(service)) return { id, why: 'a setup job or an idle tool', notApplicable: true }
+  if (!isProxy(service)) return { id, why: 'neither a node nor an endpoint' }
+  const [port = 'PORT', ...more] = likelyPorts(service, endpoints)
+  const line = `endpoints: { proxy: 'tcp://${service.name}:${port}' }`
+  return { id, why: `if clients use this proxy, add \`${line}\`${more.map(other => `, or port ${other}`).join('')}` }
+}

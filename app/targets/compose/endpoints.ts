@@ -1,0 +1,60 @@
+// Fits a preset's endpoints to a compose project: the nodes' own ports, and a proxy in front of them.
+import type { Service } from './project.ts'
+import { isProxy, isServer, mentions, portOptionOf } from './traits.ts'
+
+/** As a target file has them, by name. They are not validated yet. */
+export type Endpoints = Record<string, unknown>
+
+/** A proxy usually has its statistics or an admin page on these. */
+const adminPorts = [80, 443, 1936, 6032, 7000, 8000, 8080, 8081, 8404, 8443, 8888, 8989, 9000, 9090, 15_672]
+
+/** The first endpoint on each node, with the ports from the nodes' commands. `nodes` are by name. */
+export function withOwnPorts(endpoints: Endpoints, nodes: Map<string, Service>): Endpoints {
+  const found = onEachNode(endpoints)
+  const ports = [...nodes]
+    .map(([name, service]) => [name, portOptionOf(service) ?? found?.port] as const)
+    .filter(([, port]) => port !== found?.port)
+  if (!found || ports.length === 0) return {}
+  const keys = keysOf(endpoints[found.name])
+  return { [found.name]: { ...keys, ports: { ...Object.fromEntries(ports), ...Object(keys.ports) } } }
+}
+
+/** The endpoint of the only proxy among the services that are no nodes, if its port is certain. */
+export function proxyEndpoint(endpoints: Endpoints, others: Service[]): Endpoints {
+  const [proxy, ...rivals] = others.filter(isProxy)
+  if (!proxy || rivals.length > 0) return {}
+  const [port, ...more] = likelyPorts(proxy, endpoints)
+  // With another server in the project, it may be in front of that one.
+  const isOnlyChoice = more.length === 0 && others.filter(isServer).length === 1
+  const isCertain = port !== undefined && (port === onEachNode(endpoints)?.port || isOnlyChoice)
+  return isCertain ? { main: `tcp://${proxy.name}:${port}` } : {}
+}
+
+/** The ports on which a proxy may serve clients: that of the nodes, or else all but those for administration. */
+export function likelyPorts({ ports }: Service, endpoints: Endpoints): number[] {
+  const all = [...new Set(ports.map(({ own }) => own))].sort((a, b) => a - b)
+  const usual = all.filter(port => port === onEachNode(endpoints)?.port)
+  return usual.length > 0 ? usual : all.filter(port => !adminPorts.includes(port))
+}
+
+/** Whether one of the endpoints names the service, or a port that it publishes. */
+export function leadsTo(endpoints: Endpoints, service: Service): boolean {
+  return Object.values(endpoints).some(endpoint => {
+    const { url, command } = keysOf(endpoint)
+    if (typeof url !== 'string') return typeof command === 'string' && mentions(command, service)
+    const { hostname = '', port } = URL.parse(url) ?? {}
+    const isLocal = /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
+    return isLocal ? service.ports.some(({ published }) => published === Number(port)) : mentions(hostname, service)
+  })
+}
+
+function onEachNode(endpoints: Endpoints): { name: string; port: number } | undefined {
+  return Object.entries(endpoints).flatMap(([name, endpoint]) => {
+    const port = /^tcp:\/\/NODE:(\d+)$/.exec(String(keysOf(endpoint).url))?.[1]
+    return port === undefined ? [] : { name, port: Number(port) }
+  })[0]
+}
+
+function keysOf(endpoint: unknown): Record<string, unknown> {
+  return typeof endpoint === 'string' ? { url: endpoint } : Object(endpoint)
+}

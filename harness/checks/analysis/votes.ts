@@ -1,0 +1,16 @@
+// Counts the votes that faults have left in a history.
+import type { ScenarioView } from '../../check.ts'
+import { isMajority } from '../../target/votes.ts'
+import { nodesOf, targetNodes } from './evidence.ts'
+import type { FaultTimeline } from './faults.ts'
+
+export function hasMajorityWithout(view: ScenarioView, lost: readonly string[]): boolean {
+  const nodes = nodesOf(view).map(name => ({ name, role: targetNodes(view).find(node => node.name === name)?.role }))
+  const left = nodes.filter(({ name }) => !lost.includes(name))
+  return isMajority(left, { nodes, voters: view.run?.target?.voters })
+}
+
+/** Whether a partitioned node and those that it still reaches are a majority. Old histories do not list the peers. */
+export function keepsMajority(view: ScenarioView, { node, drops }: FaultTimeline): boolean {
+  return hasMajorityWithout(view, drops?.peers ?? nodesOf(view).filter(other => other !== node))
+}

@@ -1,0 +1,17 @@
+// Counts the votes of a cluster's nodes. Each has one, unless the witnesses alone elect the primary.
+
+interface Voter {
+  name: string
+  role?: 'witness' | undefined
+}
+
+export interface Electorate {
+  nodes: readonly Voter[]
+  voters?: 'all' | 'witnesses' | undefined
+}
+
+/** Whether these nodes have more than half of the votes. */
+export function isMajority(present: readonly Pick<Voter, 'role'>[], { nodes, voters }: Electorate): boolean {
+  const votes = ({ role }: Pick<Voter, 'role'>): boolean => voters !== 'witnesses' || role === 'witness'
+  return 2 * present.filter(votes).length > nodes.filter(votes).length
+}
