@@ -5,6 +5,8 @@ activeActive: true
 # After it has lost quorum, Galera waits for every member of its last primary component.
 quorumReturnsWith: all-members
 endpoints:
+  # Only for pods, whose Service is found by this port.
+  sql: tcp://NODE:3306
   # A node without quorum still accepts connections and answers `select 1`, but begins no transaction.
   query: { command: eval "$SQL_FUNCTIONS"; at "$HAYWIRE_ADDRESS" begin }
 onNodes:
@@ -12,44 +14,113 @@ onNodes:
     SQL_FUNCTIONS: &sql |
       # Sets $value from the images' variable MARIADB_$1 or MYSQL_$1, or from the file in its _FILE variant.
       setting() {
+        value='' file=''
         eval "value=\${MYSQL_$1:-\$MARIADB_$1} file=\${MYSQL_$1_FILE:-\$MARIADB_$1_FILE}"
-        [ -n "${value:=${file:+$(cat "$file")}}" ]
+        value=${value:-${file:+$(cat "$file")}}
+        [ -n "$value" ]
       }
-      setting USER; user=$value
-      setting DATABASE; database=${value:-haywire}
-      if [ -n "$MYSQL_PWD" ]; then :
-      elif setting ROOT_PASSWORD; then user=root; export MYSQL_PWD="$value"
-      elif setting PASSWORD; then export MYSQL_PWD="$value"
+
+      user='' database=haywire client=mysql
+      if setting USER; then user=$value; fi
+      if setting DATABASE; then database=$value; fi
+      if [ -z "$MYSQL_PWD" ] && setting ROOT_PASSWORD; then
+        user=root
+        export MYSQL_PWD="$value"
+      elif [ -z "$MYSQL_PWD" ] && setting PASSWORD; then
+        export MYSQL_PWD="$value"
       fi
-      command -v mariadb > /dev/null && client=mariadb || client=mysql
-      sql() { $client ${user:+"--user=$user"} -NBr --binary-mode --line-numbers --default-character-set=utf8mb4 "$@"; }
-      on_node() { sql --host=localhost -e "$1"; }
-      # at HOST[:PORT] STATEMENT. A read waits until its node has applied what the others have committed.
-      at() {
-        case $1 in *]:*) host=${1%]:*} port=${1##*:} ;; *:*:*) host=$1 port=$HAYWIRE_PORT ;;
-          *:*) host=${1%:*} port=${1#*:} ;; *) host=$1 port=$HAYWIRE_PORT ;; esac
-        sql --protocol=tcp --host="${host#\[}" ${port:+"--port=$port"} --connect-timeout=2 \
-          -e "set wsrep_sync_wait = 1; $2"
+      if command -v mariadb > /dev/null; then client=mariadb; fi
+      records=\`$database\`.haywire
+      registers=\`$database\`.haywire_registers
+      ours="where instr(name, '$HAYWIRE_PREFIX') = 1"
+      set -f
+
+      fail() {
+        printf '%s\n' "$1" >&2
+        exit 1
       }
+
+      sql() {
+        $client ${user:+"--user=$user"} -NBr --binary-mode --line-numbers --default-character-set=utf8mb4 \
+          --skip-reconnect --skip-force "$@"
+      }
+
+      on_node() { sql --host=localhost -e "$1"; }
+
+      # connect HOST[:PORT] [OPTION...]
+      connect() {
+        case $1 in
+          *]:*) host=${1%]:*} port=${1##*:} ;;
+          *:*:*) host=$1 port=$HAYWIRE_PORT ;;
+          *:*) host=${1%:*} port=${1#*:} ;;
+          *) host=$1 port=$HAYWIRE_PORT ;;
+        esac
+        shift
+        sql --protocol=tcp --host="${host#\[}" ${port:+"--port=$port"} --connect-timeout="${login_seconds:-5}" "$@"
+      }
+
+      # at HOST[:PORT] STATEMENT. A read waits until its node has applied what the others have committed.
+      at() { connect "$1" -e "set wsrep_sync_wait = 1; $2"; }
+
+      # Sets $order at random. The memo has a time, and the servers that took no login and come last until then.
+      order_servers() {
+        order='' avoided='' last=''
+        if [ -n "$HAYWIRE_MEMO" ] && [ "$(date +%s)" -lt "${HAYWIRE_MEMO%% *}" ]; then avoided=${HAYWIRE_MEMO#* }; fi
+        # shellcheck disable=SC2086 # a list
+        for server in $(shuf -e ${HAYWIRE_ENDPOINTS:-${HAYWIRE_ADDRESSES:?}}); do
+          case " $avoided " in
+            *" $server "*) last="$last $server" ;;
+            *) order="$order $server" ;;
+          esac
+        done
+        order=$order$last
+      }
+
       # Goes on to another server only if the statement has certainly not run: an error without a line number comes from
       # connecting, and 1047 from a node outside the primary component.
       on_any() {
-        for server in $(shuf -e ${HAYWIRE_ENDPOINTS:-${HAYWIRE_ADDRESSES:?}}); do
+        order_servers
+        # A slow login is no failure, so it is given up early only if there is another server to try.
+        case $order in ' '*' '*) login_seconds=2 ;; esac
+        for server in $order; do
           { error=$(at "$server" "$1" 2>&1 >&3); } 3>&1 && return
-          case $error in *'ERROR 1047 '*) ;; *' at line '*) break ;; esac
+          case $error in
+            *'ERROR 1047 '*) ;;
+            *' at line '*) break ;;
+            *) avoid "$server" ;;
+          esac
         done
         fail "$error"
       }
-      fail() { printf '%s\n' "$1" >&2; exit 1; }
-      set -f
-      records=\`$database\`.haywire registers=\`$database\`.haywire_registers
-      ours="where instr(name, '$HAYWIRE_PREFIX') = 1"
-  isPrimary: eval "$SQL_FUNCTIONS"; on_node "show status like 'wsrep_ready'" | grep -qw ON
+
+      avoid() {
+        case " $avoided " in *" $1 "*) return ;; esac
+        avoided="$avoided $1"
+        echo "HAYWIRE_MEMO=$(($(date +%s) + 15)) $avoided" >&2
+      }
+
+      # insertion NAME CONTENT prints the statement. In hexadecimal, the content needs no quoting.
+      insertion() {
+        hex=$(printf %s "$2" | od -An -vtx1 | tr -d ' \n')
+        echo "insert into $records (name, content) values ('$1', x'$hex')"
+      }
+  isPrimary: |
+    eval "$SQL_FUNCTIONS"
+    said=$(on_node "show status like 'wsrep_ready'" 2>&1) || printf '%s\n' "$said" >&2
+    case $said in
+      *wsrep_ready?ON*) exit 0 ;;
+      *wsrep_ready?OFF* | *'ERROR 1047 '*) exit 1 ;;
+      *'ERROR 2002 '*'(2)' | *'ERROR 200'[23]*'(111)') exit 1 ;; # there is no socket, or nothing listens
+      *) exit 125 ;;
+    esac
   healthCheck: |
     eval "$SQL_FUNCTIONS"
     said=$(on_node "show status like 'wsrep_cluster_size'; show status like 'wsrep_local_state_comment'") || exit 1
-    set -- $said; size=$2 state=$4
+    # shellcheck disable=SC2086 # two names, each with its value
+    set -- $said
+    size=$2 state=$4
     [ "$state" = Synced ] || fail "Galera's state is ${state:-off}"
+    # shellcheck disable=SC2086 # a list
     set -- $HAYWIRE_NODES
     [ "$size" -ge $# ] || fail "the cluster has $size of $# members"
   readContent: eval "$SQL_FUNCTIONS"; on_node "set wsrep_sync_wait = 1; select name, content from $records $ours"
@@ -67,11 +138,17 @@ clientCommands:
     on_any "create database if not exists \`$database\`;
       create table if not exists $records (number serial primary key, name text, content mediumtext) $options;
       create table if not exists $registers (name varchar(200) primary key, value text) $options"
-  write: |
+  write: eval "$SQL_FUNCTIONS"; on_any "$(insertion "$HAYWIRE_NAME" "$HAYWIRE_CONTENT")"
+  # The client exits at an error, so it prints a name only after the commit.
+  writeEach: |
     eval "$SQL_FUNCTIONS"
-    hex=$(printf %s "$HAYWIRE_CONTENT" | od -An -vtx1 | tr -d ' \n')
-    on_any "insert into $records (name, content) values ('$HAYWIRE_NAME', x'$hex')"
-  refused: ERROR (2002|2003|1047)
+    # shellcheck disable=SC2086 # a list
+    server=$(shuf -n 1 -e ${HAYWIRE_ENDPOINTS:-${HAYWIRE_ADDRESS:?}}) || exit
+    while read -r name content; do
+      echo "$(insertion "$name" "$content"); select '$name';"
+    done | { connect "$server" --unbuffered || echo 'the connection ended'; }
+  # With a line number, 2003 can come from a proxy that lost its server after the commit.
+  refused: 'ERROR 200[23](?= \(\w+\):)|ERROR 1047'
   read: eval "$SQL_FUNCTIONS"; on_any "select name from $records $ours"
   readContent: eval "$SQL_FUNCTIONS"; on_any "select name, content from $records $ours"
   set: eval "$SQL_FUNCTIONS"; on_any "replace into $registers values ('$HAYWIRE_NAME', '$HAYWIRE_VALUE')"

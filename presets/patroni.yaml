@@ -10,39 +10,65 @@ onNodes:
     # api PATH [OPTION...] asks the node's own Patroni, whose certificate need not name its address. curl exits 35 if
     # the server has no TLS. The login stays off the command line.
     API_FUNCTIONS: |
+      eval "$SQL_FUNCTIONS"
+
       api() {
         listen=${PATRONI_RESTAPI_LISTEN:-:8008} path=$1
         shift
-        case $HAYWIRE_ADDRESS in *:*) host="[$HAYWIRE_ADDRESS]" ;; *) host=$HAYWIRE_ADDRESS ;; esac
+        case $HAYWIRE_ADDRESS in
+          *:*) host="[$HAYWIRE_ADDRESS]" ;;
+          *) host=$HAYWIRE_ADDRESS ;;
+        esac
         for scheme in https http; do
           api_login | curl -sfk -K - --noproxy '*' ${PATRONI_CTL_CERTFILE:+--cert "$PATRONI_CTL_CERTFILE"} \
             ${PATRONI_CTL_KEYFILE:+--key "$PATRONI_CTL_KEYFILE"} "$@" "$scheme://$host:${listen##*:}/$path" &&
             return
           code=$?
-          [ $code = 35 ] || break
+          [ "$code" = 35 ] || break
         done
-        return $code
+        return "$code"
       }
+
       api_login() {
-        [ -z "$PATRONI_RESTAPI_USERNAME" ] ||
-          printf '%s:%s\n' "$PATRONI_RESTAPI_USERNAME" "$PATRONI_RESTAPI_PASSWORD" |
+        [ -n "$PATRONI_RESTAPI_USERNAME" ] || return 0
+        printf '%s:%s\n' "$PATRONI_RESTAPI_USERNAME" "$PATRONI_RESTAPI_PASSWORD" |
           sed 's/[\\"]/\\&/g; s/.*/user = "&"/'
       }
+
+      # Turns the answer of /cluster into a line for each member.
       members() { tr '{' '\n' | grep '^"name": .*"role": '; }
-      fail() { echo "$1" >&2; exit 1; }
-  # In synchronous mode, Patroni fails over only to a synchronous standby.
   healthCheck: |
     eval "$API_FUNCTIONS"
+    has_member() { [ "${all#*\"role\": \""$1"\"}" != "$all" ]; }
+    has_stopped_member() { echo "$all" | grep -qvE '"state": "(running|streaming)"'; }
+    count_timelines() { printf %s "$said" | grep -oE '"timeline": [0-9]+' | sort -u | wc -l; }
+    is_synchronous() { printf %s "$said" | grep -qiE '"synchronous_mode": "?(true|on|quorum)'; }
+
     said=$(api '{health,cluster,config}' --fail-early) || fail "Patroni or PostgreSQL is not ready (curl exited $?)"
     all=$(printf %s "$said" | members)
-    case $all in *'"role": "leader"'*) ;; *) fail 'there is no leader' ;; esac
-    if echo "$all" | grep -qvE '"state": "(running|streaming)"'; then fail 'a member is not running'; fi
-    [ "$(printf %s "$said" | grep -oE '"timeline": [0-9]+' | sort -u | wc -l)" = 1 ] || fail 'the timelines differ'
-    case $all in *'"role": "sync_standby"'* | *'"role": "quorum_standby"'*) exit 0 ;; esac
-    if printf %s "$said" | grep -qiE '"synchronous_mode": "?(true|on|quorum)'; then
-      case $all in *'"role": "replica"'*) fail 'there is no synchronous standby' ;; esac
+    has_member leader || fail 'there is no leader'
+    if has_stopped_member; then fail 'a member is not running'; fi
+    [ "$(count_timelines)" = 1 ] || fail 'the timelines differ'
+    # In synchronous mode, Patroni fails over only to a synchronous standby.
+    if has_member replica && is_synchronous; then
+      has_member sync_standby || has_member quorum_standby || fail 'there is no synchronous standby'
     fi
+    # Patroni keeps its own connection, so it does not notice that new logins hang or are refused.
+    echo 'select' | on_node || exit 1
   logs: { units: [patroni.service] }
+checks:
+  patroni-may-fail-over:
+    when: precondition
+    command: |
+      eval "$API_FUNCTIONS"
+      count() { printf %s "$said" | grep -oE "$1" | wc -l; }
+
+      said=$(api cluster --show-error) || exit 125
+      [ "$(count '"pause": true')" = 0 ] || fail 'Patroni is paused, so it would not fail over. Run: patronictl resume'
+      standby='"role": "(replica|sync_standby|quorum_standby)"'
+      standbys=$(count "$standby")
+      excluded=$(count "$standby"'[^}]*"tags": [^}]*("nofailover": true|"failover_priority": 0)')
+      [ "$standbys" = 0 ] || [ "$excluded" -lt "$standbys" ] || fail "Patroni's tags let no standby take over"
 clientCommands: { env: { SQL_LOGIN: *login } }
 faults:
   switchover:

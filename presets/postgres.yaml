@@ -11,71 +11,178 @@ onNodes:
   env:
     # The variables of the official image and Bitnami's. In Bitnami's, only postgres is a superuser.
     SQL_LOGIN: &login |
-      password_from() {
-        eval "value=\${POSTGRES_$1:-\$POSTGRESQL_$1} file=\${POSTGRES_$1_FILE:-\$POSTGRESQL_$1_FILE}"
-        [ -z "$PGPASSWORD" ] && [ -n "${PGPASSWORD:=${value:-${file:+$(cat "$file")}}}" ]
+      # use_password TEXT FILE fails if both are empty, or if there is a password already.
+      use_password() {
+        [ -z "$PGPASSWORD" ] || return 1
+        PGPASSWORD=${1:-${2:+$(cat "$2")}}
+        [ -n "$PGPASSWORD" ]
       }
-      if [ "${PGUSER:-postgres}" = postgres ] && password_from POSTGRES_PASSWORD; then PGUSER=postgres; fi
-      password_from PASSWORD || :
+      if [ "${PGUSER:-postgres}" = postgres ]; then
+        use_password "${POSTGRES_POSTGRES_PASSWORD:-$POSTGRESQL_POSTGRES_PASSWORD}" \
+          "${POSTGRES_POSTGRES_PASSWORD_FILE:-$POSTGRESQL_POSTGRES_PASSWORD_FILE}" && PGUSER=postgres
+      fi
+      use_password "${POSTGRES_PASSWORD:-$POSTGRESQL_PASSWORD}" \
+        "${POSTGRES_PASSWORD_FILE:-$POSTGRESQL_PASSWORD_FILE}" || :
       : "${PGUSER:=$POSTGRES_USER}" "${PGPORT:=$POSTGRESQL_PORT_NUMBER}"
-    # Each function runs the SQL on its input. psql quotes the variables.
     SQL_FUNCTIONS: &sql |
       eval "$SQL_LOGIN"
       : "${PGUSER:=postgres}" "${PGDATABASE:=postgres}"
       export PGUSER PGPASSWORD PGDATABASE PGPORT
+      own_host=${PGHOST:-${PGPASSWORD:+127.0.0.1,$HAYWIRE_ADDRESS}}
+      records="from haywire where strpos(name, :'prefix') = 1"
+
+      fail() {
+        printf '%s\n' "$1" >&2
+        exit 1
+      }
+
+      # Runs the SQL on its input, as on_node and on_primary do. psql quotes the variables.
       sql() {
-        $as_owner psql -XwAtqF ' ' -v ON_ERROR_STOP=1 -v prefix="$HAYWIRE_PREFIX" -v name="$HAYWIRE_NAME" -f - "$@"
+        $as_owner psql -XwAtqF ' ' -v ON_ERROR_STOP=1 -v prefix="$HAYWIRE_PREFIX" -v name="$HAYWIRE_NAME" "$@" -f -
       }
+
+      # The packages' default is peer authentication, so root on a machine becomes postgres if it has no other login.
+      needs_peer_login() {
+        [ "$PGUSER$PGPASSWORD$PGPASSFILE$PGHOST$PGSERVICE" = postgres ] || return 1
+        # shellcheck disable=SC3067 # dash, bash and BusyBox have -O
+        [ ! -e ~/.pgpass ] && [ -O /run/systemd/system ] && [ -d ~postgres ]
+      }
+
       on_node() {
-        # The packages' default is peer authentication, so root on a machine becomes postgres if it has no other login.
-        if [ "$PGUSER$PGPASSWORD$PGPASSFILE$PGHOST$PGSERVICE" = postgres ] && [ ! -e ~/.pgpass ] &&
-          [ -O /run/systemd/system ] && [ -d ~postgres ]; then as_owner='chroot --userspec=postgres /'; fi
-        PGCONNECT_TIMEOUT=0 sql -h "${PGHOST:-${PGPASSWORD:+127.0.0.1,$HAYWIRE_ADDRESS}}"
+        if needs_peer_login; then as_owner='chroot --userspec=postgres /'; fi
+        PGCONNECT_TIMEOUT=0 sql -h "$own_host"
       }
-      on_primary() {
+
+      # The last primary comes first, so that a client does not wait for a lost node again and again.
+      # $1 is the time in ms after which a single host counts as lost; 0 leaves that to the kernel.
+      primary_url() {
         hosts=
         for host in ${HAYWIRE_ENDPOINTS:-${HAYWIRE_ADDRESSES:?}}; do
-          case $host in \[*) ;; *:*:*) host="[$host]" ;; esac
-          case $host in *]) host=$host:${PGPORT:-5432} ;; *:*) ;; *) host=$host:${PGPORT:-5432} ;; esac
-          hosts=${hosts:+$hosts,}$host
+          case $host in
+            *]:*) ;;
+            *:*:*) host="[$host]:${PGPORT:-5432}" ;;
+            *:*) ;;
+            *) host=$host:${PGPORT:-5432} ;;
+          esac
+          case $host in
+            "$HAYWIRE_MEMO":* | "[$HAYWIRE_MEMO]":*) hosts=$host${hosts:+,$hosts} ;;
+            *) hosts=${hosts:+$hosts,}$host ;;
+          esac
         done
         # A slow login is no failure, so it is given up only if there is another host to try.
-        case $hosts in *,*) limit=connect_timeout=${PGCONNECT_TIMEOUT:-2} ;; *) limit=tcp_user_timeout=2000 ;; esac
-        sql "$@" -d "postgresql://$hosts?target_session_attrs=read-write&$limit"
+        case $hosts in
+          *,*) limit=connect_timeout=${PGCONNECT_TIMEOUT:-2} ;;
+          *) limit=tcp_user_timeout=$1 ;;
+        esac
+        echo "postgresql://$hosts?target_session_attrs=read-write&$limit"
       }
-      records="from haywire where strpos(name, :'prefix') = 1"
+
+      # The first line of the answer names the host.
+      on_primary() {
+        url=$(primary_url 2000) || return
+        answer=$(sql -d "$url" -c '\echo :HOST' "$@") || return
+        read -r primary <<END
+      $answer
+      END
+        echo "HAYWIRE_MEMO=$primary" >&2
+        [ "$answer" = "$primary" ] || printf '%s\n' "${answer#"$primary"?}"
+      }
+
+      # A subscriber lacks the test tables, so their first row would stop its replication. $1 is on_node or on_primary.
+      require_no_publication() {
+        publications=$("$1" <<'END'
+          select :SERVER_VERSION_NUM >= 150000 as publishes_schemas \gset
+          select string_agg(pubname, ', ') from pg_publication where puballtables
+            or pubname in (select pubname from pg_publication_tables where tablename ~ '^haywire(_registers)?$')
+          \if :publishes_schemas
+            or oid in (select pnpubid from pg_publication_namespace
+              where pnnspid = quote_ident(current_schema)::regnamespace)
+          \endif
+      END
+        ) || exit 125
+        [ -z "$publications" ] ||
+          fail "test data would stop the subscribers of the publication $publications. Set another PGDATABASE"
+      }
   # Ask PostgreSQL itself, because a cluster manager may hang while the database keeps running.
-  isPrimary: eval "$SQL_FUNCTIONS"; [ "$(echo 'select pg_is_in_recovery()' | on_node)" = f ]
+  isPrimary: |
+    eval "$SQL_FUNCTIONS"
+    has_process() { grep -qsa "^postgres: $1" /proc/[0-9]*/cmdline; }
+
+    # In a smart shutdown, logins are refused while open sessions commit. The WAL writer runs until those have ended.
+    cannot_commit() {
+      pg_isready -q -t 0 -h "$own_host"
+      case $?:$said in
+        2:*) return 0 ;; # nothing listens
+        1:*'starting up'* | 1:*'accepting connections'* | 1:*'recovery mode'*) return 0 ;;
+        1:*) has_process '' && ! has_process '.*walwriter' ;;
+        *) return 1 ;;
+      esac
+    }
+
+    said=$(echo "select 'standby=' || pg_is_in_recovery()" | on_node 2>&1) || :
+    case $said in
+      *standby=false*) exit 0 ;;
+      *standby=true*) exit 1 ;;
+    esac
+    printf '%s\n' "$said" >&2
+    cannot_commit || exit 125
+    exit 1
   healthCheck: |
     eval "$SQL_FUNCTIONS"
     said=$(echo "select not pg_is_in_recovery()
       or exists (select from pg_stat_wal_receiver where status = 'streaming')" | on_node) || exit 1
-    [ "$said" = t ] || { echo 'this standby is not streaming' >&2; exit 1; }
+    [ "$said" = t ] || fail 'this standby is not streaming'
   replicatesFrom: |
     eval "$SQL_FUNCTIONS"; echo "select sender_host from pg_stat_wal_receiver where status = 'streaming'" | on_node
   readContent: eval "$SQL_FUNCTIONS"; echo "select name, content $records order by number" | on_node
   services: [postgres]
   logs: { failOn: PANIC|invalid page|could not read block }
+checks:
+  no-publication-of-test-data:
+    when: precondition
+    command: eval "$SQL_FUNCTIONS"; [ -z "$HAYWIRE_WORKLOAD" ] || require_no_publication on_node
 # The client connects through a proxy or VIP if the target has such a TCP endpoint, and otherwise finds the primary.
 clientCommands:
   inImage: true
   env: { SQL_LOGIN: *login, SQL_FUNCTIONS: *sql }
+  # The client may use another database than the nodes. A key on the name or number would hide duplicates. It is added
+  # separately, because earlier versions made the table without one.
   setup: |
     eval "$SQL_FUNCTIONS"
-    echo 'create table if not exists haywire (number bigserial, name text, content text);
-      create table if not exists haywire_registers (name text primary key, value text)' | on_primary
+    require_no_publication on_primary
+    on_primary <<'END'
+      create table if not exists haywire (number bigserial, name text, content text);
+      create table if not exists haywire_registers (name text primary key, value text);
+      select count(*) = 0 as lacks_key from pg_index where indrelid = 'haywire'::regclass and indisprimary \gset
+      \if :lacks_key
+        alter table haywire add id uuid primary key default md5(random()::text || clock_timestamp())::uuid;
+      \endif
+    END
   write: |
     eval "$SQL_FUNCTIONS"
-    echo "insert into haywire (name, content) values (:'name', :'content')" | on_primary -v content="$HAYWIRE_CONTENT"
-  refused: 'ERROR:|psql: error: connection to server at'
+    echo "insert into haywire (name, content) values (:'name', :'content')" |
+      on_primary -v VERBOSITY=verbose -v content="$HAYWIRE_CONTENT"
+  # psql exits at an error, so it prints a name only after the commit.
+  writeEach: |
+    eval "$SQL_FUNCTIONS"
+    url=$(primary_url 0) || exit
+    while read -r name content; do
+      printf '%s\n' "insert into haywire (name, content) values ('$name', \$text\$$content\$text\$);" "\\echo $name"
+    done | { sql -d "$url" || echo 'the connection ended'; }
+  # Only these SQLSTATEs prove a rollback. A proxy may also report an ERROR if it loses its server after the commit.
+  refused: 'ERROR: +(25006|40001|40P01|42\w{3}|53100):.*|psql: error: connection to server at'
   read: eval "$SQL_FUNCTIONS"; echo "select name $records" | on_primary
   readContent: eval "$SQL_FUNCTIONS"; echo "select name, content $records order by number" | on_primary
   # A commit that is cancelled while it waits for a standby succeeds too, but with a warning.
   set: |
     eval "$SQL_FUNCTIONS"
     said=$(echo "insert into haywire_registers values (:'name', :'value')
-      on conflict (name) do update set value = :'value'" | on_primary -v value="$HAYWIRE_VALUE" 2>&1) &&
-      [ -z "$said" ] || { echo "$said"; exit 1; }
+      on conflict (name) do update set value = :'value'" |
+      on_primary -v VERBOSITY=verbose -v value="$HAYWIRE_VALUE" 2>&1) || fail "$said"
+    case $said in
+      HAYWIRE_MEMO=*) ;;
+      *) fail "$said" ;;
+    esac
   get: eval "$SQL_FUNCTIONS"; echo "select value from haywire_registers where name = :'name'" | on_primary
   # After a failed scenario, there may be no standby to wait for.
   remove: |

@@ -6,7 +6,7 @@ cat > /usr/local/sbin/replay <<'END'
 sql() { psql -h /run/postgresql -U postgres -Atqc "$1"; }
 until sql 'select pg_is_in_recovery()' | grep -q t; do sleep 0.5; done
 until sql 'select pg_is_in_recovery()' | grep -q f; do sleep 0.5; done
-sql 'insert into haywire select * from haywire order by number desc limit 3'
+sql 'insert into haywire select number, name, content from haywire order by number desc limit 3'
 END
 cd /etc/systemd/system
 mkdir -p patroni.service.d
