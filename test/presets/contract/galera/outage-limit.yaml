@@ -1,0 +1,5 @@
+name: contract-galera
+extends: galera
+compose: docker-compose.yml
+workload: { prefix: hw }
+limits: { outage: 2s }

@@ -1,0 +1,4 @@
+name: contract-galera
+extends: galera
+compose: docker-compose.yml
+workload: { prefix: hw }

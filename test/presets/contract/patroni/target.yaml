@@ -1,0 +1,4 @@
+name: contract-patroni
+extends: patroni
+compose: docker-compose.yml
+workload: { prefix: hw }

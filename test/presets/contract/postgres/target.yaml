@@ -1,0 +1,4 @@
+name: contract-postgres
+extends: postgres
+compose: docker-compose.yml
+workload: { prefix: hw }
