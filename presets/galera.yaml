@@ -5,7 +5,7 @@ activeActive: true
 # After it has lost quorum, Galera waits for every member of its last primary component.
 quorumReturnsWith: all-members
 endpoints:
-  # Only for pods, whose Service is found by this port.
+  # A proxy or Service is found by this port. It is probed only on pods.
   sql: tcp://NODE:3306
   # A node without quorum still accepts connections and answers `select 1`, but begins no transaction.
   query: { command: eval "$SQL_FUNCTIONS"; at "$HAYWIRE_ADDRESS" begin }

@@ -61,7 +61,7 @@ checks:
     when: precondition
     command: |
       eval "$API_FUNCTIONS"
-      count() { printf %s "$said" | grep -oE "$1" | wc -l; }
+      count() { printf %s "$said" | { grep -oE "$1" || :; } | wc -l; }
 
       said=$(api cluster --show-error) || exit 125
       [ "$(count '"pause": true')" = 0 ] || fail 'Patroni is paused, so it would not fail over. Run: patronictl resume'

@@ -86,7 +86,24 @@ describe('Galera', () => {
     expect([status, stderr.trim()]).toEqual([problem ? 1 : 0, problem])
   })
 
+  test.for<[string, number]>([
+    ["ERROR 2002 (HY000): Can't connect to local server through socket '/run/mysqld/mysqld.sock' (2)", 1],
+    ["ERROR 2002 (HY000): Can't connect to local server through socket '/run/mysqld/mysqld.sock' (13)", 125],
+    ["ERROR 2013 (HY000): Lost connection to server at 'handshake: reading initial communication packet'", 125],
+    ["ERROR 1045 (28000): Access denied for user 'root'@'localhost'", 125],
+  ])('after %j it is unhealthy, and isPrimary exits %i', ([error, role]) => {
+    const client = `mariadb() { echo "${error}" >&2; return 1; }`
+    const codes = [onNodes.isPrimary, onNodes.healthCheck].map(command => run(`${client}\n${command}`).status)
+    expect(codes).toEqual([role, 1])
+  })
+
+  test('the servers that took no login come last', () => {
+    const variables = { HAYWIRE_ADDRESSES: 'a b c d', HAYWIRE_MEMO: '9999999999 a b d' }
+    expect(run(`mariadb() { echo "$@"; }\n${clientCommands.write}`, variables).stdout).toContain('--host=c ')
+  })
+
   test.for<[string, number, boolean]>([
+    ['ERROR 2003 (HY000) at line 1: Lost connection to backend server', 1, false],
     ["ERROR 2002 (HY000): Can't connect to server", 2, true],
     ['ERROR 1047 (08S01) at line 1: WSREP has not yet prepared node', 2, true],
     ['ERROR 2013 (HY000) at line 1: Lost connection', 1, false],

@@ -1,4 +1,4 @@
-// The PostgreSQL presets find the superuser's login among the variables of the usual images.
+// Runs the commands of the PostgreSQL preset with the usual images' variables, and with functions in place of psql.
 import { expect, test } from 'vitest'
 import { presetCalled, type Variables } from './commands.ts'
 
@@ -14,4 +14,30 @@ test.for<[string, Variables, string]>([
 ])('%s with %o', ([preset, variables, expected]) => {
   const script = 'set -e; eval "$SQL_FUNCTIONS"; printf %s "$PGUSER:$PGPASSWORD"'
   expect(presetCalled(preset).run(script, variables).stdout).toBe(expected)
+})
+
+const { onNodes, checks, run } = presetCalled('postgres')
+
+test.for([
+  { error: 'Connection refused', ready: 2, processes: '', role: 1 },
+  { error: 'the database system is starting up', ready: 1, processes: '', role: 1 },
+  { error: 'the database system is shutting down', ready: 1, processes: 'postgres: demo: checkpointer', role: 1 },
+  { error: 'the database system is shutting down', ready: 1, processes: 'postgres: demo: walwriter', role: 125 },
+  { error: 'the database system is shutting down', ready: 1, processes: '', role: 125 },
+  { error: 'pg_hba.conf rejects connection', ready: 0, processes: '', role: 125 },
+])('after $error with $processes, it is unhealthy and isPrimary exits $role', ({ error, ready, processes, role }) => {
+  const mocks = `psql() { echo '${error}' >&2; return 2; }; pg_isready() { return ${ready}; }
+    grep() { echo '${processes}' | command grep -q "$2"; }`
+  const codes = [onNodes.isPrimary, onNodes.healthCheck].map(command => run(`${mocks}\n${command}`).status)
+  expect(codes).toEqual([role, 1])
+})
+
+test.for<[string, string, number]>([
+  ['echo', '1', 0],
+  ['echo everything', '1', 1],
+  ['echo everything', '', 0],
+  ['return 2', '1', 125],
+])('if the query for publications does %j, with the workload %j, it exits %i', ([answer, HAYWIRE_WORKLOAD, code]) => {
+  const script = `psql() { ${answer}; }\n${checks['no-publication-of-test-data']?.command}`
+  expect(run(script, { HAYWIRE_WORKLOAD }).status).toBe(code)
 })

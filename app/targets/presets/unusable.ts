@@ -1,4 +1,5 @@
 // Leaves out the keys of a preset that do not fit the target.
+import { namesItsNode } from '../../../harness/endpoints/addresses.ts'
 import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
 import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
 import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
@@ -47,7 +48,22 @@ export function fittedToNodes(target: unknown, merged: Content): unknown {
     const { replicatesFrom: _, ...onNodes } = target.onNodes
     fitted.onNodes = onNodes
   }
+  if (target.activeActive === true && !namesPods(target) && isKeys(target.doors))
+    fitted.doors = withoutBarePorts(target.doors, merged)
   return fitted
+}
+
+/**
+ * If a command asks each node, a preset's port only serves to find a proxy or Service. Probing it adds nothing, and
+ * MySQL blocks a host that keeps connecting without a login (max_connect_errors).
+ */
+function withoutBarePorts(endpoints: Keys, merged: Content): Keys {
+  const all = Object.entries(endpoints)
+  if (!all.some(([, endpoint]) => namesItsNode(String(valueAt(endpoint, ['command']))))) return endpoints
+  const isBarePort = (endpoint: unknown): boolean => typeof endpoint === 'string' && endpoint.startsWith('tcp://NODE:')
+  return Object.fromEntries(
+    all.filter(([name, endpoint]) => !isBarePort(endpoint) || !merged.fileOf?.(['doors', name])),
+  )
 }
 
 /** A `write` that overrides a preset's may store its records elsewhere, or wait for more replicas. */

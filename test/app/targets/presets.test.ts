@@ -219,6 +219,7 @@ test('`writeEach` is left out if a later file overrides `write`', () => {
 
 test('keys that do not fit the nodes are left out', () => {
   const galera = shipped('extends: galera')
+  expect(Object.keys(galera.doors)).toEqual(['query', 'web'])
   expect([galera.onWitnesses, galera.onNodes.logs]).toEqual([undefined, undefined])
   const { onNodes, unwatched } = shipped('extends: [keepalived, postgres]', '[{ container: a }]')
   expect([onNodes.stop, onNodes.replicatesFrom, unwatched]).toEqual([undefined, undefined, undefined])
