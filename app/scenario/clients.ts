@@ -135,7 +135,11 @@ export class Clients {
   /** Reads the writes back from every place that lists them, then retries some of those that failed. */
   async readBack(signal: AbortSignal): Promise<void> {
     const { access } = this.#parts
-    await Promise.all([this.#each(load => load.readBack({ access, signal })), this.#registers?.readBack(signal)])
+    // A reader may write a record to prove an empty list, which it must not do if `setup` has refused or never ran.
+    await Promise.all([
+      this.#each(async load => load.isLoggedIn && load.readBack({ access, signal })),
+      this.#registers?.readBack(signal),
+    ])
     if (this.#recovered && this.#repeats) await this.#workload?.repeatFailed({ access, signal })
   }
 

@@ -130,6 +130,7 @@ export class Workload {
   #kept: KeptConnection[] = []
   #operations = 0
   #created = 0
+  #isLoggedIn = false
   #storesNothing = false
   readonly #ended = new Waiters<Attempt>()
   readonly #acknowledged: string[] = []
@@ -175,6 +176,7 @@ export class Workload {
   async start(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted()
     await this.#writer.logIn(signal)
+    this.#isLoggedIn = true
     signal.throwIfAborted()
     // Journal the prefix, so that the guardian can delete the records if this process dies.
     if (this.#remove)
@@ -192,6 +194,10 @@ export class Workload {
       this.#create(`${this.#writer.writes.clients}-${index + 1}`, index),
     )
     this.#running.push(...this.#kept.map((connection, index) => this.#keepWriting(connection, index)))
+  }
+
+  get isLoggedIn(): boolean {
+    return this.#isLoggedIn
   }
 
   /** They must be open before the first fault. A cluster that takes no write at all is left for the checks to judge. */
