@@ -49,8 +49,10 @@ const nightly = jobsIn('.github/workflows/nightly.yml')
 const perSystem = nightly.filter(({ strategy }) => strategy?.matrix.system !== undefined)
 
 test.each(files)('%s has nothing that actionlint minds', file => {
-  expect(lint(readFileSync(file, 'utf8'), file)).toEqual([])
-  expect(lint(readFileSync(file, 'utf8').replace('runs-on:', 'runs-in:'), file)).not.toEqual([])
+  // This build of actionlint is older than the runner's label.
+  const text = readFileSync(file, 'utf8').replaceAll('ubuntu-24.04', 'ubuntu-latest')
+  expect(lint(text, file)).toEqual([])
+  expect(lint(text.replace('runs-on:', 'runs-in:'), file)).not.toEqual([])
 })
 
 test.each(files)('%s runs scripts of package.json and options that haywire has', file => {
@@ -74,6 +76,7 @@ test.each(files)('%s takes actions that run on Node 24: runners have no older on
     'actions/setup-node': 5,
     'actions/upload-artifact': 6,
     'actions/download-artifact': 7,
+    'mamba-org/setup-micromamba': 3,
   }
   const used = jobsIn(file).flatMap(({ steps }) => steps.flatMap(({ uses = [] }) => uses))
   expect(
@@ -101,7 +104,7 @@ test('a night that is late ends its run, not its job: a cancelled one keeps no r
 test.each(files)('%s ends its scripts before their job, so that their runs are kept', file => {
   const limits = jobsIn(file).flatMap(({ steps, 'timeout-minutes': job = 0 }) =>
     steps
-      .filter(({ run = '' }) => /npm (?:test|run known-failures|run kubernetes)|matrix\.command/.test(run))
+      .filter(({ run = '' }) => /npm (?:test|run known-failures|run kubernetes|run presets)|matrix\.command/.test(run))
       .map(({ run = '', 'timeout-minutes': step = Infinity }) => {
         const ends = Number(/timeout --signal=INT (\d+)m /.exec(run)?.[1])
         return { healsInTime: ends + 10 <= step, uploadsInTime: step + 10 <= job }

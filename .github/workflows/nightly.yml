@@ -14,7 +14,7 @@ concurrency: nightly
 
 jobs:
   scenarios:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     # Setting up, what is run, and keeping its results. A job that is late is cancelled, and leaves nothing.
     timeout-minutes: 305
     strategy:
@@ -119,7 +119,7 @@ jobs:
 
   # The stages that are too slow for every push, and Haywire on a current host as an ordinary user.
   tests:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 115
     strategy:
       fail-fast: false
@@ -148,7 +148,7 @@ jobs:
 
   # etcd and Patroni on a real Kubernetes in containers.
   kubernetes:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 115
     steps:
       - uses: actions/checkout@v7
@@ -156,10 +156,7 @@ jobs:
         with:
           node-version: 24
           cache: npm
-      - name: Install micromamba
-        run: |
-          "$CONDA/bin/conda" create --yes --prefix "$RUNNER_TEMP/mamba" --override-channels --channel conda-forge micromamba
-          sudo ln -s "$RUNNER_TEMP/mamba/bin/micromamba" /usr/local/bin/
+      - uses: mamba-org/setup-micromamba@v3
       - name: Contracts and scenarios
         timeout-minutes: 100
         run: timeout --signal=INT 90m npm run kubernetes
@@ -172,9 +169,32 @@ jobs:
           if-no-files-found: ignore
           retention-days: 7
 
+  # Each preset gives the true verdict on its software's default settings.
+  presets:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 145
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - uses: mamba-org/setup-micromamba@v3
+      - name: The contract of the presets
+        timeout-minutes: 130
+        run: timeout --signal=INT 120m npm run presets
+      - name: Keep the runs
+        if: ${{ failure() }}
+        uses: actions/upload-artifact@v7
+        with:
+          name: presets
+          path: runs
+          if-no-files-found: ignore
+          retention-days: 7
+
   # Clusters that Haywire has no code for fail as it is known of them, and pass with the better setting.
   known-failures:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 185
     strategy:
       fail-fast: false
@@ -199,7 +219,7 @@ jobs:
 
   # Nodes with their own kernels.
   virtual-machines:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 190
     steps:
       - uses: actions/checkout@v7
@@ -227,7 +247,7 @@ jobs:
 
   # The machines are reached as a real lab is: by SSH and libvirt.
   scenarios-on-virtual-machines:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 340
     steps:
       - uses: actions/checkout@v7
@@ -255,7 +275,7 @@ jobs:
           retention-days: 7
 
   defects:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 240
     strategy:
       fail-fast: false
@@ -284,7 +304,7 @@ jobs:
           retention-days: 7
 
   explore:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 130
     strategy:
       fail-fast: false
@@ -324,7 +344,7 @@ jobs:
   news:
     needs: explore
     if: ${{ !cancelled() }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
       - uses: actions/checkout@v7
