@@ -1,0 +1,35 @@
+// The outage and the loss of a client, from literal writes.
+import { expect, test } from 'vitest'
+import { lossOf, outageOf, type Attempt } from '../../../scripts/presets/figures.ts'
+
+/** Each character is 100 ms: `+` is an acknowledgement, `L` one of a record that is lost, and `x` a failure. */
+function attemptsIn(line: string): Attempt[] {
+  return line
+    .split('')
+    .flatMap((mark, index) => (mark === ' ' ? [] : { record: mark, ok: mark !== 'x', atMs: index * 100 }))
+}
+
+test.for([
+  { when: 'all writes succeed', line: '++++++++++++', ms: 0, errorMs: 200 },
+  { when: 'writes are refused', line: '++++++xxxxx+++', ms: 500, errorMs: 300 },
+  { when: 'writes time out', line: '++++++    x    x+++', ms: 1000, errorMs: 700 },
+  { when: 'one write waits', line: '++++++          +++', ms: 1000, errorMs: 200 },
+  { when: 'the service never returns', line: '++++++xxxxxx', ms: 600, errorMs: 300 },
+  { when: 'a second outage is longer', line: '++++++x+++xxx++', ms: 300, errorMs: 300 },
+  { when: 'writes failed before the fault', line: '+xxx+++++x+++', ms: 100, errorMs: 300 },
+])('the outage if $when', ({ line, ms, errorMs }) => {
+  expect(outageOf(attemptsIn(line), { fromMs: 500, toMs: line.length * 100 })).toEqual({ ms, errorMs })
+})
+
+test('a client without an acknowledgement has measured no outage', () => {
+  expect(() => outageOf(attemptsIn('xxx'), { fromMs: 0, toMs: 300 })).toThrow('had no write acknowledged')
+})
+
+test.for([
+  { when: 'only failed writes are missing', line: '+++xx+++', records: 0, ms: 0, errorMs: 200 },
+  { when: 'acknowledged writes are missing', line: '+++LLLLxx+++', records: 4, ms: 300, errorMs: 200 },
+  { when: 'one of three writers loses records', line: '++L++L++L++', records: 3, ms: 600, errorMs: 600 },
+  { when: 'two lost records are far apart', line: '+L+++++++L+', records: 2, ms: 800, errorMs: 200 },
+])('the loss if $when', ({ line, records, ms, errorMs }) => {
+  expect(lossOf(attemptsIn(line), record => record !== '+')).toEqual({ records, ms, errorMs })
+})
