@@ -8,9 +8,10 @@ import { aborted, limited } from '../../time/deadline.ts'
 import type { CreateAnswer, KeptConnection } from '../../workload/workload.ts'
 import { runAsClient, type ClientSettings } from './client-command.ts'
 
-const firstAnswerMs = 20_000
+/** For a command's first record, and for all on the first connection, which is then ready for a second fault. */
+const quickAnswerMs = 20_000
 /** Longer than a usual failover, because a primary that wakes up after one may still acknowledge the write. */
-const answerMs = 60_000
+const lateAnswerMs = 60_000
 
 interface Session {
   input: PassThrough
@@ -23,19 +24,24 @@ interface Session {
 export function keptConnectionsOf(target: ClientSettings): KeptConnection[] {
   const { writeEach } = target.onThisHost
   if (writeEach === undefined) return []
-  return dataNodesOf(target.nodes ?? []).map(node => new CommandConnection(() => startSession(target, writeEach, node)))
+  return dataNodesOf(target.nodes ?? []).map(
+    (node, index) =>
+      new CommandConnection(() => startSession(target, writeEach, node), index === 0 ? quickAnswerMs : lateAnswerMs),
+  )
 }
 
 class CommandConnection implements KeptConnection {
   readonly #start: () => Session
+  readonly #answerMs: number
   #session: Session | undefined
 
-  constructor(start: () => Session) {
+  constructor(start: () => Session, answerMs: number) {
     this.#start = start
+    this.#answerMs = answerMs
   }
 
   async create(name: string, content = 'Haywire'): Promise<CreateAnswer> {
-    using limit = limited(this.#session ? answerMs : firstAnswerMs)
+    using limit = limited(this.#session ? this.#answerMs : quickAnswerMs)
     const session = (this.#session ??= this.#start())
     session.input.write(`${name} ${content}\n`)
     const answer = await Promise.race([nextAnswer(session), aborted(limit.signal).catch(() => 'timeout')])
