@@ -130,12 +130,14 @@ function clientsMachine(files: LabFile[]): SmallMachine {
 /** The target with the addresses and logins of this running twin. */
 function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget {
   const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as GenericTarget
+  const { writeEach } = there.onThisHost
   // SSH passes only the variables that begin with HAYWIRE_.
   const variables = Object.keys(there.onThisHost.env ?? {})
   const sent = variables.map((name, index) => `HAYWIRE_ENV_${index}="$${name}" `).join('')
   const received = variables.map((name, index) => `export ${name}="$HAYWIRE_ENV_${index}"; `).join('')
-  const byClients = (command: string): string =>
-    `${sent}ssh -nF ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(received + command)}`
+  const login = (): string => `${quote(loginFile(lab))} root@${lab.address(clients)}`
+  const byClients = (command: string, { readsInput = false } = {}): string =>
+    `${sent}ssh -${readsInput ? '' : 'n'}F ${login()} ${quote(received + command)}`
   return {
     ...there,
     ...placedInspections(there, folder, byClients),
@@ -150,6 +152,7 @@ function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget 
     onThisHost: {
       ...there.onThisHost,
       ...Object.fromEntries(Object.entries(commandsOf(there)).map(([what, command]) => [what, byClients(command)])),
+      ...(writeEach !== undefined && { writeEach: byClients(writeEach, { readsInput: true }) }),
     },
   }
 }
