@@ -1,15 +1,12 @@
 // Ties a run to one cluster. A context is only a name, which another kubeconfig may give to another cluster.
-import { statSync } from 'node:fs'
-import { homedir } from 'node:os'
-import { delimiter, join, resolve } from 'node:path'
 import type { KubernetesAccess } from '../target/target.ts'
+import { ownKubeconfig } from './kubeconfig.ts'
 import { failedAs, KubectlError, kubectlJson } from './kubectl.ts'
 import type { Metadata } from './objects.ts'
 
 /** Records the kubeconfig of this shell, and the namespace that it leads to. */
 export async function identified(written: KubernetesAccess, signal?: AbortSignal): Promise<KubernetesAccess> {
-  const files = (process.env.KUBECONFIG || join(homedir(), '.kube', 'config')).split(delimiter).filter(Boolean)
-  const access = { ...written, kubeconfig: files.map(file => resolve(file)).join(delimiter) }
+  const access = { ...written, kubeconfig: ownKubeconfig() }
   return { ...access, namespaceUid: await namespaceUidOf(access, signal) }
 }
 
@@ -26,11 +23,6 @@ export async function requireSameCluster(access: KubernetesAccess, signal?: Abor
     'other',
     `the context ${context} in ${kubeconfig} now leads to another cluster, or the namespace ${namespace} was deleted`,
   )
-}
-
-/** Changes whenever a file of the kubeconfig does. */
-export function kubeconfigStamp({ kubeconfig }: KubernetesAccess): string {
-  return (kubeconfig?.split(delimiter) ?? []).map(file => statSync(file, { throwIfNoEntry: false })?.ctimeMs).join()
 }
 
 async function namespaceUidOf(access: KubernetesAccess, signal: AbortSignal | undefined): Promise<string> {

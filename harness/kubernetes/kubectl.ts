@@ -6,6 +6,7 @@ import { AccessError } from '../access.ts'
 import type { KubernetesAccess } from '../target/target.ts'
 import { aborted, limited } from '../time/deadline.ts'
 import { sayMs } from '../time/duration.ts'
+import { kubeconfigStamp } from './kubeconfig.ts'
 
 export type KubectlAccess = Pick<KubernetesAccess, 'context' | 'namespace' | 'kubeconfig'>
 
@@ -24,7 +25,7 @@ const failures = [
   ['not-found', /\(NotFound\)/],
   ['conflict', /\((Conflict|AlreadyExists)\)/],
   ['too-many-requests', /\(TooManyRequests\)/],
-  ['unknown-context', /context was not found|context ".*" does not exist|no context exists/],
+  ['unknown-context', /context was not found|context ".*" does not exist|no context exists|cannot locate context/],
   ['login', /\(Unauthorized\)|must be logged in|provide credentials|getting credentials|tls: expired certificate/],
   ['unreachable', /Unable to connect to the server|connection to the server .* refused|\(ServiceUnavailable\)/],
   // The server itself reports a kubelet that it cannot reach in the same words.
@@ -68,7 +69,7 @@ export async function kubectl(
   return stdout
 }
 
-/** For reading a target file, which is synchronous. */
+/** For synchronous callers, such as the reader of a target file. */
 export function kubectlSync(access: KubectlAccess, words: readonly string[]): string {
   const { pid, error, status, stdout, stderr } = spawnSync('kubectl', argumentsFor(access, words), {
     env: environmentFor(access),
@@ -87,7 +88,7 @@ export async function kubectlJson<T>(
   words: readonly string[],
   options?: KubectlOptions,
 ): Promise<T> {
-  const isRaw = words.some(word => word.startsWith('--raw'))
+  const isRaw = words[1] === '--raw'
   return JSON.parse(await kubectl(access, isRaw ? words : [...words, '--output=json'], options)) as T
 }
 
@@ -110,10 +111,27 @@ export function kubectlError({ context, kubeconfig = 'your kubeconfig' }: Kubect
   return new KubectlError(reason, messages[reason] ?? `kubectl: ${said}`)
 }
 
-function argumentsFor({ context, namespace }: KubectlAccess, words: readonly string[]): string[] {
+const servers = new Map<string, URL>()
+
+/** The address of the context's API server. */
+export function serverOf(access: KubectlAccess): URL {
+  const key = `${access.context} ${kubeconfigStamp(access)}`
+  const known = servers.get(key)
+  if (known) return known
+  const written = kubectlSync(access, ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'])
+  const server = URL.parse(written.includes('://') ? written : `https://${written}`)
+  if (!server) throw new KubectlError('other', `the context ${access.context} has no valid server address`)
+  servers.set(key, server)
+  return server
+}
+
+function argumentsFor(access: KubectlAccess, words: readonly string[]): string[] {
+  const { context, namespace } = access
   // kubectl takes an empty value to mean the current one.
   if (!context || !namespace) throw new Error('kubectl needs a context and a namespace')
-  return [`--context=${context}`, `--namespace=${namespace}`, ...words]
+  // `--raw` drops the path of the server's address, by which a gateway selects the cluster (kubernetes/kubectl#1676).
+  const routed = words[1] === '--raw' ? words.with(2, serverOf(access).pathname.replace(/\/+$/, '') + words[2]) : words
+  return [`--context=${context}`, `--namespace=${namespace}`, ...routed]
 }
 
 /** A kuberc file could change the defaults of any command. */

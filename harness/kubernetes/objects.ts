@@ -48,6 +48,7 @@ export interface Pod {
     podIP?: string
     hostIP?: string
     conditions?: { type: string; status: string; reason?: string; message?: string }[]
+    initContainerStatuses?: ContainerStatus[]
     containerStatuses?: ContainerStatus[]
     ephemeralContainerStatuses?: ContainerStatus[]
   }
@@ -62,6 +63,7 @@ export interface PodContainer {
   env?: { name: string; value?: string; valueFrom?: { resourceFieldRef?: object; secretKeyRef?: object } }[]
   envFrom?: object[]
   workingDir?: string
+  lifecycle?: { preStop?: { exec?: { command: string[] } } }
   volumeMounts?: { name: string; mountPath: string; readOnly?: boolean }[]
   resources?: { limits?: Record<string, string> }
   readinessProbe?: {
@@ -134,4 +136,9 @@ export function isReady({ status }: { status: Pick<Pod['status'], 'conditions'> 
 
 export function hasEnded({ status: { phase } }: Pod): boolean {
   return phase === 'Succeeded' || phase === 'Failed'
+}
+
+/** In seconds. */
+export function gracePeriodOf({ spec }: Pod): number {
+  return spec.terminationGracePeriodSeconds ?? 30
 }

@@ -68,6 +68,8 @@ async function refusalOf(
     return undefined
   } catch (error) {
     if (failedAs(error, 'forbidden')) return error.message.replace(/^.*? is forbidden: /, '')
+    if (failedAs(error, 'other') && /invalid subresource value|unknown flag: --subresource/.test(error.message))
+      return 'sidecars need kubectl 1.32 or newer'
     // Some webhooks take no dry runs. The real request will tell.
     if (failedAs(error, 'other')) return undefined
     throw error

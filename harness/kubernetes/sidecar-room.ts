@@ -17,17 +17,32 @@ export function lackOfRoom({ metadata, spec }: Pod, { uploads }: { uploads: bool
   return lack('memory', memoryLimitOf(spec), leastMemoryMiB) ?? lack('ephemeral-storage', storage, leastStorageMiB)
 }
 
-/** In bytes, or 0 for none. Unlike its storage, a pod's memory is limited only if that of every container is. */
+/** A warning if the sidecars may take CPU time that the member needs. Unpacking their tools keeps one core busy. */
+export function cpuWarning({ metadata, spec }: Pod, { uploads }: { uploads: boolean }): string | undefined {
+  const cores = Number(podLimitOf(spec, 'cpu').toFixed(3))
+  if (cores === 0 || cores >= 1) return undefined
+  return (
+    `${metadata.name} shares its CPU limit of ${cores} cores with Haywire's sidecars, which can slow its recovery. ` +
+    `Raise the limit${uploads ? ', or name an image with the tools in `kubernetes.image`' : ''}`
+  )
+}
+
+/** In bytes, or 0 for none. */
 export function memoryLimitOf(spec: Pod['spec']): number {
-  const isLimited = spec.containers.every(({ resources }) => resources?.limits?.memory)
-  return bytesOf(spec.resources?.limits?.memory) || (isLimited ? sumOfLimits(spec, 'memory') : 0)
+  return podLimitOf(spec, 'memory')
+}
+
+/** Unlike its storage, a pod's memory or CPU is limited only if that of every container is. */
+function podLimitOf(spec: Pod['spec'], resource: 'memory' | 'cpu'): number {
+  const isLimited = spec.containers.every(({ resources }) => resources?.limits?.[resource])
+  return amountOf(spec.resources?.limits?.[resource]) || (isLimited ? sumOfLimits(spec, resource) : 0)
 }
 
 function sumOfLimits({ containers }: Pod['spec'], resource: string): number {
-  return containers.reduce((sum, { resources }) => sum + bytesOf(resources?.limits?.[resource]), 0)
+  return containers.reduce((sum, { resources }) => sum + amountOf(resources?.limits?.[resource]), 0)
 }
 
-function bytesOf(quantity = '0'): number {
+function amountOf(quantity = '0'): number {
   const [, number, prefix, binary] = /^(.*?)(?:([mkKMGTPE])(i)?)?$/.exec(quantity) ?? []
   const power = prefix === 'm' ? -1 : ' KMGTPE'.indexOf(prefix?.toUpperCase() ?? ' ')
   return Number(number) * (binary ? 1024 : 1000) ** power

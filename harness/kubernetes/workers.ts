@@ -7,13 +7,21 @@ import { isReady, type List, type Metadata, type Pod } from './objects.ts'
 
 export interface Worker {
   metadata: Metadata
-  spec: { unschedulable?: boolean }
+  spec: { unschedulable?: boolean; providerID?: string }
   status: { conditions?: { type: string; status: string }[]; addresses?: { address: string }[] }
 }
 
 /** A worker stays ready for about 50 s after it has lost power. */
 export function readWorker(target: Target, worker: string, signal: AbortSignal): Promise<Worker> {
   return kubectlJson<Worker>(kubernetesOf(target), ['get', '--raw', `/api/v1/nodes/${worker}`], { signal })
+}
+
+/** Undefined if it was deleted, as by an autoscaler. */
+export function findWorker(target: Target, worker: string, signal: AbortSignal): Promise<Worker | undefined> {
+  return readWorker(target, worker, signal).catch((error: unknown) => {
+    if (!failedAs(error, 'not-found')) throw error
+    return undefined
+  })
 }
 
 /** The worker's pods in all namespaces. */

@@ -90,6 +90,10 @@ export interface KubernetesAccess {
   image?: string
   /** the only workers that may be drained or powered off */
   workers?: string[]
+  /** a node group may destroy a worker that is powered off */
+  workersMayBeReplaced?: boolean
+  /** what policies or a service mesh require of the client pod */
+  clientPod?: { labels?: Record<string, string>; annotations?: Record<string, string>; serviceAccountName?: string }
   /** the value for KUBECONFIG, with absolute paths, so that a run can be healed from any shell */
   kubeconfig?: string
   /** tells this namespace from one of the same name in another cluster */
@@ -146,6 +150,8 @@ export interface PodAccess {
   withoutSidecar?: true
   /** the volumes whose data is deleted with the pod */
   emptyDirs?: string[]
+  /** its grace period in seconds, if it has a preStop hook */
+  stopHookS?: number
 }
 
 export interface TargetNode {

@@ -6,7 +6,7 @@ import {
   whyUnsafe,
   workloadOf,
 } from '../../../harness/kubernetes/membership.ts'
-import type { Pod, PodContainer } from '../../../harness/kubernetes/objects.ts'
+import { gracePeriodOf, type Pod, type PodContainer } from '../../../harness/kubernetes/objects.ts'
 import { shellPrompt, type KubernetesAccess, type TargetNode } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 
@@ -101,6 +101,7 @@ function nodeOf(pod: Pod, container: string): TargetNode {
       worker: spec.nodeName ?? '',
       ...(hasGeneratedName(pod) && { replacedBy: workloadOf(pod) }),
       ...(emptyDirs.length > 0 && { emptyDirs }),
+      ...(spec.containers.some(({ lifecycle }) => lifecycle?.preStop) && { stopHookS: gracePeriodOf(pod) }),
     },
   }
 }

@@ -1,6 +1,6 @@
 // Starts the first sidecar of each member, or finds out why commands must run without one.
 import { membersOf } from '../../kubernetes/members.ts'
-import { lackOfRoom } from '../../kubernetes/sidecar-room.ts'
+import { cpuWarning, lackOfRoom } from '../../kubernetes/sidecar-room.ts'
 import { dismissSidecars } from '../../kubernetes/sidecar.ts'
 import { ensureTools, uploadLimitMs } from '../../kubernetes/tools.ts'
 import { kubernetesOf, type PodTarget, type PodTools, type TargetNode } from '../../target/target.ts'
@@ -29,12 +29,15 @@ export async function withSidecars<T extends PodTarget>(target: T, options: Opti
 async function startSidecars(target: PodTarget, { say, signal }: Options): Promise<PodTarget> {
   const uploads = kubernetesOf(target).image === undefined
   const running: string[] = []
+  let warning: string | undefined
   for (const { name } of target.nodes) {
     const pod = await membersOf(target).podOf(name, signal)
     const lack = pod && lackOfRoom(pod.object, { uploads })
     if (lack) throw new Error(lack)
+    warning ??= pod && cpuWarning(pod.object, { uploads })
     if (pod?.running && !pod.terminating) running.push(name)
   }
+  if (warning) say(`warning: ${warning}`)
   let packed: Promise<PodTools> | undefined
   const tools = (): Promise<PodTools> => (packed ??= ensureTools(say))
   if (uploads) await tools()

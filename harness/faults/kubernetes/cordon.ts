@@ -1,7 +1,7 @@
 // Cordons a worker and marks it with the lease in one request, so that a heal lifts only Haywire's own cordon.
 import type { FaultContext } from '../../fault.ts'
 import { failedAs, kubectl } from '../../kubernetes/kubectl.ts'
-import { readWorker, type Worker } from '../../kubernetes/workers.ts'
+import { findWorker, type Worker } from '../../kubernetes/workers.ts'
 import { kubernetesOf } from '../../target/target.ts'
 import { untilAllowed } from './pods.ts'
 
@@ -34,7 +34,7 @@ export async function uncordon(worker: string, context: FaultContext): Promise<v
 
 /** Whether this lease's cordon is in force. */
 export async function isCordoned(worker: string, context: FaultContext): Promise<boolean> {
-  const found = await findWorker(worker, context)
+  const found = await findWorker(context.access.target, worker, context.signal)
   return found?.spec.unschedulable === true && isMarked(found, context)
 }
 
@@ -42,20 +42,12 @@ function isMarked({ metadata }: Worker, { lease }: FaultContext): boolean {
   return metadata.annotations?.[cordonMark] === lease
 }
 
-/** An autoscaler may delete a drained worker. */
-function findWorker(worker: string, { access, signal }: FaultContext): Promise<Worker | undefined> {
-  return readWorker(access.target, worker, signal).catch((error: unknown) => {
-    if (!failedAs(error, 'not-found')) throw error
-    return undefined
-  })
-}
-
 /** Applies the change only to the version of the worker that `decide` has seen. */
 function change(worker: string, context: FaultContext, decide: (found: Worker) => Change | undefined): Promise<void> {
   const { access, signal } = context
   const request = async (): Promise<string | undefined> => {
     try {
-      const found = await findWorker(worker, context)
+      const found = await findWorker(access.target, worker, signal)
       const { annotations, spec } = (found && decide(found)) ?? {}
       if (!found || !annotations) return undefined
       const patch = JSON.stringify({ metadata: { resourceVersion: found.metadata.resourceVersion, annotations }, spec })

@@ -1,6 +1,7 @@
 // Drains a member's worker: cordons it, and evicts the pods that their controllers will bring back with all their data.
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
+import { faultStep, optional, takes } from '../../fault-step.ts'
 import { failedAs } from '../../kubernetes/kubectl.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
 import { attachmentLabel, hasEnded, type Pod } from '../../kubernetes/objects.ts'
@@ -10,6 +11,7 @@ import { plannedWorkerOf } from '../../target/target.ts'
 import { cordon, cordonMark, isCordoned, requireSchedulable, uncordon } from './cordon.ts'
 import {
   awaitReturn,
+  exists,
   plannedLoss,
   prepared,
   proveGone,
@@ -21,21 +23,25 @@ import {
   type PodReference,
 } from './pods.ts'
 import { asHazard, isOwnAddress, ownWorker, replaceablePod } from './refusals.ts'
+import { withLongHooks } from './stop-hooks.ts'
 
-/** An operator may answer the cordon with a switchover, after which its budget allows the eviction. */
-const allowedWithin = '60s'
+/** An operator may answer with a switchover, or move the pod itself. Strimzi's looks every two minutes. */
+const allowedWithin = '180s'
 
-/** Both are found by `prepare`. */
 interface Drain {
+  evict?: 'all' | 'member'
+  /** This and the following are found by `prepare`. */
   worker?: string
   /** The member's is the first, so that no other pod is evicted if its budget refuses. */
   pods?: PodReference[]
+  /** the pods that an eviction would harm, each with the reason */
+  spared?: string[]
 }
 
-/** Cordons the node's worker and evicts its pods, as `kubectl drain` does. Healing uncordons it. */
-export function drainWorker(node: NodeLike): Fault<Drain> {
+/** Cordons the node's worker and evicts its pods, or with `evict: 'member'` only the node's. Healing uncordons it. */
+export function drainWorker(node: NodeLike, { evict }: { evict?: 'all' | 'member' } = {}): Fault<Drain> {
   const title = message('fault.drain-worker', 'drain the worker of {node}', { node: nameOf(node) })
-  return { kind: drainWorkerKind.name, node: nameOf(node), parameters: {}, title }
+  return { kind: drainWorkerKind.name, node: nameOf(node), parameters: evict ? { evict } : {}, title }
 }
 
 export const drainWorkerKind: FaultKind<Drain> = {
@@ -46,25 +52,21 @@ export const drainWorkerKind: FaultKind<Drain> = {
   effect: () => 'stopped',
   removesPod: true,
   needs: ['worker-drain'],
-  step: { make: node => drainWorker(node) },
+  step: faultStep({ parameters: { evict: optional(takes.oneOf('all', 'member')) }, make: (node, options) => drainWorker(node, options) }),
   hazards: ({ kubernetes }) => (kubernetes?.workers && !kubernetes.lacks?.drain ? [asHazard(surveyDrain)] : []),
   lastsMs: returnMs,
 
-  prepare: (_parameters, node, context) => surveyDrain(node, context),
+  prepare: async (parameters, node, context) => ({ ...parameters, ...(await surveyDrain(node, context, parameters)) }),
 
   async inject({ worker, pods }, _node, context) {
     await cordon(prepared(worker), context)
-    const wait = { within: allowedWithin, signal: context.signal } as const
-    for (const pod of prepared(pods))
-      await untilAllowed(() => requestEviction(pod, context), wait).catch((error: unknown) => {
-        // It has gone by itself.
-        if (!failedAs(error, 'not-found', 'conflict')) throw error
-      })
+    for (const pod of prepared(pods)) await evictOrAwaitMove(pod, context)
   },
 
-  async prove({ worker, pods }, _node, context) {
+  async prove({ worker, pods, spared = [] }, _node, context) {
     const proof = await proveGone(prepared(pods), context)
-    return proof.proven ? { proven: true, evidence: `${worker} is cordoned; ${proof.evidence}` } : proof
+    const left = spared.length > 0 ? `; not evicted: ${spared.join(', ')}` : ''
+    return proof.proven ? { proven: true, evidence: `${worker} is cordoned; ${proof.evidence}${left}` } : proof
   },
 
   inForce: async ({ worker }, _node, context) =>
@@ -82,13 +84,13 @@ export const drainWorkerKind: FaultKind<Drain> = {
     return { proven: true, evidence: `${worker} has no cordon of Haywire's; ${await awaitReturn(node, context)}` }
   },
 
-  plan(_parameters, node, target) {
+  plan({ evict }, node, target) {
     const worker = plannedWorkerOf(target, node)
     return {
       do: [
         `with kubectl: cordon ${worker}, and evict the pod of ${node}`,
         ...plannedLoss(node, target),
-        `with kubectl: evict the other pods of ${worker} in all namespaces, except DaemonSets and static pods`,
+        ...(evict === 'member' ? [] : [`with kubectl: evict the other pods of ${worker} in all namespaces, if they would return unharmed`]),
       ],
       proof: ['the evicted pods are gone'],
       undo: [`with kubectl: uncordon ${worker}, if the cordon is Haywire's`],
@@ -105,8 +107,26 @@ export const drainWorkerKind: FaultKind<Drain> = {
   },
 }
 
-/** Rejects with the reason if the drain would destroy something. */
-async function surveyDrain(node: string, context: OnCluster): Promise<Drain> {
+async function evictOrAwaitMove(pod: PodReference, context: OnCluster): Promise<void> {
+  let denial: string | undefined
+  const request = async (): Promise<string | undefined> => {
+    // A webhook that has the operator move the pod goes by its name, so a second request could move the replacement.
+    if (denial !== undefined) return (await exists(pod, context)) ? denial : undefined
+    try {
+      return await requestEviction(pod, context)
+    } catch (error) {
+      // It has gone by itself.
+      if (failedAs(error, 'not-found', 'conflict')) return undefined
+      if (!failedAs(error, 'forbidden') || !error.message.includes('admission webhook')) throw error
+      denial = error.message
+      return request()
+    }
+  }
+  await untilAllowed(request, { within: allowedWithin, signal: context.signal })
+}
+
+/** Rejects with the reason if the member or its worker must not be touched. */
+async function surveyDrain(node: string, context: OnCluster, { evict }: Drain = {}): Promise<Drain> {
   const { access, signal } = context
   const found = await ownWorker(node, context)
   requireSchedulable(found)
@@ -115,9 +135,12 @@ async function surveyDrain(node: string, context: OnCluster): Promise<Drain> {
   const evicted = (await podsOn(access.target, worker, signal)).filter(isDrained)
   const others = evicted.filter(({ metadata }) => metadata.uid !== own.uid)
   if (others.length === evicted.length) throw new Error(`a drain of ${worker} would leave the pod ${own.name} running`)
-  const losses = others.flatMap(lossOf)
-  if (losses.length > 0) throw new Error(`a drain of ${worker} would destroy ${losses.join(', and ')}`)
-  return { worker, pods: [own, ...others.map(pod => referenceTo(pod, access.target))] }
+  if (evict === 'member') return { worker, pods: [own] }
+  return {
+    worker,
+    pods: [own, ...others.filter(pod => !whySpared(pod)).map(pod => referenceTo(pod, access.target))],
+    spared: others.filter(whySpared).map(pod => `${pod.metadata.namespace}/${pod.metadata.name} (${whySpared(pod)})`),
+  }
 }
 
 /** Haywire's client pods stay, so that their connections do. */
@@ -128,10 +151,9 @@ function isDrained(pod: Pod): boolean {
   return !isOver && !isTiedToWorker && labels?.[attachmentLabel] === undefined
 }
 
-function lossOf(pod: Pod): string[] {
-  const name = `${pod.metadata.namespace}/${pod.metadata.name}`
-  if (isOwnAddress(pod.status.podIP)) return [`the pod ${name}, in which Haywire runs`]
-  if (!controllerOf(pod)) return [`the pod ${name}, which has no controller`]
-  const hasOwnData = pod.spec.volumes?.some(({ emptyDir, ephemeral }) => emptyDir ?? ephemeral)
-  return hasOwnData ? [`the emptyDir or ephemeral volumes of ${name}`] : []
+function whySpared(pod: Pod): string | undefined {
+  if (isOwnAddress(pod.status.podIP)) return 'runs Haywire'
+  if (!controllerOf(pod)) return 'has no controller'
+  if (withLongHooks(pod).length > 0) return 'has a long preStop hook'
+  return pod.spec.volumes?.some(({ emptyDir, ephemeral }) => emptyDir ?? ephemeral) ? 'has local data' : undefined
 }

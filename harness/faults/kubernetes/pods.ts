@@ -3,11 +3,12 @@ import type { FaultContext, Proof } from '../../fault.ts'
 import { isCrashLooping, stateOf } from '../../kubernetes/container-state.ts'
 import { failedAs, kubectl, kubectlJson } from '../../kubernetes/kubectl.ts'
 import { membersOf, type MemberPod } from '../../kubernetes/members.ts'
-import type { List, Pod } from '../../kubernetes/objects.ts'
+import { gracePeriodOf, type List, type Pod } from '../../kubernetes/objects.ts'
 import { kubernetesOf, type Target } from '../../target/target.ts'
 import type { Duration } from '../../time/duration.ts'
 import { eventually, NotObserved, type PollResult } from '../../time/eventually.ts'
 import { proofOf } from '../on-node.ts'
+import { longestGraceS } from './stop-hooks.ts'
 
 export type OnCluster = Pick<FaultContext, 'access' | 'signal'>
 
@@ -19,8 +20,6 @@ export interface PodReference {
   graceS: number
 }
 
-/** Kubernetes' default for `terminationGracePeriodSeconds`. */
-const usualGraceS = 30
 /** After the grace period, the kubelet still has to release the pod's network and volumes. */
 const cleanupS = 60
 /** A heal waits this long for a new container: enough to pull an image and attach a volume. */
@@ -33,9 +32,9 @@ export async function runningPod(node: string, { access, signal }: OnCluster): P
   return pod
 }
 
-export function referenceTo({ metadata, spec }: Pod, target: Target): PodReference {
-  const { namespace = kubernetesOf(target).namespace, name, uid } = metadata
-  return { namespace, name, uid, graceS: spec.terminationGracePeriodSeconds ?? usualGraceS }
+export function referenceTo(pod: Pod, target: Target): PodReference {
+  const { namespace = kubernetesOf(target).namespace, name, uid } = pod.metadata
+  return { namespace, name, uid, graceS: Math.min(gracePeriodOf(pod), longestGraceS) }
 }
 
 /** It keeps the grace period. A forced deletion would start the replacement while this pod still uses its volume. */
@@ -117,10 +116,13 @@ export async function awaitReturn(node: string, { access, signal, mayBeLate }: F
   return state
 }
 
-/** For `--plan`: the data that goes with the member's pod. */
+/** For `--plan`: the hook that the member's pod runs, and the data that goes with it. */
 export function plannedLoss(node: string, { nodes }: Target): string[] {
-  const { emptyDirs = [] } = nodes.find(({ name }) => name === node)?.pod ?? {}
-  return emptyDirs.length > 0 ? [`this deletes the data in its emptyDir volumes for good: ${emptyDirs.join(', ')}`] : []
+  const { emptyDirs = [], stopHookS } = nodes.find(({ name }) => name === node)?.pod ?? {}
+  return [
+    ...(stopHookS === undefined ? [] : [`this runs its preStop hook, for up to ${stopHookS}s`]),
+    ...(emptyDirs.length > 0 ? [`this deletes the data in its emptyDir volumes for good: ${emptyDirs.join(', ')}`] : []),
+  ]
 }
 
 /** Throws if `prepare` has not filled in the parameter. */
@@ -133,7 +135,7 @@ function pathOf({ namespace, name }: PodReference): string {
   return `/api/v1/namespaces/${namespace}/pods/${name}`
 }
 
-async function exists({ namespace, name, uid }: PodReference, { access, signal }: OnCluster): Promise<boolean> {
+export async function exists({ namespace, name, uid }: PodReference, { access, signal }: OnCluster): Promise<boolean> {
   // In other namespaces, Haywire may only list pods.
   const path = `/api/v1/namespaces/${namespace}/pods?fieldSelector=metadata.name=${name}`
   const { items } = await kubectlJson<List<Pod>>(kubernetesOf(access.target), ['get', '--raw', path], { signal })

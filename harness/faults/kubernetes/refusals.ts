@@ -8,6 +8,7 @@ import { isReady, type Pod } from '../../kubernetes/objects.ts'
 import { membersOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
 import { kubernetesOf } from '../../target/target.ts'
 import { referenceTo, runningPod, type OnCluster, type PodReference } from './pods.ts'
+import { requirePromptStop } from './stop-hooks.ts'
 
 interface StatefulSet {
   spec: { updateStrategy?: { type?: string } }
@@ -23,6 +24,7 @@ export async function replaceablePod(node: string, context: OnCluster): Promise<
   if (controller.kind === 'StatefulSet') await requireUpToDate(object, controller.name, context)
   if (['ReplicaSet', 'ReplicationController', 'Job'].includes(controller.kind))
     await requireNoOwnVolume(node, object, context)
+  await requirePromptStop(object, kubernetesOf(context.access.target), context.signal)
   return referenceTo(object, context.access.target)
 }
 

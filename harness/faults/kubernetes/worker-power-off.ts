@@ -3,10 +3,11 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, Power } from '../../access.ts'
 import type { FaultKind, Proof } from '../../fault.ts'
 import { allowClientsOn, moveClientsOff } from '../../kubernetes/clients/move.ts'
-import { kubectl } from '../../kubernetes/kubectl.ts'
+import { serverOf } from '../../kubernetes/kubectl.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
+import { nodeGroupSign } from '../../kubernetes/node-groups.ts'
 import { isReady } from '../../kubernetes/objects.ts'
-import { kubeletAnswers, podsOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
+import { findWorker, kubeletAnswers, podsOn, type Worker } from '../../kubernetes/workers.ts'
 import { bootLimitMs, offWithin } from '../../leases/limits.ts'
 import { isPod, isSwitchedByHand, kubernetesOf, plannedWorkerOf, type Target } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
@@ -95,13 +96,23 @@ const ofWorker: Stages = {
   },
 
   async inForce({ worker }, _node, context) {
-    const state = await workerPower(context.access, prepared(worker)).status(context.signal)
+    const { access, signal } = context
+    const state = await workerPower(access, prepared(worker)).status(signal).catch(async (error: unknown) => {
+      // A driver has no status for a machine that is being destroyed.
+      const wait = { withinMs: answersWithinMs, signal }
+      if (!mayBeReplaced(access) || (await isUp(prepared(worker), access.target, wait))) throw error
+      return 'off'
+    })
     if (state === 'on') return { proven: false, why: `something else powered ${worker} on` }
     return { proven: true, evidence: `${worker} is off` }
   },
 
   async heal({ worker }, _node, { access, signal }) {
-    if (worker !== undefined) await workerPower(access, worker).on(signal)
+    if (worker === undefined) return
+    await workerPower(access, worker).on(signal).catch((error: unknown) => {
+      // The proof then waits until the worker is either on or removed.
+      if (!mayBeReplaced(access)) throw error
+    })
   },
 
   async proveHealed({ worker }, node, context) {
@@ -109,12 +120,14 @@ const ofWorker: Stages = {
     const { target } = context.access
     const power = workerPower(context.access, worker)
     const observe = async (signal: AbortSignal): Promise<PollResult<string>> => {
+      if (mayBeReplaced(context.access) && !(await findWorker(target, worker, signal)))
+        return { value: 'removed', satisfied: true, observed: `${worker} was removed from the cluster` }
       const value = await power.status(signal)
       // It was still powering off when the command to power on arrived.
       if (value === 'off') await power.on(signal)
       // Days later, the members and the right to ask for them may be gone.
       const runs = context.mayBeLate
-        ? isReady(await readWorker(target, worker, signal))
+        ? await isListedAsReady(worker, target, signal)
         : await isUp(worker, target, { withinMs: answersWithinMs, signal })
       const satisfied = value === 'on' && runs
       return { value, satisfied, observed: `${worker} is ${value} and ${satisfied ? 'ready' : 'not ready'}` }
@@ -129,7 +142,7 @@ const ofWorker: Stages = {
   plan(_parameters, node, target) {
     const worker = plannedWorkerOf(target, node)
     return {
-      do: [{ power: 'off' }, `this stops every pod on ${worker}, in all namespaces`],
+      do: [{ power: 'off' }, `this stops every pod on ${worker}, in all namespaces`, ...(mayBeReplaced({ target }) ? [`its node group may destroy ${worker} and its local volumes`] : [])],
       proof: [{ power: 'status' }, `${worker} is off within ${offWithin}, and its kubelet is silent`],
       undo: [{ power: 'on' }],
       undoProof: [{ power: 'status' }, `${worker} is on and ready within ${bootLimitMs(target) / 1000}s`],
@@ -141,6 +154,10 @@ function workerPower(access: Access, worker: string): Power {
   const power = access.workerPower?.(worker)
   if (!power) throw new Error(`the target needs \`power\`, and ${worker} in \`kubernetes.workers\``)
   return power
+}
+
+function mayBeReplaced({ target }: Pick<Access, 'target'>): boolean {
+  return target.kubernetes?.workersMayBeReplaced === true
 }
 
 const moves = new Set<Promise<void>>()
@@ -161,6 +178,12 @@ async function dispensableWorker(node: string, context: OnCluster): Promise<Requ
   const worker = found.metadata.name
   const needed = await whatNeeds(found, context)
   if (needed !== undefined) throw new Error(`${worker}, the worker of ${node}, also runs ${needed}`)
+  const sign = nodeGroupSign(found)
+  if (sign !== undefined && !mayBeReplaced(access))
+    throw new Error(
+      `${worker} may be in a node group (${sign}), which can destroy a stopped machine and its local volumes. ` +
+        'To accept that, set `kubernetes.workersMayBeReplaced: true`',
+    )
   const { name, object } = await runningPod(node, context)
   if (!controllerOf(object))
     throw new Error(`the pod ${name} has no controller, and Kubernetes deletes the pods of a worker that stays off`)
@@ -181,8 +204,7 @@ async function whatNeeds({ metadata, status }: Worker, { access, signal }: OnClu
   // Every pod has this variable, such as that of a CI job.
   const pods = process.env.KUBERNETES_SERVICE_HOST ? await podsOn(access.target, metadata.name, signal) : []
   if ([...addresses, ...pods.map(pod => pod.status.podIP)].some(isOwnAddress)) return 'Haywire itself'
-  const words = ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}']
-  const server = URL.parse(await kubectl(kubernetesOf(access.target), words, { signal }))?.hostname
+  const server = serverOf(kubernetesOf(access.target)).hostname
   const isServer = addresses.some(address => server === address || server === `[${address}]`)
   const isControlPlane = isServer || controlPlaneLabels.some(label => metadata.labels?.[label] !== undefined)
   return isControlPlane ? 'the control plane, through which Haywire observes the cluster' : undefined
@@ -196,7 +218,12 @@ async function proveSilent(worker: string, withinMs: number, { access, signal }:
 }
 
 async function isUp(worker: string, target: Target, wait: { withinMs: number; signal: AbortSignal }): Promise<boolean> {
-  return isReady(await readWorker(target, worker, wait.signal)) && kubeletAnswers(target, worker, wait)
+  return (await isListedAsReady(worker, target, wait.signal)) && kubeletAnswers(target, worker, wait)
+}
+
+async function isListedAsReady(worker: string, target: Target, signal: AbortSignal): Promise<boolean> {
+  const found = await findWorker(target, worker, signal)
+  return found !== undefined && isReady(found)
 }
 
 function sayWrongMachine(worker: string): string {
@@ -205,7 +232,7 @@ function sayWrongMachine(worker: string): string {
 
 async function untilNotReady(worker: string, { access, signal }: OnCluster): Promise<void> {
   const observe = async (until: AbortSignal): Promise<PollResult<undefined>> => {
-    const satisfied = !isReady(await readWorker(access.target, worker, until))
+    const satisfied = !(await isListedAsReady(worker, access.target, until))
     return { value: undefined, satisfied, observed: satisfied ? 'it is not ready' : 'it is ready' }
   }
   const wait = { within: noticedWithin, every: '2s', signal } as const

@@ -19,7 +19,7 @@ export interface ClientPlan {
 export interface PodManifest {
   apiVersion: 'v1'
   kind: 'Pod'
-  metadata: { name: string; labels: Record<string, string> }
+  metadata: { name: string; labels: Record<string, string>; annotations?: Record<string, string> | undefined }
   spec: object
 }
 
@@ -38,7 +38,7 @@ const scratchMounts = [
 ]
 
 export function podManifest(access: KubernetesAccess, { member, number, avoided, modest }: ClientPlan): PodManifest {
-  const { attachment = '', clients, workers = [] } = access
+  const { attachment = '', clients, clientPod = {}, workers = [] } = access
   const { spec } = member.object
   const model = spec.containers.find(({ name }) => name === member.container)
   if (!model) throw new Error(`${member.object.metadata.name} has no container ${member.container}`)
@@ -64,13 +64,15 @@ export function podManifest(access: KubernetesAccess, { member, number, avoided,
     kind: 'Pod',
     metadata: {
       name: `haywire-client-${attachment}-${number}`,
-      labels: { [attachmentLabel]: attachment, [clientLabel]: String(number) },
+      labels: { ...clientPod.labels, [attachmentLabel]: attachment, [clientLabel]: String(number) },
+      annotations: clientPod.annotations,
     },
     spec: {
       containers: [container],
       volumes: [...scratchMounts.map(({ name }) => ({ name, emptyDir: {} })), ...volumes],
       restartPolicy: 'Never',
       terminationGracePeriodSeconds: 1,
+      serviceAccountName: clientPod.serviceAccountName,
       automountServiceAccountToken: false,
       securityContext: { ...userOf(spec, model, modest), seccompProfile: { type: 'RuntimeDefault' } },
       affinity: { nodeAffinity: awayFrom(avoided, workers) },
@@ -86,7 +88,7 @@ export function podManifest(access: KubernetesAccess, { member, number, avoided,
 
 /** Kubernetes deletes the Job and its pod once that has ended. The delay leaves time to read why it did not start. */
 export function jobManifest({ metadata, spec }: PodManifest): object {
-  const template = { metadata: { labels: metadata.labels }, spec }
+  const template = { metadata: { labels: metadata.labels, annotations: metadata.annotations }, spec }
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',

@@ -33,6 +33,16 @@ export const kubernetesSchema = z.strictObject({
     .array(name)
     .optional()
     .describe('The workers that Haywire may drain or power off, with everything that runs on them.'),
+  workersMayBeReplaced: z.boolean().optional()
+    .describe('Allows a power loss of workers in a node group, which may destroy them and their local volumes.'),
+  clientPod: z
+    .strictObject({
+      labels: z.record(z.string(), z.string()).optional().describe('Its additional labels.'),
+      annotations: z.record(z.string(), z.string()).optional().describe('Its annotations.'),
+      serviceAccountName: name.optional().describe('Its service account, whose token is not mounted.'),
+    })
+    .optional()
+    .describe('What your policies or service mesh require of the pod from which probes and clients connect.'),
 })
 
 const notForPods = z.never('is not supported for pods').optional()

@@ -75,6 +75,8 @@ export function fakeKubectl(first: Pod[] = ['db-0', 'db-1', 'db-2'].map(name => 
   for (const name of ['calls', 'inputs', 'events']) write(name, '')
   write('kubectl', `#!/bin/sh\nhere=${quote(folder)}; shift 2; printf '%s\\0' "$*" >>"$here/calls"; . "$here/rules"`)
   list()
+  on('config view', { stdout: 'https://192.0.2.1:6443' })
+  on('get --raw /api$', { json: {} })
   on('/namespaces/db$', { json: { metadata: { uid: 'uid-db' } } })
   on('get --raw */pods?', { script: 'cat "$here/pods"' })
   on('get --raw */pods?*watch=true', {
@@ -104,7 +106,7 @@ export function fakeKubectl(first: Pod[] = ['db-0', 'db-1', 'db-2'].map(name => 
     on,
     put: pod => change('MODIFIED', pod),
     remove: name => change('DELETED', pods.get(name) ?? fakePod(name)),
-    calls: () => records('calls'),
+    calls: () => records('calls').filter(call => !call.startsWith('config view')),
     inputs: () => records('inputs'),
   }
 }

@@ -27,3 +27,14 @@ test('a server that does not answer is unreachable', async () => {
   on('version', { script: 'exec sleep 60' })
   await expect(kubectl(access, ['version'], { timeoutMs: 10 })).rejects.toMatchObject({ reason: 'unreachable' })
 })
+
+test.for([
+  ['https://gateway/k8s/clusters/c-1/', '/k8s/clusters/c-1/api/v1'],
+  ['https://api:6443', '/api/v1'],
+  ['api:6443', '/api/v1'],
+])('a raw request to %s goes to %s', async ([server, path]) => {
+  const { access, on, folder } = fakeKubectl()
+  on('config view', { stdout: server })
+  on('--raw', { script: 'printf %s "$3"' })
+  expect(await kubectl({ ...access, kubeconfig: `${folder}/config` }, ['delete', '--raw', '/api/v1'])).toBe(path)
+})

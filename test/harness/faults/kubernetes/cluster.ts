@@ -39,7 +39,6 @@ export function podCluster(changes: PodChanges = {}, strangers: Pod[] = []) {
   on('/nodes/worker-0', { script: 'cat "$here/worker"' })
   on('patch node/worker-0', { script: 'printf %s "${4#--patch=}" >"$here/worker"' })
   on('/log?', { script: '[ ! -e "$here/worker-0.off" ]' })
-  on('config view', { stdout: 'https://192.0.2.1:6443' })
   on('fieldSelector=spec.nodeName', { json: { items: [...strangers, own] } })
   on('fieldSelector=metadata.name', { json: { items: [fakePod('db-0', { metadata: { uid: 'replacement' } })] } })
   on('--filename=-', { stdout: '' })

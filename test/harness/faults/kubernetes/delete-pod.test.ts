@@ -21,14 +21,32 @@ const withClaim = {
   containers: [{ name: 'db', image: 'db:1', volumeMounts: [{ name: 'data', mountPath: '/data' }] }],
 }
 
+const withHook = (script: string, terminationGracePeriodSeconds = 604_800): PodChanges => ({
+  spec: {
+    terminationGracePeriodSeconds,
+    containers: [{ name: 'db', image: 'db:1', lifecycle: { preStop: { exec: { command: ['sh', '-c', script] } } } }],
+  },
+})
+const awaitsQuorum = withHook('rabbitmq-upgrade await_online_quorum_plus_one -t 604800')
+
+test.for([awaitsQuorum, withHook('hand-over', 30)])('a hook that ends soon is no obstacle: %#', async pod => {
+  const { leases, changes, on } = podCluster(pod)
+  on('quorum_critical', { stdout: '' })
+  await leases.inject(deletePod('db-0'))
+  expect(changes()).toEqual(['delete --raw /api/v1/namespaces/db/pods/db-0 --filename=-'])
+})
+
 test.for<[string, PodChanges]>([
   ['nothing would bring it back', { metadata: { ownerReferences: [] } }],
+  ['Lower its terminationGracePeriodSeconds', withHook('hand-over')],
+  ['queue orders would lose quorum', awaitsQuorum],
   ['is a static pod', { metadata: ownedBy('Node') }],
   ['is terminating', { metadata: { deletionTimestamp: 'soon' } }],
   ['both could write to the volume claim data-0', { metadata: ownedBy('ReplicaSet'), spec: withClaim }],
   ['has a pending update', { metadata: { labels: { 'controller-revision-hash': 'old' } } }],
 ])('refused: %s', async ([why, pod]) => {
   const { leases, changes, on } = podCluster(pod)
+  on('quorum_critical', { error: 'queue orders would lose quorum' })
   on('statefulsets/db', { json: { spec: { updateStrategy: { type: 'OnDelete' } }, status: { updateRevision: 'new' } } })
   await expect(leases.inject(deletePod('db-0'))).rejects.toThrow(why)
   expect(changes()).toEqual([])

@@ -49,15 +49,32 @@ test('the heal of an interrupted drain changes the worker, so that a late cordon
   ])
 })
 
-test.for<[string, PodChanges, PodChanges]>([
-  ['destroy the pod shop/web, which has no controller', {}, { metadata: { ownerReferences: [] } }],
-  ['ephemeral volumes of shop/web', {}, { spec: { volumes: [{ name: 'cache', emptyDir: {} }] } }],
-  ['shop/web, in which Haywire runs', {}, { status: { podIP: '127.0.0.1' } }],
-  ['db-0 runs on worker-9, which is not in', { spec: { nodeName: 'worker-9' } }, {}],
-  ['db-0 and db-1 share the worker worker-1', { spec: { nodeName: 'worker-1' } }, {}],
-  ['would leave the pod db-0 running', { metadata: ownedBy('DaemonSet') }, {}],
-])('refused: %s', async ([why, own, other]) => {
-  const { leases, changes } = podCluster(own, [stranger('web', other)])
+const ownEviction = 'create --raw /api/v1/namespaces/db/pods/db-0/eviction --filename=-'
+
+test.for<[string, PodChanges]>([
+  ['has no controller', { metadata: { ownerReferences: [] } }],
+  ['has local data', { spec: { volumes: [{ name: 'cache', emptyDir: {} }] } }],
+  ['runs Haywire', { status: { podIP: '127.0.0.1' } }],
+])('a neighbour that %s stays, and the proof says so', async ([why, other]) => {
+  const { leases, changes, parts } = podCluster({}, [stranger('web', other)])
+  await leases.inject(drainWorker('db-0'))
+  expect(changes().slice(1)).toEqual([ownEviction])
+  expect(parts.faults().at(-1)?.detail).toContain(`not evicted: shop/web (${why})`)
+})
+
+test('it can evict only the member, and lets an operator move that', async () => {
+  const { leases, changes, on } = podCluster({}, [stranger('web')])
+  on('/eviction', { error: 'Error from server: admission webhook "cleaner" denied the request: it will be rolled' })
+  await leases.inject(drainWorker('db-0', { evict: 'member' }))
+  expect(changes().slice(1)).toEqual([ownEviction])
+})
+
+test.for<[string, PodChanges]>([
+  ['db-0 runs on worker-9, which is not in', { spec: { nodeName: 'worker-9' } }],
+  ['db-0 and db-1 share the worker worker-1', { spec: { nodeName: 'worker-1' } }],
+  ['would leave the pod db-0 running', { metadata: ownedBy('DaemonSet') }],
+])('refused: %s', async ([why, own]) => {
+  const { leases, changes } = podCluster(own)
   await expect(leases.inject(drainWorker('db-0'))).rejects.toThrow(why)
   expect(changes()).toEqual([])
 })
