@@ -6,6 +6,8 @@ RUN apt-get update \
  && DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends \
       ca-certificates chromium-headless-shell curl docker-cli docker-compose fonts-dejavu-core fonts-wqy-microhei \
       ipmitool iproute2 iputils-ping libvirt-clients openssh-client openssl \
+      awscli fence-agents-ipmilan fence-agents-redfish fence-agents-virsh fence-agents-vmware-rest jq kubectl \
+      mariadb-client-core postgresql-client redis-tools \
  && apt-get clean && rm -rf /var/lib/apt/lists/*
 # An installed package has no lock file, so `npm ci` would work only in a clone.
 COPY package*.json /usr/local/lib/haywire/

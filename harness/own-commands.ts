@@ -14,6 +14,7 @@ import {
   type TargetNode,
 } from './target/target.ts'
 import { readSecret } from './host/read-secret.ts'
+import { withSecretRead } from './host/kubernetes-secrets.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
 import { stoppingAtFailure } from './text/strict-script.ts'
 import { noAnswerIn } from './text/no-answer.ts'
@@ -101,12 +102,15 @@ export function nodeEnvOf(target: Target & { onNodes?: { env?: NodeEnv }; checks
   const { nodes, workload, checks, onNodes = {} } = target
   const facts = { HAYWIRE_NODES: nodes.map(({ name }) => name).join(' '), ...(workload && { HAYWIRE_WORKLOAD: '1' }) }
   const used = Object.entries(facts).filter(([name]) => JSON.stringify([onNodes, checks]).includes(name))
-  return { ...valuesOf(onNodes.env), ...Object.fromEntries(used) }
+  return { ...valuesOf(onNodes.env, target.kubernetes), ...Object.fromEntries(used) }
 }
 
-function valuesOf(env: NodeEnv = {}): Record<string, string> {
+function valuesOf(env: NodeEnv = {}, kubernetes?: Target['kubernetes']): Record<string, string> {
   return Object.fromEntries(
-    Object.entries(env).map(([name, value]) => [name, typeof value === 'string' ? value : readSecret(value.secret)]),
+    Object.entries(env).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? withSecretRead(value, kubernetes) : readSecret(value.secret),
+    ]),
   )
 }
 
@@ -131,8 +135,9 @@ export function introduction(node: Pick<TargetNode, 'name' | 'addresses'>): Reco
 export function clientVariables({
   nodes = [],
   onThisHost,
-}: Partial<Pick<Target, 'nodes'>> & { onThisHost?: { env?: NodeEnv } }): Record<string, string> {
-  return { ...valuesOf(onThisHost?.env), HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') }
+  kubernetes,
+}: Partial<Pick<Target, 'kubernetes' | 'nodes'>> & { onThisHost?: { env?: NodeEnv } }): Record<string, string> {
+  return { ...valuesOf(onThisHost?.env, kubernetes), HAYWIRE_ADDRESSES: dataNodesOf(nodes).map(addressOf).join(' ') }
 }
 
 /** On the test host, the address of a pod or the name of a Service may lead to another machine, so it gets neither. */

@@ -41,10 +41,13 @@ export async function inspectAsRoot(shell: Shell, signal: AbortSignal): Promise<
 }
 
 /** Names the tools that the target file relies on and the node lacks. Undefined if it has them all. */
-export function lackingOnNode({ capabilities }: Pick<Target, 'capabilities'>, programs: string[]): string | undefined {
+export function lackingOnNode(
+  { capabilities, kubernetes }: Pick<Target, 'capabilities' | 'kubernetes'>,
+  programs: string[],
+): string | undefined {
   const packages = packagesToInstall(programs)
   if (packages !== undefined) return `root works, but ${packages}`
-  if (capabilities.nft && !capabilities.iptables && programs.includes(basicNft))
+  if (!kubernetes && capabilities.nft && !capabilities.iptables && programs.includes(basicNft))
     return 'root works, but nft has no egress hook, so partitions need iptables: add `capabilities.iptables`'
   const needed = [
     { capability: 'recorder', program: 'python', called: 'Python 2.7 or newer' },

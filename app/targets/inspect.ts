@@ -14,7 +14,7 @@ import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
 import { versionOn } from '../../harness/source.ts'
 import { inspectPower } from '../../harness/faults/node/power-off.ts'
-import { KubectlError } from '../../harness/kubernetes/kubectl.ts'
+import { KubectlError } from '../../harness/host/kubectl.ts'
 
 /** The result of testing one thing that the target file configures. */
 export interface TargetFinding {

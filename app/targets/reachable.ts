@@ -9,7 +9,7 @@ import { inspectAsRoot, onEach, withPrograms } from './inspect-as-root.ts'
 import { requireJumpHostsOutside } from './jump-hosts.ts'
 import { nodesWithAddresses } from './node-addresses.ts'
 import { lacksShell, requireAnswer } from '../../harness/own-commands.ts'
-import { KubectlError } from '../../harness/kubernetes/kubectl.ts'
+import { KubectlError } from '../../harness/host/kubectl.ts'
 
 /** Timeout for one login. */
 const loginLimitMs = 20_000

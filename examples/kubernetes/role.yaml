@@ -18,6 +18,8 @@ rules:
   # Optional: explain a blocked client, and refuse a deletion that would start a pending update.
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
+  # Only for variables that name a Secret. List those Secrets here.
+  # - { apiGroups: [''], resources: [secrets], resourceNames: [NAME], verbs: [get] }
   # Without one of these, the scenarios that need it are skipped: network and process faults, and eviction.
   - { apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [get, patch] }
   - { apiGroups: [''], resources: [pods/eviction], verbs: [create] }

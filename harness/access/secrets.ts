@@ -1,5 +1,6 @@
 // The references to secrets in a target, and all the secrets that its outputs must not contain.
 import { fileOf, readSecret } from '../host/read-secret.ts'
+import { namesConfidentialKey, withSecretRead } from '../host/kubernetes-secrets.ts'
 import type { SecretRef, Target } from '../target/target.ts'
 import { isDistinctive, passwordsIn, secretVariable } from '../text/secrets-in-text.ts'
 import { secretRef } from '../target/keys/fields.ts'
@@ -11,9 +12,10 @@ const secretKeys = new Set(['password', 'sudoPassword', 'privateKey', 'passphras
 
 /** Every readable secret of a target, so that reports can redact them. */
 export function secretsOf(target: object): string[] {
-  return [...new Set(refsIn(target))].flatMap(ref => {
+  const own = [...new Set(refsIn(target))].map(ref => () => readSecret(ref))
+  return [...own, ...[target].flat().flatMap(readersInNamespace)].flatMap(read => {
     try {
-      return [readSecret(ref)]
+      return [read()]
     } catch {
       // An unreadable secret cannot have leaked into the run.
       return []
@@ -25,6 +27,14 @@ export function secretsOf(target: object): string[] {
 export function redactorFor(target: object): (text: string) => string {
   const secrets = secretsOf(target).filter(secret => secret !== '')
   return text => secrets.reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
+}
+
+/** They use this shell's kubeconfig: one that a stored run names could start any program. */
+function readersInNamespace(target: Pick<Target, 'kubernetes'>): (() => string)[] {
+  if (!target.kubernetes) return []
+  const { context, namespace } = target.kubernetes
+  const references = new Set(textsIn(target).filter(namesConfidentialKey))
+  return [...references].map(reference => () => withSecretRead(reference, { context, namespace }))
 }
 
 function refsIn(part: unknown): SecretRef[] {

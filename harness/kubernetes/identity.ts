@@ -1,7 +1,7 @@
 // Ties a run to one cluster. A context is only a name, which another kubeconfig may give to another cluster.
 import type { KubernetesAccess } from '../target/target.ts'
-import { ownKubeconfig } from './kubeconfig.ts'
-import { failedAs, KubectlError, kubectlJson } from './kubectl.ts'
+import { ownKubeconfig } from '../host/kubeconfig.ts'
+import { failedAs, KubectlError, kubectlJson } from '../host/kubectl.ts'
 import type { Metadata } from './objects.ts'
 
 /** Records the kubeconfig of this shell, and the namespace that it leads to. */

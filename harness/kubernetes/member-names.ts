@@ -1,10 +1,9 @@
 // Finds the Services and DNS names by which members may reach each other.
 import { isIP } from 'node:net'
 import { kubernetesOf, type PodAccess, type Target } from '../target/target.ts'
-import { failedAs } from './kubectl.ts'
 import { membersOf } from './members.ts'
 import type { Pod, Service } from './objects.ts'
-import { listServices, portsOf } from './clients/services.ts'
+import { findServices, selects, servicesOfMembers } from './clients/services.ts'
 
 /** Adds `aliases` and `sharedAddresses` to each node's `pod`. */
 export async function withMemberNames<T extends Target>(
@@ -13,15 +12,9 @@ export async function withMemberNames<T extends Target>(
 ): Promise<T> {
   const pods = await Promise.all(target.nodes.map(({ name }) => membersOf(target).podOf(name, signal)))
   const all = pods.flatMap(pod => pod?.object ?? [])
-  const { services, slices } = await listServices(kubernetesOf(target), signal).catch((error: unknown) => {
-    if (!failedAs(error, 'forbidden')) throw error
-    say('you may not list Services, so a network fault between members misses what they send to a Service')
-    return { services: [], slices: [] }
-  })
-  const ofMembers = services.filter(
-    service =>
-      all.some(pod => selects(service, pod)) || portsOf(service, slices, all).some(({ backends }) => backends > 0),
-  )
+  const found = await findServices(kubernetesOf(target), all, signal)
+  if (!found) say('you may not list Services, so a network fault between members misses what they send to a Service')
+  const ofMembers = found ? servicesOfMembers(found, all) : []
   const nodes = target.nodes.map((node, index) =>
     pods[index] ? { ...node, pod: { ...node.pod, ...namesFor(pods[index].object, all, ofMembers) } } : node,
   )
@@ -52,12 +45,7 @@ function ownerOf(service: Service, all: Pod[]): Pod | undefined {
     `-${metadata.name}-`.includes(`-${value}-`) &&
     !/^(?:primary|master|leader|replica|standby|slave)$/.test(value) &&
     all.filter(other => other.metadata.labels?.[key] === value).length === 1
-  return all.find(pod => selects(service, pod) && termsOf(service).some(term => isIdentity(pod, term)))
-}
-
-function selects(service: Service, { metadata }: Pod): boolean {
-  const terms = termsOf(service)
-  return terms.length > 0 && terms.every(([key, value]) => metadata.labels?.[key] === value)
+  return all.find(pod => selects(service, pod.metadata) && termsOf(service).some(term => isIdentity(pod, term)))
 }
 
 function termsOf({ spec }: Service): [string, string][] {

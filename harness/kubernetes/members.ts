@@ -1,7 +1,7 @@
 // Knows each member's current pod. A member keeps its name when its pod is replaced.
 import { kubernetesOf, type PodTarget } from '../target/target.ts'
 import { aborted, either } from '../time/deadline.ts'
-import { KubectlError } from './kubectl.ts'
+import { KubectlError } from '../host/kubectl.ts'
 import { whyUnsafe } from './membership.ts'
 import { isReady, type Pod } from './objects.ts'
 import { PodWatch, type PodList } from './pod-watch.ts'

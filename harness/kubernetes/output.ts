@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { setTimeout as pause } from 'node:timers/promises'
 import type { OutputLine } from '../access.ts'
 import { kubernetesOf, type PodTarget } from '../target/target.ts'
-import { kubectl, spawnKubectl } from './kubectl.ts'
+import { kubectl, spawnKubectl } from '../host/kubectl.ts'
 import { membersOf, type MemberPod } from './members.ts'
 
 /** Protects this host's memory from a member that floods its log. */

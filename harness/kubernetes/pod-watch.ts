@@ -4,8 +4,8 @@ import type { Socket } from 'node:net'
 import { createInterface } from 'node:readline'
 import type { KubernetesAccess } from '../target/target.ts'
 import { requireSameCluster } from './identity.ts'
-import { kubeconfigStamp } from './kubeconfig.ts'
-import { kubectlJson, spawnKubectl } from './kubectl.ts'
+import { kubeconfigStamp } from '../host/kubeconfig.ts'
+import { kubectlJson, spawnKubectl } from '../host/kubectl.ts'
 import { attachmentLabel, type List, type Pod } from './objects.ts'
 
 export interface PodList {

@@ -1,6 +1,6 @@
 // Asks the API server what the user may do, by access reviews and dry runs, which change nothing.
 import type { KubernetesAbility, KubernetesAccess } from '../target/target.ts'
-import { failedAs, kubectl } from './kubectl.ts'
+import { failedAs, kubectl } from '../host/kubectl.ts'
 import type { MemberPod } from './members.ts'
 import { sidecarSpec } from './sidecar-spec.ts'
 

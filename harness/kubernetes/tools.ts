@@ -13,7 +13,7 @@ import { ensureImage, imageOf } from '../engine/images.ts'
 import { openEngine } from '../engine/open.ts'
 import { stateDir } from '../host/state.ts'
 import type { PodTools } from '../target/target.ts'
-import { kubectl, type KubectlAccess } from './kubectl.ts'
+import { kubectl, type KubectlAccess } from '../host/kubectl.ts'
 
 export interface InPod {
   pod: string

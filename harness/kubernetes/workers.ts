@@ -1,7 +1,7 @@
 // Reads the machines that run the pods. Kubernetes calls them nodes, but Haywire's nodes are the pods.
 import { kubernetesOf, type Target } from '../target/target.ts'
 import { limited } from '../time/deadline.ts'
-import { failedAs, kubectl, kubectlJson } from './kubectl.ts'
+import { failedAs, kubectl, kubectlJson } from '../host/kubectl.ts'
 import { membersOf, type MemberPod } from './members.ts'
 import { isReady, type List, type Metadata, type Pod } from './objects.ts'
 

@@ -98,6 +98,10 @@ export interface KubernetesAccess {
   kubeconfig?: string
   /** tells this namespace from one of the same name in another cluster */
   namespaceUid?: string
+  /** the API server's own ports, which a pod may use instead of its Service */
+  apiPorts?: number[]
+  /** if an operator owns the pods: their ports at which it and the kubelet ask for their state */
+  statusPorts?: number[]
   tools?: PodTools
   /** what Haywire cannot do here, each with the reason */
   lacks?: Partial<Record<KubernetesAbility, string>>
@@ -121,6 +125,8 @@ export interface ClientPodSettings {
   image?: string | undefined
   /** it then has a member's variables, Secrets and ConfigMaps */
   runsCommands: boolean
+  /** a further Secret, with the key for each variable */
+  login?: { secret: string; keys: Record<string, string> } | undefined
   /** those of Haywire's tools that the commands use */
   programs: string[]
   /** the endpoints' Services, so that probes do not flood the cluster's DNS, or fail with it */

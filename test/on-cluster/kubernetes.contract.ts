@@ -13,7 +13,7 @@ import { impairLinks, impairLinksKind } from '../../harness/faults/network/impai
 import { isolate, isolateKind } from '../../harness/faults/network/isolate.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
 import { pauseProcess, pauseProcessKind } from '../../harness/faults/process/pause-process.ts'
-import { kubectl } from '../../harness/kubernetes/kubectl.ts'
+import { kubectl } from '../../harness/host/kubectl.ts'
 import { membersOf, type MemberPod } from '../../harness/kubernetes/members.ts'
 import { dismissSidecars } from '../../harness/kubernetes/sidecar.ts'
 import { Leases } from '../../harness/leases/lease.ts'

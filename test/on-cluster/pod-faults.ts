@@ -3,7 +3,7 @@ import { deletePod, deletePodKind } from '../../harness/faults/kubernetes/delete
 import { drainWorker, drainWorkerKind } from '../../harness/faults/kubernetes/drain-worker.ts'
 import { evictPod, evictPodKind } from '../../harness/faults/kubernetes/evict-pod.ts'
 import { powerOff, powerOffKind } from '../../harness/faults/node/power-off.ts'
-import { kubectl } from '../../harness/kubernetes/kubectl.ts'
+import { kubectl } from '../../harness/host/kubectl.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { kubernetesOf, type Target } from '../../harness/target/target.ts'
 import { faultContract } from '../harness/faults/contract.ts'

@@ -22,6 +22,7 @@ export function footprintOf({ kubernetes, nodes, power }: Target): string[] {
     workers.length > 0 && ofWorkers
       ? `workers: a run may ${ofWorkers} ${workers.join(', ')}, with all pods on them, of any namespace`
       : 'workers: none is drained or powered off',
+    ...(power && kubernetes.workersMayBeReplaced ? ['warning: a node group may destroy a worker that is off'] : []),
     ...(lacks.sidecar ? [] : [sidecars]),
     "adds: a client pod, which is deleted afterwards; client commands in it get a member's variables and Secrets",
     ...Object.entries(lacks)

@@ -2,6 +2,7 @@
 import { withSidecars } from '../../../harness/access/kubernetes/start-sidecars.ts'
 import { kubernetesOf, type Target } from '../../../harness/target/target.ts'
 import { withMemberNames } from '../../../harness/kubernetes/member-names.ts'
+import { clientVariables, nodeEnvOf } from '../../../harness/own-commands.ts'
 import { withClients } from './clients.ts'
 import { requireNoOtherRun } from './lock.ts'
 import { withLacksApplied } from './survey.ts'
@@ -13,6 +14,9 @@ export async function withPods<T extends Target>(
   options: { say: (text: string) => void; signal: AbortSignal },
 ): Promise<T> {
   const target: T = { ...found, kubernetes: { ...kubernetesOf(found), attachment } }
+  // These throw if a Secret cannot be read, before anything is added.
+  nodeEnvOf(target)
+  clientVariables(target)
   options.say(`attaching to the pods ${target.nodes.map(({ name }) => name).join(', ')}`)
   await requireNoOtherRun(kubernetesOf(target), options.signal)
   const equipped = withLacksApplied(await withSidecars(target, options))

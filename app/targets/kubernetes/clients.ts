@@ -7,8 +7,8 @@ import { clientLabel } from '../../../harness/kubernetes/clients/manifest.ts'
 import { policiesBefore } from '../../../harness/kubernetes/clients/network-policies.ts'
 import { clientPod } from '../../../harness/kubernetes/clients/pods.ts'
 import { relayOf } from '../../../harness/kubernetes/clients/relay.ts'
-import { listServicePorts } from '../../../harness/kubernetes/clients/services.ts'
-import { failedAs, kubectl } from '../../../harness/kubernetes/kubectl.ts'
+import { findServices } from '../../../harness/kubernetes/clients/services.ts'
+import { kubectl } from '../../../harness/host/kubectl.ts'
 import type { Pod } from '../../../harness/kubernetes/objects.ts'
 import { listPods } from '../../../harness/kubernetes/pod-watch.ts'
 import { connectTo, isClientPod } from '../../../harness/probes/connect.ts'
@@ -18,6 +18,7 @@ import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { kubernetesOf, type ClientPodSettings, type Target } from '../../../harness/target/target.ts'
 import { textOf } from '../../../harness/text/error-text.ts'
 import { limited } from '../../../harness/time/deadline.ts'
+import { operatorLogin, withClientsDatabase } from './operator-logins.ts'
 import { endpointsWithServices } from './service-endpoints.ts'
 import { execWords } from '../../../harness/kubernetes/tools.ts'
 import { hostAndPortOf } from '../../../harness/endpoints/addresses.ts'
@@ -34,25 +35,22 @@ const connectsWithinMs = 3000
 export async function withClients<T extends Target>(attached: T, { say, signal }: Options): Promise<T> {
   const access = kubernetesOf(attached)
   const members = [...(await listPods(access, signal)).pods.values()]
-  const services = await listServicePorts(access, members, signal).catch((error: unknown) => {
-    if (!failedAs(error, 'forbidden')) throw error
-    say('you may not list Services and EndpointSlices, so no endpoint is judged as a Service')
-    return []
-  })
+  const services = (await findServices(access, members, signal))?.ports ?? []
   const generic = attached as T & GenericTarget
   const served = { ...generic, doors: endpointsWithServices(generic, services, say) }
   const settings = settingsFor(served)
   const prefersMembers =
     access.image === undefined || (settings.runsCommands && (await membersHaveShell(served, signal)))
-  const clients = { ...settings, image: prefersMembers ? undefined : access.image }
+  const login = settings.runsCommands ? operatorLogin(served, members) : undefined
+  const clients = { ...settings, login, image: prefersMembers ? undefined : access.image }
   const target = { ...served, kubernetes: { ...access, clients } }
-  await clientPod(target, signal).catch((cause: unknown) => {
+  const pod = await clientPod(target, signal).catch((cause: unknown) => {
     throw new Error(`the client pod, from which probes connect, cannot be started: ${textOf(cause)}`, { cause })
   })
   // This relay keeps the pod alive between scenarios.
   await relayOf(target).ready()
   await warnOfPolicies(target, members, { say, signal })
-  return target
+  return withClientsDatabase(target, pod, { say, signal })
 }
 
 function settingsFor(target: GenericTarget): ClientPodSettings {

@@ -1,5 +1,5 @@
 // Fills in the nodes of a target file that has `kubernetes`, because its other keys are validated against them.
-import { KubectlError, kubectlSync } from '../../../harness/kubernetes/kubectl.ts'
+import { KubectlError, kubectlSync } from '../../../harness/host/kubectl.ts'
 import type { List, Pod } from '../../../harness/kubernetes/objects.ts'
 import { podsPath } from '../../../harness/kubernetes/pod-watch.ts'
 import { kubernetesSchema } from '../../../harness/systems/generic/pod-schema.ts'

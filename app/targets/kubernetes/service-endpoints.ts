@@ -19,29 +19,56 @@ export function endpointsWithServices(
   all: ServicePort[],
   say: (text: string) => void,
 ): Endpoints {
-  const { namespace } = kubernetesOf(target)
   const marked = (endpoint: GenericEndpoint): GenericEndpoint => {
-    if (!('url' in endpoint) || isOnEachNode(endpoint)) return endpoint
-    const service = serviceAt(all, hostAndPortOf(new URL(endpoint.url)), namespace)
-    return service ? { ...endpoint, service } : endpoint
+    const service = serviceOf(endpoint, target, all)
+    return service && 'url' in endpoint ? { ...endpoint, service } : endpoint
   }
   const endpoints = { ...counterpart(target, all, say), ...target.doors }
   return Object.fromEntries(Object.entries(endpoints).map(([name, endpoint]) => [name, marked(endpoint)]))
 }
 
+/** The names of the Services that endpoints use, or will use once Haywire has attached. */
+export function usedServices(target: GenericTarget, all: ServicePort[]): string[] {
+  const { found = [] } = searchFor(target, all) ?? {}
+  const named = Object.values(target.doors).flatMap(endpoint => serviceOf(endpoint, target, all) ?? [])
+  return [...named, ...(found.length === 1 ? found : [])].map(({ name }) => name)
+}
+
+function serviceOf(endpoint: GenericEndpoint, target: GenericTarget, all: ServicePort[]): ServicePort | undefined {
+  if (!('url' in endpoint) || isOnEachNode(endpoint)) return undefined
+  return serviceAt(all, hostAndPortOf(new URL(endpoint.url)), kubernetesOf(target).namespace)
+}
+
+interface Search {
+  /** of the endpoint to add */
+  name: string
+  ofNodes: NetworkEndpoint
+  targetPort: number
+  needsPrimary: boolean
+  found: ServicePort[]
+}
+
+/** Undefined if the target says where clients connect, or has no URL whose port could tell. */
+function searchFor(target: GenericTarget, all: ServicePort[]): Search | undefined {
+  const urls = Object.entries(target.doors).filter((entry): entry is [string, NetworkEndpoint] => 'url' in entry[1])
+  if (!urls[0] || urls.some(([, endpoint]) => !isOnEachNode(endpoint))) return undefined
+  const [first, ofNodes] = urls[0]
+  const name = `${first}-service`
+  if (name in target.doors) return undefined
+  const { port: targetPort } = hostAndPortOf(new URL(ofNodes.url))
+  const needsPrimary = target.onNodes.replicatesFrom !== undefined && !target.activeActive
+  return { name, ofNodes, targetPort, needsPrimary, found: servicesFor(all, { targetPort, needsPrimary }) }
+}
+
 /** The first endpoint of each node, through the Service. */
 function counterpart(target: GenericTarget, all: ServicePort[], say: (text: string) => void): Endpoints {
-  const urls = Object.entries(target.doors).filter((entry): entry is [string, NetworkEndpoint] => 'url' in entry[1])
-  if (!urls[0] || urls.some(([, endpoint]) => !isOnEachNode(endpoint))) return {}
-  const [ofNodes, { nodes: _nodes, ports: _ports, serverName, ...endpoint }] = urls[0]
-  const name = `${ofNodes}-service`
-  if (name in target.doors) return {}
+  const search = searchFor(target, all)
+  if (!search) return {}
+  const { name, targetPort, needsPrimary, found } = search
+  const { nodes: _nodes, ports: _ports, serverName, ...endpoint } = search.ofNodes
   const urlOf = (host: string, port: number): string => endpoint.url.replace(/NODE(?::\d+)?/, `${host}:${port}`)
   const choice = (url: string): string => `\n  endpoints: { ${name}: '${url}' }`
   const choices = (services: ServicePort[]): string => services.map(one => choice(urlOf(one.name, one.port))).join('')
-  const { port: targetPort } = hostAndPortOf(new URL(endpoint.url))
-  const needsPrimary = target.onNodes.replicatesFrom !== undefined && !target.activeActive
-  const found = servicesFor(all, { targetPort, needsPrimary })
   if (found.length > 1)
     throw new ExitError(
       exitCodes.usage,

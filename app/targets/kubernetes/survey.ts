@@ -1,14 +1,19 @@
 // Finds a target's current members and what Haywire may do to them, without changing anything.
+import { findServices } from '../../../harness/kubernetes/clients/services.ts'
 import { identified } from '../../../harness/kubernetes/identity.ts'
-import { kubectlJson } from '../../../harness/kubernetes/kubectl.ts'
+import { kubectlJson } from '../../../harness/host/kubectl.ts'
 import { memberPod, type MemberPod } from '../../../harness/kubernetes/members.ts'
 import { controllerOf, mayBeMember, workloadOf } from '../../../harness/kubernetes/membership.ts'
 import type { List, Pod } from '../../../harness/kubernetes/objects.ts'
 import { listPods } from '../../../harness/kubernetes/pod-watch.ts'
 import { lacksOn } from '../../../harness/kubernetes/rights.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import type { KubernetesAccess, Target, TargetNode } from '../../../harness/target/target.ts'
 import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
 import { chooseMembers } from './choose-members.ts'
+import { requireHarmlessLabels } from './client-labels.ts'
+import { apiPortsOf, statusPortsOf } from './control-ports.ts'
+import { untestedServices } from './untested-services.ts'
 
 /** Leaves a target without pods as it is. Throws ExitError 2 or 3. */
 export async function surveyed<T extends Target & { recognize?: string }>(target: T, signal?: AbortSignal): Promise<T> {
@@ -23,7 +28,16 @@ export async function surveyed<T extends Target & { recognize?: string }>(target
     const [first] = members.map(pod => runningMember(pod, nodes))
     await requireWholeWorkloads(members, written, signal)
     const lacks = first && (await lacksOn(written, first, signal))
-    return withLacksApplied({ ...target, nodes, kubernetes: { ...(await identified(written, signal)), lacks } })
+    const found = await findServices(written, members, signal)
+    requireHarmlessLabels(written, found?.services)
+    const generic = target as T & GenericTarget
+    const kubernetes = {
+      ...(await identified(written, signal)),
+      lacks,
+      apiPorts: await apiPortsOf(written, signal),
+      statusPorts: first && statusPortsOf(first, generic, found?.ports ?? []),
+    }
+    return withLacksApplied({ ...target, nodes, kubernetes, untested: untestedServices(generic, found, members) })
   } catch (error) {
     signal?.throwIfAborted()
     return asUnfit(error)

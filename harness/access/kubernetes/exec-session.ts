@@ -1,6 +1,6 @@
 // Carries a session over `kubectl exec`, which hangs without an error if the pod's worker loses power.
 import { createInterface } from 'node:readline'
-import { failedAs, kubectlError, spawnKubectl, type KubectlAccess } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectlError, spawnKubectl, type KubectlAccess } from '../../host/kubectl.ts'
 import { execWords, type InPod } from '../../kubernetes/tools.ts'
 import type { Link } from '../session-transport.ts'
 

@@ -1,7 +1,7 @@
 // The `Transport` to a pod without a sidecar: each channel is one `kubectl exec` of the member's own shell.
 import { Duplex, PassThrough } from 'node:stream'
 import { AccessError } from '../../access.ts'
-import { spawnKubectl } from '../../kubernetes/kubectl.ts'
+import { spawnKubectl } from '../../host/kubectl.ts'
 import { healthCheckOf } from '../../kubernetes/sidecar-spec.ts'
 import { execWords } from '../../kubernetes/tools.ts'
 import { kubernetesOf, type PodTarget } from '../../target/target.ts'

@@ -1,6 +1,6 @@
 // The shells in the members' pods and their output, each opened on first use.
 import { AccessError, type Access, type Shell } from '../../access.ts'
-import { KubectlError } from '../../kubernetes/kubectl.ts'
+import { KubectlError } from '../../host/kubectl.ts'
 import { PodOutput } from '../../kubernetes/output.ts'
 import type { SidecarRole } from '../../kubernetes/sidecar-spec.ts'
 import { deviceOf } from '../../target/target.ts'

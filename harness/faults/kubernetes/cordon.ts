@@ -1,6 +1,6 @@
 // Cordons a worker and marks it with the lease in one request, so that a heal lifts only Haywire's own cordon.
 import type { FaultContext } from '../../fault.ts'
-import { failedAs, kubectl } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectl } from '../../host/kubectl.ts'
 import { findWorker, type Worker } from '../../kubernetes/workers.ts'
 import { kubernetesOf } from '../../target/target.ts'
 import { untilAllowed } from './pods.ts'

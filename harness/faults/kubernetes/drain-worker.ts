@@ -2,7 +2,7 @@
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultKind } from '../../fault.ts'
 import { faultStep, optional, takes } from '../../fault-step.ts'
-import { failedAs } from '../../kubernetes/kubectl.ts'
+import { failedAs } from '../../host/kubectl.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
 import { attachmentLabel, hasEnded, type Pod } from '../../kubernetes/objects.ts'
 import { podsOn } from '../../kubernetes/workers.ts'
@@ -52,7 +52,10 @@ export const drainWorkerKind: FaultKind<Drain> = {
   effect: () => 'stopped',
   removesPod: true,
   needs: ['worker-drain'],
-  step: faultStep({ parameters: { evict: optional(takes.oneOf('all', 'member')) }, make: (node, options) => drainWorker(node, options) }),
+  step: faultStep({
+    parameters: { evict: optional(takes.oneOf('all', 'member')) },
+    make: (node, options) => drainWorker(node, options),
+  }),
   hazards: ({ kubernetes }) => (kubernetes?.workers && !kubernetes.lacks?.drain ? [asHazard(surveyDrain)] : []),
   lastsMs: returnMs,
 
@@ -90,7 +93,9 @@ export const drainWorkerKind: FaultKind<Drain> = {
       do: [
         `with kubectl: cordon ${worker}, and evict the pod of ${node}`,
         ...plannedLoss(node, target),
-        ...(evict === 'member' ? [] : [`with kubectl: evict the other pods of ${worker} in all namespaces, if they would return unharmed`]),
+        ...(evict === 'member'
+          ? []
+          : [`with kubectl: evict the other pods of ${worker} in all namespaces, if they would return unharmed`]),
       ],
       proof: ['the evicted pods are gone'],
       undo: [`with kubectl: uncordon ${worker}, if the cordon is Haywire's`],

@@ -32,5 +32,8 @@ export const evictPodKind: FaultKind<PodRemoval> = {
 
 async function requireEvictable(node: string, context: OnCluster): Promise<void> {
   const refusal = await requestEviction(await replaceablePod(node, context), context, { dryRun: true })
-  if (refusal !== undefined) throw new Error(`${refusal}. An operator may release the pod if its worker is drained: try any/primary-worker-drained`)
+  if (refusal !== undefined)
+    throw new Error(
+      `${refusal}. An operator may release the pod if its worker is drained: try any/primary-worker-drained`,
+    )
 }

@@ -1,7 +1,7 @@
 // Finds, removes and awaits pods. Each request names the pod's uid, so it never hits a replacement.
 import type { FaultContext, Proof } from '../../fault.ts'
 import { isCrashLooping, stateOf } from '../../kubernetes/container-state.ts'
-import { failedAs, kubectl, kubectlJson } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectl, kubectlJson } from '../../host/kubectl.ts'
 import { membersOf, type MemberPod } from '../../kubernetes/members.ts'
 import { gracePeriodOf, type List, type Pod } from '../../kubernetes/objects.ts'
 import { kubernetesOf, type Target } from '../../target/target.ts'
@@ -121,7 +121,9 @@ export function plannedLoss(node: string, { nodes }: Target): string[] {
   const { emptyDirs = [], stopHookS } = nodes.find(({ name }) => name === node)?.pod ?? {}
   return [
     ...(stopHookS === undefined ? [] : [`this runs its preStop hook, for up to ${stopHookS}s`]),
-    ...(emptyDirs.length > 0 ? [`this deletes the data in its emptyDir volumes for good: ${emptyDirs.join(', ')}`] : []),
+    ...(emptyDirs.length > 0
+      ? [`this deletes the data in its emptyDir volumes for good: ${emptyDirs.join(', ')}`]
+      : []),
   ]
 }
 

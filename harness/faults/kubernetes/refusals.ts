@@ -1,7 +1,7 @@
 // Refuses a member whose pod would not return as it was, or whose worker must not be touched.
 import { networkInterfaces } from 'node:os'
 import type { WhyNot } from '../../fault.ts'
-import { failedAs, kubectlJson } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectlJson } from '../../host/kubectl.ts'
 import { membersOf } from '../../kubernetes/members.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
 import { isReady, type Pod } from '../../kubernetes/objects.ts'

@@ -1,5 +1,5 @@
 // Finds the preStop hooks that could keep a pod terminating long after the run. A deletion cannot be taken back.
-import { failedAs, kubectl, type KubectlAccess } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectl, type KubectlAccess } from '../../host/kubectl.ts'
 import { gracePeriodOf, type Pod, type PodContainer } from '../../kubernetes/objects.ts'
 import { execWords } from '../../kubernetes/tools.ts'
 import { sayMs } from '../../time/duration.ts'
@@ -25,9 +25,13 @@ export async function requirePromptStop(pod: Pod, access: KubectlAccess, signal:
   for (const { name: container, lifecycle } of withLongHooks(pod)) {
     if (!lifecycle?.preStop?.exec?.command.some(word => word.includes(quorumHook.word)))
       throw new Error(`${risk}. Lower its terminationGracePeriodSeconds to ${longestGraceS}`)
-    await kubectl(access, execWords({ pod: name, container }, quorumHook.question), { signal }).catch((cause: unknown) => {
-      if (!failedAs(cause, 'other')) throw cause
-      throw new Error(`${risk}, because \`${quorumHook.question.join(' ')}\` fails there (${cause.message})`, { cause })
-    })
+    await kubectl(access, execWords({ pod: name, container }, quorumHook.question), { signal }).catch(
+      (cause: unknown) => {
+        if (!failedAs(cause, 'other')) throw cause
+        throw new Error(`${risk}, because \`${quorumHook.question.join(' ')}\` fails there (${cause.message})`, {
+          cause,
+        })
+      },
+    )
   }
 }

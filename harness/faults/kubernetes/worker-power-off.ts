@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Access, Power } from '../../access.ts'
 import type { FaultKind, Proof } from '../../fault.ts'
 import { allowClientsOn, moveClientsOff } from '../../kubernetes/clients/move.ts'
-import { serverOf } from '../../kubernetes/kubectl.ts'
+import { serverOf } from '../../host/kubectl.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
 import { nodeGroupSign } from '../../kubernetes/node-groups.ts'
 import { isReady } from '../../kubernetes/objects.ts'
@@ -97,22 +97,26 @@ const ofWorker: Stages = {
 
   async inForce({ worker }, _node, context) {
     const { access, signal } = context
-    const state = await workerPower(access, prepared(worker)).status(signal).catch(async (error: unknown) => {
-      // A driver has no status for a machine that is being destroyed.
-      const wait = { withinMs: answersWithinMs, signal }
-      if (!mayBeReplaced(access) || (await isUp(prepared(worker), access.target, wait))) throw error
-      return 'off'
-    })
+    const state = await workerPower(access, prepared(worker))
+      .status(signal)
+      .catch(async (error: unknown) => {
+        // A driver has no status for a machine that is being destroyed.
+        const wait = { withinMs: answersWithinMs, signal }
+        if (!mayBeReplaced(access) || (await isUp(prepared(worker), access.target, wait))) throw error
+        return 'off'
+      })
     if (state === 'on') return { proven: false, why: `something else powered ${worker} on` }
     return { proven: true, evidence: `${worker} is off` }
   },
 
   async heal({ worker }, _node, { access, signal }) {
     if (worker === undefined) return
-    await workerPower(access, worker).on(signal).catch((error: unknown) => {
-      // The proof then waits until the worker is either on or removed.
-      if (!mayBeReplaced(access)) throw error
-    })
+    await workerPower(access, worker)
+      .on(signal)
+      .catch((error: unknown) => {
+        // The proof then waits until the worker is either on or removed.
+        if (!mayBeReplaced(access)) throw error
+      })
   },
 
   async proveHealed({ worker }, node, context) {
@@ -142,7 +146,11 @@ const ofWorker: Stages = {
   plan(_parameters, node, target) {
     const worker = plannedWorkerOf(target, node)
     return {
-      do: [{ power: 'off' }, `this stops every pod on ${worker}, in all namespaces`, ...(mayBeReplaced({ target }) ? [`its node group may destroy ${worker} and its local volumes`] : [])],
+      do: [
+        { power: 'off' },
+        `this stops every pod on ${worker}, in all namespaces`,
+        ...(mayBeReplaced({ target }) ? [`its node group may destroy ${worker} and its local volumes`] : []),
+      ],
       proof: [{ power: 'status' }, `${worker} is off within ${offWithin}, and its kubelet is silent`],
       undo: [{ power: 'on' }],
       undoProof: [{ power: 'status' }, `${worker} is on and ready within ${bootLimitMs(target) / 1000}s`],

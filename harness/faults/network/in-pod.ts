@@ -2,7 +2,7 @@
 import { AccessError } from '../../access.ts'
 import type { FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { followAddresses } from '../../kubernetes/addresses.ts'
-import { failedAs, kubectlJson } from '../../kubernetes/kubectl.ts'
+import { failedAs, kubectlJson } from '../../host/kubectl.ts'
 import { membersOf } from '../../kubernetes/members.ts'
 import type { Pod } from '../../kubernetes/objects.ts'
 import { nodeOf } from '../../own-commands.ts'

@@ -8,7 +8,7 @@ import { applyWithRollback, disarmByHand } from '../armed-undo.ts'
 import type { Firewall, Manner } from './partition/firewall.ts'
 import { iptables } from './partition/iptables.ts'
 import { nft } from './partition/nft.ts'
-import { hasFirewall, orByPorts, type ByPorts, type LastingKind } from './partition/ports.ts'
+import { hasFirewall, lacksEgressHook, orByPorts, type ByPorts, type LastingKind } from './partition/ports.ts'
 import { proveCut } from './partition/proof.ts'
 import {
   requireSessionSurvives,
@@ -111,6 +111,10 @@ const onNode: LastingKind<Isolation> = {
     needs: ({ peers, direction = 'both', manner }) =>
       peers || direction !== 'both' || manner === 'reject' ? ['packet-filter'] : [],
   }),
+  whyImpossible: ({ direction, manner }, _node, target) =>
+    lacksEgressHook(target) && direction !== 'in' && manner !== 'reject'
+      ? 'dropping outgoing packets needs Linux 5.16 on the workers'
+      : undefined,
   // Without a firewall, partitions are made at the switch, and are healed from there.
   hazards: target => (hasFirewall(target) && !target.kubernetes ? [whyNotIsolate] : []),
   // A partition from single peers lets all other traffic pass.
@@ -211,8 +215,8 @@ export const isolateKind = orByPorts(orInPod(onNode), {
   },
 })
 
-function firewallOf({ capabilities }: Target): Firewall {
-  return capabilities.nft ? nft : iptables
+function firewallOf(target: Target): Firewall {
+  return target.capabilities.nft || lacksEgressHook(target) ? nft : iptables
 }
 
 /** What `prepare` found. */

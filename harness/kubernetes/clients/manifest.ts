@@ -1,8 +1,8 @@
 // Describes the client pod: a member's image, variables and settings, without its data, labels, token or rights.
-import type { KubernetesAccess } from '../../target/target.ts'
+import type { ClientPodSettings, KubernetesAccess } from '../../target/target.ts'
 import type { MemberPod } from '../members.ts'
-import { attachmentLabel, type Pod, type PodContainer, type Volume } from '../objects.ts'
-import { clientContainer, clientFolder, idleCommand } from './in-pod.ts'
+import { attachmentLabel, type Pod, type PodContainer, type SecurityContext, type Volume } from '../objects.ts'
+import { clientContainer, clientFolder, copyToolsCommand, idleCommand } from './in-pod.ts'
 
 /** Its value counts the client pods of an attachment. */
 export const clientLabel = 'io.haywire.client'
@@ -43,7 +43,11 @@ export function podManifest(access: KubernetesAccess, { member, number, avoided,
   const model = spec.containers.find(({ name }) => name === member.container)
   if (!model) throw new Error(`${member.object.metadata.name} has no container ${member.container}`)
   // A pod that only relays connections needs none of the member's secrets.
-  const { volumes = [], volumeMounts = [], ...variables } = clients?.runsCommands ? settingsOf(spec, model) : {}
+  const {
+    volumes = [],
+    volumeMounts = [],
+    ...variables
+  } = clients?.runsCommands ? settingsOf(spec, model, clients.login) : {}
   const container = {
     name: clientContainer,
     image: clients?.image ?? model.image,
@@ -59,6 +63,10 @@ export function podManifest(access: KubernetesAccess, { member, number, avoided,
       readOnlyRootFilesystem: model.securityContext?.readOnlyRootFilesystem,
     },
   }
+  const user = userOf(spec, model, modest)
+  const { imagePullPolicy, resources, securityContext } = container
+  const tools = { name: 'tools', image: access.image, command: copyToolsCommand, volumeMounts: scratchMounts }
+  const copiesTools = tools.image !== undefined && tools.image !== container.image
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -68,13 +76,24 @@ export function podManifest(access: KubernetesAccess, { member, number, avoided,
       annotations: clientPod.annotations,
     },
     spec: {
+      // Haywire's image runs as root, which the pod may forbid without naming a user.
+      ...(copiesTools && {
+        initContainers: [
+          {
+            ...tools,
+            imagePullPolicy,
+            resources,
+            securityContext: { ...securityContext, runAsUser: user.runAsUser ?? nobody },
+          },
+        ],
+      }),
       containers: [container],
       volumes: [...scratchMounts.map(({ name }) => ({ name, emptyDir: {} })), ...volumes],
       restartPolicy: 'Never',
       terminationGracePeriodSeconds: 1,
       serviceAccountName: clientPod.serviceAccountName,
       automountServiceAccountToken: false,
-      securityContext: { ...userOf(spec, model, modest), seccompProfile: { type: 'RuntimeDefault' } },
+      securityContext: { ...user, seccompProfile: { type: 'RuntimeDefault' } },
       affinity: { nodeAffinity: awayFrom(avoided, workers) },
       hostAliases: [...(spec.hostAliases ?? []), ...(clients?.hostAliases ?? [])],
       dnsConfig: spec.dnsConfig,
@@ -100,6 +119,7 @@ export function jobManifest({ metadata, spec }: PodManifest): object {
 function settingsOf(
   spec: Pod['spec'],
   { env = [], envFrom, volumeMounts = [] }: PodContainer,
+  login: ClientPodSettings['login'],
 ): Pick<PodContainer, 'env' | 'envFrom' | 'volumeMounts'> & { volumes?: Volume[] } {
   const volumes = (spec.volumes ?? []).flatMap(onlySettings)
   const mounts = volumeMounts
@@ -107,11 +127,19 @@ function settingsOf(
     .filter(mount => volumes.some(({ name }) => name === mount.name))
   return {
     // A reference to resources may name a container that this pod lacks.
-    env: env.filter(({ valueFrom }) => !valueFrom?.resourceFieldRef),
+    env: [...loginVariables(login), ...env.filter(({ valueFrom }) => !valueFrom?.resourceFieldRef)],
     envFrom,
     volumeMounts: mounts.map(mount => ({ ...mount, readOnly: true })),
     volumes: volumes.filter(volume => mounts.some(({ name }) => name === volume.name)),
   }
+}
+
+/** The kubelet reads the Secret, so the user needs no right to it. */
+function loginVariables(login: ClientPodSettings['login']): NonNullable<PodContainer['env']> {
+  return Object.entries(login?.keys ?? {}).map(([name, key]) => ({
+    name,
+    valueFrom: { secretKeyRef: { name: login?.secret, key, optional: true } },
+  }))
 }
 
 function onlySettings(volume: Volume): Volume[] {
@@ -121,7 +149,7 @@ function onlySettings(volume: Volume): Volume[] {
 }
 
 /** The member's user can read the member's certificates, and the namespace has admitted it. */
-function userOf(spec: Pod['spec'], model: PodContainer, modest = false): object {
+function userOf(spec: Pod['spec'], model: PodContainer, modest = false): SecurityContext {
   const { runAsUser, runAsGroup, runAsNonRoot, fsGroup } = { ...spec.securityContext, ...model.securityContext }
   if (runAsNonRoot || runAsUser) return { runAsUser, runAsGroup, fsGroup, runAsNonRoot: true }
   return modest ? { runAsUser: nobody, fsGroup: nobody, runAsNonRoot: true } : { runAsUser, runAsGroup, fsGroup }

@@ -1,6 +1,6 @@
 // Finds the NetworkPolicies that stand between the client pod and the members.
 import type { KubernetesAccess } from '../../target/target.ts'
-import { kubectlJson } from '../kubectl.ts'
+import { kubectlJson } from '../../host/kubectl.ts'
 import type { List, Metadata, Pod } from '../objects.ts'
 
 interface NetworkPolicy {

@@ -1,7 +1,7 @@
 // Finds the client pod of an attachment. Any process that finds none starts one, so a later heal has a client too.
 import { kubernetesOf, type KubernetesAccess, type PodTarget } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
-import { failedAs, kubectl, kubectlJson } from '../kubectl.ts'
+import { failedAs, kubectl, kubectlJson } from '../../host/kubectl.ts'
 import { membersOf, type MemberPod } from '../members.ts'
 import { attachmentLabel, isReady, type List, type Pod } from '../objects.ts'
 import { equip } from './in-pod.ts'
@@ -80,8 +80,11 @@ function selecting({ attachment }: KubernetesAccess, number?: number): string {
 
 /** Throws if waiting is pointless. */
 function progressOf(pod: Pod, avoided: string[]): PollResult<string> {
-  const { phase = 'Pending', conditions = [], containerStatuses = [] } = pod.status
-  const [state] = containerStatuses.flatMap(one => one.state?.terminated ?? one.state?.waiting ?? [])
+  const { phase = 'Pending', conditions = [], initContainerStatuses = [], containerStatuses = [] } = pod.status
+  const unfinished = initContainerStatuses.filter(({ ready }) => !ready)
+  const [state] = [...unfinished, ...containerStatuses].flatMap(
+    one => one.state?.terminated ?? one.state?.waiting ?? [],
+  )
   const unscheduled = conditions.find(({ reason }) => reason === 'Unschedulable')
   const { reason = phase, message } = state ?? unscheduled ?? {}
   const observed = message ? `${reason}: ${message}` : reason

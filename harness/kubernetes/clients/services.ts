@@ -1,6 +1,6 @@
 // Finds the Services in front of the members. It goes by their backends, because a Service need not have a selector.
 import type { KubernetesAccess } from '../../target/target.ts'
-import { kubectlJson } from '../kubectl.ts'
+import { failedAs, kubectlJson } from '../../host/kubectl.ts'
 import type { List, Metadata, Pod, Service } from '../objects.ts'
 
 export interface EndpointSlice {
@@ -18,30 +18,72 @@ export interface ServicePort {
   targetPort: number | undefined
   /** how many members it sends connections to */
   backends: number
-  /** `other`: it leads to standbys, to pods that are no members, or nowhere */
-  leadsTo: 'primary' | 'any-member' | 'fixed-member' | 'other'
+  /** `other`: it leads to standbys, to pods that are no part of this cluster, or nowhere */
+  leadsTo: 'primary' | 'any-member' | 'fixed-member' | 'proxy' | 'other'
 }
 
 const standbyWords = /^(?:repl|replicas?|standbys?|slaves?|secondary|secondaries|followers?|r|ro|read|readonly)$/i
 
-export async function listServicePorts(
-  access: KubernetesAccess,
-  members: Pod[],
-  signal: AbortSignal,
-): Promise<ServicePort[]> {
-  const { services, slices } = await listServices(access, signal)
-  return services.flatMap(service => portsOf(service, slices, members))
+const proxyWords = /proxy|pgpool|pgbouncer|pgcat|pooler|maxscale|router/i
+
+/** Each list has the labels by which a chart or an operator marks all parts of one cluster. */
+const clusterLabels = [
+  ['app.kubernetes.io/instance', 'app.kubernetes.io/name'],
+  ['cnpg.io/cluster'],
+  ['postgres-operator.crunchydata.com/cluster'],
+  ['cluster-name'],
+]
+
+export interface FoundServices {
+  services: Service[]
+  ports: ServicePort[]
 }
 
-export async function listServices(
+/** Those of the whole namespace. Undefined if the user may not list them. */
+export async function findServices(
   access: KubernetesAccess,
-  signal: AbortSignal,
-): Promise<{ services: Service[]; slices: EndpointSlice[] }> {
-  const [services, slices] = await Promise.all([
-    kubectlJson<List<Service>>(access, ['get', 'services'], { signal }),
-    kubectlJson<List<EndpointSlice>>(access, ['get', 'endpointslices'], { signal }),
-  ])
-  return { services: services.items, slices: slices.items }
+  members: Pod[],
+  signal?: AbortSignal,
+): Promise<FoundServices | undefined> {
+  try {
+    const [{ items: services }, { items: slices }] = await Promise.all([
+      kubectlJson<List<Service>>(access, ['get', 'services'], { signal }),
+      kubectlJson<List<EndpointSlice>>(access, ['get', 'endpointslices'], { signal }),
+    ])
+    return { services, ports: services.flatMap(service => portsOf(service, slices, members)) }
+  } catch (error) {
+    if (!failedAs(error, 'forbidden')) throw error
+    return undefined
+  }
+}
+
+export function servicesOfMembers({ services, ports }: FoundServices, members: Pod[]): Service[] {
+  return services.filter(
+    service =>
+      members.some(pod => selects(service, pod.metadata)) ||
+      ports.some(({ name, backends }) => name === service.metadata.name && backends > 0),
+  )
+}
+
+export function selects({ spec }: Pick<Service, 'spec'>, { labels }: Pick<Metadata, 'labels'>): boolean {
+  const terms = Object.entries(spec.selector ?? {})
+  return terms.length > 0 && terms.every(([key, value]) => labels?.[key] === value)
+}
+
+export function looksLikeProxy({ metadata, spec }: Service): boolean {
+  return proxyWords.test(JSON.stringify([metadata.name, spec.selector]))
+}
+
+export function isForStandbys({ metadata, spec }: Service): boolean {
+  return [metadata.name.split('-').at(-1) ?? '', ...Object.values(spec.selector ?? {})].some(word =>
+    standbyWords.test(word),
+  )
+}
+
+export function hasClusterLabels({ metadata: { labels = {} } }: Service, members: Pod[]): boolean {
+  return clusterLabels.some(keys =>
+    keys.every(key => key in labels && labels[key] === members[0]?.metadata.labels?.[key]),
+  )
 }
 
 /** The best Services for the clients of this port on the members. If there are several, the user has to choose. */
@@ -51,7 +93,8 @@ export function servicesFor(
 ): ServicePort[] {
   const leadingTo = (kind: ServicePort['leadsTo']): ServicePort[] =>
     all.filter(one => one.targetPort === targetPort && one.leadsTo === kind && !one.name.endsWith('-metrics'))
-  return needsPrimary || leadingTo('any-member').length === 0 ? leadingTo('primary') : leadingTo('any-member')
+  const direct = needsPrimary || leadingTo('any-member').length === 0 ? leadingTo('primary') : leadingTo('any-member')
+  return direct.length > 0 ? direct : all.filter(({ port, leadsTo }) => port === targetPort && leadsTo === 'proxy')
 }
 
 /** The Services that always lead to the same member. None if every member has one, because clients then choose. */
@@ -86,7 +129,7 @@ export function portsOf(service: Service, slices: EndpointSlice[], members: Pod[
 }
 
 function destinationOf(
-  { metadata, spec }: Service,
+  service: Service,
   slices: EndpointSlice[],
   members: Pod[],
 ): Pick<ServicePort, 'backends' | 'leadsTo'> {
@@ -99,13 +142,14 @@ function destinationOf(
     )
   const all = membersAmong(listed)
   const ready = membersAmong(listed.filter(({ conditions }) => conditions?.ready !== false))
-  const selector = Object.entries(spec.selector ?? {})
+  const selector = Object.entries(service.spec.selector ?? {})
   const isPerPod = selector.some(
     ([key, value]) => key.endsWith('/pod-index') || members.some(pod => pod.metadata.name === value),
   )
-  const words = [metadata.name.split('-').at(-1) ?? '', ...selector.map(([, value]) => value)]
   const backends = members.filter(pod => ready.has(pod)).length
-  if (all.has(undefined) || words.some(word => standbyWords.test(word))) return { backends, leadsTo: 'other' }
+  if (isForStandbys(service)) return { backends, leadsTo: 'other' }
+  if (all.has(undefined))
+    return { backends, leadsTo: looksLikeProxy(service) && hasClusterLabels(service, members) ? 'proxy' : 'other' }
   if (isPerPod) return { backends, leadsTo: 'fixed-member' }
   if (backends === 1) return { backends, leadsTo: 'primary' }
   return { backends, leadsTo: all.size === members.length ? 'any-member' : 'other' }

@@ -28,7 +28,11 @@ async function runWhereClientsAre(
   const endpoints = sharedTcpUrls(doors).map(
     ({ hostname, port }) => `${clientContainer ? hostname : knownAddressOf(hostname)}:${port}`,
   )
-  const env = { ...clientVariables({ nodes, onThisHost }), HAYWIRE_ENDPOINTS: endpoints.join(' '), ...options.env }
+  const env = {
+    ...clientVariables({ kubernetes, nodes, onThisHost }),
+    HAYWIRE_ENDPOINTS: endpoints.join(' '),
+    ...options.env,
+  }
   if (runsInClientPod({ kubernetes, onThisHost }))
     return relayOf({ kubernetes, nodes }).run(command, { ...options, env })
   return clientContainer

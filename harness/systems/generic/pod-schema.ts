@@ -33,7 +33,9 @@ export const kubernetesSchema = z.strictObject({
     .array(name)
     .optional()
     .describe('The workers that Haywire may drain or power off, with everything that runs on them.'),
-  workersMayBeReplaced: z.boolean().optional()
+  workersMayBeReplaced: z
+    .boolean()
+    .optional()
     .describe('Allows a power loss of workers in a node group, which may destroy them and their local volumes.'),
   clientPod: z
     .strictObject({

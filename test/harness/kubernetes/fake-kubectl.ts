@@ -75,6 +75,7 @@ export function fakeKubectl(first: Pod[] = ['db-0', 'db-1', 'db-2'].map(name => 
   for (const name of ['calls', 'inputs', 'events']) write(name, '')
   write('kubectl', `#!/bin/sh\nhere=${quote(folder)}; shift 2; printf '%s\\0' "$*" >>"$here/calls"; . "$here/rules"`)
   list()
+  for (const kind of ['services', 'endpointslices']) on(`get ${kind}`, { json: { items: [] } })
   on('config view', { stdout: 'https://192.0.2.1:6443' })
   on('get --raw /api$', { json: {} })
   on('/namespaces/db$', { json: { metadata: { uid: 'uid-db' } } })

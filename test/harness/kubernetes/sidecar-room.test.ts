@@ -21,5 +21,7 @@ test.for<[string[], string | undefined]>([
   [['150m', ''], undefined],
 ])('CPU limits of %s get a warning about %s cores', ([limits, cores]) => {
   const containers = limits.map(cpu => ({ name: 'db', image: 'db', resources: { limits: { cpu } } }))
-  expect(cpuWarning(fakePod('db-0', { spec: { containers } }), { uploads: true })?.match(/(\S+) cores/)?.[1]).toBe(cores)
+  expect(cpuWarning(fakePod('db-0', { spec: { containers } }), { uploads: true })?.match(/(\S+) cores/)?.[1]).toBe(
+    cores,
+  )
 })

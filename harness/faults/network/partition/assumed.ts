@@ -3,7 +3,11 @@ import { addressOf, type Target } from '../../../target/target.ts'
 import { firstPriority, type Link, type PartitionScope, type Plan } from './survey.ts'
 
 /** The survey before the fault also finds unlisted links, and the peers' MAC addresses and virtual IPs. */
-export function assumedLinks({ from, peers, serverPorts }: PartitionScope, node: string, { nodes }: Target): Plan {
+export function assumedLinks(
+  { from, peers, serverPorts, statusPorts }: PartitionScope,
+  node: string,
+  { nodes }: Target,
+): Plan {
   const own = nodes.find(({ name }) => name === node)
   const others = nodes.filter(({ name }) => name !== node && (peers?.includes(name) ?? true))
   const listed = Object.entries(own?.addresses ?? {})
@@ -21,7 +25,7 @@ export function assumedLinks({ from, peers, serverPorts }: PartitionScope, node:
     links: links.length > 0 ? links : [{ device: 'DEVICE', ours: true }],
     ssh: { harness: 'TEST_HOST', own: session || 'ADDRESS', ports, nextHop: 'NEXT_HOP' },
     ...(peers && {
-      peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'], serverPorts },
+      peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'], serverPorts, statusPorts },
     }),
     answering: [],
   }

@@ -51,6 +51,7 @@ export function ruleset(cut: Cut): string {
 /** The expressions that match the IP packets from the peers, or those to them. */
 export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
   const byPort = (peers.serverPorts ?? []).map(port => `tcp ${way === 'in' ? 'sport' : 'dport'} ${port}`)
+  const byOwnPort = (peers.statusPorts ?? []).map(port => `tcp ${way === 'in' ? 'dport' : 'sport'} ${port}`)
   const byAddress = (['ip', 'ip6'] as const).flatMap(ip => {
     const there = `${ip} ${way === 'in' ? 'saddr' : 'daddr'}`
     const fixed = byFamily(peers.addresses)[ip]
@@ -62,7 +63,7 @@ export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
         : []),
     ]
   })
-  return [...byAddress, ...byPort]
+  return [...byAddress, ...byPort, ...byOwnPort]
 }
 
 function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: number): string {

@@ -36,6 +36,8 @@ export interface PeerSelection {
   spared?: string[]
   /** TCP ports of servers that count as peers, whatever their address */
   serverPorts?: number[]
+  /** TCP ports of a pod whose callers count as peers, whatever their address */
+  statusPorts?: number[]
 }
 
 /** What the node has too, such as the address of docker0 or VRRP's MAC address, does not identify a peer. */

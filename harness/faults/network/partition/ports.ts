@@ -31,8 +31,14 @@ export function hasRoot({ nodes }: Pick<Target, 'nodes'>): boolean {
 }
 
 /** Whether the nodes have a packet filter, which also allows one-way and single-peer partitions. */
-export function hasFirewall({ nodes, capabilities: { nft, iptables } }: Target): boolean {
-  return (nft || iptables) && hasRoot({ nodes })
+export function hasFirewall(target: Target): boolean {
+  const { nft, iptables } = target.capabilities
+  return (nft || iptables || lacksEgressHook(target)) && hasRoot(target)
+}
+
+/** A machine then uses iptables. A pod has none, and makes the partitions that need only nft's other hooks. */
+export function lacksEgressHook({ kubernetes, basicNft }: Target): boolean {
+  return kubernetes !== undefined && basicNft === true
 }
 
 /** A fault that inspects the node before it is injected, and before it is undone. */

@@ -30,6 +30,8 @@ export const partitionAtPeersKind: FaultKind<PartitionAtPeers> = {
   effect: () => 'cut-apart',
   drops: ({ rules }) => ({ direction: 'both', peers: rules.map(({ peer }) => peer) }),
   needs: ['packet-filter'],
+  whyImpossible: ({ rules: [first] }, _node, target) =>
+    first && isolateKind.whyImpossible?.(first.isolation, first.peer, target),
   step: { make: (node, _, { t }) => [t.partitionAtPeers(node)] },
 
   async prepare(parameters, _node, context) {

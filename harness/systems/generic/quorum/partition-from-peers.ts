@@ -6,7 +6,7 @@ import { message } from '../../../message.ts'
 import { dropFromPeer } from '../faults/drop-from-peer.ts'
 import type { GenericTarget } from '../target.ts'
 
-/** That of its Service, and its own. Presets do not list them: a machine may be managed through port 443. */
+/** That of its Service, and its usual own. Presets do not list them: a machine may be managed through port 443. */
 const apiServerPorts = [443, 6443]
 
 export function partitionFromPeers(
@@ -14,13 +14,16 @@ export function partitionFromPeers(
   peers: NodeLike[],
   { lockServicePorts, kubernetes }: Pick<GenericTarget, 'lockServicePorts' | 'kubernetes'>,
 ): Fault[] {
-  const serverPorts = lockServicePorts && [...lockServicePorts, ...(kubernetes ? apiServerPorts : [])]
+  const statusPorts = kubernetes?.statusPorts
+  const apiPorts = kubernetes ? [...apiServerPorts, ...(kubernetes.apiPorts ?? [])] : []
+  const serverPorts = (lockServicePorts ?? statusPorts) && [...new Set([...(lockServicePorts ?? []), ...apiPorts])]
+  const ports = [...(serverPorts ?? []), ...(statusPorts ?? [])]
   const isolation = isolate(node, { peers, direction: 'in' })
-  const lost = [...peers.map(nameOf), ...(serverPorts?.length ? [`TCP ${serverPorts.join('/')}`] : [])].join(', ')
+  const lost = [...peers.map(nameOf), ...(ports.length > 0 ? [`TCP ${ports.join('/')}`] : [])].join(', ')
   return [
     {
       ...isolation,
-      parameters: { ...isolation.parameters, ...(serverPorts && { serverPorts }) },
+      parameters: { ...isolation.parameters, ...(serverPorts && { serverPorts }), ...(statusPorts && { statusPorts }) },
       title: message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
         node: nameOf(node),
         lost,

@@ -7,7 +7,6 @@ import { fakeKubectl } from '../../../harness/kubernetes/fake-kubectl.ts'
 
 test('a NetworkPolicy for the members is named if none accepts a connection', async ({ signal }) => {
   const { target, on } = localRelay()
-  for (const kind of ['services', 'endpointslices']) on(`get ${kind}`, { json: { items: [] } })
   const items = ['db', 'web'].map(app => ({
     metadata: { name: `guard-${app}` },
     spec: { podSelector: { matchLabels: { app } }, policyTypes: ['Ingress'] },

@@ -1,4 +1,7 @@
-"""Packs the sidecar's tools for a pod into /tools: a static BusyBox, followed by the tar.gz that it unpacks."""
+"""Packs the sidecar's tools for a pod into /tools: a static BusyBox, followed by the tar.gz that it unpacks.
+
+With a folder as its argument, it only copies the tools there, which needs no root.
+"""
 
 import json
 import os
@@ -37,10 +40,10 @@ def wanted() -> list[Path]:
     return [*programs, *data, *map(Path, set(re.findall(r'=> (/\S+)', linked)))]
 
 
-def stage(path: Path) -> None:
+def stage(path: Path, tools: Path) -> None:
     """Links become relative, so that they work in any folder."""
     source = path.resolve()
-    file, name = (STAGE / FOLDER / one.relative_to('/') for one in (source, path.parent.resolve() / path.name))
+    file, name = (tools / one.relative_to('/') for one in (source, path.parent.resolve() / path.name))
     for one in (file, name):
         one.parent.mkdir(parents=True, exist_ok=True)
     shutil.copyfile(source, file)
@@ -49,21 +52,27 @@ def stage(path: Path) -> None:
         name.symlink_to(os.path.relpath(file, name.parent))
 
 
-def stage_modules() -> None:
+def stage_modules(tools: Path) -> None:
     """One file of bytecode unpacks much faster than a thousand."""
     name = f'usr/lib/python3{sys.version_info.minor}.zip'
-    with zipfile.ZipFile(STAGE / FOLDER / name, 'w', zipfile.ZIP_DEFLATED) as archive:
+    compiled = tools / 'module.pyc'
+    with zipfile.ZipFile(tools / name, 'w', zipfile.ZIP_DEFLATED) as archive:
         for module in MODULES.rglob('*.py'):
             if not UNUSED.search(str(module)):
-                py_compile.compile(str(module), '/module.pyc', doraise=True, optimize=2)
-                archive.write('/module.pyc', f'{module.relative_to(MODULES)}c')
+                py_compile.compile(str(module), str(compiled), doraise=True, optimize=2)
+                archive.write(compiled, f'{module.relative_to(MODULES)}c')
+    compiled.unlink()
 
 
-def main() -> None:
+def copy_to(tools: Path) -> None:
     for path in wanted():
-        stage(path)
-    stage_modules()
+        stage(path, tools)
+    stage_modules(tools)
+
+
+def pack() -> None:
     tools = STAGE / FOLDER
+    copy_to(tools)
     (tools / 'interpreter').write_text(re.findall(r'^\s*(/\S+)', output_of('ldd', '/bin/sh'), re.MULTILINE)[0])
     cache = ['ldconfig', '-X', '-r', STAGE, '-C', f'/{FOLDER}/etc/ld.so.cache', f'/{FOLDER}{LOADER.parent}']
     subprocess.run(cache, check=True, capture_output=True)
@@ -72,4 +81,7 @@ def main() -> None:
     Path('/tools.json').write_text(json.dumps({'offset': BUSYBOX.stat().st_size, 'machine': os.uname().machine}))
 
 
-main()
+if sys.argv[1:]:
+    copy_to(Path(sys.argv[1]))
+else:
+    pack()

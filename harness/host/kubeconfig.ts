@@ -12,5 +12,8 @@ export function ownKubeconfig(): string {
 
 /** Changes whenever a file of the kubeconfig does. */
 export function kubeconfigStamp({ kubeconfig = ownKubeconfig() }: Pick<KubernetesAccess, 'kubeconfig'>): string {
-  return kubeconfig.split(delimiter).map(file => `${file} ${statSync(file, { throwIfNoEntry: false })?.ctimeMs}`).join()
+  return kubeconfig
+    .split(delimiter)
+    .map(file => `${file} ${statSync(file, { throwIfNoEntry: false })?.ctimeMs}`)
+    .join()
 }

@@ -1,8 +1,8 @@
 // kubectl goes where the target says, and its failures are never evidence about a member.
 import { expect, test } from 'vitest'
-import { kubectl, kubectlError } from '../../../harness/kubernetes/kubectl.ts'
+import { kubectl, kubectlError } from '../../../harness/host/kubectl.ts'
 import { NotObserved } from '../../../harness/time/eventually.ts'
-import { fakeKubectl } from './fake-kubectl.ts'
+import { fakeKubectl } from '../kubernetes/fake-kubectl.ts'
 
 test.for([
   ['unreachable', 'The connection to the server api:6443 was refused - did you specify the right host or port?'],
