@@ -18,6 +18,9 @@ import { surveyed } from '../../../../app/targets/kubernetes/survey.ts'
 import { readTargetFile, readTargetName } from '../../../../app/targets/target-file.ts'
 import { rightsFor } from '../../../../harness/kubernetes/rights.ts'
 import { Leases } from '../../../../harness/leases/lease.ts'
+import { withPrograms, basicNft } from '../../../../app/targets/inspect-as-root.ts'
+import { isolate } from '../../../../harness/faults/network/isolate.ts'
+import { partitionFromPeers } from '../../../../harness/systems/generic/quorum/partition-from-peers.ts'
 import { hazardOf } from '../../../../harness/systems/hazards.ts'
 import { faultKinds } from '../../../../harness/systems/index.ts'
 import { kindsForPods } from '../../../../harness/target/pod-faults.ts'
@@ -192,4 +195,47 @@ test('without its namespace, a worker is still powered on, and a cordon is repor
   const { left } = await healWorkers({ ...parts, by: 'heal' })
   expect(heal.mock.calls.map(([parameters]) => parameters)).toEqual([{ worker: 'w0' }])
   expect(left).toEqual([expect.stringContaining('kubectl uncordon w1')])
+})
+
+test('an old kubectl is named as the reason for having no sidecars', async () => {
+  const { file, on } = cluster()
+  on('--subresource', {
+    error: 'error: invalid subresource value: "ephemeralcontainers". Must be one of [status scale]',
+  })
+  expect((await surveyed(readTargetFile(file))).kubernetes?.lacks).toEqual({
+    sidecar: 'sidecars need kubectl 1.32 or newer',
+  })
+})
+
+test.for([
+  [{ app: 'db' }, 'pass for a member, because they match app=db'],
+  [{ app: 'web', team: 'a' }, 'would make the Service web send connections to the client pod'],
+] as const)('the client pod cannot have the labels %j', async ([labels, why]) => {
+  const { file, on } = cluster({ kubernetes: { ...place, clientPod: { labels } } })
+  on('get services', { json: { items: [{ metadata: { name: 'web' }, spec: { selector: { app: 'web' } } }] } })
+  await expect(surveyed(readTargetFile(file))).rejects.toThrow(why)
+})
+
+test.for([
+  ['StatefulSet', 8000, 'db-1'],
+  ['Cluster', 8000, 'db-1, TCP 443/6443/8443/8000'],
+  ['Cluster', 5432, 'db-1, TCP 443/6443/8443'],
+] as const)('the pod of a %s, with a probe on port %d, is cut off from %s', async ([kind, port, lost]) => {
+  const { file, on, put } = cluster({ extends: 'postgres' })
+  on('/api$', { json: { serverAddressByClientCIDRs: [{ serverAddress: '192.0.2.1:8443' }] } })
+  const metadata = { ownerReferences: [{ kind, name: 'db', uid: 'db', controller: true }] }
+  const containers = [{ name: 'db', image: 'postgres', readinessProbe: { httpGet: { port } } }]
+  for (const name of ['db-0', 'db-1']) put(fakePod(name, { metadata, spec: { containers } }))
+  const [{ title }] = partitionFromPeers('db-0', ['db-1'], await surveyed(readTargetFile(file)))
+  expect(title).toBe(`drop packets from ${lost} to db-0`)
+})
+
+test('without the egress hook, pods can still be partitioned from each other', () => {
+  const target = withPrograms(readTargetFile(cluster().file), [basicNft])
+  const [fault] = partitionFromPeers('db-0', ['db-1'], target)
+  expect(hazardOf(fault, target)).toBeUndefined()
+  expect(JSON.stringify(faultKinds.isolate.plan?.(fault.parameters, 'db-0', target)).match(/hook \w+/g)).toEqual([
+    'hook ingress',
+  ])
+  expect(hazardOf(isolate('db-0'), target)).toContain('needs Linux 5.16 on the workers')
 })

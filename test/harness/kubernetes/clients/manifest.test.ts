@@ -1,6 +1,6 @@
 // The client pod has a member's settings, and nothing by which it could pass for one or harm one.
 import { expect, test } from 'vitest'
-import { podManifest } from '../../../../harness/kubernetes/clients/manifest.ts'
+import { jobManifest, podManifest } from '../../../../harness/kubernetes/clients/manifest.ts'
 import { fakePod } from '../fake-kubectl.ts'
 
 const volumes = [
@@ -19,13 +19,14 @@ const container = {
   securityContext: { runAsUser: 999, privileged: true },
 }
 const member = { object: fakePod('db-0', { spec: { volumes, containers: [container] } }), container: 'db' }
-const manifest = (runsCommands: boolean): ReturnType<typeof podManifest> =>
+const manifest = (runsCommands: boolean, keys = {}): ReturnType<typeof podManifest> =>
   podManifest(
     {
       context: 'a',
       namespace: 'b',
       selector: 'c',
       attachment: 'id',
+      ...keys,
       clients: { runsCommands, programs: [], hostAliases: [] },
     },
     { member, number: 1, avoided: [] },
@@ -50,4 +51,20 @@ test('it gets Secrets and ConfigMaps read-only, and no data, token, labels or pr
 
 test('without commands, it gets no secrets', () => {
   expect(JSON.stringify(manifest(false))).not.toMatch(/secret/)
+})
+
+test("the target adapts the Job's pod, but cannot change Haywire's labels", () => {
+  const annotations = { mesh: 'on' }
+  const clientPod = { labels: { team: 'a', 'io.haywire.client': 'x' }, annotations, serviceAccountName: 'shop' }
+  const metadata = { labels: { team: 'a', 'io.haywire.client': '1' }, annotations }
+  expect(jobManifest(manifest(true, { clientPod }))).toMatchObject({
+    spec: { template: { metadata, spec: { serviceAccountName: 'shop' } } },
+  })
+})
+
+test("in a member's image, it copies the tools from `kubernetes.image`", () => {
+  expect(manifest(true, { image: 'tools:1' }).spec).toMatchObject({
+    initContainers: [{ image: 'tools:1', securityContext: { runAsUser: 999 } }],
+    containers: [{ image: 'db:1' }],
+  })
 })
