@@ -219,6 +219,7 @@ const mayNameProducts: Record<string, string> = {
   'containers/index.ts': 'lists the twins',
   'app/cli/parse.ts': 'lists the parsers',
   'app/fleet/database.ts': "the fleet's own database is one",
+  'harness/kubernetes/operators.ts': 'lists the operators, by their labels',
   'harness/systems/index.ts': 'lists the systems',
   'harness/target/system-name.ts': 'lists their names',
   'harness/history/stored-ids.ts': 'lists ids of their scenarios',

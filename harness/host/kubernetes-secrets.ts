@@ -19,8 +19,12 @@ export function withSecretRead(text: string, access: KubectlAccess | undefined):
   throw new AccessError('missing', `the Secret ${name} has no key ${key}. It has: ${Object.keys(data).join(', ')}`)
 }
 
+export function namesSecret(text: string): boolean {
+  return reference.test(text)
+}
+
 export function namesConfidentialKey(text: string): boolean {
-  return reference.test(text) && !publicKey.test(text)
+  return namesSecret(text) && !publicKey.test(text)
 }
 
 function dataOf(name: string, access: KubectlAccess): Record<string, string> {

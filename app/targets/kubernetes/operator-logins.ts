@@ -2,21 +2,10 @@
 import { clientContainer } from '../../../harness/kubernetes/clients/in-pod.ts'
 import { kubectl } from '../../../harness/host/kubectl.ts'
 import type { Pod } from '../../../harness/kubernetes/objects.ts'
+import { operators } from '../../../harness/kubernetes/operators.ts'
 import { execWords } from '../../../harness/kubernetes/tools.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { kubernetesOf, type ClientPodSettings } from '../../../harness/target/target.ts'
-
-/** Each label has the cluster's name. */
-const operators = [
-  // https://cloudnative-pg.io/documentation/current/applications/#secrets
-  { label: 'cnpg.io/cluster', secretOf: (cluster: string) => `${cluster}-app`, user: 'username' },
-  // https://access.crunchydata.com/documentation/postgres-operator/latest/architecture/user-management
-  {
-    label: 'postgres-operator.crunchydata.com/cluster',
-    secretOf: (cluster: string) => `${cluster}-pguser-${cluster}`,
-    user: 'user',
-  },
-]
 
 /** Undefined if the target has a login of its own. */
 export function operatorLogin({ onThisHost: { env = {} } }: GenericTarget, members: Pod[]): ClientPodSettings['login'] {

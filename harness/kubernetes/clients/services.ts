@@ -2,6 +2,7 @@
 import type { KubernetesAccess } from '../../target/target.ts'
 import { failedAs, kubectlJson } from '../../host/kubectl.ts'
 import type { List, Metadata, Pod, Service } from '../objects.ts'
+import { operators } from '../operators.ts'
 
 export interface EndpointSlice {
   metadata: Pick<Metadata, 'labels'>
@@ -29,8 +30,7 @@ const proxyWords = /proxy|pgpool|pgbouncer|pgcat|pooler|maxscale|router/i
 /** Each list has the labels by which a chart or an operator marks all parts of one cluster. */
 const clusterLabels = [
   ['app.kubernetes.io/instance', 'app.kubernetes.io/name'],
-  ['cnpg.io/cluster'],
-  ['postgres-operator.crunchydata.com/cluster'],
+  ...operators.map(({ label }) => [label]),
   ['cluster-name'],
 ]
 

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { displayId } from '../../history/stored-ids.ts'
 import { absolutePath, command, failurePattern, folder, listed, pattern } from '../../target/keys/fields.ts'
 import { secretVariable } from '../../text/secrets-in-text.ts'
+import { namesSecret } from '../../host/kubernetes-secrets.ts'
 import { maybeSecret } from './endpoint-schema.ts'
 import { source } from '../../target/keys/source.ts'
 
@@ -41,7 +42,7 @@ const env = z.record(z.string(), maybeSecret).superRefine((variables, context) =
   for (const [name, value] of Object.entries(variables)) {
     const wrong = (message: string): void => context.addIssue({ code: 'custom', path: [name], message })
     if (!/^(?!HAYWIRE_)[a-z_]\w*$/i.test(name)) wrong('must be the name of a variable, and not begin with HAYWIRE_')
-    else if (typeof value === 'string' && secretVariable.test(name))
+    else if (typeof value === 'string' && secretVariable.test(name) && !namesSecret(value))
       wrong('is a secret: refer to it as env:NAME or file:/path')
   }
 })

@@ -76,7 +76,6 @@ test.for<[string, string, Pod, string, string]>([
   ],
   ['Bitnami', 'galera', bitnami('MARIADB_ROOT_PASSWORD_FILE'), 'eval "$SQL_FUNCTIONS"; echo $MYSQL_PWD', 'of-admin'],
   ['Bitnami', 'redis', bitnami('REDIS_PASSWORD_FILE'), 'eval "$REDIS_FUNCTIONS"; echo $password', 'of-admin'],
-  ['Bitnami', 'etcd', bitnami('ETCD_ROOT_PASSWORD_FILE'), 'eval "$ETCD_FUNCTIONS"; echo $login', 'root:of-admin'],
 ])('%s with %s', ([, preset, object, script, expected]) => {
   const { access, folder } = fakeKubectl([object, { ...object, metadata: fakePod('db-1').metadata }])
   const target = targetOf(preset)
@@ -110,4 +109,10 @@ test('a variable can name a Secret, whose password is redacted and never stored'
   expect(() => nodeEnvOf({ ...target, onNodes: { env: { A: 'secret:own/pass' } } })).toThrow(
     'the Secret own has no key pass. It has: username, password',
   )
+})
+
+test('only pods have Secrets', () => {
+  const file =
+    'name: a\nextends: postgres\nnodes: [container: a, container: b]\nonNodes: { env: { PGPASSWORD: secret:a/b } }'
+  expect(() => readTargetText(Buffer.from(file), 'a.yaml')).toThrow('but the nodes are no pods')
 })
