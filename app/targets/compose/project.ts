@@ -8,6 +8,7 @@ import { readIfThere } from '../../../harness/host/read-file.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { newVolumesOf, type Mounting } from './volumes.ts'
 import { portsOf, type Listening, type Port } from './ports.ts'
+import { composeFiles, ComposeTooOld, type ComposeFiles } from '../../../harness/engine/attached/compose-files.ts'
 
 /** A service that `compose up` starts. Its command and environment may contain secrets. */
 export interface Service {
@@ -53,16 +54,21 @@ export function servicesOf(path: string): Service[] {
   const [program, ...words] = findCompose() ?? []
   if (program === undefined)
     throw new ExitError(exitCodes.usage, `Compose is needed to find the nodes in ${file}. ${installCompose}`)
-  const files = withOverride(file).flatMap(each => ['--file', each])
-  const { status, stdout, stderr, error } = spawnSync(program, [...words, '-p', 'haywire', ...files, 'config'], {
-    cwd: dirname(file),
-    // The real image is built only when the project starts.
-    env: { ...process.env, HAYWIRE_BASE_IMAGE: 'haywire/base' },
-    encoding: 'utf8',
-    timeout: answersWithinMs,
-  })
+  using files = filesFor([program, ...words], file)
+  const { status, stdout, stderr, error } = spawnSync(
+    program,
+    [...words, '-p', 'haywire', ...files.options, 'config'],
+    {
+      cwd: dirname(file),
+      // The real image is built only when the project starts.
+      env: { ...process.env, HAYWIRE_BASE_IMAGE: 'haywire/base', COMPOSE_PROJECT_NAME: 'haywire' },
+      encoding: 'utf8',
+      timeout: answersWithinMs,
+    },
+  )
   if (status !== 0) {
-    const why = error?.message ?? stripVTControlCharacters(stderr).trim().split('\n').slice(-5).join('\n')
+    const why =
+      error?.message ?? files.explained(stripVTControlCharacters(stderr).trim()).split('\n').slice(-5).join('\n')
     throw new ExitError(exitCodes.usage, `Compose cannot read ${file}:\n${why}`)
   }
   const services = servicesIn(stdout, dirname(file))
@@ -104,6 +110,14 @@ export function servicesIn(config: string, folder: string): Service[] {
     }))
     .filter(({ replicas }) => replicas > 0)
     .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
+}
+
+function filesFor(command: [string, ...string[]], file: string): ComposeFiles {
+  try {
+    return composeFiles(command, withOverride(file))
+  } catch (cause) {
+    throw cause instanceof ComposeTooOld ? new ExitError(exitCodes.usage, cause.message, { cause }) : cause
+  }
 }
 
 function otherHostsOf({ container_name: container, hostname, networks = {} }: Printed): string[] {

@@ -8,6 +8,7 @@ import type Docker from 'dockerode'
 import { ignoring } from './docker.ts'
 import { existingData, lastingMounts, withBoundFolders } from './existing-data.ts'
 import { findProgram } from '../../host/programs.ts'
+import { composeFiles } from './compose-files.ts'
 
 export const composeLabels = {
   project: 'com.docker.compose.project',
@@ -76,11 +77,13 @@ export async function startProject(file: string, start: Start): Promise<void> {
   const added = join(tmpdir(), `${project}.json`)
   if (override) writeFileSync(added, JSON.stringify(override), { flag: 'wx' })
   using _added = { [Symbol.dispose]: () => rmSync(added, { force: true }) }
-  const files = [...withOverride(file), ...(override ? [added] : [])].flatMap(path => ['--file', path])
+  using files = composeFiles([program, ...words], withOverride(file))
+  const options = ['--project-name', project, ...files.options, ...(override ? ['--file', added] : [])]
   const up = async (how: string): Promise<void> => {
-    const child = spawn(program, [...words, '--project-name', project, ...files, 'up', how], {
+    const child = spawn(program, [...words, ...options, 'up', how], {
       cwd: dirname(file),
-      env: { ...process.env, ...environment },
+      // Only Compose 2 sets the project's name by itself.
+      env: { ...process.env, COMPOSE_PROJECT_NAME: project, ...environment },
       detached: true,
       stdio: ['ignore', 'pipe', 'pipe'],
     })
@@ -89,7 +92,7 @@ export async function startProject(file: string, start: Start): Promise<void> {
     for (const stream of [child.stdout, child.stderr])
       stream.setEncoding('utf8').on('data', (text: string) => (output = (output + text).slice(-2000)))
     const [code] = (await once(child, 'close', { signal })) as [number | null]
-    if (code !== 0) throw new Error(`${file} did not start:\n${output.trim()}`)
+    if (code !== 0) throw new Error(`${file} did not start:\n${files.explained(output.trim())}`)
   }
   await up('--no-start')
   await start.created?.()
