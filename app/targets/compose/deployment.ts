@@ -20,6 +20,8 @@ export interface Deployment {
   untested: UntestedPart[]
 }
 
+export const withoutRole = 'neither a node nor an endpoint'
+
 const node = z.looseObject({
   service: z.string(),
   name: z.string().optional(),
@@ -92,7 +94,7 @@ function dataServices(nodes: Node[], services: Service[]): Map<string, Service> 
 function asUntested(service: Service, endpoints: Endpoints): UntestedPart {
   const id = serviceId(service.name)
   if (!isServer(service)) return { id, why: 'a setup job or an idle tool', notApplicable: true }
-  if (!isProxy(service)) return { id, why: 'neither a node nor an endpoint' }
+  if (!isProxy(service)) return { id, why: withoutRole }
   const [port = 'PORT', ...more] = likelyPorts(service, endpoints)
   const line = `endpoints: { proxy: 'tcp://${service.name}:${port}' }`
   return { id, why: `if clients use this proxy, add \`${line}\`${more.map(other => `, or port ${other}`).join('')}` }

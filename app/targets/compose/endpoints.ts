@@ -7,6 +7,8 @@ export type Endpoints = Record<string, unknown>
 
 /** A proxy usually has its statistics or an admin page on these. */
 const adminPorts = [80, 443, 1936, 6032, 7000, 8000, 8080, 8081, 8404, 8443, 8888, 8989, 9000, 9090, 15_672]
+/** The usual HAProxy templates for databases have these, as in Patroni's own compose file. */
+const [primaryPort, standbyPorts] = [5000, [5001, 5002, 5003]]
 
 /** The first endpoint on each node, with the ports from the nodes' commands. `nodes` are by name. */
 export function withOwnPorts(endpoints: Endpoints, nodes: Map<string, Service>): Endpoints {
@@ -15,7 +17,7 @@ export function withOwnPorts(endpoints: Endpoints, nodes: Map<string, Service>):
     .map(([name, service]) => [name, portOptionOf(service) ?? found?.port] as const)
     .filter(([, port]) => port !== found?.port)
   if (!found || ports.length === 0) return {}
-  const keys = keysOf(endpoints[found.name])
+  const keys = keysOfEndpoint(endpoints[found.name])
   return { [found.name]: { ...keys, ports: { ...Object.fromEntries(ports), ...Object(keys.ports) } } }
 }
 
@@ -30,17 +32,18 @@ export function proxyEndpoint(endpoints: Endpoints, others: Service[]): Endpoint
   return isCertain ? { main: `tcp://${proxy.name}:${port}` } : {}
 }
 
-/** The ports on which a proxy may serve clients: that of the nodes, or else all but those for administration. */
+/** The ports on which a proxy may serve clients: that of the nodes, or else all but those for admins and standbys. */
 export function likelyPorts({ ports }: Service, endpoints: Endpoints): number[] {
   const all = [...new Set(ports.map(({ own }) => own))].sort((a, b) => a - b)
   const usual = all.filter(port => port === onEachNode(endpoints)?.port)
-  return usual.length > 0 ? usual : all.filter(port => !adminPorts.includes(port))
+  if (usual.length > 0) return usual
+  return all.filter(port => !adminPorts.includes(port) && !(all.includes(primaryPort) && standbyPorts.includes(port)))
 }
 
 /** Whether one of the endpoints names the service, or a port that it publishes. */
-export function leadsTo(endpoints: Endpoints, service: Service): boolean {
+export function leadsTo(endpoints: Endpoints, service: Pick<Service, 'hosts' | 'ports'>): boolean {
   return Object.values(endpoints).some(endpoint => {
-    const { url, command } = keysOf(endpoint)
+    const { url, command } = keysOfEndpoint(endpoint)
     if (typeof url !== 'string') return typeof command === 'string' && mentions(command, service)
     const { hostname = '', port } = URL.parse(url) ?? {}
     const isLocal = /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
@@ -50,11 +53,11 @@ export function leadsTo(endpoints: Endpoints, service: Service): boolean {
 
 function onEachNode(endpoints: Endpoints): { name: string; port: number } | undefined {
   return Object.entries(endpoints).flatMap(([name, endpoint]) => {
-    const port = /^tcp:\/\/NODE:(\d+)$/.exec(String(keysOf(endpoint).url))?.[1]
+    const port = /^tcp:\/\/NODE:(\d+)$/.exec(String(keysOfEndpoint(endpoint).url))?.[1]
     return port === undefined ? [] : { name, port: Number(port) }
   })[0]
 }
 
-function keysOf(endpoint: unknown): Record<string, unknown> {
+export function keysOfEndpoint(endpoint: unknown): Record<string, unknown> {
   return typeof endpoint === 'string' ? { url: endpoint } : Object(endpoint)
 }

@@ -66,6 +66,6 @@ export function portOptionOf(service: Service): number | undefined {
 }
 
 /** Whether the text has one of the service's names or addresses as a word. */
-export function mentions(text: string, { hosts }: Service): boolean {
+export function mentions(text: string, { hosts }: Pick<Service, 'hosts'>): boolean {
   return hosts.some(host => new RegExp(`(?<![\\w.-])${RegExp.escape(host)}(?![\\w-])`, 'i').test(text))
 }

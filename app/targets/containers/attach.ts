@@ -41,6 +41,8 @@ import { composeOverride, makeDisks, type DiskHostAccess } from '../../../harnes
 import { attachNodes } from '../../../harness/engine/attached/nodes.ts'
 import { withPods } from '../kubernetes/attach.ts'
 import { surveyed } from '../kubernetes/survey.ts'
+import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
+import { untestedAmong } from './neighbours.ts'
 
 export interface Attached<T extends Target = Target> extends AsyncDisposable {
   /** with the id and the addresses of each node's container */
@@ -169,7 +171,8 @@ async function withContainers<T extends Target>(
   })
   if (starts)
     await untilFormed(attached, { withinMs: Math.max(formsWithinMs, target.bounds.convergenceMs ?? 0), signal })
-  return attached
+  const untested = untestedAmong(await docker.listContainers(), attached as Partial<GenericTarget>)
+  return { ...attached, ...(untested.length > 0 && { untested }) }
 }
 
 /** A host without loop devices can still run all scenarios that need no disk. */

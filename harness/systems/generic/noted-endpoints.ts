@@ -25,7 +25,9 @@ export function sayEndpoint(endpoint: GenericEndpoint): string {
   const expects = expect === undefined ? '' : ` (expects ${JSON.stringify(expect)})`
   if (!('url' in endpoint)) return `the command \`${endpoint.command}\`${expects}`
   const { url, method = endpoint.body === undefined ? undefined : 'POST', lookup } = endpoint
-  return `${method ? `${method} ` : ''}${lookup ? `${lookup} at ` : ''}${url}${expects}`
+  const ports = Object.entries(endpoint.ports ?? {}).map(([node, port]) => `${port} on ${node}`)
+  const but = ports.length > 0 ? ` (port ${ports.join(', ')})` : ''
+  return `${method ? `${method} ` : ''}${lookup ? `${lookup} at ` : ''}${url}${but}${expects}`
 }
 
 function noted(endpoint: Endpoint): NotedEndpoint {

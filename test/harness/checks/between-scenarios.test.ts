@@ -10,6 +10,7 @@ import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { verdictOf } from '../../../reports/verdict/verdict.ts'
 import { record, viewOf } from '../systems/generic/literal.ts'
 import { fault, heal, sample, sampleSeries } from './literal.ts'
+import { sayPossibleVoters } from '../../../harness/target/untested.ts'
 
 type Primary = (seconds: number) => boolean
 
@@ -124,5 +125,20 @@ test('the result names the nodes that were primary in none of its scenarios', ()
   expect(scopeOf(run({ n1: seconds => seconds < 40, n2: seconds => seconds > 42 })).neverPrimary).toBeUndefined()
   expect(scopeOf(run({ n1, n2: () => false })).caveats).toContain(
     'these nodes were never primary, so failover to them was not tested: n2',
+  )
+})
+
+test("the result names the services that were left out, with the user's reason if there is one", () => {
+  const untested = ['service/web', 'service/charts'].map(id => ({ id, why: 'no node' }))
+  const deployment = { untested, notApplicable: { 'service/charts': 'only monitoring' } }
+  const history = run({ n1, n2: () => false }).map(event =>
+    event.type === 'run' ? { ...event, target: { ...event.target, ...deployment } } : event,
+  )
+  expect(verdictOf({ history }, glossary()).scope.notChecked.slice(0, 2)).toMatchObject([
+    { assertion: 'service/web', why: 'no node' },
+    { assertion: 'service/charts', why: 'only monitoring', notApplicable: true },
+  ])
+  expect(sayPossibleVoters(deployment)).toBe(
+    '. Partitions leave out service/web; if one decides on failovers, list it with `role: witness`',
   )
 })

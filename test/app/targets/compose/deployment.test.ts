@@ -85,7 +85,8 @@ const ofWeb = 'not checked: service/web (neither a node nor an endpoint)'
 test.for<[string, object, string[], string?]>([
   ['one port', haproxy('127.0.0.1:5000:5000'), ['tcp://haproxy:5000']],
   ["the nodes' port", { ...haproxy({ target: 5432, published: '15432' }, 5433), web }, ['tcp://haproxy:5432', ofWeb]],
-  ['two ports', haproxy('5000-5001:5000-5001'), [advice('5000', ', or port 5001')]],
+  ['the usual ports', haproxy('5000:5000', '5001:5001', 7000), ['tcp://haproxy:5000']],
+  ['two ports', haproxy('6000-6001:6000-6001'), [advice('6000', ', or port 6001')]],
   ['only statistics', haproxy('8404:8404', '53:53/udp'), [advice('PORT')]],
   ['another server', { ...haproxy(3000), web }, [advice('3000'), ofWeb]],
   ["the user's endpoint", haproxy(5000), [], "endpoints: { sql: 'tcp://haproxy:5002' }"],

@@ -1,6 +1,6 @@
 // Histories of a cluster that loses its majority while a client writes.
 import { scenariosOf, type ScenarioView } from '../../../../../harness/check.ts'
-import type { HistoryEvent, LimitValues, OpEvent } from '../../../../../harness/history/history.ts'
+import type { HistoryEvent, LimitValues, OpEvent, RunEvent } from '../../../../../harness/history/history.ts'
 import { records } from '../../../../../harness/systems/generic/writes.ts'
 import { fault, phase } from '../../../checks/literal.ts'
 
@@ -25,6 +25,8 @@ interface Options {
   bounds?: LimitValues
   lacks?: string[]
   doors?: { name: string; node: string }[]
+  nodes?: RunEvent['target']['nodes']
+  voters?: 'witnesses'
   quorumReturnsWith?: 'all-members'
 }
 

@@ -131,3 +131,14 @@ test("the node that is wiped is no service's primary", async () => {
   const service = { isPrimary: ':', endpoints: [] }
   expect(await hitBy(rejoin, { services: { db: service, files: service } })).toEqual(['n3'])
 })
+
+test.each([
+  ['two-node-failure', 'aaaa', /^-n1 -n2 \(n3\) \+n2/],
+  ['two-node-failure', 'aaa', / -n3 -n2 \+n2 \+n3$/],
+  ['rolling-reboot', 'aaa', /^-n2 \(n1\) \+n2 -n3 \+n3 -n1 \(n2\) \+n1$/],
+  ['site-partition', 'aaabb', /^-n1 -n2 -n3 \(n4\) /],
+])('%s with the sites %s, if only the last node votes', async (name, sites, expected) => {
+  const target = clusterOf(...sites)
+  const nodes = target.nodes.with(-1, { ...target.nodes.at(-1)!, role: 'witness' })
+  expect(await plan(name, { ...target, nodes, voters: 'witnesses' })).toMatch(expected)
+})

@@ -88,3 +88,18 @@ test.each([
 ])('clients may be refused %s', (_, events, options, expected) => {
   expect(withoutQuorum(viewOf(events, options))).toEqual(expected)
 })
+
+test.each([
+  ['w1', 'n1 n2', false],
+  ['w1', 'w1', true],
+  ['w1', 'n1 n2 n3', true],
+  ['w1 w2 w3', 'n1 n2 w1', false],
+  ['w1 w2 w3', 'w1 w2', true],
+])('if only %s vote, losing %s excuses an outage: %s', (witnesses, lost, isExcused) => {
+  const nodes = `n1 n2 n3 ${witnesses}`
+    .split(' ')
+    .map(name => ({ name, addresses: {}, ...(name.startsWith('w') && { role: 'witness' as const }) }))
+  const losses = lost.split(' ').map(node => off(node, 5, 80))
+  for (const lacks of [[], ['majority']])
+    expect(withoutQuorum(viewOf(losses, { nodes, lacks, voters: 'witnesses' })).length > 0).toBe(isExcused)
+})

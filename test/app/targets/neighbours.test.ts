@@ -1,0 +1,28 @@
+// Without a compose file, the containers beside the nodes are still named as not checked.
+import { expect, test } from 'vitest'
+import { untestedAmong } from '../../../app/targets/containers/neighbours.ts'
+
+const container = (name: string, network: string, host: number, Labels = {}) => ({
+  Id: name,
+  Names: [`/${name}`],
+  Labels,
+  NetworkSettings: { Networks: { [network]: { IPAddress: `192.0.2.${host}` } } },
+})
+
+test("an endpoint, a helper and another network's container are not named", () => {
+  const running = [
+    container('db', 'lab', 1),
+    container('monitor', 'lab', 2),
+    container('proxy', 'lab', 3),
+    container('helper', 'lab', 4, { 'io.haywire.attachment': 'a' }),
+    container('unrelated', 'other', 5),
+  ]
+  const target = {
+    nodes: [{ container: { id: 'db', socket: '' } }],
+    doors: { main: { url: 'tcp://lb:80' } },
+    hostNames: { lb: ['192.0.2.3'] },
+  }
+  expect(untestedAmong(running as never, target as never)).toEqual([
+    { id: 'service/monitor', why: 'neither a node nor an endpoint' },
+  ])
+})
