@@ -127,6 +127,7 @@ onNodes:
   services: [mariadbd|mysqld]
   logs: { failOn: got signal (6|11)|Inconsistency detected }
 onWitnesses:
+  recognize: garbd
   healthCheck: pidof garbd
 # The client connects through a proxy or VIP if the target has such a TCP endpoint, and otherwise to a random node.
 clientCommands:

@@ -18,7 +18,7 @@ import { figureLines } from './figure-lines.ts'
 import { LogQuotes } from './log-quotes.ts'
 import { caseLines } from './plan-lines.ts'
 import { atMost, findingIn, reasonLines } from './reason-lines.ts'
-import { noteLines } from './scope-lines.ts'
+import { noteLines, untestedLine } from './scope-lines.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { changeLines } from './change-lines.ts'
 import { changesToShow } from '../verdict/remaining-changes.ts'
@@ -48,6 +48,7 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   const facts = [
     ...(run.verdict === 'unhealed' ? ['Run `haywire heal` to try again.'] : []),
     ...figureLines(run),
+    ...untestedLine(run.scope),
     ...plantedLine(run),
   ]
   // An unfinished plan is resumed instead, which keeps its results.

@@ -1,7 +1,8 @@
 // Says what a verdict does not cover: in full, or as the notes that fit into the summary of a pass.
+import { isServiceId } from '../../harness/target/untested.ts'
 import { oneLine } from '../redact.ts'
 import { count, sayFirst } from '../say.ts'
-import { notCheckedTitle, type Scope } from '../verdict/scope.ts'
+import { lacking, notCheckedName, notCheckedTitle, type Scope } from '../verdict/scope.ts'
 
 const shownGroups = 6
 
@@ -21,6 +22,12 @@ export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope):
     ...caveats.map(caveat => `note: ${caveat}`),
     ...new Set(tolerances.map(({ name, allows }) => `tolerated: ${allows || name}`)),
   ].map(oneLine)
+}
+
+/** The services that were left out, in one line, because a headline has room only for the most important checks. */
+export function untestedLine({ notChecked }: Scope): string[] {
+  const ids = [...new Set(lacking(notChecked).map(notCheckedName).filter(isServiceId))]
+  return ids.length > 0 ? [oneLine(`not checked: ${sayFirst(ids, 6)}`)] : []
 }
 
 /** How a pass is weaker than it looks. The remedy that ends a note in parentheses is left to the report. */

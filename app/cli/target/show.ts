@@ -49,8 +49,9 @@ function show(target: string, { json = false }: { json?: boolean }): void {
 
 /** The keys that depend on what Haywire has found: witnesses, a proxy, and the nodes' ports. */
 function fitted(written: Record<string, unknown>, { doors, onWitnesses, voters }: GenericTarget): object {
-  const endpoints: Record<string, unknown> = { ...Object(written.endpoints) }
+  const endpoints: Record<string, unknown> = {}
   for (const [name, endpoint] of Object.entries(doors)) {
+    endpoints[name] = Object(written.endpoints)[name]
     if (!('url' in endpoint)) continue
     endpoints[name] ??= endpoint.url
     if (endpoint.ports) endpoints[name] = { ...keysOfEndpoint(endpoints[name]), ports: endpoint.ports }

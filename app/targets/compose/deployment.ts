@@ -36,6 +36,8 @@ const outline = z.object({
   nodes: z.array(node).optional(),
   recognize: pattern.optional(),
   onWitnesses: z.object({ recognize: pattern.optional() }).optional(),
+  activeActive: z.unknown().optional(),
+  workload: z.unknown().optional(),
   doors: z.record(z.string(), z.unknown()).catch({}),
   notApplicable: z.record(z.string(), z.unknown()).catch({}),
 })
@@ -57,7 +59,10 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
   )
   const ofPreset = Object.fromEntries(inherited)
   const wanted = others.filter(service => !isProxy(service) || !isRuledOut(service, written))
-  const entrances = own.length > 0 || inherited.length === 0 ? Object.fromEntries(own) : proxyEndpoint(ofPreset, wanted)
+  // Galera can block a proxy whose connections never log in (max_connect_errors).
+  const mayProbe = !written.activeActive || written.workload !== undefined
+  const addsProxy = own.length === 0 && inherited.length > 0 && mayProbe
+  const entrances = addsProxy ? proxyEndpoint(ofPreset, wanted) : Object.fromEntries(own)
   const doors = { ...written.doors, ...withOwnPorts(ofPreset, dataServices(nodes, services)), ...entrances }
 
   const untested = others.filter(other => !leadsTo(entrances, other)).map(other => asUntested(other, doors))

@@ -11,6 +11,7 @@ import { verdictOf } from '../../../reports/verdict/verdict.ts'
 import { record, viewOf } from '../systems/generic/literal.ts'
 import { fault, heal, sample, sampleSeries } from './literal.ts'
 import { sayPossibleVoters } from '../../../harness/target/untested.ts'
+import { untestedLine } from '../../../reports/terminal/scope-lines.ts'
 
 type Primary = (seconds: number) => boolean
 
@@ -134,7 +135,9 @@ test("the result names the services that were left out, with the user's reason i
   const history = run({ n1, n2: () => false }).map(event =>
     event.type === 'run' ? { ...event, target: { ...event.target, ...deployment } } : event,
   )
-  expect(verdictOf({ history }, glossary()).scope.notChecked.slice(0, 2)).toMatchObject([
+  const { scope } = verdictOf({ history }, glossary())
+  expect(untestedLine(scope)).toEqual(['not checked: service/web'])
+  expect(scope.notChecked.slice(0, 2)).toMatchObject([
     { assertion: 'service/web', why: 'no node' },
     { assertion: 'service/charts', why: 'only monitoring', notApplicable: true },
   ])

@@ -98,6 +98,12 @@ test.for<[string, object, string[], string?]>([
   expect([...('url' in main ? [main.url] : []), ...untestedLines(untestedIn(target))]).toEqual(expected)
 })
 
+test('an arbitrator votes beside the members', () => {
+  const galera = { image: 'galera' }
+  const { nodes, voters } = read('galera', { db1: galera, db2: galera, db3: { ...galera, command: 'garbd -g lab' } })
+  expect([nodes.map(({ role }) => role), voters]).toEqual([[undefined, undefined, 'witness'], undefined])
+})
+
 test('the plan names what is left out', async () => {
   const lines: string[] = []
   await printPlan(read('patroni', { ...pair, web, migrate: web }), [], line => lines.push(line))
