@@ -111,16 +111,24 @@ export function kubectlError({ context, kubeconfig = 'your kubeconfig' }: Kubect
   return new KubectlError(reason, messages[reason] ?? `kubectl: ${said}`)
 }
 
-const servers = new Map<string, URL>()
+interface Server {
+  url: URL
+  /** the name in its certificate, if the kubeconfig gives one */
+  tlsName: string
+}
 
-/** The address of the context's API server. */
-export function serverOf(access: KubectlAccess): URL {
+const servers = new Map<string, Server>()
+
+/** The context's API server. */
+export function serverOf(access: KubectlAccess): Server {
   const key = `${access.context} ${kubeconfigStamp(access)}`
   const known = servers.get(key)
   if (known) return known
-  const written = kubectlSync(access, ['config', 'view', '--minify', '--output=jsonpath={.clusters[0].cluster.server}'])
-  const server = URL.parse(written.includes('://') ? written : `https://${written}`)
-  if (!server) throw new KubectlError('other', `the context ${access.context} has no valid server address`)
+  const output = '--output=jsonpath={.clusters[0].cluster.server} {.clusters[0].cluster.tls-server-name}'
+  const [written = '', tlsName = ''] = kubectlSync(access, ['config', 'view', '--minify', output]).split(' ')
+  const url = URL.parse(written.includes('://') ? written : `https://${written}`)
+  if (!url) throw new KubectlError('other', `the context ${access.context} has no valid server address`)
+  const server = { url, tlsName }
   servers.set(key, server)
   return server
 }
@@ -129,9 +137,19 @@ function argumentsFor(access: KubectlAccess, words: readonly string[]): string[]
   const { context, namespace } = access
   // kubectl takes an empty value to mean the current one.
   if (!context || !namespace) throw new Error('kubectl needs a context and a namespace')
-  // `--raw` drops the path of the server's address, by which a gateway selects the cluster (kubernetes/kubectl#1676).
-  const routed = words[1] === '--raw' ? words.with(2, serverOf(access).pathname.replace(/\/+$/, '') + words[2]) : words
-  return [`--context=${context}`, `--namespace=${namespace}`, ...routed]
+  return [`--context=${context}`, `--namespace=${namespace}`, ...(words[1] === '--raw' ? routed(words, access) : words)]
+}
+
+/**
+ * A gateway selects the cluster by the path of the server's address. With `--raw`, some versions of kubectl drop that
+ * path (kubernetes/kubectl#1676) and others keep it, so it is moved into the request.
+ */
+function routed(words: readonly string[], access: KubectlAccess): readonly string[] {
+  const { url, tlsName } = serverOf(access)
+  const prefix = url.pathname.replace(/\/+$/, '')
+  if (prefix === '') return words
+  // `--server` resets the TLS name.
+  return [...words.with(2, prefix + words[2]), `--server=${url.origin}`, `--tls-server-name=${tlsName}`]
 }
 
 /** A kuberc file could change the defaults of any command. */

@@ -212,7 +212,7 @@ async function whatNeeds({ metadata, status }: Worker, { access, signal }: OnClu
   // Every pod has this variable, such as that of a CI job.
   const pods = process.env.KUBERNETES_SERVICE_HOST ? await podsOn(access.target, metadata.name, signal) : []
   if ([...addresses, ...pods.map(pod => pod.status.podIP)].some(isOwnAddress)) return 'Haywire itself'
-  const server = serverOf(kubernetesOf(access.target)).hostname
+  const server = serverOf(kubernetesOf(access.target)).url.hostname
   const isServer = addresses.some(address => server === address || server === `[${address}]`)
   const isControlPlane = isServer || controlPlaneLabels.some(label => metadata.labels?.[label] !== undefined)
   return isControlPlane ? 'the control plane, through which Haywire observes the cluster' : undefined

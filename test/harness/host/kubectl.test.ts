@@ -29,12 +29,12 @@ test('a server that does not answer is unreachable', async () => {
 })
 
 test.for([
-  ['https://gateway/k8s/clusters/c-1/', '/k8s/clusters/c-1/api/v1'],
+  ['https://gateway/k8s/clusters/c-1/ api', '/k8s/clusters/c-1/api/v1 --server=https://gateway --tls-server-name=api'],
   ['https://api:6443', '/api/v1'],
   ['api:6443', '/api/v1'],
 ])('a raw request to %s goes to %s', async ([server, path]) => {
   const { access, on, folder } = fakeKubectl()
   on('config view', { stdout: server })
-  on('--raw', { script: 'printf %s "$3"' })
+  on('--raw', { script: 'shift 2; printf %s "$*"' })
   expect(await kubectl({ ...access, kubeconfig: `${folder}/config` }, ['delete', '--raw', '/api/v1'])).toBe(path)
 })
