@@ -7,7 +7,7 @@ import { folder, shellCommand } from '../../target/keys/fields.ts'
 import { ordered, ownCommand } from './own-command.ts'
 import { stoppingAtFailure } from '../../text/strict-script.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
-import { usualSettleMs } from './switching.ts'
+import { UnknownPowerState, usualSettleMs } from './switching.ts'
 
 const schema = z.strictObject({
   driver: z.literal('commands').describe('`commands` runs your commands on the test host, with `$HAYWIRE_NODE`.'),
@@ -48,8 +48,7 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
     const printed = (await sh('power', commands.status, signal)).trim()
     const states = printed.split(/\s*\n\s*/).map(stateIn)
     if (states.every(state => state !== undefined)) return states
-    throw new AccessError(
-      'broken',
+    throw new UnknownPowerState(
       `the power command for ${node} must print on or off, but printed ${JSON.stringify(printed)}: ${commands.status}`,
     )
   }
@@ -81,6 +80,22 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
       })
   }
 
+  /** A cloud refuses to start a machine whose status is still `stopping`. */
+  async function onOnceSettled(signal: AbortSignal): Promise<void> {
+    try {
+      await on(signal)
+    } catch (refusal) {
+      if (!((await outlets(signal).catch((error: unknown) => error)) instanceof UnknownPowerState)) throw refusal
+      const observe = async (signal: AbortSignal): Promise<PollResult<undefined>> => ({
+        value: undefined,
+        satisfied: true,
+        observed: await status(signal),
+      })
+      await eventually(`${node} is either on or off`, observe, { within: `${usualSettleMs}ms`, every: '500ms', signal })
+      await on(signal)
+    }
+  }
+
   const dominfo = dominfoFor(commands.off)
 
   return {
@@ -97,7 +112,7 @@ export function commandPower(commands: Omit<z.input<typeof schema>, 'driver'>, n
     ...(freezer === undefined ? {} : { freezer: commandFreezer(freezer, node, sh) }),
     status,
     partlyOff,
-    on,
+    on: onOnceSettled,
     off: async signal => {
       await ordered(sh('power', commands.off, signal), async () => (await status(signal)) === 'off')
     },

@@ -7,7 +7,7 @@ import { maybeSecret } from '../../target/keys/fields.ts'
 import { readSecret } from '../secrets.ts'
 import type { Driver } from './driver.ts'
 import { runProgram, type ProgramResult } from './program.ts'
-import { settleMs, switchedBy } from './switching.ts'
+import { settleMs, switchedBy, UnknownPowerState } from './switching.ts'
 import { throughOutlets } from './outlets.ts'
 import { noAnswerIn } from '../../text/no-answer.ts'
 
@@ -137,10 +137,10 @@ function plugPower(settings: Settings, own: Options, switched: string): Power {
     const isOff = action === 'status' && code === 2 && (said === '' || /\boff\b/i.test(stdout))
     const isUnsure = action === 'status' && (/^Status: (?!ON$)/m.test(stdout) || noAnswerIn(stdout) !== undefined)
     if (isOff || (code === 0 && !isUnsure)) return { isOff, said }
-    throw new AccessError(
-      /timed out|Connection lost/i.test(said) ? 'timeout' : 'broken',
-      `${called}: the action ${action} exited with ${code ?? killedBy}: ${said || 'no output'}`,
-    )
+    const failure = `${called}: the action ${action} exited with ${code ?? killedBy}: ${said || 'no output'}`
+    // EC_STATUS of fencing.py. A refused login is not repeated, because that could lock the account.
+    if (/unable to obtain correct plug status|^Status: (?!ON$|OFF$)/im.test(said)) throw new UnknownPowerState(failure)
+    throw new AccessError(/timed out|Connection lost/i.test(said) ? 'timeout' : 'broken', failure)
   }
 
   return switchedBy(

@@ -7,6 +7,13 @@ import { eventually, NotObserved, type PollResult } from '../../time/eventually.
 
 export type MachineState = PowerState | 'switching on' | 'switching off'
 
+/** The controller answers, but with neither on nor off, as a cloud does while a machine stops. */
+export class UnknownPowerState extends AccessError {
+  constructor(message: string) {
+    super('broken', message)
+  }
+}
+
 export interface Controller {
   /** its name in error messages: `the BMC of node-1 at 192.0.2.11` */
   called: string
@@ -58,6 +65,7 @@ export function switchedBy({ called, state, order }: Controller, settleMs: numbe
         seen = `unknown (${trouble})`
         // Some controllers stop responding briefly after each command. Rethrow, so that an unanswered one is retried.
         if (answer !== undefined || (error instanceof AccessError && error.kind === 'timeout')) throw error
+        if (error instanceof UnknownPowerState) throw error
         return { value: error, satisfied: true, observed: seen }
       }
     }

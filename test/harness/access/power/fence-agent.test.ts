@@ -56,6 +56,15 @@ test.for([
   expect(() => powerBy('fence_dummy', keys)).toThrow(message)
 })
 
+test('a machine that is still stopping is powered on once it has stopped', async () => {
+  const agent = fileWith(`#!/bin/sh
+[ -e "$0.off" ] || { : > "$0.off"; echo 'Failed: Unable to obtain correct plug status' >&2; exit 1; }
+if grep -qx action=on; then : > "$0.on"; fi
+[ -e "$0.on" ] || exit 2`)
+  await powerBy(agent).on(untilEnd())
+  expect(await powerBy(agent).status(untilEnd())).toBe('on')
+})
+
 const missing = missingPrograms(['fence_dummy'])
 
 describe.skipIf(missing)(`Debian's agents ${missing ?? ''}`, () => {

@@ -7,6 +7,7 @@ import { commandPower } from '../../../../harness/access/power/commands.ts'
 import { enginePower } from '../../../../harness/access/power/engine.ts'
 import type { Containers } from '../../../../harness/engine/power.ts'
 import { identityOf } from '../../../../harness/host/process-identity.ts'
+import { runFiles } from '../../../run-files.ts'
 import { until, untilEnd } from '../../../until-end.ts'
 
 /** A container in memory. Its first process has a PID that does not exist, so it always counts as gone. */
@@ -224,4 +225,14 @@ test('a command that has ended, but left a daemon that holds its output, is not 
   stop.abort(new Error('enough'))
   await expect(asked).rejects.toThrow('enough')
   expect(identityOf(daemon)).toBeDefined()
+})
+
+test('a command that is refused while the machine is stopping runs again once it has stopped', async () => {
+  const { folder } = runFiles()
+  const status =
+    'echo >> asked; if [ -e on ]; then echo on; elif [ $(wc -l < asked) -gt 3 ]; then echo off | tee off; ' +
+    'else echo stopping; fi'
+  const power = commandPower({ folder, status, on: 'mv off on', off: ':' }, 'n1')
+  await power.on(untilEnd())
+  expect(await power.status(untilEnd())).toBe('on')
 })
