@@ -25,18 +25,37 @@ export function readFirewall(ruleset: string, ignored?: string): { nft: string; 
   return { nft: fingerprints.join(', '), firewall: rules.map(lineOf) }
 }
 
-/** The elements of named sets are left out: ban lists and rate limits change them all the time. */
+/** Each element of a named set or map counts as a rule, so that it can move with an address. */
 function rulesIn(ruleset: string): Rule[] {
   const rules: Rule[] = []
   let [table, place] = ['', '']
-  for (const line of ruleset.replaceAll(/^\s*elements = \{[^}]*\}/gm, '').split('\n')) {
+  for (const line of ruleset
+    .replaceAll(/^\s*elements = \{((?:"[^"]*"|[^}"])*)\}/gm, (_, list: string) => elementLines(list))
+    .split('\n')) {
     const text = line.trim()
     const [, opened] = /^(.*?) \{(?: #.*)?$/.exec(text) ?? []
     if (opened?.startsWith('table ')) place = table = opened.slice('table '.length)
     else if (opened) place = `${table} ${opened}`
     else if (!/^(?:#.*|\}|)$/.test(text)) rules.push({ table, place, text })
   }
-  return rules
+  const dynamic = new Set(rules.flatMap(dynamicSetsIn))
+  return rules.filter(({ place, text }) => !(text.startsWith('element ') && dynamic.has(place)))
+}
+
+/** nft lists the elements of a hash in any order. */
+function elementLines(list: string): string {
+  const elements = list.match(/(?:"[^"]*"|[^,"])+/g) ?? []
+  return elements
+    .map(element => `element ${element.trim()}`)
+    .sort()
+    .join('\n')
+}
+
+/** The sets whose elements change by themselves: they expire, packets add them, or they are a ban list. */
+function dynamicSetsIn({ table, place, text }: Rule): string[] {
+  if (/^flags .*(?:dynamic|timeout)|^timeout /.test(text) || / (?:f2b-|sshguard|crowdsec)/.test(place)) return [place]
+  const written = text.match(/(?<=\b(?:add|update|delete) @)\S+/g) ?? []
+  return written.flatMap(name => [`${table} set ${name}`, `${table} map ${name}`])
 }
 
 /** The ports of Docker's DNS rules change whenever a container starts, and kube-proxy's chains whenever a pod does. */

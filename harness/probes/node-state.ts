@@ -5,6 +5,7 @@ import { now } from '../time/clock.ts'
 import type { HistoryWriter } from '../history/history.ts'
 import { listDumps } from '../host/crash-dumps.ts'
 import { readRoutes } from '../host/routes.ts'
+import { isHelper, isLasting, readUnits, showServices } from '../host/systemd-units.ts'
 import { databaseDiskOf, type Target } from '../target/target.ts'
 import { isInSubnet } from '../text/ip-address.ts'
 import { readFirewall } from './firewall-rules.ts'
@@ -40,10 +41,16 @@ export interface NodeState {
   addresses: string[]
   /** routes other than those that the kernel derives from addresses and links */
   routes: string[]
+  /** the addresses of each device, under the name that it has in `routes`; absent in old histories */
+  devices?: Record<string, string[]>
   /** disk usage in MiB by mount point, including deleted files that are still open */
   usedMb: Record<string, number>
   /** units enabled at boot; null without systemd */
   enabledUnits: string[] | null
+  /** the services that are meant to keep running; absent without systemd, and in old histories */
+  services?: string[]
+  /** such services that systemd is about to start */
+  startingServices?: string[]
   /** the paths of the entries in the product's folders, and of any missing folders */
   files: string[]
   /** the wall clock's offset from the test host's; 0 if within the measurement error */
@@ -105,6 +112,7 @@ section routes; ip route show table all && { ip -6 route show table all 2>/dev/n
 section links; ${showTopology}
 section room; ${room(target)}
 section units; if command -v systemctl >/dev/null; then units=$(systemctl list-unit-files --plain --no-legend --state=enabled -- $(${linkedUnits}) 2>/dev/null) && { echo "$units" | cut -d' ' -f1; echo ok; }; else echo none; fi
+section services; ${showServices} && echo ok
 section files; failed=; for folder in ${paths.join(' ')}; do if [ -d $folder ]; then find $folder -mindepth 1 -maxdepth 1 || failed=yes; else echo "$folder ${notThere}"; fi; done; [ -n "$failed" ] || echo ok
 ${Object.entries(own)
   .map(([name, command]) => `section ${name}; { ${command}; } && echo ok\n`)
@@ -183,7 +191,18 @@ export function readSurvey(
   { ignoredRules, networks = {}, listed = [] }: SurveyOptions = {},
 ): Pick<
   NodeState,
-  'ours' | 'nft' | 'firewall' | 'addresses' | 'routes' | 'usedMb' | 'enabledUnits' | 'files' | 'stoppedProcesses'
+  | 'ours'
+  | 'nft'
+  | 'firewall'
+  | 'addresses'
+  | 'routes'
+  | 'devices'
+  | 'services'
+  | 'startingServices'
+  | 'usedMb'
+  | 'enabledUnits'
+  | 'files'
+  | 'stoppedProcesses'
 > {
   const sections = new Map(
     text
@@ -193,15 +212,16 @@ export function readSurvey(
         part.slice(0, part.indexOf('\n')),
         part
           .slice(part.indexOf('\n') + 1)
-          .split('\n')
-          .filter(line => line !== ''),
+          .trimEnd()
+          .split('\n'),
       ]),
   )
-  const lines = (name: string): string[] => {
+  const allLines = (name: string): string[] => {
     const found = sections.get(name) ?? []
     if (found.pop() !== 'ok') throw new Error(`${name} could not be read`)
     return found
   }
+  const lines = (name: string): string[] => allLines(name).filter(line => line !== '')
   const all = lines('addresses')
   const topology = new Topology(text, all.filter(line => listed.some(one => line.includes(` ${one}/`))).map(deviceIn))
   const isOwn = (line: string): boolean => !topology.leadsToGuest(deviceIn(line))
@@ -216,19 +236,43 @@ export function readSurvey(
       ),
     ],
     ...(ruleset === undefined ? { nft: null } : readFirewall(ruleset, ignoredRules)),
-    addresses: addresses.flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? []).sort(),
+    addresses: addressesIn(addresses),
+    devices: Object.fromEntries(
+      Array.from(Map.groupBy(addresses, deviceIn), ([device, own]) => [
+        nameOfDevice(device, addresses, networks),
+        addressesIn(own),
+      ]),
+    ),
     routes: routesOf(
       lines('routes')
         .filter(isOwn)
-        .map(route => withNetworkNames(route, addresses, networks)),
+        .map(route => route.replaceAll(/(?<= dev )\S+/g, device => nameOfDevice(device, addresses, networks))),
     ),
     usedMb: roomOf(lines('room')),
     enabledUnits: sections.get('units')?.at(-1) === 'none' ? null : lines('units').sort(),
+    ...servicesIn(allLines('services').join('\n')),
     files: lines('files').sort(),
     stoppedProcesses: lines('stopped')
       .flatMap(line => /^\d+ \((.*)\) T /.exec(line)?.[1] ?? [])
       .sort(),
     ...readOwn(lines),
+  }
+}
+
+function addressesIn(lines: string[]): string[] {
+  return lines.flatMap(line => /\sinet6? (\S+)/.exec(line)?.[1] ?? []).sort()
+}
+
+function servicesIn(shown: string): Pick<NodeState, 'services' | 'startingServices'> {
+  const units = readUnits(shown)
+  if (units.length === 0) return {}
+  const lasting = units.filter(unit => isLasting(unit) && !isHelper(unit))
+  const thoseIn = (states: RegExp): string[] =>
+    lasting.flatMap(({ Id = '', SubState = '' }) => (states.test(SubState) ? Id : [])).sort()
+  // systemd lists a dead unit only if a job is queued for it.
+  return {
+    services: thoseIn(/^(?:running|reload)/),
+    startingServices: thoseIn(/^(?:start|condition|auto-restart|dead)/),
   }
 }
 
@@ -238,15 +282,13 @@ function deviceIn(line: string): string {
 }
 
 /** `addresses`: the lines of `ip -o addr`. */
-function withNetworkNames(route: string, addresses: string[], networks: Record<string, string>): string {
-  return route.replaceAll(/(?<= dev )\S+/g, device => {
-    // The engine may give the container another address of the same subnet.
-    const subnets = addresses
-      .filter(line => deviceIn(line) === device)
-      .flatMap(line => /\sinet6? ([0-9a-f.:]+\/\d+)/.exec(line)?.[1] ?? [])
-    const [network] = Object.entries(networks).find(([, own]) => subnets.some(subnet => isInSubnet(own, subnet))) ?? []
-    return network === undefined ? device : `(${network})`
-  })
+function nameOfDevice(device: string, addresses: string[], networks: Record<string, string>): string {
+  // The engine may give the container another address of the same subnet.
+  const subnets = addresses
+    .filter(line => deviceIn(line) === device)
+    .flatMap(line => /\sinet6? ([0-9a-f.:]+\/\d+)/.exec(line)?.[1] ?? [])
+  const [network] = Object.entries(networks).find(([, own]) => subnets.some(subnet => isInSubnet(own, subnet))) ?? []
+  return network === undefined ? device : `(${network})`
 }
 
 /** Ignores link-local and router-advertised routes, which change by themselves. */

@@ -3,6 +3,7 @@ import type { Check, ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, isRecord } from '../analysis/evidence.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
+import { lostServices } from '../analysis/lost-services.ts'
 import { linesOf, movedLines, surplus, type MovableField } from '../analysis/moved-state.ts'
 import { auditsOf, type Audit } from '../analysis/node-state.ts'
 import { atTime, limitOf, listed, type AppliedLimit } from '../analysis/say.ts'
@@ -217,6 +218,11 @@ function compare(
   if (growth && told('usedMb')) compareSection('usedMb', disks(growth))
   for (const [field, section] of Object.entries(sections)) compareSection(field, section)
   compareSection('enabledUnits', units)
+  const lost = lostServices(auditsOf(view), audit)
+  const problem = describeChanges('running services', lost, [])
+  if (problem && (view.end?.error !== undefined || auditsOf(view).some(other => !other.before || !other.after)))
+    missing.push(finding(`${node} no longer runs ${listed(lost)}, which may be moving to another node`, after.t))
+  else if (told('services')) compareSection('services', { read: listOf, problem: () => problem })
   compareSection('files', sameList('files of the product'))
   if (isClockUnclear(view, audit) && !renewed.includes('clockOffsetMs'))
     missing.push(finding(`the clock of ${node} was read too slowly to tell if it moved`))

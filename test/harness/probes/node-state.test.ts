@@ -27,7 +27,10 @@ const readSurvey = (text, sql = true) => readAnySurvey(text, lines => nodeState.
 
 function survey(
   parts: Partial<
-    Record<'ours' | 'nft' | 'addresses' | 'routes' | 'room' | 'cib' | 'units' | 'files' | 'slots' | 'stopped', string>
+    Record<
+      'ours' | 'nft' | 'addresses' | 'routes' | 'room' | 'cib' | 'units' | 'services' | 'files' | 'slots' | 'stopped',
+      string
+    >
   > = {},
 ): string {
   const whole = {
@@ -40,6 +43,7 @@ function survey(
     room: '4194304 /\n1048576 /var/lib/a disk\nok\n',
     cib: `${cib()}ok\n`,
     units: 'sshd.service\npcsd.service\nok\n',
+    services: 'ok\n',
     files: '/var/lib/db/15\nok\n',
     slots: 'ok\n',
     stopped: '1 (systemd) S 0 1\n412 (a name (with T)) S 1 412\nok\n',
@@ -56,6 +60,7 @@ test('a node as it should be', () => {
     nft: '',
     firewall: [],
     addresses: ['10.0.0.12/24', '10.0.0.5/24'],
+    devices: { eth0: ['10.0.0.12/24', '10.0.0.5/24'] },
     routes: ['10.9.0.0/16 via 10.0.0.7 dev eth0', 'default via 10.0.0.1 dev eth0'],
     usedMb: { '/': 4096, '/var/lib/a disk': 1024 },
     constraints: [
@@ -167,7 +172,7 @@ describe('the firewall', () => {
     expect(fingerprint(`${docker}ok\n`)).toBe(fingerprint(`${docker.replace('dport 53', 'dport 40001')}ok\n`))
   })
 
-  test('is recorded without the elements of sets, and without the rules that the target ignores', () => {
+  test('is recorded with the elements of sets, and without the rules that the target ignores', () => {
     const nft = `table inet filter {
 	set banned {
 		type ipv4_addr
@@ -187,7 +192,24 @@ ok
     expect(readAnySurvey(survey({ nft }), () => ({}), { ignoredRules: 'KUBE-' }).firewall).toEqual([
       'inet filter chain input: tcp dport { 22, 80 } accept',
       'inet filter set banned: type ipv4_addr',
+      ...[1, 2, 3].map(host => `inet filter set banned: element 192.0.2.${host}`),
     ])
+  })
+
+  test.for<[string, string, string, boolean]>([
+    ['filter', 'flags interval', 'ip saddr @peers accept', true],
+    ['filter', 'flags interval,timeout', '', false],
+    ['filter', 'flags dynamic', '', false],
+    ['filter', 'timeout 1m', '', false],
+    ['filter', '', 'add @peers { ip saddr }', false],
+    ['f2b-table', '', '', false],
+  ])('in the table %s, a set with %j and the rule %j is compared: %s', ([table, flags, rule, isCompared]) => {
+    const having = (ports: string): unknown =>
+      fingerprint(
+        `table ip ${table} {\nset peers {\n${flags}\nelements = { ${ports} }\n}\nchain in {\n${rule}\n}\n}\nok\n`,
+      )
+    expect(having('1, 2')).toBe(having('2,\n 1'))
+    expect(having('1, 2') !== having('1')).toBe(isCompared)
   })
 
   test('is null where there is no nft', () => {
@@ -226,7 +248,7 @@ test("a worker's state leaves out what follows its pods", () => {
     addresses: ['2: eth0 inet 10.0.0.1/24 scope global', '4: veth1a inet 10.244.1.1/32 scope global'],
     routes: ['10.244.1.5 dev veth1a scope host', '10.9.0.0/24 dev eth1'],
     links: [veth('eth0', 0), veth('eth1', 0), veth('veth1a', 1)],
-    ...Object.fromEntries(['room', 'units', 'files', 'stopped'].map(name => [name, []])),
+    ...Object.fromEntries(['room', 'units', 'services', 'files', 'stopped'].map(name => [name, []])),
   }
   const text = Object.entries(sections).flatMap(([name, lines]) => [`== ${name}`, ...lines, 'ok'])
   expect(readAnySurvey(text.join('\n'), () => ({}), { listed: ['10.0.0.1'] })).toMatchObject({
@@ -234,4 +256,24 @@ test("a worker's state leaves out what follows its pods", () => {
     addresses: ['10.0.0.1/24'],
     routes: ['10.9.0.0/24 dev eth1'],
   })
+})
+
+test('services that come and go by themselves are not recorded', () => {
+  const units = [
+    'Id=web.service',
+    'Id=late.service SubState=start-pre',
+    'Id=ending.service SubState=stop-sigterm',
+    'Id=firewalld.service Type=dbus WantedBy=multi-user.target',
+    'Id=packagekit.service Type=dbus',
+    'Id=backup.service TriggeredBy=backup.timer',
+    'Id=libvirtd.service TriggeredBy=libvirtd.socket',
+    'Id=user@0.service',
+    'Id=run-1.service Transient=yes',
+    'Id=rpc-statd.service UnitFileState=static',
+  ].map(unit => `SubState=running\n${unit.replaceAll(' ', '\n')}\n`)
+  expect(readSurvey(survey({ services: `${units.join('\n')}ok\n` }))).toMatchObject({
+    services: ['firewalld.service', 'web.service'],
+    startingServices: ['late.service'],
+  })
+  expect(() => readSurvey(survey({ services: '' }))).toThrow('services could not be read')
 })

@@ -5,8 +5,8 @@ import { auditsOf, type RecordedNodeState } from '../../../checks/analysis/node-
 
 export const leakedState: LeakedStateFacts = {
   statement:
-    "Each node's firewall, addresses, routes, enabled services, clock, power, processes and free disk space are as before, " +
-    'and Haywire left nothing behind.',
+    "Each node's firewall, addresses, routes, enabled and running services, clock, power, processes and free disk " +
+    'space are as before, and Haywire left nothing behind.',
   moves: { addresses: movedIn, unsaid: 'the scenario ended before the cluster had recovered' },
   rulesMove: true,
   sections: {},

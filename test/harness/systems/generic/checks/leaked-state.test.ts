@@ -87,3 +87,43 @@ test.each([
   ]
   expect(noLeakedState(leakedState).judge({ ...viewOf({}, ...events), run: undefined })).toMatchObject({ verdict })
 })
+
+function verdictOn(before: object[], after: object[], error?: string): string {
+  const events = Object.entries({ before, after }).map(([at, states], turn) =>
+    states.map((state, index) =>
+      sample(1 + turn, 'residue', { at, ...rest, addresses: [], ...state }, { node: [primary, 'n2'][index] }),
+    ),
+  )
+  const end = { t: 3000, type: 'scenario', phase: 'end', scenario: 'any/literal', error } as const
+  return noLeakedState(leakedState).judge({ ...viewOf({}, ...events), run: undefined, end }).verdict
+}
+
+const [runs, idle] = [{ services: ['web.service'] }, { services: [] }]
+
+test.for<[string, object[], object[], string, string?]>([
+  ['stays down on one node', [runs, runs], [idle, runs], 'fail'],
+  ['moves', [runs, idle], [idle, runs], 'pass'],
+  ['is lost on its way', [runs, idle], [idle, idle], 'fail'],
+  ['may still be on its way', [runs, idle], [idle, idle], 'unknown', 'interrupted'],
+  ['is still starting', [runs, runs], [{ ...idle, startingServices: runs.services }, runs], 'pass'],
+  ['was not read afterwards', [runs, runs], [{}, runs], 'unknown'],
+])('a service %s', ([, before, after, verdict, error]) => {
+  expect(verdictOn(before, after, error)).toBe(verdict)
+})
+
+test.for<[string, string, string]>([
+  ['10.0.0.2/24', 'via 10.0.0.254 dev ens3', 'pass'],
+  ['10.0.0.2/24', 'via 10.0.0.253 dev ens3', 'fail'],
+  ['10.0.0.2/24', 'via 10.0.0.254 dev eth0', 'fail'],
+  ['10.0.1.2/24', 'via 10.0.1.254 dev ens3', 'pass'],
+])('a route moves to the node with %s on ens3, and goes %s: %s', ([own, path, verdict]) => {
+  const vip = '10.0.0.9/24'
+  const node = (device: string, addresses: string[], ...routes: string[]): object => ({
+    addresses,
+    devices: { [device]: addresses },
+    routes,
+  })
+  const before = [node('eth0', ['10.0.0.1/24', vip], route), node('ens3', [own])]
+  const after = [node('eth0', ['10.0.0.1/24']), node('ens3', [own, vip], `default ${path} src 10.0.0.9`)]
+  expect(verdictOn(before, after)).toBe(verdict)
+})
