@@ -5,8 +5,17 @@ onNodes:
   env:
     VIP: { required: the virtual IP address }
   # Ask the kernel, because a keepalived that is killed leaves the address behind.
-  isPrimary: ip -o address show to "${VIP%/*}" | grep -q .
-  healthCheck: pidof keepalived
+  isPrimary: |
+    addresses=$(ip -o address show to "${VIP%/*}") || exit 125
+    [ -n "$addresses" ]
+  healthCheck: |
+    pids=$(pidof keepalived) || exit
+    for pid in $pids; do
+      if grep -qs '^State:.T' "/proc/$pid/status"; then
+        echo 'keepalived is paused' >&2
+        exit 1
+      fi
+    done
   stop: systemctl stop keepalived
   start: systemctl start keepalived
   services: [keepalived]

@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
 import { presetCalled } from './commands.ts'
 
+const votes = `alias corosync-quorumtool="printf 'Expected votes:   3\\nTotal votes:      3\\n'; :"`
+
 describe('DRBD', () => {
   const { onNodes, run } = presetCalled('drbd')
   const folder = mkdtempSync(join(tmpdir(), 'haywire-drbd-'))
@@ -35,7 +37,8 @@ exists -`
   ])('%#: $says', ({ proc = 'version: 9.2.8 (api:2)\n', events = '', cib = '', VIP = '', says }) => {
     const files = { drbd: proc, 'cib.xml': cib, fib_trie: 'Main:\n  |-- 192.0.2.10\n' }
     for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text)
-    const script = `drbdsetup() { echo '${events}'; }
+    const script = `${votes}
+      drbdsetup() { echo '${events}'; }
       (${onNodes.isPrimary}) && echo primary; (${onNodes.healthCheck}) && echo healthy; ${onNodes.replicatesFrom}`
     const variables = { READ_DRBD: inFolder(onNodes.env.READ_DRBD), VIP, HAYWIRE_NODE: 'a', HAYWIRE_NODES: 'a b' }
     expect(run(inFolder(script), variables).stdout.trim().replaceAll('\n', ' ')).toBe(says)
@@ -43,14 +46,18 @@ exists -`
 })
 
 describe('Pacemaker', () => {
-  const { onNodes, faults, run } = presetCalled('pacemaker')
-  const status = `crm_mon() { echo '<current_dc with_quorum="true"/>
+  const { onNodes, checks, faults, run } = presetCalled('pacemaker')
+  const status = `${votes}
+  crm_node() { echo db-10; }
+  crm_resource() { echo '<rsc_colocation id="together" rsc="vip" with-rsc="db-clone"/>'; }
+  crm_mon() { echo '<current_dc with_quorum="true"/>
     <node name="db-10" id="1" online="true" pending="false"/>
     <node name="db-1.example.org" id="2" online="true" pending="false"/>
     <clone id="db-clone" failed="false">
       <resource id="db" role="Promoted" active="true"/>
     </clone>
-    <resource id="unused" role="Stopped" active="false"/>'; }`
+    <resource id="unused" role="Stopped" active="false"/>
+    <ban id="away" resource="fence" node="db-10" weight="-1000000"/>'; }`
 
   test.for<[string, string, string]>([
     ['', '', ''],
@@ -58,10 +65,34 @@ describe('Pacemaker', () => {
     ['online="true', 'online="false', 'a node is down'],
     ['failed="false', 'failed="true', 'db-clone has failed'],
     ['active="true', 'active="false', 'a part of db-clone is not running'],
-    ['db-clone', 'other', 'Pacemaker has no resource db-clone: check onNodes.env.RESOURCE'],
+    ['votes:      3', 'votes: 2', 'Corosync has 2 of 3 votes: a node or the quorum device is down'],
+    ['id="db-clone', 'id="other', 'Pacemaker has no resource db-clone: check onNodes.env.RESOURCE'],
   ])('health if %j becomes %j', ([from, to, problem]) => {
     const ended = run(`${status.replace(from, to)}\n${onNodes.healthCheck}`, { RESOURCE: 'db-clone' })
     expect([ended.status, ended.stderr.trim()]).toEqual([problem ? 1 : 0, problem])
+  })
+
+  test.for([
+    [102, 1],
+    [4, 125],
+  ])('if crm_mon exits %i, the health check exits %i', ([code, answer]) => {
+    expect(run(`crm_mon() { return ${code}; }\n${onNodes.healthCheck}`).status).toBe(answer)
+  })
+
+  test.for<[string, string, string]>([
+    ['', '', ''],
+    ['with_quorum', 'maintenance-mode', 'Pacemaker is in maintenance mode'],
+    ['id="1"', 'maintenance="true"', 'db-10 is in maintenance mode'],
+    ['id="1"', 'standby="true"', 'db-10 is in standby'],
+    ['id="2"', 'standby="true"', ''],
+    ['failed', 'managed', 'Pacemaker does not manage db-clone'],
+    ['"fence"', '"db"', 'the constraint away bans db-10'],
+    ['"fence"', '"vip"', 'the constraint away bans db-10'],
+    ['fence" node="db-10" weight="-1000000', 'db" node="db-10" weight="-50', ''],
+  ])('the precondition if %j becomes %j', ([from, to, problem]) => {
+    const script = `set -e\n${status.replace(from, to)}\n${checks['pacemaker-can-fail-over']?.command}`
+    const ended = run(script, { RESOURCE: 'db-clone' })
+    expect([ended.status, ended.stderr.trim().split(',')[0]]).toEqual([problem ? 1 : 0, problem])
   })
 
   test("a switchover moves the promoted role, and uses Pacemaker's name of the node", () => {
