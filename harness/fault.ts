@@ -63,6 +63,8 @@ export interface FaultKind<P = unknown> {
   usesPodNetwork?: true
   /** it removes its node's pod, and is over for that node when the replacement starts */
   removesPod?: true
+  /** Set if it stops services. Its heal then also restarts the services that went down with them. */
+  stops?(parameters: P): StoppedUnits | undefined
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
@@ -114,6 +116,13 @@ export interface FaultKind<P = unknown> {
   heal(parameters: P, node: string, context: FaultContext): Promise<string | void>
   proveHealed(parameters: P, node: string, context: FaultContext): Promise<Proof>
   /**
+   * Called after the heal. Returns the reason if the node now shows that the fault was milder than it claims, which
+   * makes the run inconclusive. `sinceMs` is the `performance.now()` of its request.
+   */
+  disprove?:
+    | ((sinceMs: number, node: string, context: Pick<FaultContext, 'access' | 'signal'>) => Promise<string | undefined>)
+    | undefined
+  /**
    * Called after all faults are healed. Returns a further action, such as a restart, if the heal needs one to take
    * effect.
    */
@@ -128,6 +137,9 @@ export interface FaultKind<P = unknown> {
   /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
   undo(parameters: P, node: string, lease: string, target?: Target): string
 }
+
+/** The systemd units that a fault stops directly, or `any` if that is up to a user's command. */
+export type StoppedUnits = string[] | 'any'
 
 /** In a dry run, it stands for the id that a fault gets when it is injected. */
 export const anyLease = 'LEASE'

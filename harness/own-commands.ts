@@ -74,6 +74,13 @@ export function lacksShell(target: Target, name: string): boolean {
   return target.system === 'described' && node !== undefined && !hasShell(node)
 }
 
+/** Whether it is a machine, not a container or a pod, on which `shellOn` runs scripts. */
+export function hasMachineShell(target: Target, name: string): boolean {
+  const node = target.nodes.find(one => one.name === name)
+  if (!node || node.container || node.pod) return false
+  return node.root !== undefined || (target.system === 'described' && hasShell(node))
+}
+
 /** Rejects unless such a node takes a login, or answers on the network if it has none. A console gets no input. */
 export async function requireAnswer(access: Access, name: string, signal: AbortSignal): Promise<void> {
   const { ssh, unwrapped } = nodeOf(access.target, name) ?? {}

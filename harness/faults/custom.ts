@@ -73,6 +73,7 @@ export const customKind: FaultKind<CustomFault> = {
   name: 'custom',
   what: 'A fault of your own: commands from defineFault, or from `faults` in the target file.',
   effect: ({ effect }) => effect,
+  stops: ({ effect }) => (effect === 'stopped' ? 'any' : effect === 'hurt' ? [] : undefined),
   keepsPower: true,
   needs: [],
   needsPerson: ({ commands }) => Object.values(commands).some(step => taskOf(step) !== undefined),

@@ -28,6 +28,7 @@ import {
 } from './journal.ts'
 import { bootLimitMs, faultLimitMs, servesAgainWithinMs } from './limits.ts'
 import type { Ownership } from './ownership.ts'
+import { restartServices } from './running-services.ts'
 import { either, limited } from '../time/deadline.ts'
 import { isAlive } from '../host/process-identity.ts'
 import type { Target } from '../target/target.ts'
@@ -400,7 +401,7 @@ export async function healLease(
         // Its proof needs a disk that the cluster software may have to mount, or that software itself.
         if (effect === 'restarted' || (effect === 'off' && fault.custom))
           await afterBoot.require(fault.node, context.signal)
-        return { said, proof: await kind.proveHealed(fault.parameters, fault.node, context) }
+        return { said, proof: await proveWithServices(kind, fault, journal, context) }
       },
     )
     if (!proof.proven)
@@ -421,6 +422,23 @@ export async function healLease(
     const then = needsAfterBoot ? `; ${sayAfterBootByHand(fault.node)}` : ''
     throw new NotHealed(`${fault.title} is not healed: ${why}\n  by hand: ${undo}${then}`, { cause })
   }
+}
+
+/** The proof may wait for a service that went down with the fault, and another may need what the proof waits for. */
+async function proveWithServices(
+  kind: FaultKind,
+  { parameters, node }: Fault,
+  journal: Journal,
+  context: FaultContext,
+): Promise<Proof> {
+  const stopped = kind.stops?.(parameters)
+  if (!stopped) return kind.proveHealed(parameters, node, context)
+  const started = await restartServices(stopped, journal, context)
+  const proof = await kind.proveHealed(parameters, node, context)
+  started.push(...(await restartServices(stopped, journal, context)))
+  if (!proof.proven || started.length === 0) return proof
+  const units = [...new Set(started)].join(', ')
+  return { proven: true, evidence: `${proof.evidence}; Haywire started ${units}, which the fault had taken down` }
 }
 
 /** Retries while the node is unreachable, as a watchdog or its peers may have rebooted it. */

@@ -41,7 +41,14 @@ export type NewJournalEntry =
       deadlineNs: string
       deadlineUtc: string
     }
-  | { type: 'lease'; id: string; phase: 'injecting'; by: Healer; parameters: unknown }
+  | {
+      type: 'lease'
+      id: string
+      phase: 'injecting'
+      by: Healer
+      parameters: unknown
+      running?: JournalLease['running']
+    }
   | { type: 'lease'; id: string; phase: Exclude<LeasePhase, 'requested' | 'injecting'>; by: Healer; detail?: string }
   /** a process, with its files, that must not outlive the run; `node` is absent for the test host */
   | {
@@ -81,6 +88,17 @@ export interface JournalLease {
   /** the last healer that started to heal it */
   healer?: Healer
   wasProven?: true
+  /** before a fault that stops services: what ran on its node and on that node's peers */
+  running?: Record<string, RunningServices> | undefined
+}
+
+export interface RunningServices {
+  boot: string
+  /** when the newest service started, in µs on the node's monotonic clock */
+  lastStart: number
+  units: string[]
+  /** the units that a cluster manager has started */
+  resources: string[]
 }
 
 export interface JournalProcess extends ProcessIdentity {
@@ -265,6 +283,7 @@ export function parseJournal(text: string): JournalState {
     lease.phase = entry.phase
     disturbedMs = Date.parse(entry.utc)
     if (entry.phase === 'injecting') lease.fault = { ...lease.fault, parameters: entry.parameters }
+    if (entry.phase === 'injecting' && entry.running) lease.running = entry.running
     if (entry.phase === 'proven') lease.wasProven = true
     if (entry.phase === 'healing') lease.healer = entry.by
   }

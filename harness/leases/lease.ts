@@ -21,6 +21,7 @@ import { noted, type Journal } from './journal.ts'
 import { defaultDeadlineMs, faultLimitMs, healingLimitMs, inspectionTimeoutMs, usualLength } from './limits.ts'
 import type { Ownership } from './ownership.ts'
 import type { BootWatch, WatchedFault } from './power-watch.ts'
+import { recordServices } from './running-services.ts'
 import { now } from '../time/clock.ts'
 import { limited } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
@@ -327,9 +328,10 @@ class OpenLease implements Lease {
       const unsafe = whyNotOnPod(fault, access.target)
       if (unsafe !== undefined) throw new Error(unsafe)
       await this.#options.power?.afterBoot.begin(context.signal)
+      const running = kind.stops?.(fault.parameters) && (await recordServices(fault.node, journal, context))
       const parameters = kind.prepare ? await kind.prepare(fault.parameters, fault.node, context) : fault.parameters
       this.fault = { ...fault, parameters }
-      journal.append({ type: 'lease', id, phase: 'injecting', by: 'harness', parameters }, { durable: true })
+      journal.append({ type: 'lease', id, phase: 'injecting', by: 'harness', parameters, running }, { durable: true })
       // Confirm last: with the journal entry above, another test host can undo the fault.
       await this.#options.ownership?.confirm()
     } catch (cause) {
@@ -420,6 +422,14 @@ class OpenLease implements Lease {
       throw new NotProven(
         `${this.fault.title}: it may have ended before it was healed (${endedEarly}), so the result is inconclusive`,
       )
+    if (this.#provenAtMs > 0) await this.#requireNotDisproven(signal)
+  }
+
+  async #requireNotDisproven(signal = new AbortController().signal): Promise<void> {
+    const { access, kinds } = this.#options
+    const { kind, node, title } = this.fault
+    const why = await kinds[kind]?.disprove?.(this.#requestedAtMs, node, { access, signal })
+    if (why !== undefined) throw new NotProven(`${title}: not proven, so the result is inconclusive: ${why}`)
   }
 
   /** Why the fault may have ended before it was healed, or undefined if it is still active. */

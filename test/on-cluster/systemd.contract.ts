@@ -3,28 +3,33 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { arm, disarm, undoFile, whetherArmed } from '../../harness/faults/armed-undo.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
 import { throttleCpu, throttleCpuKind } from '../../harness/faults/node/throttle-cpu.ts'
+import { healOpenLeases } from '../../harness/leases/heal.ts'
+import { stopNode, stopNodeKind } from '../../harness/systems/generic/faults/stop-node.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { inject, output } from '../harness/faults/sandbox.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
+import { runFiles } from '../run-files.ts'
 import { nodes, target } from './cluster.ts'
 
-const [node = ''] = nodes
+const [node = '', peer = ''] = nodes
 const access = accessTo(target)
 afterAll(() => access.close())
-const sh = (command: string): Promise<string> => output(access.root(node), command)
+const sh = (command: string, on = node): Promise<string> => output(access.root(on), command)
 const lease = 'a1b2c3d4'
 const unitsOfLease = `systemctl list-units --all --plain --no-legend 'haywire-${lease}*'`
 
 /** Installs a unit until the test ends. */
-async function withUnit(name: string, settings: string): Promise<void> {
+async function withUnit(name: string, settings: string, on = node): Promise<void> {
   const folder = '/run/systemd/system'
   onTestFinished(async () => {
     await sh(
       `systemctl stop ${name}; rm -f ${folder}/${name} /run/systemd/system/*.wants/${name}; systemctl daemon-reload`,
+      on,
     )
   })
   await sh(
     `printf '[Service]\\nExecStart=/bin/sleep 600\\n${settings}\\n' > ${folder}/${name}; systemctl daemon-reload`,
+    on,
   )
 }
 
@@ -56,6 +61,41 @@ test('a killed unit that no boot would start is left to the cluster', async () =
   await sh('systemctl start resource')
   await (await inject(access, killProcessKind, killProcess(node, 'resource'))).heal()
   expect(await sh('systemctl is-active resource; :')).toBe('failed')
+})
+
+test('a heal from the journal restarts what a stop took down, but nothing that the cluster manages', async () => {
+  await withUnit('members.service', '', peer)
+  await withUnit('members.service', '')
+  const everywhere = { vote: 'Requires=members', monitor: 'BindsTo=vote', clone: 'Requires=members' }
+  for (const [name, needs] of Object.entries(everywhere))
+    await Promise.all(nodes.map(on => withUnit(`${name}.service`, `[Unit]\\n${needs}.service`, on)))
+  const dropIns = '/run/systemd/system/clone.service.d'
+  onTestFinished(async () => void (await sh(`rm -r ${dropIns}`)))
+  await sh(`mkdir ${dropIns}; echo '[Unit]' > ${dropIns}/50-pacemaker.conf`)
+  await withUnit('of-primary.service', '[Unit]\\nPartOf=members.service')
+  await withUnit('agent.service', '[Install]\\nWantedBy=multi-user.target')
+  await sh('systemctl start monitor clone', peer)
+  await sh('systemctl enable --runtime agent; systemctl start monitor clone of-primary agent')
+
+  const files = runFiles()
+  const kind = { ...stopNodeKind, prove: async () => ({ proven: true, evidence: '' }) as const }
+  const commands = { stop: 'systemctl stop members agent', start: 'systemctl start members' }
+  await inject(access, kind, stopNode(node, commands), files)
+  expect(await healOpenLeases({ ...files, access, kinds: { [kind.name]: kind }, by: 'guardian' })).toEqual({
+    healed: [expect.stringContaining('Haywire started agent.service, vote.service, monitor.service, which')],
+    left: [],
+  })
+  expect(await sh('systemctl is-active monitor clone of-primary; :')).toBe('active\ninactive\ninactive')
+})
+
+test("a kill by name hits only the unit with the endpoint's port, and the heal starts that unit", async () => {
+  await withUnit('other.service', 'ExecStart=\\nExecStart=/usr/bin/python3 -m http.server 81')
+  await sh('systemctl start other')
+  const pidOf = (unit: string): Promise<string> => sh(`systemctl show --value -p MainPID ${unit}`)
+  const [web, other] = await Promise.all(['web', 'other'].map(pidOf))
+  await (await inject(access, killProcessKind, killProcess(node, 'python3'))).heal()
+  expect(await pidOf('other')).toBe(other)
+  expect([web, '0']).not.toContain(await pidOf('web'))
 })
 
 test('a real-time unit that a failover may start prevents a CPU quota', async () => {

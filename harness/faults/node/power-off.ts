@@ -8,6 +8,7 @@ import { eventually } from '../../time/eventually.ts'
 import type { Fault, FaultKind, FaultPlan } from '../../fault.ts'
 import { inspectWorkerPower, withWorkers, type PowerOff } from '../kubernetes/worker-power-off.ts'
 import { requireRestorable, proofOf } from '../on-node.ts'
+import { cleanShutdownSince } from './clean-shutdown.ts'
 import { deviceOf, isPod, isSwitchedByHand, type Target } from '../../target/target.ts'
 
 /** How long a node must not answer to count as silent, in ms: a hundred times what a LAN needs. */
@@ -121,6 +122,8 @@ export const powerOffKind: FaultKind<PowerOff> = withWorkers({
       }),
     )
   },
+
+  disprove: cleanShutdownSince,
 
   plan: (_parameters, node, target) => plannedPowerOff(node, target),
 

@@ -29,6 +29,7 @@ export function shutDown(node: NodeLike): Fault<PowerOff> {
 
 export const shutDownKind: FaultKind<PowerOff> = {
   ...powerOffKind,
+  disprove: undefined,
   name: 'shut-down',
   graceful: true,
   what: 'Shuts a node down gracefully (systemctl poweroff, or docker stop).',

@@ -70,9 +70,11 @@ const killing = alsoInContainers<KillProcess>({
   name: 'kill-process',
   what: 'Kills a service on a node with SIGKILL.',
   details:
-    'Kills all processes of its systemd unit, or all with the given names. Healing starts the unit if it is ' +
-    'enabled at boot and still down. Everything else is left to the product.',
+    'Kills all processes of its systemd unit, or those of one instance with the given names. Healing starts the unit ' +
+    'if it is enabled at boot and still down, and the units that stopped with it. ' +
+    'Everything else is left to the product.',
   effect: () => 'hurt',
+  stops: ({ found }) => found?.service.inUnits ?? [],
   needs: ['root-shell'],
   step: faultStep({
     parameters: { process: takes.listOf(takes.text), argument: optional(takes.text) },

@@ -65,7 +65,8 @@ export const pauseProcessKind: FaultKind<PauseProcess> = alsoInPods<PauseProcess
   name: 'pause-process',
   what: 'Pauses a service on a node with SIGSTOP. Healing resumes it with SIGCONT.',
   details:
-    'Pauses all processes of its systemd unit, or all with the given names. The kernel still accepts connections.',
+    'Pauses all processes of its systemd unit, or those of one instance with the given names. ' +
+    'The kernel still accepts connections.',
   effect: () => 'hurt',
   needs: ['root-shell'],
   step: faultStep({

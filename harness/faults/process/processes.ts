@@ -4,6 +4,8 @@ import { message } from '../../message.ts'
 import { eventually } from '../../time/eventually.ts'
 import type { FaultContext } from '../../fault.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
+import { readUnits, startsAtBoot } from '../../host/systemd-units.ts'
+import { otherInstances, requireTestedUnit, type InstanceAccess, type TopProcess } from './instances.ts'
 import { asRoot, type NodeAccess } from '../on-node.ts'
 
 export interface SystemdUnit {
@@ -22,6 +24,10 @@ export interface Service {
   unit?: SystemdUnit
   /** the PID namespaces in which its processes were found; processes of the same name elsewhere are unrelated */
   namespaces?: string[]
+  /** the units in which its processes were found by name */
+  inUnits?: string[]
+  /** other instances of the program, which the fault must not hit */
+  spared?: TopProcess[]
 }
 
 export class IsFirstProcess extends Error {}
@@ -74,15 +80,11 @@ async function findService(
     `if [ -d /run/systemd/system ]; then systemctl show -p Id -p ActiveState -p ControlGroup -p UnitFileState -p WantedBy -- ${quote(name)}; fi`,
     context,
   )
-  const property = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(shown)?.[1] ?? ''
-  const controlGroup = property('ControlGroup')
+  const [unit = {}] = readUnits(shown)
+  const { Id: id = '', ActiveState: state = '', ControlGroup: controlGroup = '' } = unit
   // The root control group is everything: a unit without one of its own has no processes.
-  const active = ['active', 'activating', 'reloading'].includes(property('ActiveState')) && controlGroup.length > 1
-  // Debian's PostgreSQL clusters are `enabled-runtime`. A SysV script is `generated` whether or not a boot starts it.
-  const state = property('UnitFileState')
-  const enabled =
-    ['enabled', 'enabled-runtime'].includes(state) || (state === 'generated' && property('WantedBy') !== '')
-  return { names, ...(active ? { unit: { id: property('Id'), controlGroup, enabled } } : {}) }
+  const active = ['active', 'activating', 'reloading'].includes(state) && controlGroup.length > 1
+  return { names, ...(active ? { unit: { id, controlGroup, enabled: startsAtBoot(unit) } } : {}) }
 }
 
 /**
@@ -113,31 +115,62 @@ export async function runningService(
     },
     { within: startsWithin, every: '50ms', signal: context.signal },
   )
-  const processes = safeToSignal(value.service, value.found, node)
-  const namespaces = [...new Set(processes.flatMap(({ namespace }) => namespace ?? []))]
-  return { service: { ...value.service, ...(value.service.unit ? {} : { namespaces }) }, processes }
+  return instanceUnderTest(value.service, value.found, node, context)
+}
+
+/** Leaves out other instances of the program. Throws if they cannot be told apart, or if a signal would be unsafe. */
+async function instanceUnderTest(
+  service: Service,
+  found: Matches,
+  node: string,
+  context: InstanceAccess,
+): Promise<{ service: Service; processes: SeenProcess[] }> {
+  const all = safeToSignal(service, found, node)
+  if (service.unit) {
+    await requireTestedUnit(service.unit.id, found.tops, node, context)
+    return { service, processes: all }
+  }
+  const spared: TopProcess[] = []
+  for (const name of service.names) {
+    const others = await otherInstances(
+      name,
+      found.tops.filter(top => isCalled(top, name)),
+      node,
+      context,
+    )
+    spared.push(...others.map(({ pid, startTime, unit }) => ({ pid, startTime, unit })))
+  }
+  const tested = found.tops.filter(top => !spared.some(({ pid }) => pid === top.pid))
+  const chosen = {
+    ...service,
+    namespaces: [...new Set(all.flatMap(({ namespace }) => namespace ?? []))],
+    inUnits: [...new Set(tested.flatMap(({ unit }) => unit ?? []))],
+    spared,
+  }
+  return { service: chosen, processes: spared.length > 0 ? await processesOf(chosen, node, context) : all }
 }
 
 /** What a kill or a pause would hit right now; undefined if it does not run. Throws if the fault would be refused. */
 export async function signalTargets(
   wanted: Pick<Service, 'names' | 'argument'>,
   node: string,
-  context: NodeAccess,
+  context: InstanceAccess,
 ): Promise<{ service: Service; processes: SeenProcess[] } | undefined> {
   const service = await findService(wanted, node, context)
-  const processes = await processesOf(service, node, context)
-  return processes.length === 0 ? undefined : { service, processes }
+  const found = await matching(service, node, context)
+  return found.processes.length === 0 ? undefined : instanceUnderTest(service, found, node, context)
 }
 
 /** The faults that apply to it: a unit can be stopped, killed or paused; a plain process only killed or paused. */
 export async function runsAs(
-  wanted: Pick<Service, 'names' | 'argument'>,
+  wanted: Pick<Service, 'names' | 'argument' | 'inUnits' | 'spared'>,
   node: string,
   context: NodeAccess,
 ): Promise<'unit' | 'process' | undefined> {
   const service = await findService(wanted, node, context)
   if (service.unit) return 'unit'
-  return (await matching(service, node, context)).processes.length > 0 ? 'process' : undefined
+  const { inUnits = [], spared = [] } = wanted
+  return (await matching({ ...service, inUnits, spared }, node, context)).processes.length > 0 ? 'process' : undefined
 }
 
 /** Matches alternatives such as `new|old`, since releases differ. The kernel keeps only the first 15 characters. */
@@ -152,6 +185,8 @@ export async function processesOf(service: Service, node: string, context: NodeA
 
 interface Matches {
   processes: SeenProcess[]
+  /** the first process of each tree with one of the names, also outside the service's unit */
+  tops: (TopProcess & SeenProcess)[]
   /** the PIDs of our own shell and its ancestors */
   ourselves: Set<number>
   /** PID 1 can be signalled from outside */
@@ -162,7 +197,7 @@ interface Matches {
 const ownPrograms = '/run/haywire-[0-9a-f]*[.](wait|py)|/var/lib/haywire-flight[-]'
 
 async function matching(
-  { names, argument, unit, namespaces }: Service,
+  { names, argument, unit, namespaces, inUnits = [], spared = [] }: Service,
   node: string,
   context: NodeAccess,
 ): Promise<Matches> {
@@ -184,18 +219,31 @@ ${argument === undefined ? '' : `grep -lsE -- ${quote(asWholeWords(argument))} /
   // The containers of a pod may share their processes, and those of another container are not the member's.
   const main = Number(/^main (\d+)$/m.exec(listing)?.[1])
   const memberGroups = all.find(({ pid }) => pid === main)?.groups ?? []
-  const found = all
+  const visible = all
     .filter(({ groups }) => memberGroups.every((group, index) => groups[index]?.startsWith(group)))
     .map(process => ({ ...process, namespace: process.namespace ?? ownNamespace }))
-    .filter(process =>
-      unit
-        ? process.groups.some(group => group === unit.controlGroup || group.startsWith(`${unit.controlGroup}/`))
-        : names.some(name => isCalled(process, name)) &&
-          (argument === undefined || told.has(process.pid)) &&
-          !own.has(process.pid) &&
-          (process.namespace === undefined || (namespaces?.includes(process.namespace) ?? true)),
+  const isSpared = (process: ListedProcess): boolean =>
+    spared.some(other =>
+      other.unit === undefined || inUnits.includes(other.unit)
+        ? lineage(all, process.pid).has(other.pid)
+        : other.unit === unitOf(process),
     )
+  const named = visible.filter(
+    process =>
+      names.some(name => isCalled(process, name)) &&
+      (argument === undefined || told.has(process.pid)) &&
+      !own.has(process.pid) &&
+      (process.namespace === undefined || (namespaces?.includes(process.namespace) ?? true)) &&
+      !isSpared(process),
+  )
+  const found = unit
+    ? visible.filter(({ groups }) => groups.some(group => `${group}/`.startsWith(`${unit.controlGroup}/`)))
+    : named
+  const pids = new Set(named.map(({ pid }) => pid))
   return {
+    tops: named
+      .filter(({ parent }) => ![...lineage(all, parent)].some(pid => pids.has(pid)))
+      .map(process => ({ ...process, unit: unitOf(process) })),
     processes: found.map(({ parent: _parent, groups: _groups, ...process }) => process),
     ourselves: lineage(all, self),
     isContainer: context.access.container?.(node) !== undefined,
@@ -271,6 +319,11 @@ function parseListing(text: string): ListedProcess[] {
     if (process) process.namespace = namespace
   }
   return [...processes.values()]
+}
+
+/** With cgroup v1, some hierarchies end at the slice. */
+function unitOf({ groups }: ListedProcess): string | undefined {
+  return groups.flatMap(group => group.split('/')).findLast(part => /\.(?:service|scope)$/.test(part))
 }
 
 /** The process and all its ancestors. */

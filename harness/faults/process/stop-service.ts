@@ -3,6 +3,7 @@ import { quote } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { faultStep, takes } from '../../fault-step.ts'
+import { isClusterResource, readUnits, unitsIn } from '../../host/systemd-units.ts'
 import { message } from '../../message.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
@@ -22,6 +23,7 @@ interface UnitState {
   id: string
   state: string
   controlGroup: string
+  /** false also for a resource that the cluster manager may have moved meanwhile */
   canStart: boolean
   /** the units to which systemd passes a stop on */
   stops: string[]
@@ -49,6 +51,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   what: 'Stops a service on a node gracefully (systemctl stop).',
   details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
   effect: () => 'hurt',
+  stops: ({ unit }) => [unit],
   needs: ['root-shell'],
   step: faultStep({
     parameters: { service: takes.text },
@@ -142,21 +145,17 @@ function untilTheyAre(states: string[], units: string[], node: string, context: 
 }
 
 async function inspect(unit: string, node: string, context: FaultContext): Promise<UnitState> {
-  const asked = ['Id', 'ActiveState', 'ControlGroup', 'CanStart', ...stopsAlong].map(key => `-p ${key}`).join(' ')
+  const asked = ['Id', 'ActiveState', 'ControlGroup', 'CanStart', 'DropInPaths', ...stopsAlong]
+    .map(key => `-p ${key}`)
+    .join(' ')
   const shown = await asRoot(node, `systemctl show ${asked} -- ${quote(unit)}`, context)
-  const property = (key: string): string => new RegExp(`^${key}=(.*)$`, 'm').exec(shown)?.[1] ?? ''
+  const [found = {}] = readUnits(shown)
   return {
-    id: property('Id'),
-    state: property('ActiveState'),
-    controlGroup: property('ControlGroup'),
-    canStart: property('CanStart') !== 'no',
-    // In a list, systemctl quotes a name that has a backslash.
-    stops: stopsAlong.flatMap(
-      key =>
-        property(key)
-          .replaceAll('\\\\', '\\')
-          .match(/[^\s"]+/g) ?? [],
-    ),
+    id: found.Id ?? '',
+    state: found.ActiveState ?? '',
+    controlGroup: found.ControlGroup ?? '',
+    canStart: found.CanStart !== 'no' && !isClusterResource(found),
+    stops: unitsIn(found, stopsAlong),
   }
 }
 

@@ -30,7 +30,8 @@ export const killServiceKind: FaultKind<Killed> = {
   name: 'kill-service',
   what: 'Kills a service from `onNodes.services` with SIGKILL.',
   details:
-    'Kills all processes of its systemd unit, or all with that name. Healing runs `onNodes.start`, if it is set.',
+    'Kills all processes of its systemd unit, or those of one instance with that name. ' +
+    'Healing runs `onNodes.start`, if it is set.',
   effect: parameters => (parameters.mayStayDown ? 'stopped' : killProcessKind.effect(parameters)),
   step: faultStep({
     parameters: { service: takes.service },

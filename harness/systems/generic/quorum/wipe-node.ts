@@ -38,6 +38,7 @@ export const wipeNodeKind: FaultKind<WipeNode> = {
     'Refused unless the cluster is healthy and another node is the primary. Proven by `onNodes.isEmpty`. ' +
     'Healing runs `onNodes.start`; only the cluster can restore the data.',
   effect: () => 'stopped',
+  stops: () => 'any',
   needs: ['wipe'],
   step: { destroys: true, make: (node, _, { t }) => t.wipeNode(node) },
   // Two commands, where other faults have one.

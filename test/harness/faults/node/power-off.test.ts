@@ -3,7 +3,8 @@
 import { expect, test } from 'vitest'
 import { AccessError, type Power } from '../../../../harness/access.ts'
 import type { FaultContext } from '../../../../harness/fault.ts'
-import { powerOffKind } from '../../../../harness/faults/node/power-off.ts'
+import { powerOff, powerOffKind } from '../../../../harness/faults/node/power-off.ts'
+import { inject, noSandbox, sandbox } from '../sandbox.ts'
 import { MemoryCluster } from '../../../memory-cluster.ts'
 import { limitThatPasses, until, untilEnd } from '../../../until-end.ts'
 
@@ -57,4 +58,17 @@ test('nor that it lasted', async () => {
     proven: false,
     why: 'power is unknown (the BMC of primary-node does not answer), the SSH port is silent',
   })
+})
+
+test.skipIf(noSandbox).for<[string, string, string]>([
+  ['MESSAGE=System is powering down.', '', 'the journal of primary-node shows a clean shutdown'],
+  ['', 'reboot system boot\nshutdown system down', 'the wtmp of primary-node shows a clean shutdown'],
+  ['', 'reboot system boot\nreboot system boot\nshutdown system down', 'it was a power loss'],
+])(`with %j in the journal and %j in wtmp, %s${noSandbox}`, async ([journalctl, last, said]) => {
+  const { access, sh } = await sandbox()
+  for (const [program, text] of Object.entries({ journalctl, last }))
+    await sh(`echo 'echo "${text}"' > /run/bin/${program}; chmod +x /run/bin/${program}`)
+  const lease = await inject(access, powerOffKind, powerOff(node))
+  expect(await lease.heal().then(() => 'it was a power loss', String)).toContain(said)
+  expect(access.power_[node]).toBe('on')
 })

@@ -67,6 +67,24 @@ describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, ()
     await expect(targetCheck(await describedNode('web'))).rejects.toThrow('web has no processes on any node')
   })
 
+  test("are those of the instance with the endpoint's port, or else none", async () => {
+    const { access, sh } = await describedNode('python3')
+    const serve = (port: number): Promise<string> =>
+      sh(`python3 -c 'import os, socket, time
+server = socket.create_server(("127.0.0.1", ${port}))
+if os.fork() == 0: os.fork(); os.closerange(0, 3); time.sleep(600)'`)
+    await Promise.all([5432, 5433].map(serve))
+    const kill = (): Promise<AsyncDisposable> => inject(access, killProcessKind, killProcess(node, 'python3'))
+    await expect(kill()).rejects.toThrow('primary-node runs several instances of python3')
+    Object.assign(access.target, { doors: { sql: { url: 'tcp://NODE:5432' } } })
+    {
+      await using _paused = await inject(access, pauseProcessKind, pauseProcess(node, 'python3'))
+      expect(await sh(running('python3'))).toBe('2')
+    }
+    await using _killed = await kill()
+    expect(await sh(`${running('python3')}; ss -Hltn | grep -o ':543.'`)).toBe('2\n:5433')
+  })
+
   test('do not include our own programs', async () => {
     const { access, sh } = await sandbox()
     await using wrong = await inject(access, breakDnsKind, breakDns(node, 'wrong address'))
