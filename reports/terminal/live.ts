@@ -10,7 +10,6 @@ import { endingLine } from './end-text.ts'
 import {
   freshMs,
   silenceMs,
-  takeFault,
   takeSample,
   type Faults,
   type OpenFault,
@@ -24,6 +23,7 @@ import type { ScenarioEnd } from '../run-file.ts'
 import { faultStates, precise, sayFirst, sayStage } from '../say.ts'
 import { sayAttested } from '../test-plan/words.ts'
 import { withTitles, type TitledCheck } from '../verdict/check-titles.ts'
+import { faultLine, type Partitions } from './fault-lines.ts'
 import { stepLine, stepName } from './plan-lines.ts'
 import { Progress } from './progress.ts'
 import type { Paint, Screen } from './screen.ts'
@@ -48,6 +48,11 @@ interface LiveState {
   held: { first: string; more: number; stage: string; t: number } | undefined
   plan: PlanProgress
   faults: Faults
+  partitions: Partitions
+  /** the nodes that were primary when they last answered */
+  primaries: Set<string>
+  /** whether a scenario has ended */
+  hasEnded: boolean
   words: LatestStates
   silent: Silent
   /** the endpoints whose interruption has been printed */
@@ -67,6 +72,9 @@ export function emptyState(): LiveState {
     held: undefined,
     plan: new PlanProgress(),
     faults: new Map(),
+    partitions: new Map(),
+    primaries: new Set(),
+    hasEnded: false,
     words: new Map(),
     silent: new Map(),
     announced: new Set(),
@@ -91,6 +99,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       return []
     case 'scenario': {
       state.step = undefined
+      state.hasEnded ||= event.phase === 'end'
       const title = state.plan.casesOf(event.scenario)[0] ?? event.title ?? event.scenario
       state.scenario = event.phase === 'begin' ? { title } : undefined
       return state.scenario ? line(paint('bold', oneLine(state.scenario.title))) : heldSoFar(state, paint)
@@ -98,18 +107,15 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
     case 'step':
       return takeStep(state, event, line, paint)
     case 'fault': {
-      const fault = takeFault(state.faults, event)
-      const title = oneLine(fault.title)
-      // The node keeps its new version, so there is nothing to heal.
-      if (fault.effect === 'upgraded' && event.phase === 'healed') return []
-      if (fault.effect === 'upgraded' && event.phase === 'proven-healed')
-        return line(`${paint('cyan', 'finished:')} ${title} (${oneLine(event.detail ?? '')})`)
-      return line(`${paint('cyan', `${faultStates[event.phase]}:`)} ${title}`)
+      const text = faultLine(state, event, paint)
+      return text === undefined ? [] : line(text)
     }
     case 'power':
       return line(`${paint('yellow', 'power:')} ${oneLine(event.detail)}`)
     case 'sample':
-      return endpointNews(state, event, presentation).flatMap(news => line(oneLine(news), state.t))
+      return [...endpointNews(state, event, presentation), ...primaryNews(state, event, presentation)].flatMap(news =>
+        line(oneLine(news), state.t),
+      )
     case 'op': {
       const writes = presentation.allWrites.find(({ create }) => create === event.f)
       if (!writes || event.phase === 'invoke') return []
@@ -140,6 +146,22 @@ function endpointNews(state: LiveState, sample: SampleEvent, { present }: Presen
     ...down.map(([name, since]) => `${name} stopped responding at ${saySeconds(since, 1)}`),
     ...back.map(name => `${name} responds again`),
   ]
+}
+
+/** Names a node that has taken the role since a fault. */
+function primaryNews(
+  { words, primaries, faulted }: LiveState,
+  { node }: SampleEvent,
+  { legend }: Presentation,
+): string[] {
+  const [latest] = [...words.values()]
+    .filter(({ about, name, style }) => about === 'node' && name === node && ['active', 'standby'].includes(style))
+    .sort((a, b) => b.sinceT - a.sinceT)
+  if (!latest) return []
+  const wasPrimary = primaries.delete(latest.name)
+  if (latest.style !== 'active') return []
+  primaries.add(latest.name)
+  return faulted && !wasPrimary && latest.text === legend.active ? [`${latest.name} is now ${latest.text}`] : []
 }
 
 function lineAt(t: number, text: string, paint: Paint): string {
@@ -222,13 +244,16 @@ function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
   return lineAt(nowT, oneLine([waiting, ...(seen.length > 0 ? [sayFirst(seen)] : [])].join('; ')), paint)
 }
 
-function awaited({ scenario, step, faults, since, faulted, acted, plan }: LiveState): string {
+function awaited({ scenario, step, faults, since, faulted, acted, plan, hasEnded }: LiveState): string {
   if (since.paused) return 'you to continue the run'
   const changing = [...faults.values()].find(({ phase }) => phase === 'requested' || phase === 'healed')
   if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be healed'}`
   if (plan.current) return stepName(plan.current)
   if (step) return `the step "${step.title}"`
-  if (!scenario) return 'a healthy cluster before the scenario starts'
+  if (!scenario)
+    return hasEnded
+      ? 'the results, or the start of any further scenario'
+      : 'a healthy cluster before the scenario starts'
   if (!faulted) return acted ? 'the readings to finish' : 'the probes and clients to start'
   const [open] = faults.values()
   return open

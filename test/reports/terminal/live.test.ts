@@ -5,6 +5,7 @@ import { expect, test, vi } from 'vitest'
 import type { HistoryEvent, SampleEvent } from '../../../harness/history/history.ts'
 import { historyLine } from '../../../harness/history/history.ts'
 import { presentation as ssm } from '../../../harness/systems/ssm/presentation.ts'
+import { presentation as generic } from '../../../harness/systems/generic/presentation.ts'
 import type { Presentation } from '../../../harness/presentation.ts'
 import { blockOf, emptyState, followLive, take } from '../../../reports/terminal/live.ts'
 import { openScreen } from '../../../reports/terminal/screen.ts'
@@ -235,4 +236,25 @@ test('after Ctrl-C nothing is erased: the terminal has dropped what it had not s
   expect(writes.join('')).toMatch(/one\ntwo\n[^]*\nhealing\n[^]*one\ntwo\n/)
   expect(writes.join('')).not.toMatch(/\u001B\[\d*[AJK]/)
   screen.show([])
+})
+
+test('a partition has one line for each phase, and the new primary is named', () => {
+  const parts = (t: number, phase: string): object[] =>
+    ['a', 'b', 'c'].map(node => ({ type: 'fault', fault: 'isolate', id: node, node, t, phase, detail: `cut ${node}` }))
+  const roles = (t: number, primary: string): object[] =>
+    ['a', 'b'].map(node => ({ type: 'sample', probe: 'word', node, t, value: { holds: node === primary } }))
+  const events = [
+    [roles(0, 'a'), parts(1000, 'requested'), parts(2000, 'proven')],
+    [roles(3000, 'a'), roles(4000, 'b'), roles(5000, 'b')],
+    [parts(6000, 'healed'), parts(7000, 'proven-healed'), ended],
+  ].flat(2) as HistoryEvent[]
+  const state = emptyState()
+  expect(events.flatMap(event => take(state, event, generic, unpainted))).toEqual([
+    '    1.0 s  injecting: cut a',
+    '    2.0 s  injected: cut a, and 2 more rules',
+    '    4.0 s  b is now primary',
+    '    6.0 s  healing: cut a',
+    '    7.0 s  healed: cut a, and 2 more rules',
+  ])
+  expect(blockOf(state, 8000, unpainted).join()).toContain('waiting for the results')
 })
