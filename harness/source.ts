@@ -90,14 +90,14 @@ export function saySource(source: SourceLike): string {
   return parts.flatMap(part => (part ? withoutSecrets(part) : [])).join(', ')
 }
 
-/** For `--plan`: where it runs, what it does, and what it must show. */
-export function describeSource(source: SourceLike, node: string | undefined, target: Target): string {
+/** For `--plan`: where it runs, what it does, and what it must show. `named` stands for several nodes. */
+export function describeSource(source: SourceLike, node: string | undefined, target: Target, named = node): string {
   const long = longForm(source)
   const { command, expect = [], absent = [], extract, number = [], timeout } = long
   const known = node === undefined ? target.nodes[0] : nodeOf(target, node)
   const isShell = known !== undefined && goesToShell(long, target, known)
   const how = isShell && hasRootShell(known) ? 'as root on' : isShell || known?.unwrapped ? 'on' : 'in the console of'
-  const where = command === undefined ? node && `for ${node}` : `${how} ${node ?? 'each node'}`
+  const where = command === undefined ? named && `for ${named}` : `${how} ${named ?? 'each node'}`
   const conditions = [
     ...expect.map(words => `shows "${words}"`),
     ...absent.map(words => `not "${words}"`),

@@ -130,8 +130,10 @@ function lineOf({
 function detailsOf(step: PreviewStep, scripts: Set<string>): string[] {
   const { does, expected, byPerson, commands = [], proof = [], undo, forMs, timeoutMs, deadlineMs } = step
   const once = (command: string): string => {
-    if (scripts.has(command)) return command.replace(/\n.*/s, ' … (as above)')
-    scripts.add(command)
+    // The same script may run on another node.
+    const script = command.replace(/^[^\n:]*: /, '')
+    if (scripts.has(script)) return command.replace(/\n.*/s, ' … (as above)')
+    scripts.add(script)
     return command
   }
   const times = [

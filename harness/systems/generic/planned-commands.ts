@@ -8,22 +8,19 @@ import type { NamedCheck } from '../../sources/keys.ts'
 import { needsClientContainer, runsInClientPod } from './client-command.ts'
 
 export function plannedCommands(target: GenericTarget): PlannedCommand[] {
-  const { nodes, checks = {}, inSync = {}, onNodes, onThisHost: clients, workload } = target
+  const { checks = {}, inSync = {}, onNodes, onThisHost: clients, workload } = target
   const { once: setup, write, writeEach, read, readContent, set, get, remove, logIn, useLogin, logOut } = clients
   const described = ({ on = 'all', primary, ...source }: NamedCheck): string =>
     describeSource(source, undefined, target) +
     (primary === undefined ? '' : `; ${primary} finds the primary`) +
     (on === 'all' ? '' : `; only for ${[on].flat().join(', ')}`)
-  const status = nodes.flatMap(({ name }) =>
-    statusSourcesOn(target, name).map(({ key, source }) => ({ key, command: describeSource(source, name, target) })),
-  )
   const inImage = needsClientContainer(target) || runsInClientPod(target)
   const asClient = `as a client ${inImage ? "in a container with a node's image" : 'on the test host'}`
   return [
     ...Object.entries(checks).flatMap(([name, check]) =>
       isPrecondition(check) ? listed('before each scenario', 'checks', { [name]: described(check) }) : [],
     ),
-    ...status.map(one => ({ when: 'all the time', ...one })),
+    ...statusCommands(target),
     ...Object.entries(checks).flatMap(([name, check]) =>
       momentsOf(check).length === 0
         ? []
@@ -42,6 +39,19 @@ export function plannedCommands(target: GenericTarget): PlannedCommand[] {
       workload && { read: onNodes.read, readContent: onNodes.readContent },
     ),
   ]
+}
+
+/** Each once, with all the nodes on which it runs in the same way. */
+function statusCommands(target: GenericTarget): PlannedCommand[] {
+  const uses = target.nodes.flatMap(({ name }) => statusSourcesOn(target, name).map(one => ({ ...one, node: name })))
+  const alike = Map.groupBy(uses, ({ key, source, node }) => `${key} ${describeSource(source, node, target, '')}`)
+  return [...alike.values()].flatMap(group =>
+    group.slice(0, 1).map(({ key, source, node }) => ({
+      when: 'all the time',
+      key,
+      command: describeSource(source, node, target, group.map(use => use.node).join(', ')),
+    })),
+  )
 }
 
 function listed(when: string, section: string, commands: Record<string, string | undefined> = {}): PlannedCommand[] {
