@@ -10,6 +10,9 @@ import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { dataNodesOf, hasRootShell, type Hazard, type Target } from '../../harness/target/target.ts'
 import { aborted, limited } from '../../harness/time/deadline.ts'
 import { lackingFor } from '../catalogue/capabilities.ts'
+import { currentPath } from '../input/renamed.ts'
+import { whileWaiting } from '../../reports/terminal/waiting.ts'
+import { targetAliases } from './target-file.ts'
 import { advice, withoutRoot } from './reachable.ts'
 import { describePrograms, lackingOnNode, inspectAsRoot } from './inspect-as-root.ts'
 import { versionOn } from '../../harness/source.ts'
@@ -48,10 +51,29 @@ type Seen = string | (Pick<Required<TargetFinding>, 'programs'> & Pick<TargetFin
 const limitsMs = { access: 40_000, commands: 300_000 }
 const ofAccess = new Set(['console', 'root', 'power', 'pages', 'client'])
 
-/** Calls `found` with each result as soon as it is known. */
-export async function inspectTarget(
+interface InspectOptions {
+  /** gets each result as soon as it is known */
+  found(finding: TargetFinding): void
+  /** gets reminders of the tests that are still running */
+  say?(line: string): void
+  signal: AbortSignal
+}
+
+export function inspectTarget(target: Target, options: InspectOptions): Promise<TargetFinding[]> {
+  const running = new Set<string>()
+  const awaited = (): string => `these tests: ${[...running].join(', ')}`
+  return whileWaiting(runTests(target, running, options), awaited, line => options.say?.(line))
+}
+
+export function findingName({ what, node }: Pick<TargetFinding, 'what' | 'node'>): string {
+  const name = currentPath(what.split('.'), targetAliases).join('.')
+  return node === undefined ? name : `${name} of ${node}`
+}
+
+async function runTests(
   target: Target,
-  { found, signal }: { found(finding: TargetFinding): void; signal: AbortSignal },
+  running: Set<string>,
+  { found, signal }: InspectOptions,
 ): Promise<TargetFinding[]> {
   const access = accessTo(target)
   const browser = new KeptBrowser()
@@ -60,6 +82,7 @@ export async function inspectTarget(
     subject: Pick<TargetFinding, 'what' | 'node'>,
     see: (signal: AbortSignal) => Promise<Seen>,
   ): Promise<TargetFinding> => {
+    running.add(findingName(subject))
     const limitMs = ofAccess.has(subject.what) ? limitsMs.access : limitsMs.commands
     using limit = limited(limitMs, signal)
     // The advice is for logins to nodes; power drivers give their own.
@@ -78,6 +101,7 @@ export async function inspectTarget(
         told: limit.expired ? `no answer within ${limitMs / 1000} s` : reason(error),
       }),
     )
+    running.delete(findingName(subject))
     found(finding)
     return finding
   }

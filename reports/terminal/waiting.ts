@@ -1,4 +1,7 @@
 // Keeps a long wait from looking like a hang: it says what it is waiting for, also without a terminal.
+import { messageOf } from '../../harness/text/error-text.ts'
+import type { PollResult } from '../../harness/time/eventually.ts'
+import { oneLine } from '../redact.ts'
 import { roughly } from '../say.ts'
 
 /** Often enough that a busy host still prints a line every 30 s, in ms. */
@@ -11,12 +14,40 @@ export function sayWaiting(what: string, sinceMs: number): string {
 }
 
 /** Resolves as `work` does. */
-export async function whileWaiting<T>(work: Promise<T>, what: string, say: (line: string) => void): Promise<T> {
+export async function whileWaiting<T>(
+  work: Promise<T>,
+  what: string | (() => string),
+  say: (line: string) => void,
+): Promise<T> {
   const began = performance.now()
-  const reminder = setInterval(() => say(sayWaiting(what, performance.now() - began)), remindEveryMs)
+  const awaited = typeof what === 'string' ? () => what : what
+  const reminder = setInterval(() => say(sayWaiting(awaited(), performance.now() - began)), remindEveryMs)
   try {
     return await work
   } finally {
     clearInterval(reminder)
+  }
+}
+
+type Poll<T> = (signal: AbortSignal) => Promise<PollResult<T>>
+
+/** Before that, most servers are still starting, and their errors would mislead. */
+const firstReasonMs = 5000
+
+/** The same poll, which now and then says why the wait goes on. */
+export function sayingWhy<T>(poll: Poll<T>, what: string, say: (line: string) => void): Poll<T> {
+  let dueAt = performance.now() + firstReasonMs
+  const remind = (why: string): void => {
+    if (performance.now() < dueAt) return
+    dueAt = performance.now() + remindEveryMs
+    say(`waiting for ${what}: ${oneLine(why)}`)
+  }
+  return async signal => {
+    const result = await poll(signal).catch((error: unknown) => {
+      if (!signal.aborted) remind(messageOf(error))
+      throw error
+    })
+    if (!result.satisfied) remind(result.observed)
+    return result
   }
 }

@@ -6,12 +6,11 @@ import { requireKnownLimits } from '../../catalogue/catalogue.ts'
 import { withFullPowerControl } from '../../catalogue/capabilities.ts'
 import { chooseFor } from '../../catalogue/choose.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { currentPath } from '../../input/renamed.ts'
 import { requireServices } from '../../targets/compose/require-services.ts'
 import { attach, type AttachOptions } from '../../targets/containers/attach.ts'
-import { inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
+import { findingName, inspectTarget, type TargetFinding } from '../../targets/inspect.ts'
 import { locatedIfReachable } from '../../targets/reachable.ts'
-import { readTargetFile, targetAliases } from '../../targets/target-file.ts'
+import { readTargetFile } from '../../targets/target-file.ts'
 import { onEach, withPrograms } from '../../targets/inspect-as-root.ts'
 import { readAll, uncheckedBy, type ReadingFound, type ReadOptions } from '../../scenario/readings.ts'
 import { additionsTo, reachOf, type Addition, type RunnableScenarios } from '../../catalogue/would-add.ts'
@@ -60,6 +59,7 @@ async function check(
   if (yes === target.name) for (const line of footprintOf(target)) print(line)
   const findings = await inspectTarget(target, {
     found: finding => print(describeFinding(finding)),
+    say: print,
     signal: new AbortController().signal,
   })
   const untested = untestedIn(target)
@@ -79,7 +79,7 @@ async function check(
   // If the root shell works and only a program is missing, a run can do without that program.
   const first = broken
     .filter(({ what, programs }) => what === 'console' || what === 'pages' || (what === 'root' && !programs))
-    .map(called)
+    .map(findingName)
   const unreached = broken.flatMap(({ what, node }) => (what === 'console' ? [node] : []))
   // The node's other parts may work once its console does.
   const working = withoutBroken(
@@ -98,11 +98,15 @@ async function check(
     const result = { target: target.name, works, findings, readings, ...accepted, ...reachNow(reach, first), wouldAdd }
     process.stdout.write(`${jsonText({ ...result, ...(untested.length > 0 && { untested }) })}\n`)
   }
-  if (broken.length > 0)
-    throw new ExitError(
-      exitCodes.unfit,
-      `${count(broken.length, 'test')} of ${file} failed: ${broken.map(called).join(', ')}`,
-    )
+  if (broken.length > 0) throw new ExitError(exitCodes.unfit, sayNotReady(broken, file))
+  const differing = readings.filter(({ differs }) => differs !== undefined).length
+  const passed = `${count(findings.length, 'test')} of ${file} passed`
+  const doubt = differing > 0 ? `, ${count(differing, 'reading')} differed` : ''
+  print(
+    reach.runs.length > 0
+      ? `\nREADY: ${passed}${doubt}, and ${count(reach.runs.length, 'scenario')} can run`
+      : `\nINCOMPLETE: ${passed}${doubt}, but no built-in scenario can run with these keys`,
+  )
 }
 
 /** An ephemeral container cannot be removed from a pod, so even a check needs consent. */
@@ -154,9 +158,8 @@ function describeReading({ called, node, told, differs, source }: ReadingFound):
     : `DIFFERS  ${subject}: ${differs.replaceAll('\n', '\n         ')}\n         expected by ${source}`
 }
 
-function called({ what, node }: TargetFinding): string {
-  const name = currentPath(what.split('.'), targetAliases).join('.')
-  return node === undefined ? name : `${name} of ${node}`
+export function sayNotReady(broken: TargetFinding[], file: string): string {
+  return `NOT READY: ${count(broken.length, 'test')} of ${file} failed: ${broken.map(findingName).join(', ')}`
 }
 
 export function describeFinding(finding: TargetFinding): string {
@@ -164,7 +167,7 @@ export function describeFinding(finding: TargetFinding): string {
     ({ faults, why }) => `will not inject ${displayIds('fault', faults).join(', ')}: ${why}`,
   )
   const details = [finding.told, ...refusals].join('\n').replaceAll('\n', '\n       ')
-  return `${finding.works ? 'works' : 'FAILS'}  ${called(finding)}: ${details}`
+  return `${finding.works ? 'works' : 'FAILS'}  ${findingName(finding)}: ${details}`
 }
 
 /** The programs that every node has. Undefined if no root shell works. */

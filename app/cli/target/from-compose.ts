@@ -1,6 +1,5 @@
 // `haywire target new --compose`: writes a target file from what the services of a compose file run and listen on.
-import { writeFileSync } from 'node:fs'
-import { dirname, relative, resolve } from 'node:path'
+import { dirname, relative } from 'node:path'
 import { dockerAt } from '../../../harness/engine/attached/docker.ts'
 import { accessTo } from '../../../harness/systems/index.ts'
 import { pattern } from '../../../harness/target/keys/fields.ts'
@@ -10,7 +9,6 @@ import { nodesOf } from '../../targets/compose/nodes.ts'
 import { servicesOf } from '../../targets/compose/project.ts'
 import { attach, untilFormed } from '../../targets/containers/attach.ts'
 import { withClients } from '../../targets/containers/clients.ts'
-import { inspectTarget } from '../../targets/inspect.ts'
 import { withDirectoriesAmong } from '../../targets/presets/data-directories.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import type { Answers } from './answers.ts'
@@ -18,8 +16,7 @@ import { askServices } from './ask-services.ts'
 import { offerPreset, softwareKeys } from './preset.ts'
 import { askWorkload } from './workload.ts'
 import { addWhatRuns } from './what-runs.ts'
-import { describeFinding } from './check.ts'
-import { schemaComment } from '../../targets/schema-comment.ts'
+import { writeTested } from './write-tested.ts'
 import { missingKeysOf, shortYaml } from './short-file.ts'
 import { nodeNameOf } from '../../../harness/systems/generic/container-schema.ts'
 import { deploymentOf } from '../../targets/compose/deployment.ts'
@@ -100,14 +97,13 @@ export async function newFromCompose(
   const target = await withClients({ ...read(text), nodes: attached.target.nodes, power: attached.target.power })
   say('\nTesting the new target file:')
   // A preset's health check waits for the whole cluster, which may have just started.
-  await untilFormed(target, { withinMs: hasPreset ? 60_000 : 15_000, signal })
-  await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal })
-  writeFileSync(path, schemaComment(path) + text)
-  say(`\nwritten  ${resolve(path)}`)
-  for (const note of notes) say(`note     ${note}`)
-  for (const line of missingKeysOf(answers)) say(line)
-  if (offer) say('add      `dataDirectories`, as the file suggests: without it, durability is not tested')
-  say(`then     npx haywire target check ${path}\n         npx haywire run --target ${path} --plan`)
+  await untilFormed(target, { withinMs: hasPreset ? 60_000 : 15_000, say, signal })
+  const remarks = [
+    ...notes.map(note => `note     ${note}`),
+    ...missingKeysOf(answers),
+    ...(offer ? ['add      `dataDirectories`, as the file suggests: without it, durability is not tested'] : []),
+  ]
+  await writeTested(target, { path, text, notes: remarks }, say)
 }
 
 /** Suggests the first node's volumes. The key is commented out, because an empty disk would replace their data. */

@@ -1,18 +1,16 @@
 // `haywire target new`: asks questions, inspects the cluster, and writes a target file that contains no secrets.
-import { existsSync, writeFileSync } from 'node:fs'
-import { basename, extname, resolve } from 'node:path'
+import { existsSync } from 'node:fs'
+import { basename, extname } from 'node:path'
 import { Command } from 'commander'
 import { stringify } from 'yaml'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { readAmount } from '../../input/amounts.ts'
-import { inspectTarget } from '../../targets/inspect.ts'
 import { readTargetText } from '../../targets/target-file.ts'
 import { systems } from '../../../harness/systems/index.ts'
 import type { System } from '../../../harness/systems/contract/system.ts'
 import { collect } from '../options.ts'
 import { Answers } from './answers.ts'
 import { askAt, type Asker } from './ask.ts'
-import { describeFinding } from './check.ts'
 import { newFromCompose } from './from-compose.ts'
 import { newFromKubernetes, type KubernetesOptions } from './from-kubernetes.ts'
 import { meetInventory, type InventoryOptions } from './inventory.ts'
@@ -24,7 +22,7 @@ import { findRoot } from './root.ts'
 import { chooseTopics } from './topics.ts'
 import { trustPages } from './trust.ts'
 import { tryOut } from './try-out.ts'
-import { schemaComment } from '../../targets/schema-comment.ts'
+import { writeTested } from './write-tested.ts'
 import { displayId, displayIds, storedId } from '../../../harness/history/stored-ids.ts'
 
 interface NewOptions extends NodeOptions, InventoryOptions, KubernetesOptions {
@@ -80,7 +78,7 @@ function ownKeys(): string {
     .join('\n')
 }
 
-/** Throws ExitError 2 if a flag is missing and prompts are off, or 3 if the cluster is unreachable. */
+/** Throws ExitError 2 if a flag is missing and prompts are off, or 3 if the cluster is unreachable or fails a test. */
 export async function newTarget(
   file: string | undefined,
   options: NewOptions,
@@ -156,16 +154,8 @@ export async function newTarget(
   const text = `# Each key is explained in docs/reference/target-file.md.${secrets}\n${yaml}`
   const target = readTargetText(Buffer.from(text), path)
   say('\nTesting the new target file:')
-  await inspectTarget(target, { found: finding => say(describeFinding(finding)), signal: new AbortController().signal })
-  writeFileSync(path, schemaComment(path) + text)
-  say(
-    [
-      `\nwritten  ${resolve(path)}`,
-      ...[...answers.variables].map(variable => `set      export ${variable}=…`),
-      `then     npx haywire target check ${path}`,
-      `         npx haywire run --target ${path} --plan`,
-    ].join('\n'),
-  )
+  const notes = [...answers.variables].map(variable => `set      export ${variable}=…`)
+  await writeTested(target, { path, text, notes }, say)
 }
 
 /** Vendors rarely state an outage limit, but the user's contract may. */

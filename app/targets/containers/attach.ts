@@ -17,6 +17,8 @@ import { openHealth } from '../../../harness/systems/shared/health.ts'
 import { accessTo, systemOf } from '../../../harness/systems/index.ts'
 import { dataNodesOf, kubernetesOf, type ContainerDisk, type Target } from '../../../harness/target/target.ts'
 import { messageOf } from '../../../harness/text/error-text.ts'
+import { sayMs } from '../../../harness/time/duration.ts'
+import { sayingWhy } from '../../../reports/terminal/waiting.ts'
 import { eventually, NotObserved } from '../../../harness/time/eventually.ts'
 import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
 import { withClients } from './clients.ts'
@@ -170,7 +172,7 @@ async function withContainers<T extends Target>(
     power: { ...target.power, driver: 'engine', socket, containers },
   })
   if (starts)
-    await untilFormed(attached, { withinMs: Math.max(formsWithinMs, target.bounds.convergenceMs ?? 0), signal })
+    await untilFormed(attached, { withinMs: Math.max(formsWithinMs, target.bounds.convergenceMs ?? 0), say, signal })
   const untested = untestedAmong(await docker.listContainers(), attached as Partial<GenericTarget>)
   return { ...attached, ...(untested.length > 0 && { untested }) }
 }
@@ -197,13 +199,14 @@ async function disksFor(
 /** Does not reject on a timeout: the run or `target check` then reports what is unhealthy. */
 export async function untilFormed(
   target: Target,
-  { withinMs, signal }: { withinMs: number; signal: AbortSignal },
+  { withinMs, say, signal }: { withinMs: number } & Pick<AttachOptions, 'say' | 'signal'>,
 ): Promise<void> {
   const access = accessTo(target)
   const browser = new KeptBrowser()
   try {
     await using opened = await openHealth(systemOf(target), { access, browser })
-    await eventually('the cluster is healthy', opened.health, { within: `${withinMs}ms`, every: '500ms', signal })
+    const health = sayingWhy(opened.health, `a healthy cluster, for up to ${sayMs(withinMs)}`, say)
+    await eventually('the cluster is healthy', health, { within: `${withinMs}ms`, every: '500ms', signal })
   } catch (error) {
     if (!(error instanceof NotObserved)) throw error
   } finally {

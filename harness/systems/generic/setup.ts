@@ -162,13 +162,10 @@ async function served(target: GenericTarget): Promise<string> {
   return ['it answers', ...caveats].join('; ')
 }
 
+/** Health has a test of its own. */
 function sayWord(word: NodeWord): string {
-  const role = roleIn(word)
-  const says = [
-    ...(role ? [role.text] : word.holds === undefined ? [] : [word.holds ? 'primary' : 'not primary']),
-    ...(word.whole === false ? ['unhealthy'] : []),
-  ]
-  return says.join(', ') || 'login works'
+  if (word.holds === null) return 'login works, but the role is unknown'
+  return roleIn(word)?.text ?? (word.holds === undefined ? 'login works' : word.holds ? 'primary' : 'not primary')
 }
 
 /** Each data node's answer to that command. Rejects if the answers together cannot be right. */

@@ -6,7 +6,7 @@ import { historyLine, type HistoryEvent } from '../../../harness/history/history
 import { presentation } from '../../../harness/systems/ssm/presentation.ts'
 import { followLive } from '../../../reports/terminal/live.ts'
 import { openScreen } from '../../../reports/terminal/screen.ts'
-import { whileWaiting } from '../../../reports/terminal/waiting.ts'
+import { sayingWhy, whileWaiting } from '../../../reports/terminal/waiting.ts'
 import { begin, fault, temporaryFolder } from '../literal.ts'
 
 test('a run that is silent for 20 s says what it waits for, also among several scenarios', async () => {
@@ -57,4 +57,18 @@ test('a wait outside a scenario reminds until it is over', async () => {
   expect(await waited).toBe(7)
   await vi.advanceTimersByTimeAsync(45_000)
   expect(lines).toEqual(['waiting for the twin to start (20 s)', 'waiting for the twin to start (40 s)'])
+})
+
+test('a poll that keeps failing says why after 5 s, and then every 20 s', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const said: string[] = []
+  let second = 0
+  const refused = async () => ({ value: undefined, satisfied: false, observed: `no login at ${second} s` })
+  const poll = sayingWhy(refused, 'health', line => said.push(line))
+  for (; second < 30; second += 1) {
+    await poll(new AbortController().signal)
+    vi.advanceTimersByTime(1000)
+  }
+  expect(said).toEqual(['waiting for health: no login at 5 s', 'waiting for health: no login at 25 s'])
 })

@@ -1,0 +1,30 @@
+// The end of `target new`: tests the target, and writes its file.
+import { writeFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import type { Target } from '../../../harness/target/target.ts'
+import { ExitError, exitCodes } from '../../exit.ts'
+import { inspectTarget } from '../../targets/inspect.ts'
+import { schemaComment } from '../../targets/schema-comment.ts'
+import { describeFinding, sayNotReady } from './check.ts'
+
+/** Throws ExitError 3 if a test fails. The file is written even then, so that no answer is lost. */
+export async function writeTested(
+  target: Target,
+  { path, text, notes }: { path: string; text: string; notes: string[] },
+  say: (line: string) => void,
+): Promise<void> {
+  const { signal } = new AbortController()
+  const findings = await inspectTarget(target, { found: finding => say(describeFinding(finding)), say, signal })
+  const broken = findings.filter(({ works }) => !works)
+  writeFileSync(path, schemaComment(path) + text)
+  const check = `npx haywire target check ${path}`
+  if (broken.length > 0) {
+    say([`\ndraft    ${resolve(path)}`, ...notes].join('\n'))
+    throw new ExitError(
+      exitCodes.unfit,
+      `${sayNotReady(broken, path)}. Fix the file or the cluster, then run: ${check}`,
+    )
+  }
+  const next = [`then     ${check}`, `         npx haywire run --target ${path} --plan`]
+  say([`\nwritten  ${resolve(path)}`, ...notes, ...next].join('\n'))
+}
