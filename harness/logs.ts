@@ -60,6 +60,8 @@ export interface ProductLog {
   identifiers: string[]
   /** paths, which may contain `*`; one that is still missing at the end counts as unreadable */
   files: string[]
+  /** present if a target names the logs, which then have to be looked for: the lists that only have candidates */
+  optional?: ('units' | 'files')[]
   understand(line: RawLine): LogLine | Continuation
   lists: LogLists
 }

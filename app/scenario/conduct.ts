@@ -28,7 +28,7 @@ import { Leftovers } from './leftovers.ts'
 import { Holds } from './holds.ts'
 import { LiveView } from './live-view.ts'
 import { Losses } from './losses.ts'
-import { becomesSteady, readInPeace, resultIfNotStarted, setUpClients } from './may-begin.ts'
+import { becomesSteady, noteAbsentLogs, readInPeace, resultIfNotStarted, setUpClients } from './may-begin.ts'
 import { scenarioResultOf } from './outcome.ts'
 import { Packets } from './packets.ts'
 import { outlookOf } from './outlook.ts'
@@ -101,7 +101,7 @@ export async function conduct(
     without: [...without, ...Object.keys(target.notApplicable ?? {})],
     checks: [...(scenario.customChecks ?? []), ...system.checks],
     changed: facts.changed,
-    unwatched: needs => lackingFor(target, { needs }),
+    unwatched: needs => lackingFor(context.target, { needs }),
     ...(context.attended && { person: (question, until) => pauses.ask(question, until) }),
   })
   using _attended = context.attended ? attend((task, until) => story.ask(task, until)) : undefined
@@ -156,6 +156,7 @@ export async function conduct(
   if (blind) return blind
   const unsettled = await setUpClients(scenario, session, { writer, opened, facts }, signal)
   if (unsettled) return unsettled
+  await noteAbsentLogs(session, signal)
   await noteProductVersions(session, signal)
   const { checks, limits } = announce(scenario, session, performance.now() - asked)
   history.append(...(session.calibrated?.samples ?? []).map(sample => ({ type: 'sample' as const, ...sample })))

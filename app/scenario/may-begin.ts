@@ -4,6 +4,7 @@ import { endOfHistory, readHistory } from '../../harness/history/history.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { hostTooLate } from '../../harness/checks/tolerances/overloaded-host.ts'
 import { message } from '../../harness/message.ts'
+import { findLogs } from '../../harness/probes/find-logs.ts'
 import { limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/contract/reading.ts'
@@ -163,6 +164,17 @@ export async function readInPeace(
   target.unwatched = { ...target.unwatched, ...uncheckedBy(findings) }
   const lacking = lackingFor(target, scenario)
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)
+}
+
+/** If the cluster has none of the target's logs, they are not checked. */
+export async function noteAbsentLogs(
+  { context: { target }, system, access }: Session,
+  signal: AbortSignal,
+): Promise<void> {
+  if (!system.log || lackingFor(target, { needs: ['logs', 'root-shell'] }) !== undefined) return
+  // The check reports a node that cannot be asked.
+  const found = await findLogs(access, system.log(target), signal).catch(() => undefined)
+  if (found?.whyNone) target.unwatched = { ...target.unwatched, logs: found.whyNone }
 }
 
 /** Measures the user's commands once per run. Rejects if a node cannot be reached. */

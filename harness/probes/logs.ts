@@ -7,6 +7,7 @@ import type { ProductLog } from '../logs.ts'
 import type { Target } from '../target/target.ts'
 import { measureClock, sharedClock } from './clock-offset.ts'
 import { containerRoot, withOutput } from './container-output.ts'
+import { findLogs, type FoundLogs } from './find-logs.ts'
 import { shortly } from './sampling.ts'
 import { runFromStdin, scriptOnNode } from './on-node.ts'
 import { withOwnConnectionsFolded } from './own-connections.ts'
@@ -23,6 +24,7 @@ export class ProductLogs {
   readonly #product: ProductLog
   /** by node; an error if the node could not be read */
   readonly #marks = new Map<string, { t: number; mark: Mark } | { error: string }>()
+  #found: Promise<FoundLogs | undefined> | undefined
 
   constructor({
     access,
@@ -43,6 +45,7 @@ export class ProductLogs {
 
   /** Marks the current end of each log, where `collect()` will start. If that fails, the node's logs are unreadable. */
   async mark(signal: AbortSignal): Promise<void> {
+    this.#found = findLogs(this.#access, this.#product, signal)
     await this.#onEach(async node => {
       const t = now(this.#history.clock)
       this.#marks.set(
@@ -103,23 +106,32 @@ export class ProductLogs {
       throw new Error(`their position at the start of the scenario is unknown: ${since?.error ?? 'it was never read'}`)
     const offset = this.#target.twin ? sharedClock : await measureClock(this.#access.root(node), signal)
     const agesMs = moments.map(t => Math.round(now(this.#history.clock) - t))
-    return readLogs(await this.#read(node, { since: since.mark, agesMs }, signal), {
+    const { sample, lines } = readLogs(await this.#read(node, { since: since.mark, agesMs }, signal), {
       product: this.#product,
       clock: this.#history.clock,
       offset,
       since: since.t,
       usual: since.mark.usualPerSecond,
     })
+    const { unknownUnits = [], nodesWithout = [] } = (await this.#found) ?? {}
+    const absent = nodesWithout.includes(node) ? [...this.#product.units, ...this.#product.files] : unknownUnits
+    const unread = { from: sample.since, to: sample.since, lines: 0, dropped: 0, error: 'it was not found' }
+    return { sample: { ...sample, logs: [...sample.logs, ...absent.map(log => ({ log, ...unread }))] }, lines }
   }
 
   async #read(node: string, more: { since?: Mark; agesMs?: number[] }, signal: AbortSignal): Promise<string> {
-    const { units, identifiers } = this.#product
+    const found = await this.#found
+    const units = [...new Set([...this.#product.units, ...(found?.units.get(node) ?? [])])]
+    // A witness may have none of the product's files.
+    const hasNone = units.length === 0 && found?.files.get(node)?.length === 0
+    const identifiers = hasNone ? ['kernel'] : this.#product.identifiers
+    const areFilesOptional = this.#product.optional?.includes('files')
     const container = this.#access.container?.(node) ?? this.#access.podOutput?.(node)
     const files = this.#product.files.map(path => (container ? `${containerRoot}${path}` : path))
     const script = scriptOnNode('logs.py')
     const shell: Shell = this.#access.root(node)
     const { code, stdout, stderr } = await shell.run(
-      runFromStdin(script, 'logs.py', { units, identifiers, files, ...more }),
+      runFromStdin(script, 'logs.py', { units, identifiers, files, areFilesOptional, ...more }),
       { stdin: script, signal, timeoutMs: limitMs },
     )
     if (code !== 0) throw new Error(stderr.trim().split('\n').at(-1) ?? `exit code ${code}`)

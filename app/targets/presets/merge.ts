@@ -7,7 +7,7 @@ import type { Chain, Layer } from './chain.ts'
 import { grantsIn } from './permissions.ts'
 import { dropUnusedVariables, missingVariables } from './required.ts'
 import { withSharedVariables } from './shared-variables.ts'
-import { dropOutdatedWriteEach, dropUnusable, noteRemovedUpstream } from './unusable.ts'
+import { dropOutdatedWriteEach, dropUnusable, noteOptionalLogs, noteRemovedUpstream } from './unusable.ts'
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
 const namedValues = ['env', 'headers', 'answers']
@@ -26,6 +26,7 @@ export function mergedContentOf([file, ...presets]: Chain, format: Format): Cont
     dropUnusable(merged.value, own.value)
     dropOutdatedWriteEach(merged.value, layers)
     dropUnusedVariables(merged.value)
+    noteOptionalLogs(merged.value, own.value)
     noteRemovedUpstream(merged.value, layers)
   }
   return { ...withSharedVariables(merged, layers), doubts: [...merged.doubts, ...missingVariables(merged.value)] }

@@ -85,3 +85,11 @@ export function noteRemovedUpstream(merged: Keys, layers: Content[]): void {
     ...Object(merged.unwatched),
   }
 }
+
+/** A preset lists the units and files of all distributions, and a node has only some of them. */
+export function noteOptionalLogs(merged: Keys, own: unknown): void {
+  const logs = valueAt(merged, ['onNodes', 'logs'])
+  if (!isKeys(logs)) return
+  const inherited = ['units', 'files'].filter(key => logs[key] && !valueAt(own, ['onNodes', 'logs', key]))
+  if (inherited.length > 0) logs.optional ??= inherited
+}

@@ -254,6 +254,8 @@ def started_ns():
 def main():
     options = json.loads(sys.argv[1])
     options['files'] = [path for pattern in options['files'] for path in sorted(glob.glob(pattern)) or [pattern]]
+    if options.get('areFilesOptional'):
+        options['files'] = sorted(set(path for path in options['files'] if os.path.isfile(path)))
     since = options.get('since')
     if not since:
         print(json.dumps(mark(options)))

@@ -6,6 +6,8 @@ import { dataNodesOf, hasShell } from '../../target/target.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { CommandInspection } from '../contract/setup.ts'
 import { heldLogins } from './login.ts'
+import { productLog } from './logs.ts'
+import { findLogs } from '../../probes/find-logs.ts'
 import { CommandWriter, readMs, recordsOn } from './records.ts'
 import type { GenericTarget } from './target.ts'
 
@@ -16,8 +18,11 @@ export const prefix = 'haywire-check-'
 
 /** One test for each of these keys that the target has. None of them writes a record. */
 export function commandTests({ onNodes, onThisHost }: GenericTarget): CommandInspection<GenericTarget>[] {
+  const { units = [], files = [], optional = [] } = onNodes.logs ?? {}
+  const [ownFiles, optionalFiles] = optional.includes('files') ? [[], files] : [files, []]
   const tests: [key: `${string}.${string}`, configured: string | undefined, see: Test][] = [
-    ['onNodes.logs.files', onNodes.logs?.files[0], findLogFiles],
+    ['onNodes.logs', units[0] ?? optionalFiles[0], lookForLogs],
+    ['onNodes.logs.files', ownFiles[0], findLogFiles],
     ['onThisHost.read', onThisHost.read, listing(listRecords)],
     ['onThisHost.readContent', onThisHost.readContent, listing(readContent)],
     ['onNodes.read', onNodes.read, afterSetup(timed(readOnNodes('read')))],
@@ -25,6 +30,16 @@ export function commandTests({ onNodes, onThisHost }: GenericTarget): CommandIns
     ['onThisHost.logIn', onThisHost.logIn, afterSetup(logInAndOut)],
   ]
   return tests.flatMap(([key, configured, see]) => (configured === undefined ? [] : [{ key, see }]))
+}
+
+async function lookForLogs(access: Access<GenericTarget>, signal: AbortSignal): Promise<string> {
+  const found = await findLogs(access, productLog(access.target), signal)
+  if (!found) return "the containers' output, and those of the files that exist"
+  const { units, files, unknownUnits, nodesWithout, whyNone } = found
+  if (unknownUnits.length > 0) throw new Error(`no node has the unit ${unknownUnits.join(' or ')}`)
+  if (whyNone) return `warning: logs will not be checked: ${whyNone}`
+  if (nodesWithout.length > 0) throw new Error(`none of the logs was found on ${nodesWithout.join(', ')}`)
+  return `found ${[...new Set([...units.values(), ...files.values()].flat())].join(', ') || 'none of the units'}`
 }
 
 /** A file that only some nodes have may belong to the primary. One that no node has is probably a typo. */

@@ -53,6 +53,10 @@ export const logs = z.strictObject({
     .default([])
     .meta({ textKind: 'name', description: 'The systemd units whose journals are read.' }),
   files: z.array(absolutePath).default([]).describe('The paths of the log files.'),
+  optional: z
+    .array(z.enum(['units', 'files']))
+    .optional()
+    .describe('The lists whose entries need not exist. Default: those that a preset gives.'),
   badNews: failurePattern.meta({
     writtenAs: 'failOn',
     description: 'A regular expression. A log line that matches it fails the run.',

@@ -8,6 +8,7 @@ export function productLog({ onNodes: { logs } }: GenericTarget): ProductLog {
     units: logs?.units ?? [],
     identifiers: [],
     files: logs?.files ?? [],
+    optional: logs?.optional ?? [],
     understand: ({ text, wallMs, identifier, unit, pid, priority, log }) => ({
       wallMs,
       program: identifier ?? unit ?? log,

@@ -1,0 +1,64 @@
+// A log that does not exist is never taken for one without errors. systemctl and journalctl are mocks.
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { unseenOn } from '../../../app/catalogue/capabilities.ts'
+import { noteAbsentLogs } from '../../../app/scenario/may-begin.ts'
+import { storedId } from '../../../harness/history/stored-ids.ts'
+import { ProductLogs } from '../../../harness/probes/logs.ts'
+import { commandTests } from '../../../harness/systems/generic/command-tests.ts'
+import { productLog } from '../../../harness/systems/generic/logs.ts'
+import { systemOf } from '../../../harness/systems/index.ts'
+import { localShell } from '../../local-shell.ts'
+import { MemoryCluster } from '../../memory-cluster.ts'
+import { temporaryFolder } from '../../reports/literal.ts'
+import { runFiles } from '../../run-files.ts'
+import { untilEnd } from '../../until-end.ts'
+import { trioWith } from '../systems/generic/trio.ts'
+
+const systemctl = `#!/bin/sh
+case $3:$5 in
+  Id:db) echo Id=db.service ;;
+  Id:*) echo "Id=$5" ;;
+  *:db.service) echo LoadState=loaded ;;
+  *) echo LoadState=not-found ;;
+esac`
+
+function clusterWith(logs: string) {
+  const folder = temporaryFolder()
+  for (const [name, text] of Object.entries({ systemctl, journalctl: '#!/bin/sh', 'db.log': '' }))
+    writeFileSync(join(folder, name), text, { mode: 0o755 })
+  vi.stubEnv('PATH', `${folder}:${process.env.PATH}`)
+  onTestFinished(() => void vi.unstubAllEnvs())
+  const keys = `onNodes: { logs: { failOn: PANIC, ${logs.replaceAll('DIR', folder)} } }`
+  const target = { ...trioWith('endpoints: { web: "http://127.0.0.1/" }', keys), twin: true }
+  return { target, access: new MemoryCluster({ root: localShell, target }) }
+}
+
+test.each([
+  ['units: [db]', /^found db.service$/, true],
+  ['units: [db, typo]', /^Error: no node has the unit typo$/, true],
+  ['units: [typo]', /^Error: no node has the unit typo$/, false],
+  ['units: [db, other], optional: [units]', /^found db.service$/, true],
+  ['units: [other], files: [DIR/*.log], optional: [units, files]', /^found \S+db.log$/, true],
+  ['units: [other], files: [DIR/no], optional: [units, files]', /^warning: logs will not be checked/, false],
+])('%s', async (logs, tested, isChecked) => {
+  const { target, access } = clusterWith(logs)
+  expect(
+    await commandTests(target)[0]
+      ?.see(access as never, untilEnd())
+      .catch(String),
+  ).toMatch(tested)
+  await noteAbsentLogs({ context: { target }, system: systemOf(target), access } as never, untilEnd())
+  const why = [...unseenOn(target, { promises: [storedId('check', 'no-log-errors')] }).values()].join()
+  expect(why.includes('no node has')).toBe(!isChecked)
+})
+
+test('an unknown unit is missing evidence, and an optional file is not', async () => {
+  const { target, access } = clusterWith('units: [db, typo], files: [DIR/absent], optional: [files]')
+  const logs = new ProductLogs({ access, history: runFiles().history, target, product: productLog(target) })
+  await logs.mark(untilEnd())
+  const { observed } = await logs.collect(untilEnd(), () => ({}) as never)
+  expect(observed).toMatch(/^n1: journal.*typo.*it was not found/)
+  expect(observed).not.toContain('absent')
+})
