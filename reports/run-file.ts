@@ -22,6 +22,8 @@ export interface InScenario {
   boundMs?: number
   /** no limit is set for it */
   unbounded?: true
+  /** the limit is a preset's, not the user's */
+  limitOfPreset?: true
 }
 
 /** The part of run.json that reports read. */

@@ -7,6 +7,8 @@ import { bootLimitMs, statedWaitsMs } from '../leases/limits.ts'
 import type { ExpectedLine } from '../logs.ts'
 import type { Need } from '../target/needs.ts'
 import type { Target } from '../target/target.ts'
+import { outageOver, type LayeredLimits } from './preset-limits.ts'
+import { withStatedLimits } from './stated-limits.ts'
 
 /** A limit with its source. */
 export interface Limit {
@@ -41,6 +43,10 @@ export const nobodyStates = 'no document and no target file states a limit; this
 export const setByTarget = 'the target file'
 /** The same for a limit that a user's scenario or test case sets. */
 export const setByScenario = 'the test case'
+/** The same for a limit that the target file inherits. */
+export const setByPreset = 'the preset'
+/** The same for a preset's limit that was longer than the user's outage limit. */
+export const setByOutage = 'your outage limit'
 
 /** The limit for a fault that must not interrupt clients at all. It applies unless the target file sets another. */
 export const noOutage: Limit = {
@@ -130,22 +136,33 @@ export interface Variant extends Pick<Scenario, 'promises' | 'bounds'> {
 }
 
 /** The fields of a target that determine its limits. */
-export type TargetLimits = Pick<Target, 'twin' | 'bounds' | 'workload'>
+export type TargetLimits = Pick<Target, 'twin' | 'bounds' | 'workload' | 'presetLimits'>
 
 /** A scenario's limits on a target, with their sources. Stated limits take precedence. */
 export function limitsFor(
   { bounds: own, statedLimits = {} }: Pick<Scenario, 'bounds' | 'statedLimits'>,
-  { twin, bounds: overrides, workload }: TargetLimits,
+  target: TargetLimits,
 ): { bounds: LimitValues; boundSources: Record<string, string> } {
+  const layered = withStatedLimits(target, { statedLimits })
   const limits: LimitValues = {}
   const boundSources: Record<string, string> = {}
   for (const [name, appliedLimit] of Object.entries(own)) {
-    const { limit, source } = twin ? appliedLimit : realLimit(name, appliedLimit, workload)
-    limits[name] = overrides[name] ?? limit
-    boundSources[name] = name in overrides ? setByTarget : source
+    const usual = target.twin ? appliedLimit : realLimit(name, appliedLimit, target.workload)
+    const { limit, source } = overridden(name, usual, layered)
+    limits[name] = limit
+    boundSources[name] = source
   }
   for (const name of Object.keys(statedLimits)) boundSources[name] = setByScenario
   return { bounds: { ...limits, ...statedLimits }, boundSources }
+}
+
+function overridden(name: string, usual: Limit, target: LayeredLimits): Limit {
+  const [own, inherited] = [target.bounds[name], target.presetLimits?.[name]]
+  if (inherited === undefined) return own === undefined ? usual : { limit: own, source: setByTarget }
+  const outageMs = outageOver(name, target) ?? Infinity
+  // In a failover, writes then have the outage limit, as they do without a preset.
+  if (outageMs < Infinity && name === 'writeStallMs' && usual.source === nobodyStates) return usual
+  return outageMs < inherited ? { limit: outageMs, source: setByOutage } : { limit: inherited, source: setByPreset }
 }
 
 function realLimit(name: string, { real, limit, source }: ScenarioLimit, workload: Target['workload']): Limit {

@@ -2,6 +2,7 @@
 import type { LimitValues } from '../history/history.ts'
 import { limitNames, limitUnit } from '../target/limit-names.ts'
 import { parseAmount } from '../units.ts'
+import { outageOver, type LayeredLimits } from './preset-limits.ts'
 
 /** Undefined if there is no such limit, or the amount is not valid for it. */
 export function statedLimit(name: string, amount: unknown): [id: string, value: number] | undefined {
@@ -20,9 +21,20 @@ export function statedLimitsOf(written: Record<string, unknown>): LimitValues {
 }
 
 /** The target as the waits of this scenario see it. */
-export function withStatedLimits<T extends { bounds: LimitValues }>(
+export function withStatedLimits<T extends LayeredLimits>(
   target: T,
   { statedLimits }: { statedLimits?: LimitValues | undefined },
 ): T {
-  return statedLimits ? { ...target, bounds: { ...target.bounds, ...statedLimits } } : target
+  const stated = statedLimits ? withLimits(target, statedLimits) : target
+  const writeStallMs = outageOver('writeStallMs', stated)
+  return writeStallMs === undefined ? stated : { ...stated, bounds: { ...stated.bounds, writeStallMs } }
+}
+
+function withLimits<T extends LayeredLimits>(target: T, limits: LimitValues): T {
+  const inherited = Object.entries(target.presetLimits ?? {}).filter(([name]) => !(name in limits))
+  return {
+    ...target,
+    bounds: { ...target.bounds, ...limits },
+    ...(target.presetLimits && { presetLimits: Object.fromEntries(inherited) }),
+  }
 }

@@ -63,6 +63,7 @@ const generic = [
   'quorum-rule', // the guarantee `no-primary-without-quorum` or `last-node-serves`
   'read-back',
   'reads-are-durable', // the guarantee of that name
+  'replicas',
   'replica-records', // `onNodes.read`
   'services',
   'sites', // every node has a `site`, and there are two or more

@@ -1,5 +1,5 @@
 // The recovery objectives on the pages to sign: RTO and RPO against their limits, and a timeline.
-import { setByScenario, setByTarget } from '../../harness/scenario/scenario.ts'
+import { setByOutage, setByPreset, setByScenario, setByTarget } from '../../harness/scenario/scenario.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { html } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'
@@ -16,6 +16,8 @@ import { countingIn, type Attempt } from './runs.ts'
 /** Every other limit is built into Haywire. */
 const limitSources = new Map<string, AcceptancePhrase>([
   [setByTarget, 'limit-of-target'],
+  [setByOutage, 'limit-of-target'],
+  [setByPreset, 'limit-of-preset'],
   [setByScenario, 'limit-of-case'],
 ])
 

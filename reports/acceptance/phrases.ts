@@ -215,6 +215,7 @@ const english = {
   'no-fault-injected': 'No fault was injected, so all checks, including those of outages, saw only normal operation.',
   'only-graceful': 'The outage and data loss figures come only from graceful stops and planned switchovers.',
   'planned-not-failure': 'planned operation, not a failure',
+  'limit-of-preset': 'set by the preset',
   'limit-of-target': 'set for this cluster',
   'limit-of-case': 'set by the test case',
   'limit-of-haywire': 'set by Haywire',

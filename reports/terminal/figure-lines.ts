@@ -19,7 +19,8 @@ function sayLongestOutage({ outages, sightings }: RunVerdict): string {
   const { id, ms, errorMs, boundMs } = outage
   const which = outages.length > 1 && ms > 0 ? `longest of ${outages.length} outages` : 'outage'
   const whose = outage.limitName === 'writeStallMs' ? ' for writes' : ''
-  const limit = boundMs === undefined ? '' : ` (limit ${sayMs(boundMs)}${whose})`
+  const owner = outage.limitOfPreset ? "the preset's " : ''
+  const limit = boundMs === undefined ? '' : ` (${owner}limit ${sayMs(boundMs)}${whose})`
   const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
   const after = `after ${sayFaults(outage)}${sayCounted(outage)}`
   const length = outage.endedByHeal ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)

@@ -2,7 +2,7 @@
 import type { Convergence, Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { Tally } from '../../harness/presentation.ts'
-import { nobodyStates } from '../../harness/scenario/scenario.ts'
+import { nobodyStates, setByPreset } from '../../harness/scenario/scenario.ts'
 import type { InScenario } from '../run-file.ts'
 import { precise } from '../say.ts'
 import type { ObservedScenario } from './observed.ts'
@@ -82,10 +82,12 @@ export function losesTooMuch({ lost, dataLoss }: Tally): boolean {
 export function limitOf(
   { limitName = 'outageMs', ownLimit }: Outage,
   view: ScenarioHead,
-): Pick<InScenario, 'boundMs' | 'unbounded'> {
+): Pick<InScenario, 'boundMs' | 'unbounded' | 'limitOfPreset'> {
   const boundMs = ownLimit?.limit ?? view.bounds[limitName]
   if (boundMs === undefined) return {}
-  return hasNoLimit(view, limitName) ? { unbounded: true } : { boundMs }
+  if (hasNoLimit(view, limitName)) return { unbounded: true }
+  const source = ownLimit?.source ?? view.begin?.boundSources?.[limitName]
+  return { boundMs, ...(source === setByPreset && { limitOfPreset: true }) }
 }
 
 /**

@@ -3,7 +3,7 @@ import type { TestPlanEvent } from '../../../harness/history/history.ts'
 import { displayId, displayIds } from '../../../harness/history/stored-ids.ts'
 import { afterBootOf } from '../../../harness/leases/after-boot.ts'
 import { attendedLength } from '../../../harness/leases/limits.ts'
-import { limitsFor, nobodyStates } from '../../../harness/scenario/scenario.ts'
+import { limitsFor, nobodyStates, setByPreset } from '../../../harness/scenario/scenario.ts'
 import { saySource } from '../../../harness/source.ts'
 import type { PlannedCommand } from '../../../harness/systems/contract/system.ts'
 import { systemOf } from '../../../harness/systems/index.ts'
@@ -153,15 +153,15 @@ function damageBy({ destroys, needs }: CatalogueEntry): string {
   return `${damage}. That cannot be undone.`
 }
 
-/** The limits that the user has set, and whether the outage has one. */
+/** The limits that the user or a preset has set, and whether the outage has one. */
 function limitsOf(target: Target, scenario: CatalogueEntry): string[] {
   const { bounds: limits, boundSources: sources } = limitsFor(scenario, target)
   return Object.entries(limits)
-    .filter(([id]) => id === 'outageMs' || id in target.bounds)
+    .filter(([id]) => id === 'outageMs' || (id in target.bounds && sources[id] !== nobodyStates))
     .map(([id, limit]) =>
       sources[id]?.startsWith(nobodyStates)
         ? `${limitName(id)} is measured without a limit`
-        : `${limitName(id)} ${formatAmount(limit, limitUnit(id))}`,
+        : `${limitName(id)} ${formatAmount(limit, limitUnit(id))}${sources[id] === setByPreset ? ' from the preset' : ''}`,
     )
 }
 

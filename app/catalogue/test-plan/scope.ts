@@ -17,6 +17,7 @@ const statedNeeds: Need[] = [
   'cluster-health',
   'logs',
   'lasting-login',
+  'replica-records',
 ]
 
 /** It is about the test host, and every run applies it. */
@@ -49,7 +50,8 @@ export function checksOutOfScope(target: Target, scenario: Scenario): string[] {
 /** A check that is half set up, or whose reading has failed, was meant to run. */
 function isNotSetUp({ needs = [], optIn, topic }: Check, target: Target): boolean {
   // A target has `loginSteps` to read its pages, and does not ask for a test of sessions by that.
-  const isAskedFor = optIn !== undefined && optIn !== 'logins'
+  // Nor does it ask for a comparison of copies by having replicas.
+  const isAskedFor = optIn !== undefined && optIn !== 'logins' && optIn !== 'replicas'
   if (isAskedFor || needs.some(need => target.unwatched?.[need] !== undefined)) return false
   const met = needs.filter(need => lackingFor({ ...target, unwatched: {} }, { needs: [need] }) === undefined)
   return met.length < needs.length && !met.some(need => topic === 'data loss' || statedNeeds.includes(need))

@@ -1,7 +1,7 @@
 // Formats times, limits and lists, so that all checks word them alike.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
-import { nobodyStates, setByScenario, setByTarget } from '../../scenario/scenario.ts'
+import { nobodyStates, setByPreset, setByScenario, setByTarget } from '../../scenario/scenario.ts'
 import { limitName } from '../../target/limit-names.ts'
 
 /** `at 12.34 s`: seconds since the run's start. */
@@ -34,7 +34,7 @@ export function isStated(view: ScenarioView, name: string): boolean {
 }
 
 export function isSetByTarget(view: ScenarioView, name: string): boolean {
-  return [setByTarget, setByScenario].includes(view.begin?.boundSources?.[name] ?? '')
+  return [setByTarget, setByPreset, setByScenario].includes(view.begin?.boundSources?.[name] ?? '')
 }
 
 export function missingLimit(name: string): string {

@@ -11,6 +11,10 @@ import { inheritPreset, offerPreset, programsIn, softwareKeys } from '../../../a
 import { showCommand } from '../../../app/cli/target/show.ts'
 import { askWorkload } from '../../../app/cli/target/workload.ts'
 import { readTargetFile, readTargetName, readTargetText, targetFileText } from '../../../app/targets/target-file.ts'
+import { limitsFor } from '../../../harness/scenario/scenario.ts'
+import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
+import { limits, writeGap } from '../../../harness/systems/generic/limits.ts'
+import { writeLimitName } from '../../../harness/checks/analysis/client-outages.ts'
 import { ran } from '../../reports/verdict/commands.ts'
 
 const folder = mkdtempSync(join(tmpdir(), 'haywire-presets-'))
@@ -230,4 +234,43 @@ test('without `replicatesFrom`, its checks are listed as not checked', () => {
   const promises = ['standbys-follow-the-primary', 'replicas-have-the-same-records']
   const reason = expect.stringContaining('`onNodes.replicatesFrom` is null')
   expect([...unseenOn(target, { promises }).values()]).toEqual([reason, reason])
+})
+
+test.each([
+  ['{}', undefined, '5000 the preset', '5000 the preset'],
+  ['{ outage: 2s }', undefined, '2000 the target file', '2000 your outage limit'],
+  ['{ outage: 8s }', undefined, '8000 the target file', '5000 the preset'],
+  ['{ outage: 2s, writeStall: 6s }', undefined, '6000 the target file', '6000 the target file'],
+  ['{}', { outageMs: 2000 }, '2000 the test case', '2000 your outage limit'],
+  ['{ outage: 2s }', { outageMs: 8000 }, '8000 the test case', '5000 the preset'],
+  ['{ outage: 2s }', { writeStallMs: 7000 }, '7000 the test case', '7000 the test case'],
+])("the limit for writes with %s and a test case's %j", (own, statedLimits, inFailover, withoutStandby) => {
+  const target = read(`limits: ${own}`)
+  const applied = [limits, { ...limits, writeStallMs: writeGap }].map(bounds => {
+    const begin = limitsFor({ bounds, statedLimits }, target)
+    const name = writeLimitName({ begin, bounds: begin.bounds } as never)
+    return `${begin.bounds[name]} ${begin.boundSources[name]}`
+  })
+  expect(applied).toEqual([inFailover, withoutStandby])
+  expect(withStatedLimits(target, { statedLimits }).bounds.writeStallMs).toBe(parseInt(inFailover))
+})
+
+test('a copy without `extends` keeps the outage limit over the preset, and its optional logs', async () => {
+  const copies = [
+    (await ran(showCommand(), write('', 'limits: { outage: 2s }'))).stdout,
+    targetFileText(readTargetFile(file)),
+  ]
+  for (const copy of copies) {
+    const { bounds, onNodes } = readTargetText(Buffer.from(copy), 'copy.yaml')
+    expect([bounds, onNodes.logs.optional]).toEqual([{ outageMs: 2000, writeStallMs: 2000 }, ['units']])
+  }
+})
+
+test.each([
+  ['', [expect.stringContaining('whether replication works')]],
+  ['onNodes: { read: list }', []],
+  ['onNodes: { replicatesFrom: upstream }', []],
+])('replication is listed as not checked, unless the preset checks it: %j', (inherited, reasons) => {
+  const target = read('workload: { prefix: hw }', inherited)
+  expect([...unseenOn(target, { promises: ['replicas-have-the-same-records'] }).values()]).toEqual(reasons)
 })

@@ -29,9 +29,13 @@ export const replication: Feature = {
   },
   capabilities: {
     'replica-records': {
-      has: ({ onNodes: { read, readContent, replicatesFrom } }) =>
-        read !== undefined || (readContent !== undefined && replicatesFrom !== undefined),
-      called: "command that lists a node's own records (add `onNodes.read`)",
+      has: listsCopies,
+      called: "command that lists a node's own records, which shows whether replication works (add `onNodes.read`)",
+    },
+    replicas: {
+      has: target =>
+        listsCopies(target) || target.unwatched?.['replica-records'] !== undefined || replicatesUnseen(target),
+      called: 'replicas',
     },
   },
   topics: [
@@ -43,6 +47,19 @@ export const replication: Feature = {
   observers: parts => (parts.checks.includes(directionCheck) ? [firstAnswers(parts)] : []),
   checks: [standbysFollowThePrimary, replicasHaveTheSameRecords],
   limits: { dataLossMs: stated({ limit: 0, source: 'no acknowledged write may be lost' }) },
+}
+
+function listsCopies({ onNodes: { read, readContent, replicatesFrom } }: GenericTarget): boolean {
+  return read !== undefined || (readContent !== undefined && replicatesFrom !== undefined)
+}
+
+/** Whether a preset shows that there is replication, but checks neither its direction nor the copies. */
+function replicatesUnseen({ storesData, nodes, onNodes }: GenericTarget): boolean {
+  return (
+    storesData === true &&
+    dataNodesOf(nodes).length > 1 &&
+    (onNodes.replicatesFrom ?? onNodes.readContent) === undefined
+  )
 }
 
 async function askReplication(dialogue: Dialogue): Promise<void> {

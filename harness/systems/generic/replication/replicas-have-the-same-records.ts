@@ -20,7 +20,7 @@ export const replicasHaveTheSameRecords: Check = {
     'including those that were written after the node returned.',
   bounds: [],
   needs: ['workload', 'read-back', 'replica-records'],
-  optIn: 'replica-records',
+  optIn: 'replicas',
   applies: () => false,
   judge(view) {
     const ledger = ledgerOf(view, records)
