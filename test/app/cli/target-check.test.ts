@@ -52,7 +52,7 @@ test('what works and what does not, by machines and by people', async () => {
     })
   await expect(targetCommand().parseAsync(['check', file, '--json'], { from: 'user' })).rejects.toMatchObject({
     code: 3,
-    message: `3 tests of ${file} failed: root of primary-node, console of secondary-node, pages`,
+    message: `NOT READY: 3 tests of ${file} failed: root of primary-node, console of secondary-node, pages`,
   })
   const { target, works, findings, runs, skipped, wouldAdd } = JSON.parse(printed.stdout)
   expect({ target, works }).toEqual({ target: 'lab-7', works: false })

@@ -48,9 +48,17 @@ function person(answers) {
   }
 }
 
-async function made(file, options, asker) {
+function made(file, options, asker, said = []) {
+  return newTarget(join(folder, file), { ...nothing, ...options }, asker, line => said.push(line))
+}
+
+/** The mock pair has no web UI, so its file fails that test. */
+async function drafted(file, options, asker) {
   const said = []
-  await newTarget(join(folder, file), { ...nothing, ...options }, asker, line => said.push(line))
+  await expect(made(file, options, asker, said)).rejects.toMatchObject({
+    code: 3,
+    message: expect.stringMatching(/^NOT READY: 1 test of .* failed: pages\. Fix .* npx haywire target check /),
+  })
   return { said, text: readFileSync(join(folder, file), 'utf8') }
 }
 
@@ -85,7 +93,7 @@ test('a person is asked what nobody tells, and consoles tell names, roles and ad
     ['Longest acceptable outage', '1min'],
     ['May Haywire create accounts', false],
   ])
-  const { said, text } = await made('lab-7.yaml', { root: 'none' }, asker)
+  const { said, text } = await drafted('lab-7.yaml', { root: 'none' }, asker)
   expect(left).toEqual([])
   const node = (name, address, heartbeat, { port, hostKey }) => `  - name: ${name}
     addresses:
@@ -128,11 +136,9 @@ limits:
   expect(said).toContain('works  console of primary-node: active')
   expect(said.at(-1)).toBe(
     [
-      `\nwritten  ${folder}/lab-7.yaml`,
+      `\ndraft    ${folder}/lab-7.yaml`,
       'set      export LAB_7_PASSWORD=…',
       'set      export LAB_7_GUI_PASSWORD=…',
-      `then     npx haywire target check ${folder}/lab-7.yaml`,
-      `         npx haywire run --target ${folder}/lab-7.yaml --plan`,
     ].join('\n'),
   )
 })
@@ -220,14 +226,14 @@ test('a script says it all by flags; what it has not said is named, and host key
     missing(compare('primary-node', active.to), compare('secondary-node', standby.to)),
   )
   const hostKey = [`primary-node=${active.to.hostKey}`, `secondary-node=${standby.to.hostKey}`]
-  const { text } = await made('lab-7.yaml', { ...options, hostKey, workload: true })
+  const { text } = await drafted('lab-7.yaml', { ...options, hostKey, workload: true })
   expect(text).toMatch(/^limits:\n {2}outage: 20s$/m)
   expect(text).toMatch(/^workload:\n {2}prefix: hw\n {2}perSecond: 5\n {2}cleanUp: remove$/m)
 
   await expect(made('lab-7.yaml', { ...options, hostKey })).rejects.toThrow(
     /lab-7\.yaml already exists: choose another file, or pass --overwrite$/,
   )
-  expect((await made('lab-7.yaml', { ...options, hostKey, overwrite: true })).text).not.toMatch(/workload/)
+  expect((await drafted('lab-7.yaml', { ...options, hostKey, overwrite: true })).text).not.toMatch(/workload/)
 })
 
 test.each([
