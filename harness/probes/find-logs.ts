@@ -63,6 +63,9 @@ done
 journalctl -q -n 1 -o json ${quote(`_SYSTEMD_UNIT=${unit}`)} | grep -q '^{' && printf '%s\\n' ${quote(unit)}`
 }
 
-function fileSearch(pattern: string): string {
-  return `IFS=; pattern=${quote(pattern)}; for file in $pattern; do [ -f "$file" ] && printf '%s\\n' "$file"; done`
+/** A script that prints the readable files that match. */
+export function fileSearch(pattern: string): string {
+  return `for file in ${pattern.split('*').map(quote).join('*')}; do
+  [ -f "$file" ] && [ -r "$file" ] && printf '%s\\n' "$file"
+done`
 }

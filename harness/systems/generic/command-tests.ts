@@ -1,5 +1,5 @@
 // What `target check` runs to test a generic cluster's log files, and its commands that read records and log in.
-import { quote, type Access } from '../../access.ts'
+import type { Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { shellOn } from '../../own-commands.ts'
 import { dataNodesOf, hasShell } from '../../target/target.ts'
@@ -7,7 +7,7 @@ import { sayMs } from '../../time/duration.ts'
 import type { CommandInspection } from '../contract/setup.ts'
 import { heldLogins } from './login.ts'
 import { productLog } from './logs.ts'
-import { findLogs } from '../../probes/find-logs.ts'
+import { fileSearch, findLogs } from '../../probes/find-logs.ts'
 import { CommandWriter, readMs, recordsOn } from './records.ts'
 import type { GenericTarget } from './target.ts'
 
@@ -48,7 +48,7 @@ async function findLogFiles(access: Access<GenericTarget>, signal: AbortSignal):
   const lines: string[] = []
   const problems: string[] = []
   for (const file of access.target.onNodes.logs?.files ?? []) {
-    const readable = `[ -f ${quote(file)} ] && [ -r ${quote(file)} ]`
+    const readable = `{ ${fileSearch(file)}; } | grep -q .`
     const results = await Promise.all(nodes.map(node => shellOn(access, node).run(readable, { signal })))
     const lacking = nodes.filter((_, index) => results[index]?.code !== 0)
     if (lacking.length === nodes.length) problems.push(`${file} is not a readable file on any node`)

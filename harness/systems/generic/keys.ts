@@ -1,7 +1,7 @@
 // The basic keys of a generic cluster's target file. Each feature has its own in the keys.ts of its folder.
 import { z } from 'zod'
 import { displayId } from '../../history/stored-ids.ts'
-import { absolutePath, command, failurePattern, folder, listed, pattern } from '../../target/keys/fields.ts'
+import { command, failurePattern, folder, listed, pattern } from '../../target/keys/fields.ts'
 import { secretVariable } from '../../text/secrets-in-text.ts'
 import { namesSecret } from '../../host/kubernetes-secrets.ts'
 import { maybeSecret } from './endpoint-schema.ts'
@@ -47,12 +47,14 @@ const env = z.record(z.string(), maybeSecret).superRefine((variables, context) =
   }
 })
 
+const logPath = z.string().regex(/^\/[\w./@*-]*$/, 'must be an absolute path of letters, digits, dots, dashes, @ and *')
+
 export const logs = z.strictObject({
   units: z
     .array(z.string().min(1))
     .default([])
     .meta({ textKind: 'name', description: 'The systemd units whose journals are read.' }),
-  files: z.array(absolutePath).default([]).describe('The paths of the log files.'),
+  files: z.array(logPath).default([]).describe('The paths of the log files. `*` matches any part of a name.'),
   optional: z
     .array(z.enum(['units', 'files']))
     .optional()

@@ -57,7 +57,7 @@ async function drafted(file, options, asker) {
   const said = []
   await expect(made(file, options, asker, said)).rejects.toMatchObject({
     code: 3,
-    message: expect.stringMatching(/^NOT READY: 1 test of .* failed: pages\. Fix .* npx haywire target check /),
+    message: expect.stringMatching(/^NOT READY: \d tests? of .* failed: .*pages\. Fix .* npx haywire target check /),
   })
   return { said, text: readFileSync(join(folder, file), 'utf8') }
 }

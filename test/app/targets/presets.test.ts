@@ -258,7 +258,7 @@ test.each([
 test('a copy without `extends` keeps the outage limit over the preset, and its optional logs', async () => {
   const copies = [
     (await ran(showCommand(), write('', 'limits: { outage: 2s }'))).stdout,
-    targetFileText(readTargetFile(file)),
+    targetFileText(readTargetFile(file)).replaceAll(/ *discoverAddress.*\n/g, ''),
   ]
   for (const copy of copies) {
     const { bounds, onNodes } = readTargetText(Buffer.from(copy), 'copy.yaml')

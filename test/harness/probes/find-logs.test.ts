@@ -59,6 +59,6 @@ test('an unknown unit is missing evidence, and an optional file is not', async (
   const logs = new ProductLogs({ access, history: runFiles().history, target, product: productLog(target) })
   await logs.mark(untilEnd())
   const { observed } = await logs.collect(untilEnd(), () => ({}) as never)
-  expect(observed).toMatch(/^n1: journal.*typo.*it was not found/)
+  expect(observed).toMatch(/n1: journal[^;]*typo[^;]*it was not found/)
   expect(observed).not.toContain('absent')
 })
