@@ -1,0 +1,4 @@
+name: contract-etcd
+extends: etcd
+compose: docker-compose.yml
+workload: { prefix: hw }

@@ -1,0 +1,5 @@
+name: contract-etcd
+extends: etcd
+compose: docker-compose.yml
+workload: { prefix: hw }
+limits: { outage: 300ms }

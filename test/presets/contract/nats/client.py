@@ -1,0 +1,52 @@
+"""Publishes numbers with the official C client, and moves on to the next server after a failure."""
+
+import base64
+import ctypes
+import itertools
+import json
+import sys
+import time
+
+# Each stream holds its own election, so only the same stream has the same outage. Haywire skips the other names in it.
+STREAM = 'HAYWIRE'
+SUBJECT = 'contract.numbers'
+
+nats = ctypes.CDLL('libnats.so.3.4')
+nats.natsMsg_GetData.restype = ctypes.c_char_p
+servers = itertools.cycle([b'nats-1', b'nats-2', b'nats-3'])
+connection = ctypes.c_void_p()
+
+
+def request(subject: str, body: dict, timeout_ms: int = 1000) -> dict:
+    reply = ctypes.c_void_p()
+    if not connection and nats.natsConnection_ConnectTo(ctypes.byref(connection), next(servers)):
+        return {'error': 'no connection'}
+    arguments = subject.encode(), json.dumps(body).encode(), ctypes.c_int64(timeout_ms)
+    if nats.natsConnection_RequestString(ctypes.byref(reply), connection, *arguments):
+        nats.natsConnection_Destroy(connection)
+        connection.value = None
+        return {'error': 'no answer'}
+    return json.loads(nats.natsMsg_GetData(reply))
+
+
+def write(first: int) -> None:
+    config = {'name': STREAM, 'subjects': [SUBJECT, 'haywire.records'], 'num_replicas': 3}
+    request(f'$JS.API.STREAM.CREATE.{STREAM}', config, 10_000)
+    for number in itertools.count(first):
+        print('failed' if 'error' in request(SUBJECT, {'name': str(number)}) else 'ok', number)
+        time.sleep(0.2)
+
+
+def read() -> None:
+    query = {'seq': 1, 'next_by_subj': SUBJECT}
+    while 'message' in (answer := request(f'$JS.API.STREAM.MSG.GET.{STREAM}', query, 5000)):
+        print(json.loads(base64.b64decode(answer['message']['data']))['name'])
+        query['seq'] = answer['message']['seq'] + 1
+    if 'no message found' not in str(answer):
+        sys.exit(str(answer))
+
+
+if sys.argv[1] == 'read':
+    read()
+else:
+    write(int(sys.argv[2]))

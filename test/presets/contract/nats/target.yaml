@@ -1,0 +1,4 @@
+name: contract-nats
+extends: nats
+compose: docker-compose.yml
+workload: { prefix: hw }

@@ -1,0 +1,5 @@
+name: contract-nats
+extends: nats
+compose: docker-compose.yml
+workload: { prefix: hw }
+limits: { outage: 2s }

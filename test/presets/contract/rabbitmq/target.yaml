@@ -1,0 +1,4 @@
+name: contract-rabbitmq
+extends: rabbitmq
+compose: docker-compose.yml
+workload: { prefix: hw }
