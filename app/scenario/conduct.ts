@@ -261,6 +261,8 @@ export async function conduct(
     ...(error ? { error: messageOf(error) } : {}),
   })
   ended.abort()
+  // Undoing the clients' setup can move the primary, so it comes after the scenario. A failure says nothing about that.
+  await writer?.close?.().catch(() => undefined)
   const { view, verdicts } = judge(scenario, session, { after: before, names: stands ? until : undefined })
   if (error || verdicts.some(({ verdict }) => verdict !== 'pass')) {
     using keeping = limited(milliseconds(afterwards))

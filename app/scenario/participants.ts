@@ -184,9 +184,8 @@ function madeThings({ scenario, session: { journal, access }, leftovers }: Aroun
     ends: 'test data cleanup',
     async stop({ finished }) {
       if (scenario.destroys === 'for good' || !finished) leftovers.leaveWhatIsGone()
-      await removeMade({ journal, writer: async () => writer, by: 'harness', access })
-      // Whatever cannot be released expires by itself.
-      await writer.close?.().catch(() => undefined)
+      // The writer is closed only after the scenario has ended.
+      await removeMade({ journal, writer: async () => ({ remove: writer.remove.bind(writer) }), by: 'harness', access })
     },
   }
 }

@@ -46,8 +46,15 @@ export interface WorkloadDefinition<Connection> {
   close?(connection: Connection): unknown
   /** Runs before the first write of each scenario, for example to create a table. */
   setup?(connection: Connection): Promise<unknown>
+  /** With `cleanUp: remove`, runs after each scenario has ended, to undo `setup`. An error is ignored. */
+  teardown?(connection: Connection): Promise<unknown>
   /** Stores a new record, and resolves once that is acknowledged. */
   write(connection: Connection, record: { name: string; content: string }): Promise<unknown>
+  /**
+   * The same as `write`, but waits for its server instead of moving on, for up to 60 s. With it, one more client for
+   * each node stays connected through faults. Its `connect` always gets that node first.
+   */
+  writeKept?(connection: Connection, record: { name: string; content: string }): Promise<unknown>
   /** Lists all records whose names start with `prefix`, in the product's order. */
   read(connection: Connection, prefix: string): Promise<{ name: string; content: string }[]>
   /** Deletes all records and registers whose names start with `prefix`. */

@@ -11,7 +11,7 @@ import { runAsClient, type ClientSettings } from './client-command.ts'
 /** For a command's first record, and for all on the first connection, which is then ready for a second fault. */
 const quickAnswerMs = 20_000
 /** Longer than a usual failover, because a primary that wakes up after one may still acknowledge the write. */
-const lateAnswerMs = 60_000
+export const lateAnswerMs = 60_000
 
 interface Session {
   input: PassThrough

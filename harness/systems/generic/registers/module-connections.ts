@@ -17,8 +17,8 @@ type Surroundings = Pick<ThreadData, 'nodes' | 'endpoints'> & Pick<WorkloadConte
 export class Connections {
   readonly #definition: Definition
   readonly #surroundings: Surroundings
-  /** by the name of the place; the key of the application's usual connections is undefined */
-  readonly #idle = new Map<string | undefined, Kept[]>()
+  /** by the name of the place, or by `keptAt`; the key of the application's usual connections is undefined */
+  readonly #idle = new Map<string | number | undefined, Kept[]>()
   #opened = 0
 
   constructor(definition: Definition, surroundings: Surroundings) {
@@ -27,13 +27,13 @@ export class Connections {
   }
 
   /** Never rejects. If `signal` aborts, the connection is closed, and nothing more is sent on it. */
-  async call({ f, argument, place }: Call, signal: AbortSignal): Promise<Answer> {
-    const at = place?.name
+  async call({ f, argument, place, keptAt }: Call, signal: AbortSignal): Promise<Answer> {
+    const at = keptAt ?? place?.name
     let kept: Kept
     try {
       kept = this.#idle.get(at)?.shift() ?? {
         openedAt: performance.now(),
-        connection: await this.#connect(place, signal),
+        connection: await this.#connect(place, keptAt, signal),
       }
     } catch (error) {
       return { phase: 'fail', error: `cannot connect: ${textOf(error)}` }
@@ -64,11 +64,11 @@ export class Connections {
     await this.#close([...this.#idle.values()].flatMap(idle => idle.splice(0)))
   }
 
-  async #connect(place: Place, signal: AbortSignal): Promise<unknown> {
+  async #connect(place: Place, keptAt: number | undefined, signal: AbortSignal): Promise<unknown> {
     const { nodes, endpoints, shell } = this.#surroundings
     if (place?.endpoint) return this.#definition.connectToEndpoint?.({ endpoint: place.endpoint, shell, signal })
     if (place) return this.#definition.connectToNode?.({ node: place, shell, signal })
-    const first = this.#opened++ % nodes.length
+    const first = keptAt ?? this.#opened++ % nodes.length
     return this.#definition.connect({
       nodes: [...nodes.slice(first), ...nodes.slice(0, first)],
       endpoints,

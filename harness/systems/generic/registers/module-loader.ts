@@ -7,7 +7,18 @@ import type { WorkloadDefinition } from '../../../workload/module-definition.ts'
 export type Definition = WorkloadDefinition<unknown>
 
 const required = ['connect', 'write', 'read', 'remove']
-const functions = [...required, 'connectToNode', 'connectToEndpoint', 'close', 'setup', 'set', 'get', 'isRefused']
+const functions = [
+  ...required,
+  'connectToNode',
+  'connectToEndpoint',
+  'close',
+  'setup',
+  'teardown',
+  'writeKept',
+  'set',
+  'get',
+  'isRefused',
+]
 const known = [...functions, 'timeout', 'maxContentLength']
 
 /** Call it only in the module's own thread, because it changes how that thread resolves imports. */

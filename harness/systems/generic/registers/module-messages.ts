@@ -18,6 +18,8 @@ export interface ThreadData {
 /** What a loaded module offers. */
 export interface ModuleOutline {
   hasSetup: boolean
+  hasTeardown?: boolean
+  keepsConnections?: boolean
   hasRegisters: boolean
   readsAtNodes: boolean
   readsAtEndpoints: boolean
@@ -28,10 +30,12 @@ export interface ModuleOutline {
 /** A call of one of the module's functions. */
 export interface Call {
   /** `connect` only opens a connection, unless one is idle */
-  f: 'connect' | 'setup' | 'write' | 'read' | 'remove' | 'set' | 'get'
+  f: 'connect' | 'setup' | 'teardown' | 'write' | 'writeKept' | 'read' | 'remove' | 'set' | 'get'
   argument?: unknown
   /** by default the connection is the application's usual one */
   place?: Place
+  /** the index of a node: the call has a connection of its own, which tries that node first */
+  keptAt?: number
 }
 
 /** `fail`: the call certainly had no effect. `info`: it may have had one. */

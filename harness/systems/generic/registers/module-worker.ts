@@ -33,6 +33,8 @@ try {
   const has = (key: keyof Definition): boolean => definition[key] !== undefined
   const offers = {
     hasSetup: has('setup'),
+    hasTeardown: has('teardown'),
+    keepsConnections: has('writeKept'),
     hasRegisters: has('set'),
     readsAtNodes: has('connectToNode'),
     readsAtEndpoints: has('connectToEndpoint'),

@@ -3,21 +3,22 @@ import type { Access } from '../../../access.ts'
 import type { ContentField } from '../../../workload/content.ts'
 import { answerWith, type RegisterStore } from '../../../workload/register-store.ts'
 import { unlistedTrialWrites } from '../../../workload/trial-writes.ts'
-import type { CreateAnswer, RecordReader, StoredRecord, Writer } from '../../../workload/workload.ts'
+import type { CreateAnswer, KeptConnection, RecordReader, StoredRecord, Writer } from '../../../workload/workload.ts'
+import { lateAnswerMs } from '../kept-connection.ts'
 import { askAgain, readBackBy, readMs, usualLongestContent, withNodeReaders, writeMs } from '../records.ts'
 import type { GenericTarget } from '../target.ts'
 import { records } from '../writes.ts'
 import type { Call, ModuleOutline } from './module-messages.ts'
 import { ModuleThread } from './module-thread.ts'
 import { endpointPlaces, nodePlaces, sharedEndpointsOf } from './places.ts'
-import { hostOf } from '../../../target/target.ts'
+import { dataNodesOf, hostOf } from '../../../target/target.ts'
 
 export class ModuleWriter implements Writer {
   readonly writes = records
   readonly clients: number | undefined
   readonly #target: GenericTarget
   readonly #thread: ModuleThread
-  /** known after the login */
+  /** known after the login or a removal */
   #outline: ModuleOutline | undefined
   #setup: Promise<unknown> | undefined
 
@@ -65,6 +66,18 @@ export class ModuleWriter implements Writer {
     return this.#write({ f: 'write', argument: { name, content } }, this.#outline?.timeoutMs ?? writeMs)
   }
 
+  keptConnections(): KeptConnection[] {
+    if (!this.#outline?.keepsConnections) return []
+    return dataNodesOf(this.#target.nodes).map((_, keptAt) => {
+      const closed = new AbortController()
+      return {
+        create: (name, content = 'Haywire') =>
+          this.#write({ f: 'writeKept', argument: { name, content }, keptAt }, lateAnswerMs, closed.signal),
+        close: () => Promise.resolve(closed.abort()),
+      }
+    })
+  }
+
   readers(access?: Access): RecordReader[] {
     const list = (prefix: string, signal: AbortSignal): Promise<StoredRecord[]> =>
       askAgain(() => this.#provenList(prefix, signal), signal)
@@ -74,6 +87,7 @@ export class ModuleWriter implements Writer {
   }
 
   async remove(prefix: string, signal: AbortSignal): Promise<{ removed: number; left: number }> {
+    this.#outline ??= await this.#thread.outline()
     const there = (await this.#list(prefix, signal)).length
     await this.#required({ f: 'remove', argument: prefix }, signal)
     const left = (await this.#list(prefix, signal)).length
@@ -100,8 +114,10 @@ export class ModuleWriter implements Writer {
     }
   }
 
-  close(): Promise<void> {
-    return this.#thread.close()
+  async close(): Promise<void> {
+    if (this.#outline?.hasTeardown && this.#target.workload?.cleanUp === 'remove')
+      await this.#thread.call({ f: 'teardown' }, readMs)
+    await this.#thread.close()
   }
 
   /** Tries `read` without `setup`, which changes the cluster. Rejects if a missing `setup` cannot explain a failure. */
@@ -135,8 +151,8 @@ export class ModuleWriter implements Writer {
     return again
   }
 
-  async #write(call: Call, timeoutMs: number): Promise<CreateAnswer> {
-    const answer = await this.#thread.call(call, timeoutMs)
+  async #write(call: Call, timeoutMs: number, signal?: AbortSignal): Promise<CreateAnswer> {
+    const answer = await this.#thread.call(call, timeoutMs, signal)
     return answer.phase === 'ok' ? { phase: 'ok', relayFailed: answer.relayFailed } : answer
   }
 
