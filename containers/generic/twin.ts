@@ -146,7 +146,7 @@ function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget 
     doors: Object.fromEntries(
       Object.entries(there.doors).map(([name, endpoint]) => [
         name,
-        'url' in endpoint ? endpoint : { ...endpoint, command: byClients(endpoint.command) },
+        'url' in endpoint || endpoint.onAnyNode ? endpoint : { ...endpoint, command: byClients(endpoint.command) },
       ]),
     ),
     onThisHost: {
@@ -162,7 +162,7 @@ export function hasClientCommands(target: GenericTarget): boolean {
   return (
     Object.keys(commandsOf(target)).length > 0 ||
     inspectsFromClient(target) ||
-    Object.values(target.doors).some(one => 'command' in one)
+    Object.values(target.doors).some(one => 'command' in one && !one.onAnyNode)
   )
 }
 

@@ -8,7 +8,7 @@ import { evidenceOf, nodesOf } from './evidence.ts'
 import { attemptsOf } from './ledger.ts'
 import { isRefusal } from './refusals.ts'
 import { during } from './sorted.ts'
-import { firstFault } from './surfaces.ts'
+import { firstFault, isShared } from './surfaces.ts'
 import type { TimeWindow } from './watch.ts'
 
 export interface Attempt {
@@ -146,6 +146,6 @@ function clientStream(view: ScenarioView, head: Omit<Stream, 'picksNodes' | 'bas
       if (end - t <= waitedMs && !error.endsWith('timeout')) run.refusals.push(attempt)
     }
   }
-  const hasNoVip = endpoints.doorsIn(view).every(({ node }) => node !== undefined)
+  const hasNoVip = !endpoints.doorsIn(view).some(isShared)
   return { ...head, picksNodes: endpoints.usersClients && hasNoVip && head.node === undefined, baseline, failures }
 }

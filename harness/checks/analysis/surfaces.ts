@@ -8,7 +8,7 @@ import { faultsOf } from './faults.ts'
 import type { Finding } from './findings.ts'
 
 /** An endpoint as checks know it. Its samples are those of the probes that `probesAt` names. */
-export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 'harnessOnly'> {
+export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 'harnessOnly' | 'onAnyNode'> {
   /** the prefix of its probes: `vip` */
   name: string
   /** its name in reasons: `the VIP` */
@@ -22,6 +22,11 @@ export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 
   pinged?: true
   /** the longest allowed gap between attempts, about ten periods; default: `usualGapMs` */
   gapMs?: { tcp?: number; http?: number }
+}
+
+/** Whether all clients can go through it, as through a VIP or a load balancer. */
+export function isShared({ node, onAnyNode }: Pick<NotedEndpoint, 'node' | 'onAnyNode'>): boolean {
+  return node === undefined && !onAnyNode
 }
 
 /** One protocol at one endpoint, probed from one location. */

@@ -57,7 +57,7 @@ export function clientCommandsOf({
   const { once, write, writeEach, read, readContent, set, get, remove, logIn, useLogin, logOut } = onThisHost
   return [
     ...Object.entries(endpoints).flatMap(([name, one]) =>
-      'url' in one ? [] : { path: ['doors', name], command: one.command },
+      'url' in one || one.onAnyNode ? [] : { path: ['doors', name], command: one.command },
     ),
     ...Object.entries({ once, write, writeEach, read, readContent, set, get, remove, logIn, useLogin, logOut }).flatMap(
       ([key, command]) => (command === undefined ? [] : { path: ['onThisHost', key], command }),

@@ -1,4 +1,5 @@
 // Endpoints that are a command: the user's own client runs once a second.
+import type { Access } from '../../access.ts'
 import { sayEnded } from '../../host/commands.ts'
 import {
   answerMs,
@@ -13,6 +14,7 @@ import { shortly } from '../../probes/sampling.ts'
 import { everyPeriod } from '../../probes/schedule.ts'
 import { addressOf } from '../../target/target.ts'
 import type { SlowProbe } from '../contract/system.ts'
+import { askAnyNode } from './any-node-endpoint.ts'
 import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
@@ -50,15 +52,18 @@ export function commandsOf({ doors: endpoints, nodes }: Pick<GenericTarget, 'doo
 }
 
 export function measuredEndpoints(target: GenericTarget): RepeatedCommand[] {
-  return commandsOf(target).map(({ name, command, expect = '', env }) => ({
-    key: `endpoints.${name}`,
-    node: undefined,
-    inImage: true,
-    command,
-    env,
-    answerIn: ({ code, stdout }) => String(code === 0 && hasExpectedText(stdout, expect, command)),
-    limitMs: answerMs,
-  }))
+  return commandsOf(target).flatMap(endpoint => {
+    const { name, command, expect = '', env, onAnyNode } = endpoint
+    const measured: Omit<RepeatedCommand, 'node'> = {
+      key: `endpoints.${name}`,
+      command,
+      answerIn: ({ code, stdout }) => String(code === 0 && hasExpectedText(stdout, expect, command)),
+      limitMs: answerMs,
+    }
+    return onAnyNode
+      ? nodesWith(endpoint, target.nodes).map((node): RepeatedCommand => ({ ...measured, node: node.name }))
+      : { ...measured, node: undefined, inImage: true, env }
+  })
 }
 
 /** They are slow probes because a process would inherit the raised priority of the others. */
@@ -67,17 +72,25 @@ export function commandProbes(target: GenericTarget): SlowProbe<GenericTarget>[]
     probe: `${endpoint.name}-command`,
     ...(endpoint.node === undefined ? {} : { node: endpoint.node }),
     awaited: true,
-    start: ({ looking: sampling }) => everyPeriod(everyMs, commandSampler(endpoint, target, sampling), sampling),
+    start: ({ access, looking: sampling }) =>
+      everyPeriod(everyMs, commandSampler(endpoint, target, { ...sampling, access }), sampling),
   }))
 }
 
 /** If `untimed`, a good answer counts even if the way to the client pod has delayed it. */
 export function commandSampler(
-  { name, node, command, expect = '', env }: EndpointCommand,
+  endpoint: EndpointCommand,
   target: ClientSettings,
-  { signal, untimed, ...recording }: Recording & { signal?: AbortSignal; untimed?: true },
+  {
+    signal,
+    untimed,
+    access,
+    ...recording
+  }: Recording & { signal?: AbortSignal; untimed?: true; access?: Access | undefined },
 ): Sampler {
+  const { name, node, command, expect = '', env, onAnyNode } = endpoint
   const run = async (): Promise<RequestOutcome | undefined> => {
+    if (onAnyNode) return access && askAnyNode(access, endpoint, signal)
     const ended = await runAsClient(target, expect === '' ? ableToFail(command) : command, {
       env,
       limitMs: answerMs,

@@ -39,6 +39,10 @@ const keys = z.strictObject(
     command: command
       .optional()
       .describe('In place of `url`: a command on the test host that exits 0 if the service works.'),
+    onAnyNode: z
+      .boolean()
+      .optional()
+      .describe('Runs `command` on every node instead. The service works if it exits 0 on one.'),
     nodes: z
       .array(z.string())
       .min(1, 'needs at least one node')
@@ -107,7 +111,7 @@ const keysByKind: Record<string, string[]> = {
   tcp: [...urlKeys, 'send', 'keepAlive', 'clientTimeoutMs'],
   udp: ['url', 'ports', 'via', 'expect', 'send', 'lookup'],
   ping: ['url', 'via'],
-  command: ['command', 'expect'],
+  command: ['command', 'onAnyNode', 'expect'],
 }
 
 function mistakesIn(endpoint: EndpointKeys): Mistake[] {

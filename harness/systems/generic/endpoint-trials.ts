@@ -1,4 +1,5 @@
 // Asks each endpoint once, as its probe does, and says why an answer is not a good one.
+import type { Access } from '../../access.ts'
 import { jumpHostAt } from '../../access/ssh/openssh/jump-host.ts'
 import { readReply } from '../../checks/analysis/answers.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
@@ -25,18 +26,21 @@ export interface EndpointTrial {
   whyClosed(): Promise<string | undefined>
 }
 
-export function endpointTrials(target: GenericTarget): EndpointTrial[] {
+/** Without `access`, the endpoints that run on the nodes are left out. */
+export function endpointTrials(target: GenericTarget, access?: Access): EndpointTrial[] {
   return [
     ...probedEndpointsOf(target).map(endpoint =>
       trial(endpoint, to => requestAt(endpoint, to)?.look ?? tcp(endpoint, to), endpoint.via, endpoint),
     ),
-    ...commandsOf(target).map(command =>
-      trial(
-        command,
-        to => commandSampler(command, target, { ...to, untimed: true }),
-        runsInClientPod(target) ? target : undefined,
+    ...commandsOf(target)
+      .filter(({ onAnyNode }) => access ?? !onAnyNode)
+      .map(command =>
+        trial(
+          command,
+          to => commandSampler(command, target, { ...to, untimed: true, access }),
+          runsInClientPod(target) && !command.onAnyNode ? target : undefined,
+        ),
       ),
-    ),
   ]
 }
 

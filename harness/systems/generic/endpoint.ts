@@ -6,7 +6,7 @@ import { eachNode, namesItsNode } from '../../endpoints/addresses.ts'
 
 export type GenericEndpoint = NetworkEndpoint | CommandEndpoint
 
-export interface NetworkEndpoint extends Omit<EndpointKeys, 'command'>, Pick<Endpoint, 'service'> {
+export interface NetworkEndpoint extends Omit<EndpointKeys, 'command' | 'onAnyNode'>, Pick<Endpoint, 'service'> {
   url: string
   serves: number[]
 }
@@ -16,6 +16,8 @@ export interface CommandEndpoint {
   command: string
   /** the nodes that have this endpoint; default: all except the witnesses */
   nodes?: string[]
+  /** it runs on the nodes instead, and one that exits 0 is enough */
+  onAnyNode?: boolean
   answeredBy?: never
   /** text that it prints if it was served */
   expect?: string
@@ -27,7 +29,7 @@ export type MaybeSecret = NonNullable<EndpointKeys['body']>
 
 /** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
 export function isOnEachNode(endpoint: GenericEndpoint): boolean {
-  return 'url' in endpoint ? eachNode.test(endpoint.url) : namesItsNode(endpoint.command)
+  return 'url' in endpoint ? eachNode.test(endpoint.url) : !endpoint.onAnyNode && namesItsNode(endpoint.command)
 }
 
 /** Whether its request may be repeated on one connection. */

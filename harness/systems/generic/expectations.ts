@@ -222,7 +222,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
       )
     const services = Object.keys(target.services ?? {})
     for (const service of services) if (service !== (this.#service ?? services[0])) await this.#expectHeld(service, by)
-    await this.expectAnswers(() => closedEverywhere(target, by))
+    await this.expectAnswers(() => closedEverywhere(target, by, this.cluster.access))
   }
 
   /** By the node's next answer. Missing samples are skipped. */

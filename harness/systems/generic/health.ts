@@ -22,7 +22,7 @@ export async function health(
   const asked = (onNodes.holds ?? onNodes.whole ?? onWitnesses?.healthCheck) !== undefined
   const [{ words, silence }, closed] = await Promise.all([
     answersOf(asked ? nodes : [], node => status.word(node, signal)),
-    closedEndpoints(access.target),
+    closedEndpoints(access.target, access),
   ])
   const [silent] = words.find(([, word]) => !isComplete(word)) ?? []
   const missing = silence ?? (silent && noAnswer(withFailures(`${silent} gave no answer`, words)))
@@ -45,13 +45,17 @@ export async function health(
 }
 
 /** The reason for each endpoint that gives no good answer. */
-export async function closedEndpoints(target: GenericTarget): Promise<string[]> {
-  return (await Promise.all(endpointTrials(target).map(whyUnsteady))).flatMap(why => why ?? [])
+export async function closedEndpoints(target: GenericTarget, access?: Access): Promise<string[]> {
+  return (await Promise.all(endpointTrials(target, access).map(whyUnsteady))).flatMap(why => why ?? [])
 }
 
 /** The endpoints that fail on all of these nodes. A node that has lost its peers may close its own endpoint. */
-export async function closedEverywhere(target: GenericTarget, of: readonly { name: string }[]): Promise<string[]> {
-  const endpoints = endpointTrials(target).filter(
+export async function closedEverywhere(
+  target: GenericTarget,
+  of: readonly { name: string }[],
+  access?: Access,
+): Promise<string[]> {
+  const endpoints = endpointTrials(target, access).filter(
     ({ node }) => node === undefined || of.some(({ name }) => name === node),
   )
   const whys = await Promise.all(endpoints.map(one => one.whyClosed()))

@@ -9,9 +9,10 @@ import { isClientPod } from '../../probes/connect.ts'
 export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
   return [
     ...probedEndpointsOf(target).map(noted),
-    ...commandsOf(target).map(({ name, node }): NotedEndpoint => ({
+    ...commandsOf(target).map(({ name, node, onAnyNode }): NotedEndpoint => ({
       name,
       ...(node === undefined ? {} : { node }),
+      ...(onAnyNode && { onAnyNode }),
       request: 'command',
       harnessOnly: true,
       evidence: 'command',
@@ -23,7 +24,8 @@ export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
 export function sayEndpoint(endpoint: GenericEndpoint): string {
   const { expect } = endpoint
   const expects = expect === undefined ? '' : ` (expects ${JSON.stringify(expect)})`
-  if (!('url' in endpoint)) return `the command \`${endpoint.command}\`${expects}`
+  if (!('url' in endpoint))
+    return `the command \`${endpoint.command}\`${endpoint.onAnyNode ? ' on any node' : ''}${expects}`
   const { url, method = endpoint.body === undefined ? undefined : 'POST', lookup } = endpoint
   const ports = Object.entries(endpoint.ports ?? {}).map(([node, port]) => `${port} on ${node}`)
   const but = ports.length > 0 ? ` (port ${ports.join(', ')})` : ''

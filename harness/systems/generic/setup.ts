@@ -120,7 +120,7 @@ export const setup: Setup<GenericTarget> = {
   looks: target => [
     ...Object.entries(target.doors).map(([name, endpoint]) => ({
       key: `endpoints.${name}` as const,
-      see: ({ target }: Access<GenericTarget>) => served({ ...target, doors: { [name]: endpoint } }),
+      see: (access: Access<GenericTarget>) => served({ ...access.target, doors: { [name]: endpoint } }, access),
     })),
     ...(target.onNodes.services ? [{ key: 'onNodes.services', see: inspectServices } as const] : []),
     ...calibrationTrials(target),
@@ -155,8 +155,8 @@ async function introduceAppliance(
 }
 
 /** Rejects if an endpoint gives no good answer; otherwise says what its probes will not notice. */
-async function served(target: GenericTarget): Promise<string> {
-  const closed = await closedEndpoints(target)
+async function served(target: GenericTarget, access?: Access): Promise<string> {
+  const closed = await closedEndpoints(target, access)
   if (closed.length > 0) throw new Error(closed.join('; '))
   const caveats = endpointCaveatsOf(notedEndpoints(target)).map(({ says, remedy }) => `${says} (${remedy})`)
   return ['it answers', ...caveats].join('; ')

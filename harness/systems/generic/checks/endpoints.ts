@@ -12,7 +12,7 @@ export function endpointsIn(view: ScenarioView): EndpointFacts[] {
   const named: unknown = view.run?.target?.doors
   return (Array.isArray(named) ? named : []).flatMap((endpoint: unknown): EndpointFacts[] => {
     if (!isRecord(endpoint) || typeof endpoint.name !== 'string') return []
-    const { name, node, http, request, kept, harnessOnly, backends } = endpoint
+    const { name, node, http, request, kept, harnessOnly, onAnyNode, backends } = endpoint
     return [
       {
         name,
@@ -22,6 +22,7 @@ export function endpointsIn(view: ScenarioView): EndpointFacts[] {
         ...(request === 'reply' || request === 'udp' || request === 'ping' || request === 'command' ? { request } : {}),
         ...(kept === true ? { kept } : {}),
         ...(harnessOnly === true ? { harnessOnly } : {}),
+        ...(onAnyNode === true ? { onAnyNode } : {}),
         ...(typeof backends === 'number' ? { backends } : {}),
         gapMs,
       },

@@ -123,7 +123,7 @@ export class Inspector implements Observer {
   async #isServed({ intact, impaired }: Reach, signal: AbortSignal): Promise<boolean> {
     const { target } = this.#sources
     const [closed, primary] = await Promise.all([
-      closedEverywhere(target, [...intact, ...impaired]),
+      closedEverywhere(target, [...intact, ...impaired], this.#parts.access),
       this.#sources.primaryAmong([intact, impaired], signal).catch(() => undefined),
     ])
     const needsPrimary = target.onNodes.holds !== undefined && !target.activeActive

@@ -50,7 +50,9 @@ export class ActiveActive extends GenericDriver {
         },
       })
     await this.expectAnswers(async () => {
-      const closed = await Promise.all(serving.map(node => closedEverywhere(this.cluster.target, [node])))
+      const closed = await Promise.all(
+        serving.map(node => closedEverywhere(this.cluster.target, [node], this.cluster.access)),
+      )
       return [...new Set(closed.flat())]
     })
   }
