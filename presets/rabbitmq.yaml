@@ -1,70 +1,149 @@
 # RabbitMQ. docs/clusters/presets.md says what it needs, and how to give it credentials.
 system: generic
 recognize: (^|/)rabbitmq(-server)?($|[ :@])|^RABBITMQ_(ERLANG_COOKIE|NODENAME)$
-endpoints: { amqp: 'tcp://NODE:5672' }
+endpoints:
+  amqp: tcp://NODE:5672
+  # Nodes accept connections while there is no leader, and AMQP cannot ask for one without changing the queue.
+  leader: { command: 'eval "$RABBITMQ_FUNCTIONS"; holds "Leads()"', onAnyNode: true }
 onNodes:
   env:
-    # holds EXPRESSIONS exits 0 if they give `ok` on this node. That needs neither a plugin nor a login.
-    # rabbitmqctl takes about a second of CPU, but erl_call has no TLS and needs the cookie in a file.
+    # These functions need neither a plugin nor a login.
     RABBITMQ_FUNCTIONS: |
-      bytes() { printf '<<%s>>' "$(printf %s "$1" | od -An -v -tu1 | tr -d '\n' | sed 's/^ *//; s/  */,/g')"; }
+      # Of two variables, the second is Bitnami's.
+      node=${RABBITMQ_NODENAME:-${RABBITMQ_NODE_NAME:-rabbit}}
+      vhost=${RABBITMQ_DEFAULT_VHOST:-${RABBITMQ_VHOST:-/}}
+      queue=${RABBITMQ_QUEUE:-${HAYWIRE_WORKLOAD:+haywire}}
+
+      # Prints a text as an Erlang binary, which needs no quoting.
+      bytes() {
+        printf '<<%s>>' "$(printf %s "$1" | od -An -v -tu1 | tr -d '\n' | sed 's/^ *//; s/  */,/g')"
+      }
+      with_erl_call() {
+        for home in /var/lib/rabbitmq /opt/bitnami/rabbitmq/.rabbitmq "$HOME"; do
+          if [ -e "$home/.erlang.cookie" ]; then break; fi
+        done
+        names=-sname
+        [ "$RABBITMQ_USE_LONGNAME" != true ] || names=-name
+        printf '%s\n' "$1" |
+          HOME=$home erl_call -R "$names" "$node" ${RABBITMQ_ERLANG_COOKIE:+-c "$RABBITMQ_ERLANG_COOKIE"} -e
+      }
+      # rabbitmqctl takes about a second of CPU, but erl_call has no TLS.
       evaluate() {
-        if command -v erl_call >/dev/null && [ -z "$RABBITMQ_CTL_ERL_ARGS$RABBITMQ_ERLANG_COOKIE" ]; then
-          home=/var/lib/rabbitmq names=-sname
-          [ -e $home/.erlang.cookie ] || home=$HOME
-          [ "$RABBITMQ_USE_LONGNAME" != true ] || names=-name
-          printf '%s\n' "$1" | HOME=$home erl_call -R $names "${RABBITMQ_NODENAME:-rabbit}" -e
+        if command -v erl_call >/dev/null && [ -z "$RABBITMQ_CTL_ERL_ARGS" ]; then
+          with_erl_call "$1"
         else
           rabbitmqctl -q eval "$1"
         fi
       }
+      # A node that runs is registered with Erlang's port mapper.
+      is_stopped() {
+        case $(epmd -names 2>&1) in
+          *"name ${node%@*} at"*) return 1 ;;
+          *'up and running'* | *'Cannot connect'*) return 0 ;;
+          *) return 1 ;;
+        esac
+      }
+      # holds EXPRESSIONS means yes if they give `ok` on this node, no if they give `{no, Why}`, and otherwise unknown.
       holds() {
         said=$(evaluate "
-          Name = $(bytes "${RABBITMQ_QUEUE:-${HAYWIRE_WORKLOAD:+haywire}}"),
-          IsGiven = ${#RABBITMQ_QUEUE} > 0, Vhost = $(bytes "${RABBITMQ_DEFAULT_VHOST:-/}"),
-          case rabbit:is_running() of false -> not_running; true -> $ERLANG_DEFINITIONS, $1 end.")
-        case $said in ok | '{ok, ok}') ;; *) echo "$said" >&2; return 1 ;; esac
+          Name = $(bytes "$queue"),
+          IsGiven = ${#RABBITMQ_QUEUE} > 0,
+          Vhost = $(bytes "$vhost"),
+          case rabbit:is_running() of
+            false -> {no, not_running};
+            true -> $ERLANG_DEFINITIONS, $1
+          end.") || :
+        case $said in
+          ok | '{ok, ok}') return 0 ;;
+          '{no,'* | '{ok, {no,'*) code=1 ;;
+          *) if is_stopped; then code=1; else code=125; fi ;;
+        esac
+        echo "$said" >&2
+        return "$code"
       }
     # The primary leads the queue $RABBITMQ_QUEUE, or else that of the test data, or else the metadata store Khepri.
-    # Until the client has declared its queue, the first member stands in. Leaders lists each node's view.
+    # While the test queue does not exist, the first member stands in.
+    #
+    # LeaderAt gives a node's view. It asks Raft, because Mnesia's record of a queue stays old until a lost node has
+    # timed out. A majority must name this node, because a partitioned leader goes on naming itself. HasVotes returns as
+    # soon as it does, without waiting for a lost node.
     ERLANG_DEFINITIONS: |
       Members = try rabbit_nodes:list_members() catch error:undef -> rabbit_nodes:all() end,
       Connected = [N || N <- Members, lists:member(N, [node() | nodes()])],
       Ask = fun(Nodes, M, F, A) -> element(1, rpc:multicall(Nodes, M, F, A, 2000)) end,
-      Leaders = fun
-        (Nodes) when Name == <<>> ->
-          [L || L = {rabbitmq_metadata, _} <- Ask(Nodes, ra_leaderboard, lookup_leader, [rabbitmq_metadata])];
-        (Nodes) ->
-          lists:flatmap(fun
-            ({ok, Q}) -> [case amqqueue:get_pid(Q) of P when is_pid(P) -> {classic, node(P)}; L -> L end];
-            ({error, not_found}) when not IsGiven -> [{undeclared, lists:min(Members)}];
-            (_) -> []
-          end, Ask(Nodes, rabbit_amqqueue, lookup, [rabbit_misc:r(Vhost, queue, Name)]))
+      RaftLeaderAt = fun(Node, RaftGroup) -> erpc:call(Node, ra_leaderboard, lookup_leader, [RaftGroup], 2000) end,
+      LeaderAt = fun
+        (Node) when Name == <<>> -> RaftLeaderAt(Node, rabbitmq_metadata);
+        (Node) ->
+          case erpc:call(Node, rabbit_amqqueue, lookup, [rabbit_misc:r(Vhost, queue, Name)], 2000) of
+            {error, not_found} when IsGiven -> undefined;
+            {error, not_found} -> {undeclared, lists:min(Members)};
+            {ok, Queue} ->
+              case amqqueue:get_pid(Queue) of
+                {RaftGroup, _} -> RaftLeaderAt(Node, RaftGroup);
+                Pid -> {classic, node(Pid)}
+              end
+          end
+      end,
+      NamesMe = fun(Node) -> case LeaderAt(Node) of {_, Named} -> Named == node(); undefined -> false end end,
+      HasVotes = fun
+        Count(0, _) -> true;
+        Count(_, 0) -> false;
+        Count(Needed, Open) ->
+          receive
+            {vote, true} -> Count(Needed - 1, Open - 1);
+            {vote, _} -> Count(Needed, Open - 1)
+          end
+      end,
+      HasMajority = fun() ->
+        Counter = self(),
+        [spawn(fun() -> Counter ! {vote, catch NamesMe(N)} end) || N <- Connected],
+        HasVotes(length(Members) div 2 + 1, length(Connected))
+      end,
+      Leads = fun() ->
+        case NamesMe(node()) andalso erpc:call(node(), HasMajority, 5000) of
+          true -> ok;
+          false when Name /= <<>> -> {no, "does not lead the queue"};
+          false -> {no, "does not lead Khepri; without Khepri, add workload or onNodes.env.RABBITMQ_QUEUE"}
+        end
       end
-  # A majority must name this node, because a partitioned leader goes on naming itself.
-  isPrimary: |
-    eval "$RABBITMQ_FUNCTIONS"
-    holds 'Votes = fun(Nodes) -> length([N || {_, N} <- Leaders(Nodes), N == node()]) end,
-      case Votes([node()]) == 1 andalso 2 * Votes(Connected) > length(Members) of
-        true -> ok;
-        false when Name == <<>> -> "does not lead Khepri; without Khepri, add workload or onNodes.env.RABBITMQ_QUEUE";
-        false -> "does not lead the queue"
-      end'
+  isPrimary: eval "$RABBITMQ_FUNCTIONS"; holds 'Leads()'
   healthCheck: |
     eval "$RABBITMQ_FUNCTIONS"
     holds 'Running = length([yes || true <- Ask(Connected, rabbit, is_running, [])]),
       Partitions = try rabbit_node_monitor:partitions() catch error:undef -> [] end,
       Alarms = rabbit_alarm:get_alarms(),
       if
-        length(Members) < 2 -> "the node is in no cluster";
-        Running < length(Members) -> "a member is not running";
-        Partitions /= [] -> {partitioned_from, Partitions};
-        Alarms /= [] -> {alarms, Alarms};
+        length(Members) < 2 -> {no, "the node is in no cluster"};
+        Running < length(Members) -> {no, "a member is not running"};
+        Partitions /= [] -> {no, {partitioned_from, Partitions}};
+        Alarms /= [] -> {no, {alarms, Alarms}};
         true -> ok
       end'
   services: [beam.smp]
-  logs: { units: [rabbitmq-server.service], failOn: wal_checksum_validation_failure|Segmentation fault }
-clientCommands: { inImage: true }
+  logs:
+    units: [rabbitmq-server.service, rabbitmq.service]
+    files: [/var/log/rabbitmq/*.log]
+    failOn: wal_checksum_validation_failure|Segmentation fault
+clientCommands:
+  inImage: true
+  env:
+    # The variables of the official image, then Bitnami's, then the configuration, where the operator keeps the login.
+    RABBITMQ_LOGIN: |
+      configured() {
+        file=${RABBITMQ_CONFIG_FILE:-/etc/rabbitmq/rabbitmq}
+        grep -hs "^ *$1 *=" "${file%.conf}.conf" "${RABBITMQ_CONFIG_FILES:-/etc/rabbitmq/conf.d}"/*.conf |
+          sed "s/^[^=]*= *//; s/[[:space:]]*\$//; s/^'\(.*\)'\$/\1/" |
+          tail -n 1
+      }
+      user=${RABBITMQ_DEFAULT_USER:-${RABBITMQ_USERNAME:-$(configured default_user)}}
+      password=${RABBITMQ_DEFAULT_PASS:-$RABBITMQ_PASSWORD}
+      : "${password:=${RABBITMQ_PASSWORD_FILE:+$(cat "$RABBITMQ_PASSWORD_FILE")}}"
+      : "${password:=$(configured default_pass)}"
+      if [ "$BITNAMI_APP_NAME" = rabbitmq ]; then
+        : "${user:=user}" "${password:=bitnami}"
+      fi
+      : "${user:=guest}" "${password:=guest}"
 faults:
   switchover:
     do: |
@@ -72,8 +151,8 @@ faults:
       holds "{ok, Address} = inet:parse_address(binary_to_list($(bytes "$HAYWIRE_CANDIDATE_ADDRESS"))),
         [Next] = [N || N <- Connected, {ok, Links} <- Ask([N], inet, getifaddrs, []),
           lists:any(fun({_, Link}) -> lists:member({addr, Address}, Link) end, Links)],
-        [{Group, _} = Leader] = Leaders([node()]),
+        {Group, _} = Leader = LeaderAt(node()),
         ra:transfer_leadership(Leader, {Group, Next})"
-dataDirectories: [/var/lib/rabbitmq, /var/lib/rabbitmq/mnesia]
-workload: { module: clients/rabbitmq.mjs, perSecond: 5, cleanUp: remove }
+dataDirectories: [/var/lib/rabbitmq, /var/lib/rabbitmq/mnesia, /bitnami/rabbitmq/mnesia]
+workload: { module: clients/rabbitmq.mjs, perSecond: 5, connections: 12, cleanUp: remove }
 limits: { leaderOverlap: 0s }

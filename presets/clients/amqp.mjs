@@ -13,6 +13,7 @@ const methods = {
   closeChannel: 0x14_0028,
   closeChannelOk: 0x14_0029,
   declare: 0x32_000a,
+  delete: 0x32_0028,
   publish: 0x3c_0028,
   return: 0x3c_0032,
   get: 0x3c_0046,
@@ -66,6 +67,11 @@ export class Channel {
       const durable = [2]
       await this.#ask(methods.declare, reserved, queue, durable, table(options))
     }
+  }
+
+  /** @type {(queue: string) => Promise<void>} */
+  async delete(queue) {
+    await this.#ask(methods.delete, reserved, queue, [0])
   }
 
   /**

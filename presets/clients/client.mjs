@@ -1,11 +1,15 @@
 // Keeps a session with one of several servers, and moves on to the next after an error, as the usual drivers do.
 import { once } from 'node:events'
+import { setTimeout as pause } from 'node:timers/promises'
 import { Wire } from './wire.mjs'
 
 /** @typedef {{ address: string, port: number }} Server */
 /** @typedef {{ nodes: { address: string }[], endpoints: import('haywire').WorkloadEndpoint[] }} Places */
 
 const usualLimitMs = 2000
+const loginLimitMs = 5000
+/** After this time the next server is tried too, as in RFC 8305. */
+const headStartMs = 250
 
 /**
  * The shared endpoints on the software's port, or else those with one of its schemes, or else the nodes.
@@ -38,7 +42,7 @@ export class Client {
 
   /** @type {() => Promise<Client<Session>>} */
   async connected() {
-    await this.askAny(() => Promise.resolve())
+    if (!this.#wire?.socket.writable) await this.#open()
     return this
   }
 
@@ -52,13 +56,22 @@ export class Client {
   }
 
   /**
+   * Sends the request once, and waits for as long as the connection lasts.
+   * @type {<Answer>(request: (session: Session) => Promise<Answer>) => Promise<Answer>}
+   */
+  async askAndWait(request) {
+    await this.connected()
+    return request(this.#session)
+  }
+
+  /**
    * Tries each server once, so the request must be safe to repeat.
    * @type {<Answer>(request: (session: Session) => Promise<Answer>, limitMs?: number) => Promise<Answer>}
    */
   async askAny(request, limitMs = usualLimitMs) {
     for (let left = this.#servers.length - 1; ; left -= 1) {
+      await this.connected()
       try {
-        if (!this.#wire?.socket.writable) this.#session = await within(usualLimitMs, this.#open())
         return await within(limitMs, request(this.#session))
       } catch (error) {
         this.#wire?.socket.destroy()
@@ -74,12 +87,35 @@ export class Client {
     this.#wire?.socket.destroy()
   }
 
-  /** @type {() => Promise<Session>} */
+  /**
+   * Takes the first server that lets it in, so that waiting for a lost one does not look like an outage.
+   * @type {() => Promise<void>}
+   */
   async #open() {
+    const /** @type {Wire[]} */ wires = []
+    const /** @type {Promise<{ index: number, session: Session }>[]} */ logins = []
+    const { promise: loggedIn, resolve } = Promise.withResolvers()
+    try {
+      for (const [index, server] of this.#servers.entries()) {
+        this.#throwIfClosed()
+        const wire = (wires[index] = new Wire(server))
+        const login = once(wire.socket, 'connect').then(async () => ({ index, session: await this.#logIn(wire) }))
+        logins.push(within(loginLimitMs, login))
+        if (await Promise.race([loggedIn, logins[index].then(resolve, () => false), pause(headStartMs)])) break
+      }
+      const { index, session } = await Promise.any(logins).catch(() => logins[0])
+      this.#throwIfClosed()
+      this.#servers.push(...this.#servers.splice(0, index))
+      this.#wire = wires[index]
+      this.#session = session
+    } finally {
+      for (const wire of wires) if (wire !== this.#wire) wire.socket.destroy()
+    }
+  }
+
+  /** @type {() => void} */
+  #throwIfClosed() {
     if (this.#isClosed) throw new Error('the client is closed')
-    const wire = (this.#wire = new Wire(this.#servers[0]))
-    await once(wire.socket, 'connect')
-    return this.#logIn(wire)
   }
 }
 

@@ -19,10 +19,11 @@ export default defineWorkload({
   connectToNode: ({ shell, node }) => clientOf({ nodes: [node], endpoints: [] }, shell),
   close: client => client.close(),
   // A record has only one content, so it does no harm if two members store it.
-  write: (client, { name, content }) => client.askAny(ask => ask('KV/Put', { 1: name, 2: content })),
+  write: (client, { name, content }) => client.askAny(put(name, content)),
+  writeKept: (client, { name, content }) => client.askAndWait(put(name, content)),
   read: (client, prefix) => client.askAny(ask => recordsIn(ask, rangeOf(prefix))),
   remove: (client, prefix) => client.askAny(ask => ask('KV/DeleteRange', rangeOf(prefix))),
-  set: (client, { name, value }) => client.askOnce(ask => ask('KV/Put', { 1: name, 2: value })),
+  set: (client, { name, value }) => client.askOnce(put(name, value)),
   get: (client, name) => valueOf(client, name, { serializable: false }),
 })
 
@@ -66,6 +67,11 @@ async function logIn(wire, { tls, user, password }) {
     token = String((await askWith({})('Auth/Authenticate', { 1: user, 2: password }))[2])
     return askWith({ token })(method, request)
   }
+}
+
+/** @type {(key: string, value: string) => (ask: Ask) => Promise<unknown>} */
+function put(key, value) {
+  return ask => ask('KV/Put', { 1: key, 2: value })
 }
 
 /** @type {(ask: Ask, range: Request) => Promise<{ name: string, content: string }[]>} */

@@ -33,7 +33,8 @@ export default defineWorkload({
     await client.askAny(api('CREATE', { body, acceptedError: streamExists }), electionMs)
   },
   // The stream stores a message only once for each id, so it does no harm if two servers get it.
-  write: (client, record) => client.askAny(wire => ask(wire, { subject, body: record, id: record.name })),
+  write: (client, record) => client.askAny(publish(record)),
+  writeKept: (client, record) => client.askAndWait(publish(record)),
   read: async (client, prefix) => (await allRecords(client)).filter(({ name }) => name.startsWith(prefix)),
   async remove(client, prefix) {
     const all = await allRecords(client)
@@ -73,6 +74,11 @@ async function allRecords(client) {
   return records
 }
 
+/** @type {(record: { name: string }) => (wire: Wire) => Promise<Answer>} */
+function publish(record) {
+  return wire => ask(wire, { subject, body: record, id: record.name })
+}
+
 /** @type {(action: string, request?: Partial<Request>) => (wire: Wire) => Promise<Answer>} */
 function api(action, request) {
   return wire => ask(wire, { subject: `$JS.API.STREAM.${action}.${stream}`, ...request })
@@ -84,8 +90,8 @@ async function ask(wire, { subject, body = {}, id, acceptedError }) {
   const inbox = `_INBOX.${randomUUID()}`
   const header = `NATS/1.0\r\n${id === undefined ? '' : `Nats-Msg-Id: ${id}\r\n`}\r\n`
   const message = header + JSON.stringify(body)
-  const publish = `HPUB ${subject} ${inbox} ${Buffer.byteLength(header)} ${Buffer.byteLength(message)}`
-  wire.socket.write(`SUB ${inbox} ${inbox}\r\nUNSUB ${inbox} 1\r\n${publish}\r\n${message}\r\n`)
+  const command = `HPUB ${subject} ${inbox} ${Buffer.byteLength(header)} ${Buffer.byteLength(message)}`
+  wire.socket.write(`SUB ${inbox} ${inbox}\r\nUNSUB ${inbox} 1\r\n${command}\r\n${message}\r\n`)
   // The answer is the only line that is JSON.
   const /** @type {Answer} */ answer = JSON.parse(await lineWith('{', wire))
   if (answer.error && answer.error.err_code !== (acceptedError ?? 'none')) throw new Error(answer.error.description)

@@ -14,6 +14,7 @@ const confirmMs = 5000
 const setupMs = 20_000
 const readMs = 50_000
 const settingsIn = readOnce(readSettings)
+let isOwnQueue = false
 let /** @type {Promise<unknown>} */ lastRead = Promise.resolve()
 
 export default defineWorkload({
@@ -28,21 +29,34 @@ export default defineWorkload({
   },
   close: client => client.close(),
   setup: client => client.askAny(channel => channel.ensure(queue, queueOptions), setupMs),
-  write: (client, record) =>
-    client.askOnce(channel => channel.publish(queue, Buffer.from(JSON.stringify(record))), confirmMs),
+  write: (client, record) => client.askOnce(publish(record), confirmMs),
+  writeKept: (client, record) => client.askAndWait(publish(record)),
   isRefused: error => error instanceof Unroutable,
   read: async (client, prefix) => (await inTurn(client, () => true)).filter(({ name }) => name.startsWith(prefix)),
   remove: (client, prefix) => inTurn(client, ({ name }) => !name.startsWith(prefix)),
+  // Even an empty quorum queue can keep an upgrade from stopping a node.
+  async teardown(client) {
+    if (isOwnQueue && (await inTurn(client, () => true)).length === 0)
+      await client.askAny(channel => channel.delete(queue), setupMs)
+  },
 })
+
+/** @type {(record: Stored) => (channel: Channel) => Promise<void>} */
+function publish(record) {
+  return channel => channel.publish(queue, Buffer.from(JSON.stringify(record)))
+}
 
 /** @type {(shell: import('./settings.mjs').Shell) => Promise<Settings>} */
 async function readSettings(shell) {
-  const [port, user, password, vhost] = await expanded(shell, [
-    '$RABBITMQ_NODE_PORT',
-    '${RABBITMQ_DEFAULT_USER:-guest}',
-    '${RABBITMQ_DEFAULT_PASS:-guest}',
-    '${RABBITMQ_DEFAULT_VHOST:-/}',
+  const /** @type {typeof shell} */ withLogin = command => shell(`eval "$RABBITMQ_LOGIN"; ${command}`)
+  const [port, user, password, vhost, usersQueue] = await expanded(withLogin, [
+    '${RABBITMQ_NODE_PORT:-$RABBITMQ_NODE_PORT_NUMBER}',
+    '$user',
+    '$password',
+    '${RABBITMQ_DEFAULT_VHOST:-${RABBITMQ_VHOST:-/}}',
+    '$RABBITMQ_QUEUE',
   ])
+  isOwnQueue = usersQueue !== queue
   const files = { ca: '$RABBITMQ_SSL_CACERTFILE', cert: '$RABBITMQ_SSL_CERTFILE', key: '$RABBITMQ_SSL_KEYFILE' }
   const { tls, hasFiles } = await tlsFrom(shell, files)
   return { port: Number(port) || (hasFiles ? 5671 : 5672), login: { user, password, vhost }, ...(hasFiles && { tls }) }

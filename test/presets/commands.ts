@@ -6,7 +6,7 @@ export type Variables = Record<string, string>
 
 interface Preset {
   onNodes: { env: Variables; isPrimary: string; healthCheck: string; replicatesFrom: string }
-  clientCommands: { write: string; refused: string }
+  clientCommands: { env: Variables; write: string; refused: string }
   checks: Record<string, { command: string }>
   faults: { switchover: { do: string } }
   run: (script: string, variables?: Variables) => SpawnSyncReturns<string>

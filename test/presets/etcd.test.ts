@@ -16,3 +16,19 @@ test.for<[Record<string, string>, string]>([
 test('a member that cannot be read does not count as empty', () => {
   expect(run('readContent', 'etcdctl() { return 1; }')).toBe('1')
 })
+
+test.for([
+  ['leads', 'echo etcd_server_is_leader 1', '0'],
+  ['follows', 'echo etcd_server_is_leader 0', '1'],
+  ['gives another page', 'echo hello', '125'],
+] as const)('the role of a member that %s', ([, curl, expected]) => {
+  expect(run('isPrimary', `curl() { ${curl}; }`)).toBe(expected)
+})
+
+test.for([
+  ['is stopped', '7', '1'],
+  ['hangs', '28', '125'],
+  ['refuses the certificate', '56', '125'],
+])('a member that %s is not healthy', ([, code, role]) => {
+  expect(['isPrimary', 'healthCheck'].map(key => run(key, `curl() { return ${code}; }`))).toEqual([role, code])
+})

@@ -5,7 +5,8 @@ import { presetCalled, type Variables } from './commands.ts'
 export function commandsOf(name: string): (key: string, mocks: string, variables?: Variables) => string {
   const { onNodes, clientCommands, run } = presetCalled(name)
   const { env, ...ofNodes } = onNodes
-  const commands: Variables = { ...clientCommands, ...ofNodes }
+  const { env: _, ...ofClients } = clientCommands
+  const commands: Variables = { ...ofClients, ...ofNodes }
   const functions = `${name.toUpperCase()}_FUNCTIONS`
   return (key, mocks, variables) => {
     const { status, stdout, stderr } = run(commands[key] ?? '', {

@@ -1,5 +1,6 @@
 // The NATS preset reads role and health from the monitoring pages.
 import { expect, test } from 'vitest'
+import { presetCalled } from './commands.ts'
 import { commandsOf } from './mocked-commands.ts'
 
 const run = commandsOf('nats')
@@ -39,4 +40,32 @@ test.for<[string, Record<string, string>, string]>([
     stream_detail: [{ name, cluster: { leader: 'b', replicas: peers(true) } }],
   })
   expect(run('isPrimary', 'page() { echo "$PAGES"; }', { PAGES, HAYWIRE_WORKLOAD: '1', ...variables })).toBe(expected)
+})
+
+test.for([
+  ['is stopped', 7, 7, '1 the server is not running'],
+  ['gives an error', 22, 1, '125 cannot read http://127.0.0.1:9000: curl exited 22'],
+  ['gives an empty page', 0, 1, '125 http://127.0.0.1:9000/varz names no server'],
+  [
+    'has no monitoring port',
+    7,
+    1,
+    '125 NATS has no monitoring port at http://127.0.0.1:9000. Start it with -m 8222, or set onNodes.env.NATS_MONITOR_URL',
+  ],
+])('a server that %s', ([, monitor, clientPort, expected]) => {
+  const mocks = `page() { return ${monitor}; }; curl() { return ${clientPort}; }`
+  const HAYWIRE_CONTAINER_COMMAND = 'nats-server\n--http_port=9000'
+  for (const key of ['isPrimary', 'healthCheck']) expect(run(key, mocks, { HAYWIRE_CONTAINER_COMMAND })).toBe(expected)
+})
+
+test.for<[number[], number]>([
+  [[0.01, 30], 0],
+  [[30, 1.9], 0],
+  [[2, 15], 1],
+  [[0, 0], 1],
+  [[0.5, 3, 3, 3], 1],
+  [[0.5, 3, 3, 1], 0],
+])('a leader whose replicas last answered %j s ago', ([ages, expected]) => {
+  const group = JSON.stringify(ages.map(age => ({ active: age * 1e9 })))
+  expect(presetCalled('nats').run('eval "$NATS_FUNCTIONS"; hears_majority', { group }).status).toBe(expected)
 })
