@@ -125,7 +125,10 @@ onNodes:
     [ "$size" -ge $# ] || fail "the cluster has $size of $# members"
   readContent: eval "$SQL_FUNCTIONS"; on_node "set wsrep_sync_wait = 1; select name, content from $records $ours"
   services: [mariadbd|mysqld]
-  logs: { failOn: got signal (6|11)|Inconsistency detected }
+  logs:
+    failOn: got signal (6|11)|Inconsistency detected
+    units: [mariadb.service, mysql.service, mysqld.service]
+    files: [/var/log/mysql/error.log, /var/log/mariadb/mariadb.log, /var/log/mysqld.log, /var/lib/mysql/*.err]
 onWitnesses:
   recognize: garbd
   healthCheck: pidof garbd

@@ -55,7 +55,15 @@ onNodes:
     fi
     # Patroni keeps its own connection, so it does not notice that new logins hang or are refused.
     echo 'select' | on_node || exit 1
-  logs: { units: [patroni.service] }
+  logs:
+    units: [patroni.service]
+    files:
+      - /var/log/postgresql/postgresql-*.log
+      - /var/lib/postgresql/data/log/*.log
+      - /var/lib/pgsql/data/log/*.log
+      - /var/lib/pgsql/*/data/log/*.log
+      - /home/postgres/pgdata/pgroot/pg_log/*.csv # Spilo
+      - /pgdata/pg*/log/*.log # Crunchy
 checks:
   patroni-may-fail-over:
     when: precondition

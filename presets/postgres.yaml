@@ -136,7 +136,13 @@ onNodes:
     eval "$SQL_FUNCTIONS"; echo "select sender_host from pg_stat_wal_receiver where status = 'streaming'" | on_node
   readContent: eval "$SQL_FUNCTIONS"; echo "select name, content $records order by number" | on_node
   services: [postgres]
-  logs: { failOn: PANIC|invalid page|could not read block }
+  logs:
+    failOn: PANIC|invalid page|could not read block
+    # Those of the logging collector. Debian's own file also exists if the server logs to syslog, so it proves nothing.
+    files:
+      - /var/lib/postgresql/data/log/*.log
+      - /var/lib/pgsql/data/log/*.log
+      - /var/lib/pgsql/*/data/log/*.log
 checks:
   no-publication-of-test-data:
     when: precondition

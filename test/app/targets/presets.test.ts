@@ -224,7 +224,9 @@ test('`writeEach` is left out if a later file overrides `write`', () => {
 test('keys that do not fit the nodes are left out', () => {
   const galera = shipped('extends: galera')
   expect(Object.keys(galera.doors)).toEqual(['query', 'web'])
-  expect([galera.onWitnesses, galera.onNodes.logs]).toEqual([undefined, undefined])
+  expect(galera.onWitnesses).toBeUndefined()
+  writeFileSync(preset, 'extends: postgres\nonNodes: { logs: { files: null } }')
+  expect(shipped(`extends: ${preset}`).onNodes.logs).toBeUndefined()
   const { onNodes, unwatched } = shipped('extends: [keepalived, postgres]', '[{ container: a }]')
   expect([onNodes.stop, onNodes.replicatesFrom, unwatched]).toEqual([undefined, undefined, undefined])
 })
