@@ -1,0 +1,4 @@
+name: contract-mongodb
+extends: mongodb
+compose: arbiter.compose.yml
+workload: { prefix: hw }

@@ -1,0 +1,15 @@
+# https://www.mongodb.com/resources/products/compatibilities/deploying-a-mongodb-cluster-with-docker
+x-member: &member
+  image: haywire/contract-mongodb
+  command: mongod --replSet myReplicaSet --bind_ip_all
+services:
+  mongo1: *member
+  mongo2: *member
+  mongo3: *member
+  init:
+    image: haywire/contract-mongodb
+    depends_on: [mongo1, mongo2, mongo3]
+    restart: on-failure
+    command: >
+      mongosh --quiet --host mongo1 --eval "rs.initiate({ _id: 'myReplicaSet', members: [
+      { _id: 0, host: 'mongo1' }, { _id: 1, host: 'mongo2' }, { _id: 2, host: 'mongo3' }] })"

@@ -1,0 +1,4 @@
+name: contract-mongodb
+extends: mongodb
+compose: docker-compose.yml
+workload: { prefix: hw }

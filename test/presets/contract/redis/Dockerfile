@@ -1,0 +1,12 @@
+# A stand-in for https://github.com/redis/docker-library-redis, from Debian's package. In both, all servers are one file.
+ARG BASE
+FROM ${BASE}
+RUN apt-get update && apt-get install -y --no-install-recommends redis-tools \
+ && cp /usr/bin/redis-check-rdb /usr/local/bin/redis-server && ln -s redis-server /usr/local/bin/redis-sentinel \
+ && install -d -o redis -g redis /data
+COPY docker-entrypoint.sh /usr/local/bin/
+VOLUME /data
+WORKDIR /data
+ENTRYPOINT ["docker-entrypoint.sh"]
+EXPOSE 6379
+CMD ["redis-server"]

@@ -1,0 +1,4 @@
+#!/bin/sh
+# The official image runs the server as its own user, and is compiled with protected mode off.
+[ "$1" != redis-server ] || exec setpriv --reuid redis --regid redis --clear-groups "$@" --protected-mode no
+exec "$@"

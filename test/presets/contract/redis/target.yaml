@@ -1,0 +1,4 @@
+name: contract-redis
+extends: redis
+compose: docker-compose.yml
+workload: { prefix: hw }

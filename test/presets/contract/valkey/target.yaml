@@ -1,0 +1,4 @@
+name: contract-valkey
+extends: valkey
+compose: docker-compose.yml
+workload: { prefix: hw }
