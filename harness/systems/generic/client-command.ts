@@ -3,9 +3,10 @@ import { runInClient } from '../../access/container/client.ts'
 import { runHere, type CommandExit, type CommandLimits } from '../../host/commands.ts'
 import { knownAddressOf } from '../../host/host-names.ts'
 import { clientVariables, forTestHost } from '../../own-commands.ts'
-import { hasContainers } from '../../target/target.ts'
+import { addressOf, hasContainers } from '../../target/target.ts'
 import { withMemo } from './client-memo.ts'
-import { isOnEachNode } from './endpoint.ts'
+import { isOnEachNode, nodesWith } from './endpoint.ts'
+import { bracketed } from '../../text/ip-address.ts'
 import type { GenericTarget } from './target.ts'
 import { relayOf } from '../../kubernetes/clients/relay.ts'
 
@@ -31,6 +32,11 @@ async function runWhereClientsAre(
   const env = {
     ...clientVariables({ kubernetes, nodes, onThisHost }),
     HAYWIRE_ENDPOINTS: endpoints.join(' '),
+    HAYWIRE_SERVERS: serversOf({ nodes, doors }).join(' '),
+    HAYWIRE_WITNESSES: nodes
+      .filter(({ role }) => role === 'witness')
+      .map(addressOf)
+      .join(' '),
     ...options.env,
   }
   if (runsInClientPod({ kubernetes, onThisHost }))
@@ -69,4 +75,14 @@ function sharedTcpUrls(endpoints: GenericTarget['doors']): URL[] {
   return Object.values(endpoints)
     .flatMap(endpoint => ('url' in endpoint && !isOnEachNode(endpoint) ? new URL(endpoint.url) : []))
     .filter(({ protocol }) => protocol === 'tcp:')
+}
+
+/** HOST:PORT of the first TCP endpoint that each node has. */
+function serversOf({ nodes, doors }: Pick<GenericTarget, 'nodes' | 'doors'>): string[] {
+  const endpoint = Object.values(doors)
+    .filter(one => 'url' in one)
+    .find(({ url }) => url.startsWith('tcp://NODE:'))
+  if (!endpoint) return []
+  const { port } = new URL(endpoint.url)
+  return nodesWith(endpoint, nodes).map(node => `${bracketed(addressOf(node))}:${endpoint.ports?.[node.name] ?? port}`)
 }
