@@ -1,104 +1,317 @@
 # Redis with Sentinel. docs/clusters/presets.md says what it needs, and how to give it credentials.
 system: generic
 recognize: ^(?!.*sentinel)(\S*/)?redis(-server)?($|[ :@])|^REDIS_REPLICATION_MODE$
-endpoints: { redis: 'tcp://NODE:6379' }
+endpoints:
+  redis: tcp://NODE:6379
+  # Replicas accept connections while there is no master, so only this shows the outage.
+  master: { command: 'eval "$REDIS_FUNCTIONS"; probe_master', expect: served }
 onNodes:
   env:
+    # The preset of a fork replaces this.
+    REDIS_PRODUCT: &product product=redis
     REDIS_FUNCTIONS: &functions |
       set -f
+      eval "$REDIS_PRODUCT"
+
+      fail() {
+        printf '%s\n' "$1" >&2
+        exit "${2:-1}"
+      }
+
+      # note_setting NAME VALUE. In a script, the value may have quotes, or be a variable.
+      note_setting() {
+        value=${2%;}
+        value=${value#[\"\']}
+        value=${value%[\"\']}
+        case $value in
+          \$*) value=$(printenv "$(echo "$value" | tr -d '{$}')" || printf %s "$value") ;;
+        esac
+        case $1 in
+          port | tls-port) [ "$value" = 0 ] || own_port=$value ;;
+          requirepass) own_password=$value ;;
+        esac
+      }
+
+      read_configuration() {
+        [ -r "$1" ] || return 0
+        while read -r setting value; do
+          note_setting "$setting" "$value"
+        done <<END
+      $(sed -nE 's/\r//; /^ *(port|tls-port|requirepass) / p' "$1")
+      END
+      }
+
+      # The server overwrites its own command line, so this reads the container's.
+      read_command() {
+        previous=''
+        for word in $HAYWIRE_CONTAINER_COMMAND; do
+          case "$previous $word" in
+            *' --'*) ;;
+            --port\ * | --tls-port\ * | --requirepass\ *) note_setting "${previous#--}" "$word" ;;
+            *-server\ * | *.conf) read_configuration "$word" ;;
+          esac
+          previous=$word
+        done
+      }
+
+      read_command
       password=${REDISCLI_AUTH:-${REDIS_PASSWORD:-${REDIS_PASSWORD_FILE:+$(cat "$REDIS_PASSWORD_FILE")}}}
-      port=${REDIS_PORT_NUMBER:-6379} sentinel_port=${REDIS_SENTINEL_PORT_NUMBER:-26379}
+      password=${password:-$own_password}
+      port=${REDIS_PORT_NUMBER:-${own_port:-6379}}
+      sentinel_password=${REDIS_SENTINEL_PASSWORD:-$password}
+      sentinel_ports=${REDIS_SENTINEL_PORT_NUMBER:-${HAYWIRE_MEMO:-26379}}
+      replicas=${REDIS_WAIT_REPLICAS:-0}
+
       # cli SECONDS HOST PORT [WORD...] sends the words, or else the commands on its input. SECONDS may be empty.
       cli() (
-        seconds=$1 host=$2 port=$3
+        seconds=$1 host=${2#\[} number=$3
         shift 3
         [ -z "$password" ] || export REDISCLI_AUTH="$password"
-        exec ${seconds:+timeout $seconds} redis-cli -h "$host" -p "$port" \
+        exec ${seconds:+timeout $seconds} "$product-cli" -h "${host%]}" -p "$number" \
           ${REDIS_USERNAME:+--user "$REDIS_USERNAME"} ${REDIS_TLS_CA_FILE:+--tls --cacert "$REDIS_TLS_CA_FILE"} \
           ${REDIS_TLS_CERT_FILE:+--cert "$REDIS_TLS_CERT_FILE" --key "$REDIS_TLS_KEY_FILE"} "$@"
       )
-      on_node() { cli '' "$HAYWIRE_ADDRESS" "$port" -e "$@"; }
-      # Each argument is a command. On its input, redis-cli goes on if the Sentinel needs no password.
-      on_sentinel() (
-        password=${REDIS_SENTINEL_PASSWORD:-$password}
-        printf '%s\n' "$@" | cli 1 "$sentinel" "$sentinel_port" 2>/dev/null
-      )
+
+      on_node() {
+        cli '' "$HAYWIRE_ADDRESS" "$port" -e "$@"
+      }
+
+      # Sets $replication. A server that does not run has no role. After any other error, its role is unknown.
+      read_replication() {
+        replication=$(on_node info replication 2>&1)
+        case $replication in
+          *role:*) ;;
+          *'Connection refused'*) fail "$replication" ;;
+          *NOAUTH*) fail "$replication Set REDIS_PASSWORD in onNodes.env" 125 ;;
+          *) fail "$replication" 125 ;;
+        esac
+      }
+
+      accepts_writes() {
+        case $replication in
+          *min_slaves_good_slaves:0* | *LOADING*) return 1 ;;
+          *role:master*) return 0 ;;
+          *) return 1 ;;
+        esac
+      }
+
+      # Each argument is a command. On its input, the client goes on if the Sentinel needs no password.
+      on_sentinel() {
+        printf '%s\n' "$@" | password=$sentinel_password cli 4 "$sentinel" "$sentinel_port" 2>/dev/null
+      }
+
+      # sentinels_watching HOST:PORT prints their addresses.
       sentinels_watching() {
-        cli 1 "$1" "$port" client list | sed -nE 's/.* addr=\[?([^] ]*)\]?:[0-9]+ .* name=sentinel-\S*-cmd .*/\1/p'
+        cli 4 "${1%:*}" "${1##*:}" client list |
+          sed -nE 's/.* addr=\[?([^] ]*)\]?:[0-9]+ .* name=sentinel-\S*-cmd .*/\1/p'
       }
-      # Succeeds if this Sentinel has quorum, because otherwise it knows nothing new. Never guesses among several sets.
-      try_sentinel() {
-        sentinel=$1 name=$REDIS_MASTER_SET
-        if [ -z "$name" ]; then
-          said=$(on_sentinel 'info sentinel') || return
-          case $said in *master1:*) fail 'Sentinel has several masters; set REDIS_MASTER_SET' ;; esac
-          case $said in *master0:*) name=${said#*master0:name=} name=${name%%,*} ;; *) return 1 ;; esac
-        fi
-        said=$(on_sentinel "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name") || return
-        set -- $said
-        master=$1 master_port=$2 usable=$4
-        [ "$3" = OK ]
+
+      # announced_ports HOST:PORT. Each Sentinel announces itself on every server, every 2 s.
+      announced_ports() {
+        cli 2.5 "${1%:*}" "${1##*:}" subscribe __sentinel__:hello | cut -sd , -f 2 | sort -u | xargs -r
       }
-      # find_sentinel HOST...: a Sentinel runs beside a server, or is among its clients. 124 means that the host is off.
-      find_sentinel() {
-        for server; do
-          try_sentinel "$server" && return
-          [ $? = 124 ] || for other in $(sentinels_watching "$server"); do try_sentinel "$other" && return; done
+
+      # ask_sentinel HOST prints a line for take_answer. One without quorum fails, because it knows nothing new.
+      ask_sentinel() {
+        sentinel=$1
+        for sentinel_port in $sentinel_ports; do
+          name=$REDIS_MASTER_SET
+          if [ -z "$name" ]; then
+            said=$(on_sentinel 'info sentinel')
+            case $said in
+              *master1:*) echo several && return ;;
+              *master0:*) name=${said#*master0:name=} ;;
+              *) continue ;;
+            esac
+            name=${name%%,*}
+          fi
+          # shellcheck disable=SC2046 # HOST PORT OK NUMBER usable Sentinels
+          set -- $(on_sentinel "sentinel get-master-addr-by-name $name" "sentinel ckquorum $name")
+          [ "$3" = OK ] && echo "$sentinel $sentinel_port $name $1 $2 $4" && return
         done
-        fail 'No Sentinel with quorum names a master'
+        return 1
       }
-      on_master() { find_sentinel $HAYWIRE_ADDRESSES; cli 5 "$master" "$master_port" -e "$@"; }
-      # store KEY VALUE [OPTIONS] by default waits for no replica, like a stock client. Hexadecimal needs no quoting.
-      store() {
-        value=$(printf %s "$2" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g') replicas=${REDIS_WAIT_REPLICAS:-0}
-        set -- $(printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value" "$3" "$replicas" | on_master)
-        echo "$*"
+
+      # ask_sentinels_of HOST:PORT. A Sentinel runs beside the server, or is among its clients.
+      ask_sentinels_of() {
+        ask_sentinel "${1%:*}" && return
+        for other in $(sentinels_watching "$1"); do
+          ask_sentinel "$other" &
+        done
+      }
+
+      take_answer() {
+        [ "$1" != several ] || fail 'Sentinel has several masters; set REDIS_MASTER_SET'
+        read -r sentinel sentinel_port name master master_port usable <<END
+      $1
+      END
+        [ -n "$1" ]
+      }
+
+      # first_answer FUNCTION LIST asks all at once, so that a lost host delays nothing. The calls that still wait for
+      # one must not keep the command's error output open.
+      first_answer() (
+        exec 2>/dev/null
+        for place in $2; do
+          "$1" "$place" &
+        done | head -n 1
+      )
+
+      # try_sentinels SERVERS
+      try_sentinels() {
+        take_answer "$(first_answer ask_sentinel "$HAYWIRE_WITNESSES")" ||
+          take_answer "$(first_answer ask_sentinels_of "$1")"
+      }
+
+      # find_sentinel SERVERS sets the variables of take_answer.
+      find_sentinel() {
+        try_sentinels "$1" && return
+        sentinel_ports=$(first_answer announced_ports "$1")
+        try_sentinels "$1" || fail 'No Sentinel with quorum names a master'
+        [ -z "${HAYWIRE_MEMO+set}" ] || echo "HAYWIRE_MEMO=$sentinel_ports" >&2
+      }
+
+      require_all_sentinels() {
+        others=$(on_sentinel "sentinel master $name" | sed -n '/^num-other-sentinels$/ { n; p; }')
+        [ -n "$others" ] || fail 'the Sentinel gave no answer' 125
+        [ "$usable" -gt "$others" ] || fail 'a Sentinel is down'
+      }
+
+      find_master() {
+        servers=$HAYWIRE_SERVERS
+        if [ -n "$REDIS_PORT_NUMBER" ] || [ -z "$servers" ]; then
+          servers=$(for address in $HAYWIRE_ADDRESSES; do echo "$address:$port"; done)
+        fi
+        find_sentinel "$servers"
+      }
+
+      on_master() {
+        find_master
+        cli 4 "$master" "$master_port" -e "$@"
+      }
+
+      # After `on_master ping`, this may take as long as it needs.
+      on_same_master() {
+        cli '' "$master" "$master_port" -e "$@"
+      }
+
+      probe_master() {
+        replication=$(printf 'dbsize\ninfo replication\n' | on_master) || exit
+        case $replication in
+          *role:*) accepts_writes || fail 'the master that Sentinel names accepts no writes' ;;
+          *) fail "$replication" ;;
+        esac
+        echo served
+      }
+
+      # commands_to_store KEY VALUE [OPTIONS]. By default they wait for no replica, like a stock client.
+      commands_to_store() {
+        value=$(printf %s "$2" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
+        printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value" "$3" "$replicas"
+      }
+
+      is_acknowledged() {
         [ "$1" = OK ] && [ "$2" -ge "$replicas" ]
       }
-      # These take on_node or on_master.
-      names() { "$1" --scan --pattern "${HAYWIRE_PREFIX:?}*"; }
+
+      store() {
+        # shellcheck disable=SC2046 # one word for each answer
+        set -- $(commands_to_store "$@" | on_master)
+        echo "$*"
+        is_acknowledged "$@"
+      }
+
+      # These take on_node, on_master or on_same_master.
+      names() {
+        "$1" --scan --pattern "${HAYWIRE_PREFIX:?}*"
+      }
+
       records() {
         keys=$(names "$1") || return
+        # shellcheck disable=SC2046 # one word for each key
         "$1" eval "local lines = {}
           for index, key in ipairs(ARGV) do lines[index] = key .. ' ' .. redis.call('get', key) end
           return lines" 0 $(echo "$keys" | sort -u)
       }
-      fail() { echo "$1" >&2; exit 1; }
-  # True on a master that accepts writes.
-  isPrimary: |
-    eval "$REDIS_FUNCTIONS"
-    case $(on_node info replication) in *min_slaves_good_slaves:0*) false ;; *role:master*) ;; *) false ;; esac
+
+      switch_over() {
+        find_sentinel "$HAYWIRE_ADDRESS:$port"
+        said=$(on_sentinel "sentinel failover $name")
+        [ "$said" = OK ] || fail "Sentinel answered: $said"
+      }
+  isPrimary: eval "$REDIS_FUNCTIONS"; read_replication; accepts_writes
   healthCheck: |
     eval "$REDIS_FUNCTIONS"
-    on_node info replication | grep -Eq 'state=online|master_link_status:up' || fail 'the server does not replicate'
-    find_sentinel "$HAYWIRE_ADDRESS"
-    others=$(on_sentinel "sentinel master $name" | sed -n '/^num-other-sentinels$/ { n; p; }')
-    [ "$usable" -gt "$others" ] || fail 'a Sentinel is down'
-    [ "$(sentinels_watching "$HAYWIRE_ADDRESS" | wc -l)" -ge "$usable" ] || fail 'a Sentinel does not watch this server'
+    read_replication
+    case $replication in
+      *state=online* | *master_link_status:up*) ;;
+      *) fail 'the server does not replicate' ;;
+    esac
+    find_sentinel "$HAYWIRE_ADDRESS:$port"
+    require_all_sentinels
+    watching=$(sentinels_watching "$HAYWIRE_ADDRESS:$port" | wc -l)
+    [ "$watching" -ge "$usable" ] || fail 'a Sentinel does not watch this server'
   replicatesFrom: |
     eval "$REDIS_FUNCTIONS"
-    on_node info replication | sed -n 's/\r//; /^master_host:/ { s///; h; }; /^master_link_status:up/ { g; p; }'
+    read_replication
+    case $replication in
+      *master_link_status:up*) echo "$replication" | sed -n 's/\r//; s/^master_host:// p' ;;
+    esac
   readContent: eval "$REDIS_FUNCTIONS"; records on_node
   services: [redis-server]
-  logs: { units: [redis-server.service, redis-sentinel.service], failOn: REDIS BUG REPORT START }
+  logs:
+    units: [redis-server.service, redis.service, redis-sentinel.service]
+    files: [/var/log/redis/*.log]
+    failOn: BUG REPORT START
 onWitnesses:
   recognize: sentinel([-_.]?(node)?[-_.]?\d+|[-_.][a-z]|\.sh|\.conf)?($|[ :@])
+  # A Sentinel's process title shows its port.
+  healthCheck: |
+    eval "$REDIS_FUNCTIONS"
+    in_title=$(pgrep -af '\[sentinel]' | sed -nE 's/.*:([0-9]+) \[sentinel].*/\1/p')
+    sentinel_ports=${REDIS_SENTINEL_PORT_NUMBER:-${in_title:-26379}}
+    take_answer "$(ask_sentinel "$HAYWIRE_ADDRESS")" ||
+      fail 'this Sentinel is down, has no quorum, or needs REDIS_SENTINEL_PASSWORD'
+    require_all_sentinels
 voters: witnesses
 clientCommands:
   inImage: true
-  env: { REDIS_FUNCTIONS: *functions }
+  env: { REDIS_PRODUCT: *product, REDIS_FUNCTIONS: *functions }
   write: eval "$REDIS_FUNCTIONS"; store "$HAYWIRE_NAME" "$HAYWIRE_CONTENT"
+  # After an error, the client goes on with the next command. So each record has three answers, or else an error.
+  writeEach: |
+    eval "$REDIS_FUNCTIONS"
+    send_records() {
+      while read -r key content; do
+        commands_to_store "$key" "$content"
+        echo "echo $key"
+      done
+    }
+    print_acknowledged() {
+      while read -r stored; do
+        case $stored in *'AUTH failed'*) continue ;; esac
+        [ "$stored" = OK ] || break
+        read -r copies
+        is_acknowledged "$stored" "$copies" || break
+        read -r key || break
+        echo "$key"
+      done
+      echo "not acknowledged: $stored $copies"
+    }
+    on_master ping >/dev/null || exit
+    send_records | on_same_master 2>&1 | print_acknowledged
   refused: READONLY|NOREPLICAS|No Sentinel
-  read: eval "$REDIS_FUNCTIONS"; names on_master
-  readContent: eval "$REDIS_FUNCTIONS"; records on_master
-  remove: eval "$REDIS_FUNCTIONS"; keys=$(names on_master) && { [ -z "$keys" ] || on_master del $keys; }
+  read: eval "$REDIS_FUNCTIONS"; on_master ping >/dev/null && names on_same_master
+  readContent: eval "$REDIS_FUNCTIONS"; on_master ping >/dev/null && records on_same_master
+  remove: |
+    eval "$REDIS_FUNCTIONS"
+    on_master ping >/dev/null || exit
+    keys=$(names on_same_master) || exit
+    # shellcheck disable=SC2086 # one word for each key
+    [ -z "$keys" ] || on_same_master del $keys
 faults:
   # Sentinel chooses the new master.
-  switchover:
-    do: |
-      eval "$REDIS_FUNCTIONS"; find_sentinel "$HAYWIRE_ADDRESS"
-      said=$(on_sentinel "sentinel failover $name")
-      [ "$said" = OK ] || fail "Sentinel answered: $said"
+  switchover: { do: 'eval "$REDIS_FUNCTIONS"; switch_over' }
 guarantees: [no-automatic-failback]
 dataDirectories: [/data, /bitnami/redis/data]
 workload: { perSecond: 5, cleanUp: remove }
