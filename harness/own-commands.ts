@@ -19,7 +19,7 @@ import { withoutSecrets } from './text/secrets-in-text.ts'
 import { stoppingAtFailure } from './text/strict-script.ts'
 import { noAnswerIn } from './text/no-answer.ts'
 
-export const addressVariable = /\bHAYWIRE_(?:\w*ADDRESS|ADDRESSES|ENDPOINTS)\b/
+export const addressVariable = /\bHAYWIRE_(?:\w*ADDRESS|ADDRESSES|ENDPOINTS|SERVERS|WITNESSES)\b/
 
 /** Long enough to stop a database gracefully, or to start one that has to recover. */
 export const actionLimitMs = 180_000

@@ -79,11 +79,11 @@ test('a client command gets `env` and the addresses of the data nodes and shared
   const { stdout } = await runAsClient(
     {
       nodes: [at('a'), at('b'), { ...at('c'), role: 'witness' }],
-      doors: { sql: { url: 'tcp://vip:5000' }, each: { url: 'tcp://NODE:1' }, web: { url: 'http://vip/' } } as never,
+      doors: { sql: { url: 'tcp://vip:5000' }, each: { url: 'tcp://NODE:1', ports: { b: 2 } }, web: { url: 'http://vip/' } } as never,
       onThisHost: { folder: '/', inImage: true, env: { LOGIN: { secret: 'env:LAB_LOGIN' } } },
     },
-    'echo "$LOGIN, $HAYWIRE_ADDRESSES, $HAYWIRE_ENDPOINTS"',
+    'echo "$LOGIN, $HAYWIRE_ADDRESSES, $HAYWIRE_ENDPOINTS, $HAYWIRE_SERVERS, $HAYWIRE_WITNESSES"',
     { limitMs: 60_000 },
   )
-  expect(stdout).toBe("it's $secret, a b, vip:5000\n")
+  expect(stdout).toBe("it's $secret, a b, vip:5000, a:1 b:2, c\n")
 })
