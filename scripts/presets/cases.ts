@@ -21,6 +21,8 @@ const trueRun = z
 
 const truth = z.strictObject({
   conda: z.array(z.string()).default([]),
+  /** installed beside those of `conda`, which must include nodejs */
+  npm: z.array(z.string()).default([]),
   runs: z
     .record(z.string(), trueRun)
     .refine(runs => 'power-loss' in runs && 'partition' in runs, 'needs power-loss and partition')

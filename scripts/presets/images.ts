@@ -13,20 +13,24 @@ export function imageNamed(name: string): string {
   return `haywire/contract-${name}`
 }
 
-export async function buildImagesOf({ name, folder, conda }: Case, base: BaseImage): Promise<void> {
-  const from = conda.length > 0 ? await baseWith(conda, base) : base.tag
+export async function buildImagesOf({ name, folder, conda, npm }: Case, base: BaseImage): Promise<void> {
+  const from = conda.length > 0 ? await baseWith({ conda, npm }, base) : base.tag
   await build(imageNamed(name), { folder, from })
   for (const file of globSync('*.Dockerfile', { cwd: folder }))
     await build(imageNamed(basename(file, '.Dockerfile')), { folder, from, file })
 }
 
-async function baseWith(packages: string[], base: BaseImage): Promise<string> {
-  const tag = `${imageNamed('conda')}:${hash('sha256', [base.id, ...packages].join(' ')).slice(0, 16)}`
+async function baseWith({ conda: packages, npm }: Pick<Case, 'conda' | 'npm'>, base: BaseImage): Promise<string> {
+  const tag = `${imageNamed('conda')}:${hash('sha256', [base.id, ...packages, ...npm].join(' ')).slice(0, 16)}`
   if ((await docker('images', '--quiet', tag)).length > 0) return tag
   using context = mkdtempDisposableSync(join(tmpdir(), 'haywire-conda-'))
   const place = { into: join(context.path, 'conda'), runAt: '/opt/conda' }
   const failure = await installFromCondaForge(packages.join(', '), packages, place)
   if (failure !== undefined) throw new Error(failure)
+  for (const name of npm) {
+    const { ok } = await quiet(name)`npm install --global --prefix ${place.into} --ignore-scripts ${name}`
+    if (!ok) throw new Error(`${name} could not be installed`)
+  }
   writeFileSync(join(context.path, 'Dockerfile'), `ARG BASE\nFROM $BASE\nCOPY conda ${place.runAt}\n`)
   await build(tag, { folder: context.path, from: base.tag })
   return tag

@@ -1,8 +1,7 @@
 # A stand-in for https://github.com/docker-library/mongo: conda-forge's server, and MongoDB's own mongosh from npm.
 ARG BASE
 FROM ${BASE}
-RUN ln -s /opt/conda/bin/mongod /opt/conda/bin/node /usr/bin/ \
- && /opt/conda/bin/npm install --global --prefix /usr --ignore-scripts --no-audit mongosh@2.12.0 \
+RUN ln -s /opt/conda/bin/mongod /opt/conda/bin/node /opt/conda/bin/mongosh /usr/bin/ \
  && groupadd --gid 999 --non-unique mongodb && useradd --uid 999 --non-unique --gid 999 --home-dir /data/db mongodb \
  && install -d -o mongodb -g mongodb /data/db /data/configdb \
  && head -c 96 /dev/urandom | base64 | install -m 400 -o mongodb /dev/stdin /etc/mongodb.key

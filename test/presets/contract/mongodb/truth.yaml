@@ -1,4 +1,5 @@
 conda: [mongodb=8, nodejs=24]
+npm: [mongosh@2.12.0]
 runs:
   power-loss:
     scenario: any/primary-power-loss
