@@ -47,5 +47,7 @@ function startingWith(prefix) {
  * @type {(error: unknown) => boolean}
  */
 function isFromSecondary(error) {
-  return error instanceof MongoServerError && error.name === 'MongoServerError' && error.codeName === 'NotWritablePrimary'
+  return (
+    error instanceof MongoServerError && error.name === 'MongoServerError' && error.codeName === 'NotWritablePrimary'
+  )
 }

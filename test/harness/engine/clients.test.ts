@@ -79,7 +79,11 @@ test('a client command gets `env` and the addresses of the data nodes and shared
   const { stdout } = await runAsClient(
     {
       nodes: [at('a'), at('b'), { ...at('c'), role: 'witness' }],
-      doors: { sql: { url: 'tcp://vip:5000' }, each: { url: 'tcp://NODE:1', ports: { b: 2 } }, web: { url: 'http://vip/' } } as never,
+      doors: {
+        sql: { url: 'tcp://vip:5000' },
+        each: { url: 'tcp://NODE:1', ports: { b: 2 } },
+        web: { url: 'http://vip/' },
+      } as never,
       onThisHost: { folder: '/', inImage: true, env: { LOGIN: { secret: 'env:LAB_LOGIN' } } },
     },
     'echo "$LOGIN, $HAYWIRE_ADDRESSES, $HAYWIRE_ENDPOINTS, $HAYWIRE_SERVERS, $HAYWIRE_WITNESSES"',
