@@ -1,16 +1,23 @@
-#!/bin/sh
-# An application that asks a Sentinel for the master before each command.
-on_master() {
-  master=$(redis-cli -h sentinel-1 -p 5000 sentinel get-master-addr-by-name mymaster | head -n 1)
-  timeout 1 redis-cli -e -h "$master" "$@"
+#!/bin/bash
+# An application that keeps its connection to the master, and asks a Sentinel again after each error.
+# The case for Valkey has a copy, because a client sees only its own folder.
+cli=redis-cli sentinel_port=5000 name=mymaster
+
+become_client() {
+  master=$($cli -h sentinel-1 -p $sentinel_port sentinel get-master-addr-by-name $name 2>/dev/null | head -n 1)
+  exec $cli -h "$master" "$@"
 }
 
-if [ "$1" = read ]; then
-  on_master smembers numbers
-  exit
-fi
-number=$2
-while sleep 0.2; do
-  if on_master sadd numbers "$number" >/dev/null 2>&1; then echo "ok $number"; else echo "failed $number"; fi
-  number=$((number + 1))
+[ "$1" = write ] || become_client -e smembers numbers
+trap '' PIPE
+for ((number = $2; ; number++)); do
+  coproc become_client 2>&1
+  while echo "sadd numbers $number" >&"${COPROC[1]}" && read -rt 1 said <&"${COPROC[0]}" && [ "$said" = 1 ]; do
+    echo "ok $((number++))"
+    sleep 0.2
+  done
+  echo "failed $number"
+  kill $!
+  wait
+  sleep 0.2
 done

@@ -1,17 +1,23 @@
-#!/bin/sh
-# An application that asks a Sentinel for the primary at its start, and after each error.
-find_primary() {
-  primary=$(valkey-cli -h sentinel-1 -p 26379 sentinel get-primary-addr-by-name myprimary | head -n 1)
+#!/bin/bash
+# An application that keeps its connection to the master, and asks a Sentinel again after each error.
+# The case for Redis has a copy, because a client sees only its own folder.
+cli=valkey-cli sentinel_port=26379 name=myprimary
+
+become_client() {
+  master=$($cli -h sentinel-1 -p $sentinel_port sentinel get-master-addr-by-name $name 2>/dev/null | head -n 1)
+  REDISCLI_AUTH=example exec $cli -h "$master" "$@"
 }
 
-find_primary
-[ "$1" = write ] || exec valkey-cli -e -h "$primary" -a example --no-auth-warning lrange numbers 0 -1
-for number in $(seq "$2" $(($2 + 99999))); do
-  if timeout 1 valkey-cli -e -h "$primary" -a example rpush numbers "$number" >/dev/null 2>&1; then
-    echo "ok $number"
-  else
-    echo "failed $number"
-    find_primary
-  fi
+[ "$1" = write ] || become_client -e smembers numbers
+trap '' PIPE
+for ((number = $2; ; number++)); do
+  coproc become_client 2>&1
+  while echo "sadd numbers $number" >&"${COPROC[1]}" && read -rt 1 said <&"${COPROC[0]}" && [ "$said" = 1 ]; do
+    echo "ok $((number++))"
+    sleep 0.2
+  done
+  echo "failed $number"
+  kill $!
+  wait
   sleep 0.2
 done
