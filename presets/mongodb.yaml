@@ -65,14 +65,15 @@ onNodes:
       request() {
         curl -qsf --noproxy '*' --abstract-unix-socket "$socket" "http://mongosh/$1"
       }
-      # The lock keeps commands that run at the same time from starting one each.
+      # mongosh holds the lock until it listens, so only one starts, even if this command times out meanwhile.
       start_mongosh() (
         program=$(command -v mongosh) || unknown 'mongosh: command not found'
         exec 9<"$program"
         flock 9
         request ready >/dev/null && exit
-        said=$({ become_mongosh 'serve()' 9<&- & } 2>&1 | sed '/^listening$/ q')
-        request ready >/dev/null || unknown "mongosh did not start, or curl cannot reach it: $said"
+        become_mongosh 'serve()' >/dev/null 2>&1 &
+        exec 9<"$program"
+        flock 9
       )
       # mongosh needs a second of CPU time to start, so one stays and answers: an exit code, a space and a text.
       ask() {
@@ -168,7 +169,8 @@ onNodes:
           connection.catch(() => (connection = undefined));
           return questions[question](await connection, argument);
         } catch ({ message }) {
-          if (/authentication/i.test(message)) return unknown(`${message} (set MONGODB_ROOT_USER and MONGODB_ROOT_PASSWORD)`);
+          if (/authentication/i.test(message))
+            return unknown(`${message} (set MONGODB_ROOT_USER and MONGODB_ROOT_PASSWORD)`);
           // A server steps down before it quiesces.
           return /ECONNREFUSED|quiesce mode/.test(message) ? no(message) : unknown(message);
         }
@@ -183,7 +185,7 @@ onNodes:
           const said = await answer(...request.url.split('/').slice(1));
           response.end(said, () => /^125 .*authentication/i.test(said) && end());
         });
-        server.on('error', end).listen(`\0${socket}`, () => print('listening'));
+        server.on('error', end).listen(`\0${socket}`, () => require('fs').closeSync(9));
         return new Promise(() => {});
       }
 
