@@ -64,7 +64,7 @@ export interface FaultKind<P = unknown> {
   /** it removes its node's pod, and is over for that node when the replacement starts */
   removesPod?: true
   /** Set if it stops services. Its heal then also restarts the services that went down with them. */
-  stops?(parameters: P): StoppedUnits | undefined
+  stops?(parameters: P, node: string): StoppedUnits | undefined
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */

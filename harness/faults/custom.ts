@@ -73,7 +73,10 @@ export const customKind: FaultKind<CustomFault> = {
   name: 'custom',
   what: 'A fault of your own: commands from defineFault, or from `faults` in the target file.',
   effect: ({ effect }) => effect,
-  stops: ({ effect }) => (effect === 'stopped' ? 'any' : effect === 'hurt' ? [] : undefined),
+  stops(fault, node) {
+    if (!isOnVictim(fault.commands.inject, fault, node)) return undefined
+    return fault.effect === 'stopped' ? 'any' : fault.effect === 'hurt' ? [] : undefined
+  },
   keepsPower: true,
   needs: [],
   needsPerson: ({ commands }) => Object.values(commands).some(step => taskOf(step) !== undefined),

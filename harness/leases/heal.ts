@@ -431,7 +431,7 @@ async function proveWithServices(
   journal: Journal,
   context: FaultContext,
 ): Promise<Proof> {
-  const stopped = kind.stops?.(parameters)
+  const stopped = kind.stops?.(parameters, node)
   if (!stopped) return kind.proveHealed(parameters, node, context)
   const started = await restartServices(stopped, journal, context)
   const proof = await kind.proveHealed(parameters, node, context)

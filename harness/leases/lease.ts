@@ -328,7 +328,7 @@ class OpenLease implements Lease {
       const unsafe = whyNotOnPod(fault, access.target)
       if (unsafe !== undefined) throw new Error(unsafe)
       await this.#options.power?.afterBoot.begin(context.signal)
-      const running = kind.stops?.(fault.parameters) && (await recordServices(fault.node, journal, context))
+      const running = kind.stops?.(fault.parameters, fault.node) && (await recordServices(fault.node, journal, context))
       const parameters = kind.prepare ? await kind.prepare(fault.parameters, fault.node, context) : fault.parameters
       this.fault = { ...fault, parameters }
       journal.append({ type: 'lease', id, phase: 'injecting', by: 'harness', parameters, running }, { durable: true })
