@@ -76,6 +76,7 @@ test.for<[string, string, Pod, string, string]>([
   ],
   ['Bitnami', 'galera', bitnami('MARIADB_ROOT_PASSWORD_FILE'), 'eval "$SQL_FUNCTIONS"; echo $MYSQL_PWD', 'of-admin'],
   ['Bitnami', 'redis', bitnami('REDIS_PASSWORD_FILE'), 'eval "$REDIS_FUNCTIONS"; echo $password', 'of-admin'],
+  ['Bitnami', 'etcd', bitnami('ETCD_ROOT_PASSWORD_FILE'), 'eval "$ETCD_FUNCTIONS"; echo $login', 'root:of-admin'],
 ])('%s with %s', ([, preset, object, script, expected]) => {
   const { access, folder } = fakeKubectl([object, { ...object, metadata: fakePod('db-1').metadata }])
   const target = targetOf(preset)
