@@ -77,7 +77,7 @@ export function demotionBeforeTakeover({
           ...(unseen.length > 0 ? unseen : takeovers.flatMap(takeover => unproven(view, takeover, held))),
           ...missing,
           ...(takeovers.length === 0 && !stayed
-            ? [finding(`no node took over, so the order could not be checked${sayPossibleVoters(view.run?.target)}`)]
+            ? [finding(`no node took over, so the order could not be checked${witnessAdvice(view)}`)]
             : []),
         ],
         seen: () =>
@@ -224,4 +224,9 @@ function sayOrder(view: ScenarioView, { from, to }: Takeover, last: number, writ
 
 function relative(ms: number): string {
   return ms < 0 ? `${sayMs(-ms)} earlier` : `${sayMs(ms)} later`
+}
+
+/** A Kubernetes Service cannot be a witness. */
+function witnessAdvice(view: ScenarioView): string {
+  return evidenceOf(view).samples.has('pod-address') ? '' : sayPossibleVoters(view.run?.target)
 }

@@ -193,7 +193,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   protected async expectServedBy(by: ClusterNode[]): Promise<void> {
     const { target } = this.cluster
     const how = target.kubernetes ? 'runs in a new container' : 'was rebooted'
-    const advice = this.#hasPartitioned ? sayPossibleVoters(target) : ''
+    const advice = this.#hasPartitioned && !target.kubernetes ? sayPossibleVoters(target) : ''
     let returned: ClusterNode | undefined
     if (target.onNodes.holds !== undefined)
       await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
