@@ -214,6 +214,7 @@ const refusing = {
   launched: async () => ({
     newContext: async () => ({
       addInitScript: async () => undefined,
+      on: () => undefined,
       addCookies: async () => undefined,
       cookies: async () => [],
       close: async () => undefined,
