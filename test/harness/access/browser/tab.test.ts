@@ -15,6 +15,7 @@ function browser(): { kept: KeptBrowser; kill(): void } {
   const page = { isClosed: () => !alive, setExtraHTTPHeaders: async () => undefined }
   const context = {
     addInitScript: async () => undefined,
+    on: () => undefined,
     addCookies: async () => undefined,
     newCDPSession: async () => ({ send: async () => undefined }),
     newPage: async () => page,
