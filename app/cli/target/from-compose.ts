@@ -5,7 +5,7 @@ import { accessTo } from '../../../harness/systems/index.ts'
 import { pattern } from '../../../harness/target/keys/fields.ts'
 import { attachedContainerOf, type Target, type TargetNode } from '../../../harness/target/target.ts'
 import { chooseNodes, mayBeCluster, recognized } from '../../targets/compose/choose-nodes.ts'
-import { nodesOf } from '../../targets/compose/nodes.ts'
+import { withWitnesses } from '../../targets/compose/nodes.ts'
 import { servicesOf } from '../../targets/compose/project.ts'
 import { attach, untilFormed } from '../../targets/containers/attach.ts'
 import { withClients } from '../../targets/containers/clients.ts'
@@ -19,7 +19,6 @@ import { addWhatRuns } from './what-runs.ts'
 import { writeTested } from './write-tested.ts'
 import { missingKeysOf, shortYaml } from './short-file.ts'
 import { nodeNameOf } from '../../../harness/systems/generic/container-schema.ts'
-import { deploymentOf } from '../../targets/compose/deployment.ts'
 import { isProxy } from '../../targets/compose/traits.ts'
 import { witnessesAmong } from '../../targets/compose/witnesses.ts'
 
@@ -59,19 +58,15 @@ export async function newFromCompose(
     asker: answers.asker,
     say,
   })
-  const nodes = nodesOf(chosen)
+  const nodes = withWitnesses(chosen, witnesses)
   const proxies = all.filter(service => isProxy(service) && !chosen.includes(service)).map(service => service.name)
   say(`nodes: ${nodes.map(nodeNameOf).join(', ')}`)
   const head = { name, system: 'generic', compose: relative(dirname(path), file), nodes }
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
   const hasPreset = answers.get('extends') !== undefined
   if (hasPreset) await askWorkload(answers, { allowed: workload, thing: 'record', head })
-  // The finished file gets its witnesses in the same way.
-  const { nodes: withWitnesses } =
-    deploymentOf({ ...head, recognize, onWitnesses: { recognize: marks.witness } }, path)?.keys ?? head
   const bare = {
     ...head,
-    nodes: withWitnesses,
     dataDirectories: answers.get('dataDirectories'),
     endpoints: { none: { command: ':' } },
   }

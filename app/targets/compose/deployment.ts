@@ -6,10 +6,10 @@ import { pattern } from '../../../harness/target/keys/fields.ts'
 import { serviceId, type UntestedPart } from '../../../harness/target/untested.ts'
 import type { Content } from '../../input/content.ts'
 import { leadsTo, likelyPorts, proxyEndpoint, withOwnPorts, type Endpoints } from './endpoints.ts'
-import { chosenNodes, composeFileOf, nodesOf } from './nodes.ts'
+import { chosenNodes, composeFileOf } from './nodes.ts'
 import { servicesIfReadable, servicesOf, type Service } from './project.ts'
 import { isProxy, isServer } from './traits.ts'
-import { witnessesAmong, witnessesOf } from './witnesses.ts'
+import { witnessesAmong } from './witnesses.ts'
 
 export interface Deployment {
   /** the keys of the target file that the project completes */
@@ -51,7 +51,11 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
     ? servicesIfReadable(resolve(dirname(path), written.compose))
     : servicesOf(composeFileOf(written.compose, path))
   if (!services) return undefined
-  const nodes = nodesAmong(services, written, path)
+  const marked = witnessesAmong(services, { node: written.recognize, witness: written.onWitnesses?.recognize })
+  const witnesses = marked.filter(service => !isRuledOut(service, written))
+  const eligible = services.filter(service => !marked.includes(service))
+  // Faults hit witnesses too, so none is added to the nodes that the user has listed.
+  const nodes: Node[] = written.nodes ?? chosenNodes({ eligible, witnesses }, written, path).map(one => ({ ...one }))
   const others = services.filter(({ name }) => !nodes.some(({ service }) => service === name))
 
   const { inherited = [], own = [] } = Object.groupBy(Object.entries(written.doors), ([name]) =>
@@ -65,21 +69,10 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
   const entrances = addsProxy ? proxyEndpoint(ofPreset, wanted) : Object.fromEntries(own)
   const doors = { ...written.doors, ...withOwnPorts(ofPreset, dataServices(nodes, services)), ...entrances }
 
-  const untested = others.filter(other => !leadsTo(entrances, other)).map(other => asUntested(other, doors))
+  const untested = others
+    .filter(other => !leadsTo(entrances, other))
+    .map(other => (witnesses.includes(other) && !other.sharesNetwork ? asUnlisted(other) : asUntested(other, doors)))
   return { keys: { nodes, doors }, services, isChosen: !written.nodes, untested }
-}
-
-/** Witnesses are added unless the file lists one, or there is no second node to fail over to. */
-function nodesAmong(services: Service[], written: Outline, path: string): Node[] {
-  const marked = witnessesAmong(services, { node: written.recognize, witness: written.onWitnesses?.recognize })
-  const rest = services.filter(service => !marked.includes(service))
-  const nodes: Node[] = written.nodes ?? chosenNodes(rest, written, path).map(chosen => ({ ...chosen }))
-  if (nodes.length < 2 || nodes.some(({ role }) => role !== undefined)) return nodes
-  const members = [...dataServices(nodes, services).values()]
-  const witnesses = witnessesOf(members, marked).filter(
-    witness => !members.includes(witness) && !witness.sharesNetwork && !isRuledOut(witness, written),
-  )
-  return [...nodes, ...nodesOf(witnesses).map(witness => ({ ...witness, role: 'witness' }))]
 }
 
 function isRuledOut({ name }: Service, { notApplicable }: Outline): boolean {
@@ -94,6 +87,10 @@ function dataServices(nodes: Node[], services: Service[]): Map<string, Service> 
       return service && one.role === undefined ? [[nodeNameOf(one), service] as const] : []
     }),
   )
+}
+
+function asUnlisted({ name }: Service): UntestedPart {
+  return { id: serviceId(name), why: 'if it decides on failovers, list it in `nodes` with `role: witness`' }
 }
 
 function asUntested(service: Service, endpoints: Endpoints): UntestedPart {

@@ -5,16 +5,19 @@ import type { ComposeService } from '../../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
 import { chooseNodes } from './choose-nodes.ts'
 import type { Service } from './project.ts'
+import { witnessesOf } from './witnesses.ts'
+
+type Node = ComposeService & { role?: 'witness' }
 
 /** The nodes for the target file at `path`. Throws ExitError 2 if they are unclear. */
 export function chosenNodes(
-  services: Service[],
+  { eligible, witnesses }: { eligible: Service[]; witnesses: Service[] },
   { compose, recognize }: { compose: string; recognize?: string | undefined },
   path: string,
-): ComposeService[] {
-  const choice = chooseNodes(services, recognize)
-  if ('nodes' in choice) return nodesOf(choice.nodes)
-  const lines = choice.candidates.map(group => `  nodes: [${nodesOf(group).map(asYaml).join(', ')}]`)
+): Node[] {
+  const choice = chooseNodes(eligible, recognize)
+  if ('nodes' in choice) return withWitnesses(choice.nodes, witnesses)
+  const lines = choice.candidates.map(group => `  nodes: [${withWitnesses(group, witnesses).map(asYaml).join(', ')}]`)
   throw new ExitError(
     exitCodes.usage,
     [`${compose} does not show which services are the nodes. List them in ${path}. Candidates:`, ...lines].join('\n'),
@@ -35,6 +38,14 @@ export function nodesOf(services: Service[]): ComposeService[] {
   )
 }
 
-function asYaml({ service, replica }: ComposeService): string {
-  return `{ service: ${service}${replica ? `, replica: ${replica}` : ''} }`
+/** The members and their own witnesses, unless there is no second node to fail over to. */
+export function withWitnesses(members: Service[], witnesses: Service[]): Node[] {
+  const nodes = nodesOf(members)
+  if (nodes.length < 2) return nodes
+  const own = witnessesOf(members, witnesses).filter(witness => !members.includes(witness) && !witness.sharesNetwork)
+  return [...nodes, ...nodesOf(own).map((witness): Node => ({ ...witness, role: 'witness' }))]
+}
+
+function asYaml({ service, replica, role }: Node): string {
+  return `{ service: ${service}${replica ? `, replica: ${replica}` : ''}${role ? `, role: ${role}` : ''} }`
 }

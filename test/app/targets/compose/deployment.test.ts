@@ -60,13 +60,18 @@ test.for<[string, string, object, string, string?]>([
   ],
   ['a single lock service', 'patroni', { ...pair, dcs, 'etcd-exporter': { image: 'exporter' } }, 'db1 db2 (dcs)'],
   ["other software's lock service", 'patroni', { ...pair, dcs, zk: { image: 'zookeeper' } }, 'db1 db2 (dcs)'],
-  ['listed nodes', 'patroni', { ...pair, dcs }, 'db1 db2 (dcs)', 'nodes: [{ service: db1 }, { service: db2 }]'],
+  ['listed nodes', 'patroni', { ...pair, dcs }, 'db1 db2', 'nodes: [{ service: db1 }, { service: db2 }]'],
   ['a witness that is ruled out', 'patroni', { ...pair, dcs }, 'db1 db2', 'notApplicable: { service/dcs: shared }'],
   ["a witness on the host's network", 'patroni', { ...pair, dcs: { ...dcs, network_mode: 'host' } }, 'db1 db2'],
 ])('nodes: %s', ([, preset, services, expected, keys]) => {
   const { nodes, voters } = read(preset, services, keys)
   expect(nodes.map(({ name, role }) => (role ? `(${name})` : name)).join(' ')).toBe(expected)
   expect(voters).toBe(expected.includes('(') ? 'witnesses' : undefined)
+})
+
+test('a witness that the listed nodes omit is named', () => {
+  const target = read('patroni', { ...pair, dcs }, 'nodes: [{ service: db1 }, { service: db2 }]')
+  expect(untestedLines(untestedIn(target))).toEqual([expect.stringMatching(/service\/dcs .*`role: witness`/)])
 })
 
 test('each node is probed at the port in its command', () => {
