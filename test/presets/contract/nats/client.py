@@ -4,6 +4,7 @@ import base64
 import ctypes
 import itertools
 import json
+import socket
 import sys
 import time
 
@@ -13,7 +14,8 @@ SUBJECT = 'contract.numbers'
 
 nats = ctypes.CDLL('libnats.so.3.4')
 nats.natsMsg_GetData.restype = ctypes.c_char_p
-servers = itertools.cycle([b'nats-1', b'nats-2', b'nats-3'])
+# Looking up the name of a stopped container takes many seconds.
+servers = itertools.cycle([socket.gethostbyname(f'nats-{number}').encode() for number in (1, 2, 3)])
 connection = ctypes.c_void_p()
 
 
