@@ -4,7 +4,17 @@ recognize: (^|/)rabbitmq(-server)?($|[ :@])|^RABBITMQ_(ERLANG_COOKIE|NODENAME)$
 endpoints:
   amqp: tcp://NODE:5672
   # Nodes accept connections while there is no leader, and AMQP cannot ask for one without changing the queue.
-  leader: { command: 'eval "$RABBITMQ_FUNCTIONS"; holds "Leads()"', onAnyNode: true }
+  # While Erlang looks up a lost peer in DNS, it serves clients but lets no tool in. So a timeout is unknown, unless the
+  # AMQP port is silent too, which is curl's exit code 28.
+  leader:
+    onAnyNode: true
+    command: |
+      # shellcheck disable=SC2016 # the inner shell expands it
+      timeout 3 sh -c 'eval "$RABBITMQ_FUNCTIONS"; holds "Leads()"'
+      code=$?
+      [ $code = 124 ] || exit $code
+      curl -s -m 1 --noproxy '*' "http://127.0.0.1:${RABBITMQ_NODE_PORT:-5672}" >/dev/null
+      if [ $? = 28 ]; then exit 1; else exit 125; fi
 onNodes:
   env:
     # These functions need neither a plugin nor a login.

@@ -5,6 +5,7 @@ import { mergedKeysOf } from '../../app/targets/target-file.ts'
 export type Variables = Record<string, string>
 
 interface Preset {
+  endpoints: Record<string, { command: string }>
   onNodes: { env: Variables; isPrimary: string; healthCheck: string; replicatesFrom: string }
   clientCommands: { env: Variables; write: string; refused: string }
   checks: Record<string, { command: string }>

@@ -44,3 +44,12 @@ test.for([
 test("a queue's name is sent as bytes", () => {
   expect(run('isPrimary', 'evaluate() { echo "$1"; }', { RABBITMQ_QUEUE: '">>' })).toContain('Name = <<34,62,62>>,')
 })
+
+test.for([
+  ['is silent', 28, 1],
+  ['answers', 1, 125],
+])('the endpoint, if Erlang lets no tool in and the AMQP port %s', ([, curl, expected]) => {
+  const preset = presetCalled('rabbitmq')
+  const mocks = `timeout() { return 124; }; curl() { return ${curl}; }`
+  expect(preset.run(`${mocks}\n${preset.endpoints.leader?.command}`).status).toBe(expected)
+})

@@ -2,6 +2,8 @@
 x-node: &node
   image: haywire/contract-rabbitmq
   environment: { RABBITMQ_ERLANG_COOKIE: contract }
+  # Docker passes the name of a stopped node on to the host's DNS server. This fails at once, even on an offline host.
+  dns: 127.0.0.1
   volumes: ['./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf:ro']
 
 services:
