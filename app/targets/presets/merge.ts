@@ -7,14 +7,14 @@ import type { Chain, Layer } from './chain.ts'
 import { grantsIn } from './permissions.ts'
 import { dropUnusedVariables, missingVariables } from './required.ts'
 import { withSharedVariables } from './shared-variables.ts'
-import { dropOutdatedWriteEach, dropUnusable, noteOptionalLogs, noteRemovedUpstream } from './unusable.ts'
+import { dropOutdatedWriteEach, dropUnusable, noteOptionalLogs, noteRemovedUpstream, type Merged } from './unusable.ts'
 
 /** The maps whose keys the user names, and whose values may refer to secrets. */
 const namedValues = ['env', 'headers', 'answers']
 
 /** The result has no `extends`, so whatever stores it needs no preset later. */
-export function mergedContentOf([file, ...presets]: Chain, format: Format): Content {
-  if (presets.length === 0) return documentContentOf(file.source, format)
+export function mergedContentOf([file, ...presets]: Chain, format: Format): Merged {
+  if (presets.length === 0) return { ...documentContentOf(file.source, format), layers: [] }
   const own = documentContentOf(file.source, { ...format, nullRemoves: true })
   const layers = [
     { ...own, doubts: own.doubts.map(doubt => locatedIn(own, doubt)) },
@@ -29,7 +29,11 @@ export function mergedContentOf([file, ...presets]: Chain, format: Format): Cont
     noteOptionalLogs(merged.value, own.value)
     noteRemovedUpstream(merged.value, layers)
   }
-  return { ...withSharedVariables(merged, layers), doubts: [...merged.doubts, ...missingVariables(merged.value)] }
+  return {
+    ...withSharedVariables(merged, layers),
+    layers,
+    doubts: [...merged.doubts, ...missingVariables(merged.value)],
+  }
 }
 
 function presetContentOf({ path, source }: Layer, format: Format): Content {

@@ -1,6 +1,7 @@
 // Gives a preset's client the variables of the target's `onNodes.env`, so that a password is written only once.
 import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
 import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
+import { secretVariable } from '../../../harness/text/secrets-in-text.ts'
 import type { Content } from '../../input/content.ts'
 import { isKeys } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
@@ -18,9 +19,15 @@ export function withSharedVariables(merged: Content, [own, ...presets]: Content[
   const env = valueAt(client, ['env']) ?? {}
   if (!isKeys(client) || !isKeys(env)) return merged
   const hasNodesFiles = namesPods(own?.value) ? client.inImage !== false : namesContainers(own?.value) && client.inImage
+  // The client's own password is not that of the nodes' user.
+  const hasOwnLogin = Object.keys(Object(valueAt(own?.value, ['onThisHost', 'env']))).some(name =>
+    secretVariable.test(name),
+  )
+  const isOverridden = (name: string): boolean =>
+    name in env || (hasOwnLogin && (name.includes('USER') || secretVariable.test(name)))
   const shared = new Map(
     Object.entries(given).filter(
-      ([name, value]) => value !== undefined && !(name in env) && (hasNodesFiles || !isPath(value)),
+      ([name, value]) => value !== undefined && !isOverridden(name) && (hasNodesFiles || !isPath(value)),
     ),
   )
   if (shared.size === 0) return merged

@@ -8,6 +8,11 @@ import type { Content } from '../../input/content.ts'
 import { isKeys, type Keys } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
 
+export interface Merged extends Content {
+  /** the target file, then its presets; empty if it has none */
+  layers: Content[]
+}
+
 const upstreamKey = ['onNodes', 'replicatesFrom']
 
 /** Removes the inherited keys that the target file, `own`, does not permit or cannot use. */
@@ -34,7 +39,7 @@ export function dropUnusable(merged: Keys, own: unknown): void {
 }
 
 /** The same for keys that need certain nodes, which a compose file supplies only after the merge. */
-export function fittedToNodes(target: unknown, merged: Content): unknown {
+export function fittedToNodes(target: unknown, merged: Merged): unknown {
   if (!isKeys(target)) return target
   const nodes: unknown[] = Array.isArray(target.nodes) ? target.nodes : []
   const witnesses = nodes.filter(node => valueAt(node, ['role']) === 'witness').length
@@ -48,29 +53,36 @@ export function fittedToNodes(target: unknown, merged: Content): unknown {
     const { replicatesFrom: _, ...onNodes } = target.onNodes
     fitted.onNodes = onNodes
   }
-  if (target.activeActive === true && !namesPods(target) && isKeys(target.doors))
-    fitted.doors = withoutBarePorts(target.doors, merged)
+  if (!namesPods(target) && isKeys(target.doors)) fitted.doors = withoutBarePorts(target.doors, merged)
   return fitted
 }
 
 /**
- * If a command asks each node, a preset's port only serves to find a proxy or Service. Probing it adds nothing, and
+ * If a preset's command asks each node, its port only serves to find a proxy or Service. Probing it adds nothing, and
  * MySQL blocks a host that keeps connecting without a login (max_connect_errors).
  */
-function withoutBarePorts(endpoints: Keys, merged: Content): Keys {
-  const all = Object.entries(endpoints)
-  if (!all.some(([, endpoint]) => namesItsNode(String(valueAt(endpoint, ['command']))))) return endpoints
-  const isBarePort = (endpoint: unknown): boolean => typeof endpoint === 'string' && endpoint.startsWith('tcp://NODE:')
-  return Object.fromEntries(
-    all.filter(([name, endpoint]) => !isBarePort(endpoint) || !merged.fileOf?.(['doors', name])),
-  )
+function withoutBarePorts(endpoints: Keys, { layers }: Merged): Keys {
+  const isBarePort = (name: string): boolean => {
+    const depth = depthOf(['doors', name], layers)
+    const preset = depth > 0 ? layers[depth]?.value : undefined
+    if (!isKeys(preset) || preset.activeActive !== true || !isKeys(preset.doors)) return false
+    const asksEachNode = Object.values(preset.doors).some(one => namesItsNode(String(valueAt(one, ['command']))))
+    const endpoint = preset.doors[name]
+    return asksEachNode && typeof endpoint === 'string' && endpoint.startsWith('tcp://NODE:')
+  }
+  return Object.fromEntries(Object.entries(endpoints).filter(([name]) => !isBarePort(name)))
 }
 
 /** A `write` that overrides a preset's may store its records elsewhere, or wait for more replicas. */
 export function dropOutdatedWriteEach({ onThisHost }: Keys, layers: Content[]): void {
-  const depthOf = (key: string): number =>
-    layers.findIndex(({ value }) => valueAt(value, ['onThisHost', key]) !== undefined)
-  if (isKeys(onThisHost) && depthOf('writeEach') > Math.max(0, depthOf('write'))) delete onThisHost.writeEach
+  if (!isKeys(onThisHost)) return
+  const ofWrite = onThisHost.write === undefined ? 0 : depthOf(['onThisHost', 'write'], layers)
+  if (depthOf(['onThisHost', 'writeEach'], layers) > ofWrite) delete onThisHost.writeEach
+}
+
+/** The index of the layer that has the last word on a key, or -1. The target file is the first. */
+function depthOf(key: string[], layers: Content[]): number {
+  return layers.findIndex(({ value }) => valueAt(value, key) !== undefined)
 }
 
 /** A preset with `replicatesFrom` shows that the software replicates, so a result must say what it did not check. */

@@ -221,6 +221,21 @@ test('`writeEach` is left out if a later file overrides `write`', () => {
   expect([writeEachWith(''), writeEachWith('clientCommands: { write: own }')]).toEqual(['kept', undefined])
 })
 
+test('`writeEach` is removed with `write`', () => {
+  expect(shipped('extends: postgres\nclientCommands: { write: null }').onThisHost.writeEach).toBeUndefined()
+})
+
+test("Galera's bare port is not probed if its query is removed", () => {
+  writeFileSync(preset, 'extends: galera\nendpoints: { query: null }')
+  expect(Object.keys(shipped(`extends: ${preset}`).doors)).toEqual(['web'])
+})
+
+test("a client with its own password does not get the nodes' login", () => {
+  const nodes = 'onNodes: { env: { MYSQL_USER: monitor, MYSQL_PWD: env:A, MYSQL_DATABASE: lab } }'
+  const { env } = shipped(`extends: galera\n${nodes}\nclientCommands: { env: { MYSQL_PASSWORD: env:B } }`).onThisHost
+  expect([env.MYSQL_USER, env.MYSQL_PWD, env.MYSQL_DATABASE]).toEqual([undefined, undefined, 'lab'])
+})
+
 test('keys that do not fit the nodes are left out', () => {
   const galera = shipped('extends: galera')
   expect(Object.keys(galera.doors)).toEqual(['query', 'web'])
