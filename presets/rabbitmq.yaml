@@ -9,8 +9,8 @@ endpoints:
   leader:
     onAnyNode: true
     command: |
-      # shellcheck disable=SC2016 # the inner shell expands it
-      timeout 3 sh -c 'eval "$RABBITMQ_FUNCTIONS"; holds "Leads()"'
+      timeout 3 sh -c "$RABBITMQ_FUNCTIONS
+        holds 'Leads()'"
       code=$?
       [ $code = 124 ] || exit $code
       curl -s -m 1 --noproxy '*' "http://127.0.0.1:${RABBITMQ_NODE_PORT:-5672}" >/dev/null
