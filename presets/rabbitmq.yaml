@@ -4,17 +4,7 @@ recognize: (^|/)rabbitmq(-server)?($|[ :@])|^RABBITMQ_(ERLANG_COOKIE|NODENAME)$
 endpoints:
   amqp: tcp://NODE:5672
   # Nodes accept connections while there is no leader, and AMQP cannot ask for one without changing the queue.
-  # While Erlang looks up a lost peer in DNS, it serves clients but lets no tool in. So a timeout is unknown, unless the
-  # AMQP port is silent too, which is curl's exit code 28.
-  leader:
-    onAnyNode: true
-    command: |
-      timeout 3 sh -c "$RABBITMQ_FUNCTIONS
-        holds 'Leads()'"
-      code=$?
-      [ $code = 124 ] || exit $code
-      curl -s -m 1 --noproxy '*' "http://127.0.0.1:${RABBITMQ_NODE_PORT:-5672}" >/dev/null
-      if [ $? = 28 ]; then exit 1; else exit 125; fi
+  leader: { command: 'eval "$RABBITMQ_FUNCTIONS"; serves', onAnyNode: true }
 onNodes:
   env:
     # These functions need neither a plugin nor a login.
@@ -70,6 +60,15 @@ onNodes:
         esac
         echo "$said" >&2
         return "$code"
+      }
+      # While Erlang looks up a lost peer in DNS, it serves clients but lets no tool in. So a timeout is unknown, unless
+      # the AMQP port is silent too, which is curl's exit code 28.
+      serves() {
+        timeout 3 sh -c "$RABBITMQ_FUNCTIONS holds 'Leads()'"
+        code=$?
+        [ $code = 124 ] || return $code
+        curl -s -m 1 --noproxy '*' "http://127.0.0.1:${RABBITMQ_NODE_PORT:-5672}" >/dev/null
+        if [ $? = 28 ]; then return 1; else return 125; fi
       }
     # The primary leads the queue $RABBITMQ_QUEUE, or else that of the test data, or else the metadata store Khepri.
     # While the test queue does not exist, the first member stands in.
