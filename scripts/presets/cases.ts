@@ -30,6 +30,7 @@ const truth = z.strictObject({
   health: z.strictObject({
     service: z.string(),
     process: z.string(),
+    supervisor: z.string().optional(),
     logOut: z.union([z.strictObject({ do: z.string(), undo: z.string() }), z.strictObject({ impossible: z.string() })]),
   }),
 })

@@ -22,7 +22,7 @@ export async function untilHealthy(target: Target): Promise<void> {
 
 /** The cluster is healthy before each state, so a health check that always fails does not get through. */
 export async function* tryHealthCheck(
-  { service, process, logOut }: Case['health'],
+  { service, process, supervisor, logOut }: Case['health'],
   { deployment, target }: { deployment: Deployment; target: Target },
 ): AsyncGenerator<Comparison> {
   deployment.markDamaged()
@@ -31,7 +31,7 @@ export async function* tryHealthCheck(
   const container = await deployment.containerOf(service)
   const node = access.target.nodes.find(({ container: own }) => own && 'id' in own && own.id === container)?.name
   if (node === undefined) throw new Error(`the service ${service} is not a node`)
-  const send = (name: string): Promise<void> => sendSignal(name, { process, container, deployment })
+  const send = (name: string, to = process): Promise<void> => sendSignal(name, { process: to, container, deployment })
   const judge = async (subject: string, cause: () => Promise<unknown>): Promise<Comparison> => {
     await expectHealthy(access)
     await cause()
@@ -50,7 +50,7 @@ export async function* tryHealthCheck(
   }
 
   await docker('update', '--restart=no', container)
-  yield await judge('stopped', () => send('KILL'))
+  yield await judge('stopped', () => send('KILL', supervisor))
 }
 
 async function open(target: Target, stack: AsyncDisposableStack): Promise<Access<GenericTarget>> {

@@ -16,4 +16,5 @@ runs:
 health:
   service: pcmk-2
   process: pacemaker-controld
+  supervisor: pacemakerd
   logOut: { impossible: root needs no login }
