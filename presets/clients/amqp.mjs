@@ -64,13 +64,16 @@ export class Channel {
       if (!String(error).includes('NOT_FOUND')) throw error
       this.#send(methods.closeChannelOk)
       await this.#openNext()
-      const durable = [2]
-      await this.#ask(methods.declare, reserved, queue, durable, table(options))
+      await this.#declare(queue, options)
     }
   }
 
-  /** @type {(queue: string) => Promise<void>} */
-  async delete(queue) {
+  /**
+   * Rejects if the queue was declared with other options, and so by someone else.
+   * @type {(queue: string, options: object) => Promise<void>}
+   */
+  async delete(queue, options) {
+    await this.#declare(queue, options)
     await this.#ask(methods.delete, reserved, queue, [0])
   }
 
@@ -111,6 +114,12 @@ export class Channel {
       remove: () => this.#send(methods.ack, tag, [0]),
       putBack: () => this.#send(methods.reject, tag, [1]),
     }
+  }
+
+  /** @type {(queue: string, options: object) => Promise<void>} */
+  async #declare(queue, options) {
+    const durable = [2]
+    await this.#ask(methods.declare, reserved, queue, durable, table(options))
   }
 
   /** @type {() => Promise<void>} */

@@ -37,7 +37,7 @@ export default defineWorkload({
   // Even an empty quorum queue can keep an upgrade from stopping a node.
   async teardown(client) {
     if (isOwnQueue && (await inTurn(client, () => true)).length === 0)
-      await client.askAny(channel => channel.delete(queue), setupMs)
+      await client.askAny(channel => channel.delete(queue, queueOptions), setupMs)
   },
 })
 
