@@ -62,6 +62,7 @@ export async function restartServices(
     .flatMap(later => (later.fault.node === node && later.running?.[node]?.units) || [])
   const left = new Set([...now.units, ...before.resources, ...ofLaterFaults])
   const missing = before.units.filter(id => !left.has(id))
+  const ranAnywhere = new Set(Object.values(running).flatMap(({ units }) => units))
   const started: string[] = []
   for (;;) {
     const due: string[] = []
@@ -71,8 +72,10 @@ export async function restartServices(
       context,
     )) {
       const needed = await show(unitsIn(unit, stopsWith), node, context)
-      // Starting it would also start what it needs, which may be a resource that has moved.
-      const mayStart = wasTakenDown(unit, needed, { stopped, before }) && needed.every(isSatisfied)
+      const wantedIds = unitsIn(unit, ['Wants']).filter(id => ranAnywhere.has(id))
+      const pulledIn = [...needed, ...(await show(wantedIds, node, context))]
+      // Starting it would also start what it needs or wants, which may be a resource that has moved.
+      const mayStart = wasTakenDown(unit, needed, { stopped, before }) && pulledIn.every(isSatisfied)
       if (mayStart && (await belongsOn(node, unit, running, context))) due.push(unit.Id ?? '')
     }
     if (due.length === 0) return started
@@ -147,7 +150,7 @@ function startOf(unit: UnitProperties): number {
 async function show(ids: string[], node: string, context: Context): Promise<UnitProperties[]> {
   if (ids.length === 0) return []
   const asked = `Id,LoadState,ActiveState,Type,RemainAfterExit,UnitFileState,WantedBy,ActiveEnterTimestampMonotonic`
-  const command = `systemctl show -p ${asked},${stopsWith.join(',')} -- ${ids.map(quote).join(' ')}`
+  const command = `systemctl show -p ${asked},Wants,${stopsWith.join(',')} -- ${ids.map(quote).join(' ')}`
   return readUnits(await output(node, command, context, patientTimeoutMs))
 }
 
