@@ -58,7 +58,6 @@ onNodes:
   logs:
     units: [patroni.service]
     files:
-      - /var/log/postgresql/postgresql-*.log
       - /var/lib/postgresql/data/log/*.log
       - /var/lib/pgsql/data/log/*.log
       - /var/lib/pgsql/*/data/log/*.log

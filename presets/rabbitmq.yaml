@@ -24,8 +24,17 @@ onNodes:
         done
         names=-sname
         [ "$RABBITMQ_USE_LONGNAME" != true ] || names=-name
-        printf '%s\n' "$1" |
-          HOME=$home erl_call -R "$names" "$node" ${RABBITMQ_ERLANG_COOKIE:+-c "$RABBITMQ_ERLANG_COOKIE"} -e
+        printf '%s\n' "$1" | HOME=$home ${RABBITMQ_ERLANG_COOKIE:+with_cookie} erl_call -R "$names" "$node" -e
+      }
+      # An option would show the cookie in the process list. The file must belong to the user who runs erl_call.
+      with_cookie() {
+        # shellcheck disable=SC2016 # The inner shell expands these.
+        "$(command -v in-container || echo env)" sh -c '
+          folder=$(mktemp -d -p /dev/shm) || exit
+          trap "rm -r $folder" EXIT
+          trap exit TERM
+          printf %s "$RABBITMQ_ERLANG_COOKIE" >"$folder/.erlang.cookie"
+          HOME=$folder "$@"' sh "$@"
       }
       # rabbitmqctl takes about a second of CPU, but erl_call has no TLS.
       evaluate() {
