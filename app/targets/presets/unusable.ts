@@ -28,6 +28,10 @@ export function dropUnusable(merged: Keys, own: unknown): void {
   } else if (!onNodes('logs', 'units') && !onNodes('logs', 'files')) drop(['onNodes'], 'logs')
   if (merged.nodes !== undefined && merged.compose === undefined) drop([], 'dataDirectories')
   if (merged.services !== undefined) drop(['onNodes'], 'holds')
+  // Such an endpoint looks for the primary in the preset's way, which may not work on this cluster.
+  if (valueAt(own, ['onNodes', 'holds']) !== undefined)
+    for (const name of Object.keys(merged.doors ?? {}))
+      if (valueAt(merged, ['doors', name, 'onAnyNode'])) drop(['doors'], name)
   if (valueAt(merged, ['workload', 'module']) !== undefined)
     for (const [key] of replacedByModule) drop(['onThisHost'], key)
   if (valueAt(own, ['workload']) !== undefined) return

@@ -74,6 +74,11 @@ test('a witness that the listed nodes omit is named', () => {
   expect(untestedLines(untestedIn(target))).toEqual([expect.stringMatching(/service\/dcs .*`role: witness`/)])
 })
 
+test("a target's own `isPrimary` replaces the preset's search for the leader", () => {
+  const endpointsWith = (keys: string) => Object.keys(read('rabbitmq', { a1: joiner, a2: joiner }, keys).doors)
+  expect(['', 'onNodes: { isPrimary: ./leads }'].map(endpointsWith)).toEqual([['amqp', 'leader'], ['amqp']])
+})
+
 test('each node is probed at the port in its command', () => {
   const { doors } = read('redis', {
     'redis-1': redis('redis-server --port 6380 --requirepass example'),
