@@ -66,7 +66,12 @@ test('a killed unit that no boot would start is left to the cluster', async () =
 test('a heal from the journal restarts what a stop took down, but nothing that the cluster manages', async () => {
   await withUnit('members.service', '', peer)
   await withUnit('members.service', '')
-  const everywhere = { vote: 'Requires=members', monitor: 'BindsTo=vote', clone: 'Requires=members' }
+  const everywhere = {
+    vote: 'Requires=members',
+    monitor: 'BindsTo=vote',
+    clone: 'Requires=members',
+    exporter: 'Wants=clone.service\\nRequires=members',
+  }
   for (const [name, needs] of Object.entries(everywhere))
     await Promise.all(nodes.map(on => withUnit(`${name}.service`, `[Unit]\\n${needs}.service`, on)))
   const dropIns = '/run/systemd/system/clone.service.d'
@@ -74,8 +79,8 @@ test('a heal from the journal restarts what a stop took down, but nothing that t
   await sh(`mkdir ${dropIns}; echo '[Unit]' > ${dropIns}/50-pacemaker.conf`)
   await withUnit('of-primary.service', '[Unit]\\nPartOf=members.service')
   await withUnit('agent.service', '[Install]\\nWantedBy=multi-user.target')
-  await sh('systemctl start monitor clone', peer)
-  await sh('systemctl enable --runtime agent; systemctl start monitor clone of-primary agent')
+  await sh('systemctl start exporter monitor clone', peer)
+  await sh('systemctl enable --runtime agent; systemctl start exporter monitor clone of-primary agent')
 
   const files = runFiles()
   const kind = { ...stopNodeKind, prove: async () => ({ proven: true, evidence: '' }) as const }
