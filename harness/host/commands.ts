@@ -32,7 +32,8 @@ interface RunningCommand {
   events: NodeJS.EventEmitter
   stdout: Readable
   stderr: Readable
-  write(input: Buffer): void
+  /** needed only with `pipes` */
+  write?(input: Buffer): void
   kill(): void
 }
 
@@ -68,7 +69,7 @@ export function untilExit(
         else if (pipes.output.writable) pipes.output.write(text)
         if (printed[name].length > characters) end(`it printed more than ${characters / 1024} KiB`)
       })
-    pipes?.input.on('data', (input: Buffer) => running.write(input))
+    pipes?.input.on('data', (input: Buffer) => running.write?.(input))
     const limit = limited(limitMs, signal)
     const abort = (): void => end(limit.expired ? 'timeout' : 'it was aborted')
     limit.signal.addEventListener('abort', abort, { once: true })
