@@ -16,7 +16,9 @@ import { untilEnd } from '../../until-end.ts'
 function sessionWith(ours: string[]): Session & { access: MemoryCluster } {
   const { folder, history } = runFiles()
   history.append({ type: 'remark', who: 'the test', text: 'the first line' })
-  const sections = ['addresses', 'routes', 'room', 'units', 'files', 'stopped'].map(name => `== ${name}\nok\n`)
+  const sections = ['addresses', 'routes', 'room', 'units', 'services', 'files', 'stopped'].map(
+    name => `== ${name}\nok\n`,
+  )
   const survey = `== ours\n${ours.join('\n')}\n${sections.join('')}`
   const root: Shell = {
     run: async command => ({ code: 0, stdout: command.startsWith('date') ? '1' : survey, stderr: '', tookMs: 1 }),
