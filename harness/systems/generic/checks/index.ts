@@ -76,7 +76,7 @@ const general = generalChecks({
     node: 'node',
     holders: primaries,
     idle: view => (byMajority(view) ? withoutMajority(view) : []),
-    adapt: check => ofThePrimary({ ...check, title: 'No failback or needless election' }, {}, 'no-failback'),
+    adapt: check => ofThePrimary(check, {}, 'no-failback'),
   },
   noDataLoss: {
     name: storedId('check', 'no-data-loss'),
