@@ -12,7 +12,7 @@ const redis = knownTwin('redis').described()
 
 test('`clients` is a valid node only if the lab has a client machine', () => {
   const defects = [{ ...readDefect('clusters/redis/defects/acknowledged-by-one'), nodes: ['clients'] }]
-  const withoutCommands = { ...redis, onThisHost: { folder } }
+  const withoutCommands = { ...redis, doors: {}, onThisHost: { folder } }
   expect(() => checkDefects(defects, redis)).not.toThrow()
   expect(() => checkDefects(defects, withoutCommands)).toThrow('is for the node clients')
 })
