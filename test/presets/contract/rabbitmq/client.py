@@ -1,5 +1,8 @@
 """Publishes numbers to a quorum queue with pika, and moves on to the next node after a failure."""
 
+# pika is installed only in the image.
+# pyright: reportMissingModuleSource=false
+
 import itertools
 import signal
 import socket
@@ -7,6 +10,7 @@ import sys
 import time
 
 import pika
+import pika.exceptions
 from pika.adapters.blocking_connection import BlockingChannel
 
 QUEUE = 'contract'
