@@ -23,7 +23,7 @@ export async function startClient(deployment: Deployment, env: Record<string, st
     '--init',
     `--network=${await deployment.network()}`,
     ...Object.entries(env).map(([name, value]) => `--env=${name}=${value}`),
-    ...deployment.tool('/case/client.sh'),
+    ...deployment.tool('./client.sh'),
   ]
   const [id = ''] = await docker('create', ...container, 'write', String(++started * 100_000))
   const child = spawn('docker', ['start', '--attach', id], { detached: true, stdio: ['ignore', 'pipe', 'pipe'] })

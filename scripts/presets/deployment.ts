@@ -1,5 +1,5 @@
 // The compose project of a case. It outlives Haywire's run, so that the independent client can read its records back.
-import { join } from 'node:path'
+import { dirname, join } from 'node:path'
 import type { ChildProcess } from 'node:child_process'
 import { $ } from 'zx/core'
 import { composeLabels, startProject } from '../../harness/engine/attached/compose.ts'
@@ -56,10 +56,11 @@ export class Deployment implements AsyncDisposable {
     return name
   }
 
-  /** The arguments of `docker run` or `docker create` for a program of the case's image, with the folder at /case. */
+  /** The arguments of `docker run` or `docker create` for a program of the case's image, run in its folder. */
   tool(program: string): string[] {
     const { name, folder } = this.#case
-    return [`--label=${this.#toolLabel}`, `--volume=${folder}:/case:ro`, `--entrypoint=${program}`, imageNamed(name)]
+    const inFolder = [`--volume=${dirname(folder)}:/cases:ro`, `--workdir=/cases/${name}`]
+    return [`--label=${this.#toolLabel}`, ...inFolder, `--entrypoint=${program}`, imageNamed(name)]
   }
 
   async saveLogs(folder: string): Promise<void> {

@@ -1,6 +1,7 @@
 """Publishes numbers with the official C client, and moves on to the next server after a failure."""
 
 import base64
+import collections
 import ctypes
 import itertools
 import json
@@ -14,19 +15,24 @@ SUBJECT = 'contract.numbers'
 
 nats = ctypes.CDLL('libnats.so.3.4')
 nats.natsMsg_GetData.restype = ctypes.c_char_p
-# Looking up the name of a stopped container takes many seconds.
-servers = itertools.cycle([socket.gethostbyname(f'nats-{number}').encode() for number in (1, 2, 3)])
-connection = ctypes.c_void_p()
 
 
-def request(subject: str, body: dict, timeout_ms: int = 1000) -> dict:
+def connect(name: str) -> ctypes.c_void_p:
+    connection = ctypes.c_void_p()
+    # Looking up the name of a stopped container can take many seconds, so the library reconnects to an address.
+    if nats.natsConnection_ConnectTo(ctypes.byref(connection), socket.gethostbyname(name).encode()):
+        sys.exit(f'cannot connect to {name}')
+    return connection
+
+
+connections = collections.deque(connect(f'nats-{number}') for number in (1, 2, 3))
+
+
+def request(subject: str, body: dict, timeout_ms: int = 500) -> dict:
     reply = ctypes.c_void_p()
-    if not connection and nats.natsConnection_ConnectTo(ctypes.byref(connection), next(servers)):
-        return {'error': 'no connection'}
     arguments = subject.encode(), json.dumps(body).encode(), ctypes.c_int64(timeout_ms)
-    if nats.natsConnection_RequestString(ctypes.byref(reply), connection, *arguments):
-        nats.natsConnection_Destroy(connection)
-        connection.value = None
+    if nats.natsConnection_RequestString(ctypes.byref(reply), connections[0], *arguments):
+        connections.rotate()
         return {'error': 'no answer'}
     return json.loads(nats.natsMsg_GetData(reply))
 

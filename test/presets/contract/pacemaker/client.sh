@@ -1,11 +1,2 @@
 #!/bin/sh
-# Requests a page from the virtual address. There are no records to read back.
-number=$2
-while sleep 0.2; do
-  if curl -sSf --noproxy '*' --max-time 0.5 -o /dev/null http://10.94.2.200/; then
-    echo "ok $number"
-  else
-    echo "failed $number"
-  fi
-  number=$((number + 1))
-done
+URL=http://10.94.2.200/ exec ../keepalived/client.sh "$@"

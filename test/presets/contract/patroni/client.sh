@@ -1,17 +1,3 @@
 #!/bin/sh
 # An application behind HAProxy.
-query() {
-  timeout 2 /usr/lib/postgresql/15/bin/psql -Atq postgresql://postgres:postgres@haproxy:5000 -c "$1"
-}
-
-if [ "$1" = read ]; then
-  query 'select n from numbers'
-  exit
-fi
-until query 'create table if not exists numbers (n bigint primary key)'; do sleep 1; done
-n=$2
-while :; do
-  if query "insert into numbers values ($n)"; then echo "ok $n"; else echo "failed $n"; fi
-  n=$((n + 1))
-  sleep 0.2
-done
+URL=postgresql://postgres:postgres@haproxy:5000 exec ../postgres/client.sh "$@"

@@ -1,2 +1,2 @@
 #!/bin/sh
-exec python3 -u /case/client.py "$@"
+exec python3 -u client.py "$@"

@@ -1,11 +1,11 @@
 #!/bin/bash
 # An application that keeps its connection to the master, and asks a Sentinel again after each error.
-# The case for Valkey has a copy, because a client sees only its own folder.
-cli=redis-cli sentinel_port=5000 name=mymaster
+cli=${CLI:-redis-cli} sentinel_port=${SENTINEL_PORT:-5000} name=${MASTER_NAME:-mymaster}
 
 become_client() {
-  master=$($cli -h sentinel-1 -p $sentinel_port sentinel get-master-addr-by-name $name 2>/dev/null | head -n 1)
-  exec $cli -h "$master" "$@"
+  master=$("$cli" -h sentinel-1 -p "$sentinel_port" sentinel get-master-addr-by-name "$name" 2>/dev/null | head -n 1)
+  [ -z "$PASSWORD" ] || export REDISCLI_AUTH=$PASSWORD
+  exec "$cli" -h "$master" "$@"
 }
 
 [ "$1" = write ] || become_client -e smembers numbers
