@@ -21,8 +21,8 @@ onNodes:
       fi
 
       urls=${ETCD_ADVERTISE_CLIENT_URLS:-${ETCDCTL_ENDPOINTS:-$ETCD_LISTEN_CLIENT_URLS}}
-      url=${urls%%,*}
-      url=${url%/}
+      urls=${urls%%,*}
+      url=${urls%/}
       case $url in
         http:* | https:*) scheme=${url%%:*} ;;
         *) if [ -n "$ca$cert" ]; then scheme=https; else scheme=http; fi ;;

@@ -38,9 +38,9 @@ onNodes:
         [ $? != $cannot_connect ]
       }
       no_monitor="NATS has no monitoring port at $monitor. Start it with -m 8222, or set onNodes.env.NATS_MONITOR_URL"
-      # Sets $pages. A server that does not run means no, and any other error means unknown.
+      # Sets $said. A server that does not run means no, and any other error means unknown.
       read_pages() {
-        pages=$(page "$1") && return
+        said=$(page "$1") && return
         code=$?
         [ $code = $cannot_connect ] || fail "cannot read $monitor: curl exited $code" 125
         takes_clients || fail 'the server is not running'
@@ -53,7 +53,7 @@ onNodes:
         [ "$rest" = "$2" ] || printf %s "${rest%%\"*}"
       }
       group_at() {
-        printf %s "$pages" | tr -d ' \n' | grep -oE "$1"':\{[^]}]*(\},\{[^]}]*)*' || :
+        printf %s "$said" | tr -d ' \n' | grep -oE "$1"':\{[^]}]*(\},\{[^]}]*)*'
       }
       count_in_group() {
         printf %s "$group" | grep -oE "$1" | wc -l
@@ -66,10 +66,10 @@ onNodes:
         set -- $HAYWIRE_NODES
         if [ -z "$stream" ] && [ -n "$HAYWIRE_WORKLOAD" ] && [ $# -le 5 ]; then stream=HAYWIRE; fi
         read_pages "{varz,jsz${stream:+?accounts=true&streams=true}}"
-        me=$(text_of server_name "$pages")
+        me=$(text_of server_name "$said")
         [ -n "$me" ] || fail "$monitor/varz names no server" 125
-        group=$(group_at '"name":"'"$stream"'",("created":"[^"]*",)?"cluster"')
-        [ -n "$group$NATS_STREAM" ] || group=$(group_at '"meta_cluster"')
+        group=$(group_at '"name":"'"$stream"'",("created":"[^"]*",)?"cluster"') || :
+        [ -n "$group$NATS_STREAM" ] || group=$(group_at '"meta_cluster"') || :
         leader=$(text_of leader "$group")
         # A server that has just started calls itself the leader, without replicas, until it has joined the group.
         if leads && ! group_has '"replicas"'; then leader=; fi

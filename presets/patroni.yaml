@@ -7,10 +7,12 @@ onNodes:
       : "${PGUSER:=$PATRONI_SUPERUSER_USERNAME}" "${PGPASSWORD:=$PATRONI_SUPERUSER_PASSWORD}"
       : "${PGUSER:=$PGUSER_SUPERUSER}" "${PGPASSWORD:=$PGPASSWORD_SUPERUSER}" # Spilo
       case $PATRONI_POSTGRESQL_LISTEN in *:*) : "${PGPORT:=${PATRONI_POSTGRESQL_LISTEN##*:}}" ;; esac
+    # Haywire leaves this out if the target replaces all other commands that log in on a node.
+    NODES_USE_SQL: 'yes'
     # api PATH [OPTION...] asks the node's own Patroni, whose certificate need not name its address. curl exits 35 if
     # the server has no TLS. The login stays off the command line.
     API_FUNCTIONS: |
-      eval "$SQL_FUNCTIONS"
+      fail() { echo "$1" >&2; exit 1; }
 
       api() {
         listen=${PATRONI_RESTAPI_LISTEN:-:8008} path=$1
@@ -54,7 +56,9 @@ onNodes:
       has_member sync_standby || has_member quorum_standby || fail 'there is no synchronous standby'
     fi
     # Patroni keeps its own connection, so it does not notice that new logins hang or are refused.
-    echo 'select' | on_node || exit 1
+    eval "$SQL_FUNCTIONS"
+    knows_login() { [ -n "$PGPASSWORD$PGPASSFILE$PGSERVICE" ] && command -v psql >/dev/null; }
+    if [ -n "$NODES_USE_SQL" ] || knows_login; then echo 'select' | on_node || exit 1; fi
   logs:
     units: [patroni.service]
     files:

@@ -5,30 +5,27 @@ endpoints:
   sql: tcp://NODE:5432
   # Standbys and proxies accept connections while there is no primary, so only a query shows the whole outage.
   query:
-    command: eval "$SQL_FUNCTIONS"; echo "select 'served'" | on_primary
+    command: eval "$SQL_FUNCTIONS"; echo "select 'served'" | on_noted_primary
     expect: served
 onNodes:
   env:
     # The variables of the official image and Bitnami's. In Bitnami's, only postgres is a superuser.
     SQL_LOGIN: &login |
-      # use_password TEXT FILE fails if both are empty, or if there is a password already.
-      use_password() {
+      # Reads POSTGRES_$1 or POSTGRESQL_$1, or its _FILE variant. Fails if there is none, or a password already.
+      password_from() {
         [ -z "$PGPASSWORD" ] || return 1
-        PGPASSWORD=${1:-${2:+$(cat "$2")}}
+        value='' file=''
+        eval "value=\${POSTGRES_$1:-\$POSTGRESQL_$1} file=\${POSTGRES_$1_FILE:-\$POSTGRESQL_$1_FILE}"
+        PGPASSWORD=${value:-${file:+$(cat "$file")}}
         [ -n "$PGPASSWORD" ]
       }
-      if [ "${PGUSER:-postgres}" = postgres ]; then
-        use_password "${POSTGRES_POSTGRES_PASSWORD:-$POSTGRESQL_POSTGRES_PASSWORD}" \
-          "${POSTGRES_POSTGRES_PASSWORD_FILE:-$POSTGRESQL_POSTGRES_PASSWORD_FILE}" && PGUSER=postgres
-      fi
-      use_password "${POSTGRES_PASSWORD:-$POSTGRESQL_PASSWORD}" \
-        "${POSTGRES_PASSWORD_FILE:-$POSTGRESQL_PASSWORD_FILE}" || :
+      if [ "${PGUSER:-postgres}" = postgres ] && password_from POSTGRES_PASSWORD; then PGUSER=postgres; fi
+      password_from PASSWORD || :
       : "${PGUSER:=$POSTGRES_USER}" "${PGPORT:=$POSTGRESQL_PORT_NUMBER}"
     SQL_FUNCTIONS: &sql |
       eval "$SQL_LOGIN"
       : "${PGUSER:=postgres}" "${PGDATABASE:=postgres}"
       export PGUSER PGPASSWORD PGDATABASE PGPORT
-      own_host=${PGHOST:-${PGPASSWORD:+127.0.0.1,$HAYWIRE_ADDRESS}}
       records="from haywire where strpos(name, :'prefix') = 1"
 
       fail() {
@@ -38,7 +35,7 @@ onNodes:
 
       # Runs the SQL on its input, as on_node and on_primary do. psql quotes the variables.
       sql() {
-        $as_owner psql -XwAtqF ' ' -v ON_ERROR_STOP=1 -v prefix="$HAYWIRE_PREFIX" -v name="$HAYWIRE_NAME" "$@" -f -
+        $as_owner psql -XwAtqF ' ' -v ON_ERROR_STOP=1 -v prefix="$HAYWIRE_PREFIX" -v name="$HAYWIRE_NAME" -f - "$@"
       }
 
       # The packages' default is peer authentication, so root on a machine becomes postgres if it has no other login.
@@ -48,9 +45,11 @@ onNodes:
         [ ! -e ~/.pgpass ] && [ -O /run/systemd/system ] && [ -d ~postgres ]
       }
 
+      at_own_host() { "$@" -h "${PGHOST:-${PGPASSWORD:+127.0.0.1,$HAYWIRE_ADDRESS}}"; }
+
       on_node() {
         if needs_peer_login; then as_owner='chroot --userspec=postgres /'; fi
-        PGCONNECT_TIMEOUT=0 sql -h "$own_host"
+        PGCONNECT_TIMEOUT=0 at_own_host sql
       }
 
       # The last primary comes first, so that a client does not wait for a lost node again and again.
@@ -77,10 +76,14 @@ onNodes:
         echo "postgresql://$hosts?target_session_attrs=read-write&$limit"
       }
 
-      # The first line of the answer names the host.
       on_primary() {
-        url=$(primary_url 2000) || return
-        answer=$(sql -d "$url" -c '\echo :HOST' "$@") || return
+        servers_url=$(primary_url 2000) || return
+        sql "$@" -d "$servers_url"
+      }
+
+      # Like on_primary, and makes the next commands try that host first.
+      on_noted_primary() {
+        answer=$({ printf '%s\n' '\echo :HOST'; cat; } | on_primary "$@") || return
         read -r primary <<END
       $answer
       END
@@ -110,7 +113,7 @@ onNodes:
 
     # In a smart shutdown, logins are refused while open sessions commit. The WAL writer runs until those have ended.
     cannot_commit() {
-      pg_isready -q -t 0 -h "$own_host"
+      at_own_host pg_isready -q -t 0
       case $?:$said in
         2:*) return 0 ;; # nothing listens
         1:*'starting up'* | 1:*'accepting connections'* | 1:*'recovery mode'*) return 0 ;;
@@ -167,7 +170,7 @@ clientCommands:
   write: |
     eval "$SQL_FUNCTIONS"
     echo "insert into haywire (name, content) values (:'name', :'content')" |
-      on_primary -v VERBOSITY=verbose -v content="$HAYWIRE_CONTENT"
+      on_noted_primary -v VERBOSITY=verbose -v content="$HAYWIRE_CONTENT"
   # psql exits at an error, so it prints a name only after the commit.
   writeEach: |
     eval "$SQL_FUNCTIONS"
@@ -185,10 +188,7 @@ clientCommands:
     said=$(echo "insert into haywire_registers values (:'name', :'value')
       on conflict (name) do update set value = :'value'" |
       on_primary -v VERBOSITY=verbose -v value="$HAYWIRE_VALUE" 2>&1) || fail "$said"
-    case $said in
-      HAYWIRE_MEMO=*) ;;
-      *) fail "$said" ;;
-    esac
+    [ -z "$said" ] || fail "$said"
   get: eval "$SQL_FUNCTIONS"; echo "select value from haywire_registers where name = :'name'" | on_primary
   # After a failed scenario, there may be no standby to wait for.
   remove: |

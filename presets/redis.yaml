@@ -58,9 +58,8 @@ onNodes:
       password=${REDISCLI_AUTH:-${REDIS_PASSWORD:-${REDIS_PASSWORD_FILE:+$(cat "$REDIS_PASSWORD_FILE")}}}
       password=${password:-$own_password}
       port=${REDIS_PORT_NUMBER:-${own_port:-6379}}
-      sentinel_password=${REDIS_SENTINEL_PASSWORD:-$password}
       sentinel_ports=${REDIS_SENTINEL_PORT_NUMBER:-${HAYWIRE_MEMO:-26379}}
-      replicas=${REDIS_WAIT_REPLICAS:-0}
+      sentinel_port=${sentinel_ports%% *}
 
       # cli SECONDS HOST PORT [WORD...] sends the words, or else the commands on its input. SECONDS may be empty.
       cli() (
@@ -97,18 +96,30 @@ onNodes:
 
       # Each argument is a command. On its input, the client goes on if the Sentinel needs no password.
       on_sentinel() {
-        printf '%s\n' "$@" | password=$sentinel_password cli 4 "$sentinel" "$sentinel_port" 2>/dev/null
+        printf '%s\n' "$@" |
+          password=${REDIS_SENTINEL_PASSWORD:-$password} cli 4 "$sentinel" "$sentinel_port" 2>/dev/null
       }
 
-      # sentinels_watching HOST:PORT prints their addresses.
+      # split_server HOST[:PORT] sets $server_host and $server_port.
+      split_server() {
+        case ${1##*]} in
+          *:*:*) server_host=$1 server_port=$port ;;
+          *:*) server_host=${1%:*} server_port=${1##*:} ;;
+          *) server_host=$1 server_port=$port ;;
+        esac
+      }
+
+      # sentinels_watching SERVER prints their addresses.
       sentinels_watching() {
-        cli 4 "${1%:*}" "${1##*:}" client list |
+        split_server "$1"
+        cli 4 "$server_host" "$server_port" client list |
           sed -nE 's/.* addr=\[?([^] ]*)\]?:[0-9]+ .* name=sentinel-\S*-cmd .*/\1/p'
       }
 
-      # announced_ports HOST:PORT. Each Sentinel announces itself on every server, every 2 s.
+      # announced_ports SERVER. Each Sentinel announces itself on every server, every 2 s.
       announced_ports() {
-        cli 2.5 "${1%:*}" "${1##*:}" subscribe __sentinel__:hello | cut -sd , -f 2 | sort -u | xargs -r
+        split_server "$1"
+        cli 2.5 "$server_host" "$server_port" subscribe __sentinel__:hello | cut -sd , -f 2 | sort -u | xargs -r
       }
 
       # ask_sentinel HOST prints a line for take_answer. One without quorum fails, because it knows nothing new.
@@ -132,9 +143,10 @@ onNodes:
         return 1
       }
 
-      # ask_sentinels_of HOST:PORT. A Sentinel runs beside the server, or is among its clients.
+      # ask_sentinels_of SERVER. A Sentinel runs beside the server, or is among its clients.
       ask_sentinels_of() {
-        ask_sentinel "${1%:*}" && return
+        split_server "$1"
+        ask_sentinel "$server_host" && return
         for other in $(sentinels_watching "$1"); do
           ask_sentinel "$other" &
         done
@@ -146,6 +158,10 @@ onNodes:
       $1
       END
         [ -n "$1" ]
+      }
+
+      try_sentinel() {
+        take_answer "$(ask_sentinel "$1")"
       }
 
       # first_answer FUNCTION LIST asks all at once, so that a lost host delays nothing. The calls that still wait for
@@ -163,11 +179,11 @@ onNodes:
           take_answer "$(first_answer ask_sentinels_of "$1")"
       }
 
-      # find_sentinel SERVERS sets the variables of take_answer.
+      # find_sentinel SERVER... sets the variables of take_answer.
       find_sentinel() {
-        try_sentinels "$1" && return
-        sentinel_ports=$(first_answer announced_ports "$1")
-        try_sentinels "$1" || fail 'No Sentinel with quorum names a master'
+        try_sentinels "$*" && return
+        sentinel_ports=$(first_answer announced_ports "$*")
+        try_sentinels "$*" || fail 'No Sentinel with quorum names a master'
         [ -z "${HAYWIRE_MEMO+set}" ] || echo "HAYWIRE_MEMO=$sentinel_ports" >&2
       }
 
@@ -180,7 +196,7 @@ onNodes:
       find_master() {
         servers=$HAYWIRE_SERVERS
         if [ -n "$REDIS_PORT_NUMBER" ] || [ -z "$servers" ]; then
-          servers=$(for address in $HAYWIRE_ADDRESSES; do echo "$address:$port"; done)
+          servers=${HAYWIRE_ADDRESSES:-$HAYWIRE_ADDRESS}
         fi
         find_sentinel "$servers"
       }
@@ -207,11 +223,11 @@ onNodes:
       # commands_to_store KEY VALUE [OPTIONS]. By default they wait for no replica, like a stock client.
       commands_to_store() {
         value=$(printf %s "$2" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
-        printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value" "$3" "$replicas"
+        printf 'set %s "%s" %s\nwait %s 1000\n' "$1" "$value" "$3" "${REDIS_WAIT_REPLICAS:-0}"
       }
 
       is_acknowledged() {
-        [ "$1" = OK ] && [ "$2" -ge "$replicas" ]
+        [ "$1" = OK ] && [ "$2" -ge "${REDIS_WAIT_REPLICAS:-0}" ]
       }
 
       store() {
@@ -235,7 +251,7 @@ onNodes:
       }
 
       switch_over() {
-        find_sentinel "$HAYWIRE_ADDRESS:$port"
+        find_sentinel "$HAYWIRE_ADDRESS"
         said=$(on_sentinel "sentinel failover $name")
         [ "$said" = OK ] || fail "Sentinel answered: $said"
       }
@@ -247,9 +263,9 @@ onNodes:
       *state=online* | *master_link_status:up*) ;;
       *) fail 'the server does not replicate' ;;
     esac
-    find_sentinel "$HAYWIRE_ADDRESS:$port"
+    find_sentinel "$HAYWIRE_ADDRESS"
     require_all_sentinels
-    watching=$(sentinels_watching "$HAYWIRE_ADDRESS:$port" | wc -l)
+    watching=$(sentinels_watching "$HAYWIRE_ADDRESS" | wc -l)
     [ "$watching" -ge "$usable" ] || fail 'a Sentinel does not watch this server'
   replicatesFrom: |
     eval "$REDIS_FUNCTIONS"
@@ -270,7 +286,7 @@ onWitnesses:
     eval "$REDIS_FUNCTIONS"
     in_title=$(pgrep -af '\[sentinel]' | sed -nE 's/.*:([0-9]+) \[sentinel].*/\1/p')
     sentinel_ports=${REDIS_SENTINEL_PORT_NUMBER:-${in_title:-26379}}
-    take_answer "$(ask_sentinel "$HAYWIRE_ADDRESS")" ||
+    try_sentinel "$HAYWIRE_ADDRESS" ||
       fail 'this Sentinel is down, has no quorum, or needs REDIS_SENTINEL_PASSWORD'
     require_all_sentinels
 voters: witnesses

@@ -92,7 +92,7 @@ function withComposeFound(target: Target, path: string, deployment: Deployment |
   return {
     ...target,
     compose,
-    ...(untested.length > 0 && { untested }),
+    ...(untested.length > 0 && { untested: [...(target.untested ?? []), ...untested] }),
     ...(isChosen && { nodesChosenFrom: services.map(({ name }) => name) }),
   }
 }
@@ -151,6 +151,7 @@ export function targetFileText({
   basicNft: _b,
   twinOf: _t,
   storesData: _s,
+  untested: _u,
   presetLimits = {},
   ...target
 }: Target): string {

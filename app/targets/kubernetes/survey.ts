@@ -13,6 +13,7 @@ import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
 import { chooseMembers } from './choose-members.ts'
 import { requireHarmlessLabels } from './client-labels.ts'
 import { apiPortsOf, statusPortsOf } from './control-ports.ts'
+import { isServiceId } from '../../../harness/target/untested.ts'
 import { untestedServices } from './untested-services.ts'
 
 /** Leaves a target without pods as it is. Throws ExitError 2 or 3. */
@@ -37,7 +38,13 @@ export async function surveyed<T extends Target & { recognize?: string }>(target
       apiPorts: await apiPortsOf(written, signal),
       statusPorts: first && statusPortsOf(first, generic, found?.ports ?? []),
     }
-    return withLacksApplied({ ...target, nodes, kubernetes, untested: untestedServices(generic, found, members) })
+    const ofPresets = target.untested?.filter(({ id }) => !isServiceId(id)) ?? []
+    return withLacksApplied({
+      ...target,
+      nodes,
+      kubernetes,
+      untested: [...ofPresets, ...untestedServices(generic, found, members)],
+    })
   } catch (error) {
     signal?.throwIfAborted()
     return asUnfit(error)

@@ -5,6 +5,7 @@ import type { Target } from '../../../harness/target/target.ts'
 import type { Content } from '../../input/content.ts'
 import { valueAt } from '../../input/mistakes.ts'
 import type { Chain } from './chain.ts'
+import type { Merged } from './unusable.ts'
 
 const clientKeys = [
   ['onThisHost', 'write'],
@@ -12,10 +13,15 @@ const clientKeys = [
   ['workload', 'module'],
 ]
 
-export function inheritedIn(merged: Content, chain: Chain): Pick<Target, 'presetLimits' | 'storesData'> {
+export function inheritedIn(merged: Merged, chain: Chain): Pick<Target, 'presetLimits' | 'storesData' | 'untested'> {
+  const { untested = [] } = merged
   const presetLimits = presetLimitsIn(merged, chain)
   const storesData = clientKeys.some(key => valueAt(merged.value, key) !== undefined && merged.fileOf?.(key))
-  return { ...(Object.keys(presetLimits).length > 0 && { presetLimits }), ...(storesData && { storesData }) }
+  return {
+    ...(Object.keys(presetLimits).length > 0 && { presetLimits }),
+    ...(storesData && { storesData }),
+    ...(untested.length > 0 && { untested }),
+  }
 }
 
 /** A file that sets `outage` over the limits of the preset that it extends speaks for the user. */

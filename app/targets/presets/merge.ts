@@ -4,6 +4,7 @@ import { filesAt } from '../../../containers/generic/paths.ts'
 import { documentContentOf, type Content, type Format } from '../../input/content.ts'
 import { isKeys, layered, locatedIn, type Keys } from '../../input/layers.ts'
 import type { Chain, Layer } from './chain.ts'
+import { dropDependentKeys } from './dependent-keys.ts'
 import { grantsIn } from './permissions.ts'
 import { dropUnusedVariables, missingVariables } from './required.ts'
 import { withSharedVariables } from './shared-variables.ts'
@@ -29,9 +30,11 @@ export function mergedContentOf([file, ...presets]: Chain, format: Format): Merg
     noteOptionalLogs(merged.value, own.value)
     noteRemovedUpstream(merged.value, layers)
   }
+  const untested = dropDependentKeys(merged, layers)
   return {
     ...withSharedVariables(merged, layers),
     layers,
+    untested,
     doubts: [...merged.doubts, ...missingVariables(merged.value)],
   }
 }

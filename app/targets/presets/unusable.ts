@@ -3,6 +3,7 @@ import { namesItsNode } from '../../../harness/endpoints/addresses.ts'
 import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
 import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
 import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
+import type { UntestedPart } from '../../../harness/target/untested.ts'
 import { registerChecks } from '../../../harness/workload/register-ops.ts'
 import type { Content } from '../../input/content.ts'
 import { isKeys, type Keys } from '../../input/layers.ts'
@@ -11,6 +12,8 @@ import { valueAt } from '../../input/mistakes.ts'
 export interface Merged extends Content {
   /** the target file, then its presets; empty if it has none */
   layers: Content[]
+  /** what the presets would have checked with the keys that were left out */
+  untested?: UntestedPart[]
 }
 
 const upstreamKey = ['onNodes', 'replicatesFrom']
@@ -28,10 +31,6 @@ export function dropUnusable(merged: Keys, own: unknown): void {
   } else if (!onNodes('logs', 'units') && !onNodes('logs', 'files')) drop(['onNodes'], 'logs')
   if (merged.nodes !== undefined && merged.compose === undefined) drop([], 'dataDirectories')
   if (merged.services !== undefined) drop(['onNodes'], 'holds')
-  // Such an endpoint looks for the primary in the preset's way, which may not work on this cluster.
-  if (valueAt(own, ['onNodes', 'holds']) !== undefined)
-    for (const name of Object.keys(merged.doors ?? {}))
-      if (valueAt(merged, ['doors', name, 'onAnyNode'])) drop(['doors'], name)
   if (valueAt(merged, ['workload', 'module']) !== undefined)
     for (const [key] of replacedByModule) drop(['onThisHost'], key)
   if (valueAt(own, ['workload']) !== undefined) return
@@ -85,7 +84,7 @@ export function dropOutdatedWriteEach({ onThisHost }: Keys, layers: Content[]): 
 }
 
 /** The index of the layer that has the last word on a key, or -1. The target file is the first. */
-function depthOf(key: string[], layers: Content[]): number {
+export function depthOf(key: string[], layers: Content[]): number {
   return layers.findIndex(({ value }) => valueAt(value, key) !== undefined)
 }
 
