@@ -57,6 +57,8 @@ interface LiveState {
   silent: Silent
   /** the endpoints whose interruption has been printed */
   announced: Set<string>
+  /** the endpoints that have responded at least once */
+  responded: Set<string>
   made: Map<string, Record<'ok' | 'fail' | 'info', number>>
 }
 
@@ -78,6 +80,7 @@ export function emptyState(): LiveState {
     words: new Map(),
     silent: new Map(),
     announced: new Set(),
+    responded: new Set(),
     made: new Map(),
   }
 }
@@ -136,10 +139,15 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
 
 /** It states no length, because the checks measure the outage, and the summary has their figure. */
 function endpointNews(state: LiveState, sample: SampleEvent, { present }: Presentation): string[] {
-  const { silent, announced } = state
-  const down = [...silent].filter(([name, since]) => !announced.has(name) && sample.t - since >= silenceMs)
+  const { silent, announced, responded } = state
+  // Until then, the endpoint's client may still be starting.
+  const isDue = (name: string): boolean => responded.has(name) || state.faulted || state.acted
+  const down = [...silent].filter(
+    ([name, since]) => isDue(name) && !announced.has(name) && sample.t - since >= silenceMs,
+  )
   for (const [name] of down) announced.add(name)
-  takeSample(state, sample, present)
+  const lane = takeSample(state, sample, present)?.about
+  if (lane?.about === 'door' && !silent.has(lane.name)) responded.add(lane.name)
   const back = [...announced].filter(name => !silent.has(name))
   for (const name of back) announced.delete(name)
   return [

@@ -65,6 +65,7 @@ test('passed assertions share a line for each stage, and an endpoint that respon
   })
   expect(
     told([
+      sample(900, 'harness'),
       step(1000, 'steady', 'the console'),
       step(2000, 'steady', 'the page'),
       sample(2100, 'harness', 'timeout'),
@@ -95,6 +96,7 @@ test('an open port is not enough: an endpoint is back when each of its protocols
   const web = (status: number) => ({ value: { status, server: null } })
   expect(
     told([
+      sample(900, 'https', web(200)),
       sample(1000, 'tcp', { error: 'timeout' }),
       sample(1100, 'https', { error: 'timeout' }),
       sample(3000, 'tcp', { value: { connected: true } }),
@@ -106,6 +108,16 @@ test('an open port is not enough: an endpoint is back when each of its protocols
     "    3.0 s  VIP stopped responding at 1.0 s
         9.0 s  VIP responds again"
   `)
+})
+
+test('a client that starts slowly is no interruption, unless there is a fault', () => {
+  const sample = { type: 'sample', probe: 'vip-tcp', from: 'harness' } as const
+  const slowStart = [
+    { ...sample, t: 100, error: 'timeout' },
+    { ...sample, t: 6000, value: { connected: true } },
+  ]
+  expect(told(slowStart)).toEqual([])
+  expect(told([fault(2, 'requested'), ...slowStart])).toContain('    6.0 s  VIP stopped responding at 0.1 s')
 })
 
 const block = (presentation: Presentation, events: HistoryEvent[], t: number): string => {
