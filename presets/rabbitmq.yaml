@@ -52,7 +52,7 @@ onNodes:
           *) return 1 ;;
         esac
       }
-      # holds EXPRESSIONS means yes if they give `ok` on this node, no if they give `{no, Why}`, and otherwise unknown.
+      # holds EXPRESSIONS: yes if they give `ok` on this node, no if they give anything else, and unknown if they fail.
       holds() {
         said=$(evaluate "
           Name = $(bytes "$queue"),
@@ -60,7 +60,7 @@ onNodes:
           Vhost = $(bytes "$vhost"),
           case rabbit:is_running() of
             false -> {no, not_running};
-            true -> $ERLANG_DEFINITIONS, $1
+            true -> $ERLANG_DEFINITIONS, case begin $1 end of ok -> ok; OtherResult -> {no, OtherResult} end
           end.") || :
         case $said in
           ok | '{ok, ok}') return 0 ;;
@@ -103,6 +103,7 @@ onNodes:
               end
           end
       end,
+      Leaders = fun(Nodes) -> [{G, L} || N <- Nodes, {G, L} <- [catch LeaderAt(N)], G /= 'EXIT'] end,
       NamesMe = fun(Node) -> case LeaderAt(Node) of {_, Named} -> Named == node(); undefined -> false end end,
       HasVotes = fun
         Count(0, _) -> true;
@@ -121,8 +122,8 @@ onNodes:
       Leads = fun() ->
         case NamesMe(node()) andalso erpc:call(node(), HasMajority, 5000) of
           true -> ok;
-          false when Name /= <<>> -> {no, "does not lead the queue"};
-          false -> {no, "does not lead Khepri; without Khepri, add workload or onNodes.env.RABBITMQ_QUEUE"}
+          false when Name /= <<>> -> "does not lead the queue";
+          false -> "does not lead Khepri; without Khepri, add workload or onNodes.env.RABBITMQ_QUEUE"
         end
       end
   isPrimary: eval "$RABBITMQ_FUNCTIONS"; holds 'Leads()'
@@ -132,10 +133,10 @@ onNodes:
       Partitions = try rabbit_node_monitor:partitions() catch error:undef -> [] end,
       Alarms = rabbit_alarm:get_alarms(),
       if
-        length(Members) < 2 -> {no, "the node is in no cluster"};
-        Running < length(Members) -> {no, "a member is not running"};
-        Partitions /= [] -> {no, {partitioned_from, Partitions}};
-        Alarms /= [] -> {no, {alarms, Alarms}};
+        length(Members) < 2 -> "the node is in no cluster";
+        Running < length(Members) -> "a member is not running";
+        Partitions /= [] -> {partitioned_from, Partitions};
+        Alarms /= [] -> {alarms, Alarms};
         true -> ok
       end'
   services: [beam.smp]
@@ -169,7 +170,7 @@ faults:
       holds "{ok, Address} = inet:parse_address(binary_to_list($(bytes "$HAYWIRE_CANDIDATE_ADDRESS"))),
         [Next] = [N || N <- Connected, {ok, Links} <- Ask([N], inet, getifaddrs, []),
           lists:any(fun({_, Link}) -> lists:member({addr, Address}, Link) end, Links)],
-        {Group, _} = Leader = LeaderAt(node()),
+        [{Group, _} = Leader] = Leaders([node()]),
         ra:transfer_leadership(Leader, {Group, Next})"
 dataDirectories: [/var/lib/rabbitmq, /var/lib/rabbitmq/mnesia, /bitnami/rabbitmq/mnesia]
 workload: { module: clients/rabbitmq.mjs, perSecond: 5, connections: 12, cleanUp: remove }
