@@ -55,6 +55,11 @@ export function composeFiles(command: [string, ...string[]], paths: string[]): C
   }
 }
 
+/** Leaves out a file that is not valid YAML. */
+export function contentsOf(paths: string[]): Parsed['content'][] {
+  return paths.flatMap(parsed).map(({ content }) => content)
+}
+
 function fileOptions(paths: string[]): string[] {
   return paths.flatMap(path => ['--file', path])
 }

@@ -8,7 +8,9 @@ import type Docker from 'dockerode'
 import { ignoring } from './docker.ts'
 import { existingData, lastingMounts, withBoundFolders } from './existing-data.ts'
 import { findProgram } from '../../host/programs.ts'
-import { composeFiles } from './compose-files.ts'
+import { privateSocket } from '../private.ts'
+import { composeFiles, contentsOf } from './compose-files.ts'
+import { withLocalNames } from './local-names.ts'
 
 export const composeLabels = {
   project: 'com.docker.compose.project',
@@ -72,9 +74,11 @@ interface Start {
 
 /** Runs `compose up`. Rejects with the end of its output if it fails. */
 export async function startProject(file: string, start: Start): Promise<void> {
-  const { project, environment, override, spawned, signal } = start
+  const { project, environment, spawned, signal } = start
+  const isOwnEngine = (environment.DOCKER_HOST ?? process.env.DOCKER_HOST) === `unix://${privateSocket()}`
+  const override = isOwnEngine ? withLocalNames(contentsOf(withOverride(file)), start.override) : start.override
   const [program, ...words] = await composeCommand()
-  const added = join(tmpdir(), `${project}.json`)
+  const added = join(tmpdir(), `${project}-${process.pid}.json`)
   if (override) writeFileSync(added, JSON.stringify(override), { flag: 'wx' })
   using _added = { [Symbol.dispose]: () => rmSync(added, { force: true }) }
   using files = composeFiles([program, ...words], withOverride(file))
