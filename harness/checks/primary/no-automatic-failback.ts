@@ -31,7 +31,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
   const { statement, holder: primary, what, node } = facts
   return {
     name,
-    title: 'No automatic failback',
+    title: 'No failback or needless role change',
     topic: 'failback',
     judges: always,
     failureIsFinal: () => 'at-once',
