@@ -25,7 +25,7 @@ import { openLeases, stepChange } from '../../harness/leases/journal.ts'
 /** The result of a scenario that does not start. */
 export async function resultIfNotStarted(
   scenario: Scenario,
-  { context, interrupted, journal }: Session,
+  { context, interrupted, journal, stoppedBy }: Session,
 ): Promise<ScenarioResult | undefined> {
   const refused = await refusedBy(context.target, scenario)
   if (refused) return notBegun(scenario, 'skipped', refused)
@@ -39,6 +39,7 @@ export async function resultIfNotStarted(
       ),
     )
   if (interrupted.aborted) return notBegun(scenario, 'interrupted', 'interrupted before it began')
+  if (stoppedBy) return { ...notBegun(scenario, 'unfit', stoppedBy.why), ...stoppedBy }
   const state = journal.read()
   const { made: left, leases } = state
   // The cluster may look healthy, while the next case takes away what is left of its redundancy.
@@ -79,7 +80,8 @@ export async function becomesSteady(
   if (unmet.length === 0) return unhealthy
   if (interrupted.aborted) return unhealthy ?? notBegun(scenario, 'interrupted', 'interrupted before it began')
   const why = [...unmet, ...(unhealthy ? [unhealthy.why] : [])].join('\n')
-  return { ...unhealthy, ...notBegun(scenario, 'unfit', why), clusterInDoubt: true }
+  session.stoppedBy = { why, clusterInDoubt: true, ...(unhealthy?.spoiled && { spoiled: unhealthy.spoiled }) }
+  return { ...notBegun(scenario, 'unfit', why), ...session.stoppedBy }
 }
 
 async function resultIfUnhealthy(

@@ -11,6 +11,7 @@ import type { Calibrated, System } from '../../harness/systems/contract/system.t
 import type { WatchedReturns } from '../catalogue/waits.ts'
 import { SharedLab } from '../fleet/shared-lab.ts'
 import type { ReadingFound } from './readings.ts'
+import type { ScenarioResult } from './result.ts'
 import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
 export interface Session {
@@ -27,6 +28,8 @@ export interface Session {
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
   calibrated?: Calibrated | undefined
+  /** the result of an unmet precondition, which all later scenarios get too */
+  stoppedBy?: Pick<ScenarioResult, 'why' | 'spoiled' | 'clusterInDoubt'>
   /** the returns of nodes that this run has watched in full */
   watchedReturns?: WatchedReturns
   /** every version that the product has reported in this run */

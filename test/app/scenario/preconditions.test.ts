@@ -1,6 +1,6 @@
 // What an earlier run left behind is a failed precondition, and the message has the commands that remove it.
 import { expect, test } from 'vitest'
-import { becomesSteady } from '../../../app/scenario/may-begin.ts'
+import { becomesSteady, resultIfNotStarted } from '../../../app/scenario/may-begin.ts'
 import { nodesThatAreOff, sayLeftovers } from '../../../app/scenario/preconditions.ts'
 import type { Session } from '../../../app/scenario/session.ts'
 import type { Shell } from '../../../harness/access.ts'
@@ -14,7 +14,7 @@ import { untilEnd } from '../../until-end.ts'
 
 /** A run on nodes whose survey lists these leftovers. */
 function sessionWith(ours: string[]): Session & { access: MemoryCluster } {
-  const { folder, history } = runFiles()
+  const { folder, history, journal } = runFiles()
   history.append({ type: 'remark', who: 'the test', text: 'the first line' })
   const sections = ['addresses', 'routes', 'room', 'units', 'services', 'files', 'stopped'].map(
     name => `== ${name}\nok\n`,
@@ -29,6 +29,7 @@ function sessionWith(ours: string[]): Session & { access: MemoryCluster } {
   return {
     context,
     history,
+    journal,
     system: { residue },
     access: new MemoryCluster({ root }),
     interrupted: untilEnd(),
@@ -67,6 +68,8 @@ test.each([
   const opened = { health: async () => ({ value: 'n1', satisfied, final: true, observed: 'n2 is down' }) }
   const result = await becomesSteady(scenario, session, opened as never, untilEnd())
   expect([result?.verdict, result?.why]).toEqual([why && 'unfit', why])
+  const next = { ...scenario, id: 'any/next', needs: [], promises: [], body: async () => undefined }
+  expect(await resultIfNotStarted(next, session)).toEqual(result && { ...result, id: next.id })
 })
 
 test('a node that is powered off is named', async () => {
