@@ -6,6 +6,7 @@ import { sayMinutes } from '../../reports/terminal/progress.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { previewOf, type Preview, type PreviewOptions, type ScenarioPreview } from './preview/preview.ts'
 import type { PreviewStep } from './preview/steps.ts'
+import { shownOnce, type ShownScripts } from './shown-once.ts'
 import { untestedLines } from '../../harness/target/untested.ts'
 
 export async function printPlan(
@@ -16,9 +17,12 @@ export async function printPlan(
 ): Promise<void> {
   const preview = await previewOf(target, entries, options)
   const { scenarios, testPlan, times } = preview
+  const scripts: ShownScripts = new Map()
   const lines = [
     ...openingOf(preview),
-    ...scenarios.flatMap(one => linesOf(one, testPlan?.cases.filter(({ scenario }) => scenario === one.id) ?? [])),
+    ...scenarios.flatMap(one =>
+      linesOf(one, testPlan?.cases.filter(({ scenario }) => scenario === one.id) ?? [], scripts),
+    ),
     '\nRoles are found during the run, so a fault may hit another node than the one shown. LEASE stands for the ' +
       'id of a fault, and names such as DEVICE or PID for what Haywire reads from the node first. `undo` is for ' +
       'doing it by hand.',
@@ -42,6 +46,7 @@ const indent = ' '.repeat(10)
 
 function openingOf({ target, footprint = [], untested = [], testPlan }: Preview): string[] {
   const { name, description, nodes, workload, commands } = target
+  const evaluated = commands.flatMap(({ command }) => command.match(/(?<=\beval ")\$(?!HAYWIRE_)[A-Z_]+(?=")/g) ?? [])
   return [
     ...labelled('test plan:', testPlan?.title),
     ...(testPlan?.cases ?? []).flatMap(({ id, title, chosen, notApplicable }) =>
@@ -56,15 +61,16 @@ function openingOf({ target, footprint = [], untested = [], testPlan }: Preview)
       `${when}, Haywire runs:`,
       ...all.map(({ key, command }) => `- ${key}: ${command}`),
     ]),
+    ...labelled('`haywire target show` prints the scripts in', [...new Set(evaluated)].join(', ')),
   ]
 }
 
-function linesOf(scenario: ScenarioPreview, cases: PlannedCase[]): string[] {
+function linesOf(scenario: ScenarioPreview, cases: PlannedCase[], scripts: ShownScripts): string[] {
   const { id, title, warning, skipped, needsPerson, steps, limits, checks, notChecked, times } = scenario
   const headings = cases.length === 0 ? [`\n${id}: ${title}`] : (skipped ? cases : cases.slice(0, 1)).flatMap(headingOf)
   const opening = [...headings, ...labelled('warning:', warning)]
   if (skipped) return [...opening, `skipped: ${skipped}`]
-  const scripts = new Set<string>()
+  const place = cases.length === 0 ? id : `case ${cases.map(one => one.id).join(' or ')}`
   return [
     ...opening,
     ...(needsPerson
@@ -78,7 +84,7 @@ function linesOf(scenario: ScenarioPreview, cases: PlannedCase[]): string[] {
         ...continuing.flatMap(headingOf),
         lineOf(step),
         ...labelled('  warning:', planned?.warning),
-        ...detailsOf(step, scripts),
+        ...detailsOf(step, command => shownOnce(command, place, scripts)),
       ]
     }),
     ...(limits.length > 0
@@ -126,16 +132,8 @@ function lineOf({
   }
 }
 
-/** `scripts` has the commands that this scenario has shown in full. */
-function detailsOf(step: PreviewStep, scripts: Set<string>): string[] {
+function detailsOf(step: PreviewStep, once: (command: string) => string): string[] {
   const { does, expected, byPerson, commands = [], proof = [], undo, forMs, timeoutMs, deadlineMs } = step
-  const once = (command: string): string => {
-    // The same script may run on another node.
-    const script = command.replace(/^[^\n:]*: /, '')
-    if (scripts.has(script)) return command.replace(/\n.*/s, ' … (as above)')
-    scripts.add(script)
-    return command
-  }
   const times = [
     does === 'step' && timed('lasts', forMs),
     timed('each command may take', timeoutMs),

@@ -2,7 +2,7 @@
 import type { Endpoint, EndpointEvidence, NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf, addressAt } from './probed-endpoints.ts'
-import type { GenericEndpoint } from './endpoint.ts'
+import { nodesWith, type GenericEndpoint } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 import { isClientPod } from '../../probes/connect.ts'
 
@@ -21,7 +21,7 @@ export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
 }
 
 /** For a plan, which reads no secret: `http://192.0.2.10/ (expects "Sign in")`. */
-export function sayEndpoint(endpoint: GenericEndpoint): string {
+export function sayEndpoint(endpoint: GenericEndpoint, nodes?: GenericTarget['nodes']): string {
   const { expect } = endpoint
   const expects = expect === undefined ? '' : ` (expects ${JSON.stringify(expect)})`
   if (!('url' in endpoint))
@@ -29,7 +29,9 @@ export function sayEndpoint(endpoint: GenericEndpoint): string {
   const { url, method = endpoint.body === undefined ? undefined : 'POST', lookup } = endpoint
   const ports = Object.entries(endpoint.ports ?? {}).map(([node, port]) => `${port} on ${node}`)
   const but = ports.length > 0 ? ` (port ${ports.join(', ')})` : ''
-  return `${method ? `${method} ` : ''}${lookup ? `${lookup} at ` : ''}${url}${but}${expects}`
+  const hasOwnPorts = nodes && nodesWith(endpoint, nodes).every(({ name }) => endpoint.ports?.[name])
+  const address = hasOwnPorts ? url.replace(/NODE:\d+/, 'NODE') : url
+  return `${method ? `${method} ` : ''}${lookup ? `${lookup} at ` : ''}${address}${but}${expects}`
 }
 
 function noted(endpoint: Endpoint): NotedEndpoint {

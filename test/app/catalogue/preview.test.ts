@@ -67,6 +67,21 @@ test.for([
     { checks: { token: { command: 'cmapctl totem.token', expect: '3000' } } },
     /checks.token: as root on each node: cmapctl totem.token \(shows "3000"\)/,
   ],
+  [
+    'primary-power-loss',
+    {
+      endpoints: {
+        a: { url: 'tcp://NODE:1', ports: { 'db-1': 2 } },
+        b: { url: 'tcp://NODE:1', ports: { 'db-1': 3, 'db-2': 4 } },
+      },
+    },
+    'tcp://NODE:1 (port 2 on db-1), tcp://NODE (port 3 on db-1, 4 on db-2)',
+  ],
+  [
+    'primary-power-loss',
+    { onNodes: { env: { DB_FUNCTIONS: 'role() { db role; }' }, isPrimary: 'eval "$DB_FUNCTIONS"; role' } },
+    '\n`haywire target show` prints the scripts in $DB_FUNCTIONS\n',
+  ],
 ] as const)('%s with %j', async ([name, keys, shown]) => {
   expect(await planOf(name, keys)).toMatch(shown)
 })
