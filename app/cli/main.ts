@@ -11,10 +11,14 @@ const program = await buildProgram(args)
 // Loaded on demand, so that --help stays quick.
 program.hook('preAction', async () => {
   const { redactWrites } = await import('../targets/console-secrets.ts')
-  const { forgetPasswordTrials } = await import('../../harness/access/password-trial.ts')
+  const { deletePasswordTrials, forgetPasswordTrials } = await import('../../harness/access/password-trial.ts')
   redactWrites(process.stdout)
   redactWrites(process.stderr)
   forgetPasswordTrials()
+  // After any other ending, the guardian may still have to log in.
+  process.once('beforeExit', code => {
+    if (code === exitCodes.pass || code === exitCodes.failed) deletePasswordTrials()
+  })
 })
 
 /** An internal error says nothing about the cluster, so it is inconclusive and not a failure. */

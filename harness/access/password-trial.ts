@@ -64,6 +64,15 @@ export function forgetPasswordTrials(): void {
 }
 if (!process.env.HAYWIRE_TRIALS_KEY) forgetPasswordTrials()
 
+/** For the end of a command, when none of its processes logs in any more. */
+export function deletePasswordTrials(): void {
+  try {
+    rmSync(folder(), { recursive: true, force: true })
+  } catch {
+    // They expire by themselves.
+  }
+}
+
 /** Resolves when it is this login's turn. Until some place has accepted a password, one rejection counts for all. */
 export async function passwordTrial(credentials: Credentials, signal?: AbortSignal): Promise<PasswordTrial> {
   const { here, anywhere } = namesOf(credentials)
@@ -164,7 +173,8 @@ async function lock(name: string): Promise<(() => void) | undefined> {
 }
 
 const results = new Map<string, string>()
-const folder = (): string => join(stateDir(), 'logins')
+const allFolders = (): string => join(stateDir(), 'logins')
+const folder = (): string => join(allFolders(), nameFor('this command'))
 const saved = (name: string): string | undefined => results.get(name) ?? readIfThere(join(folder(), name))
 
 function isAccepted(name: string): boolean {
@@ -191,8 +201,8 @@ function save(name: string, text: string): void {
     mkdirSync(folder(), { recursive: true, mode: 0o700 })
     writeFileSync(join(folder(), name), text)
     if (results.size > 1) return
-    for (const path of readdirSync(folder()).map(other => join(folder(), other)))
-      if (Date.now() - statSync(path).mtimeMs > resultsLastMs) rmSync(path)
+    for (const path of readdirSync(allFolders()).map(other => join(allFolders(), other)))
+      if (Date.now() - statSync(path).mtimeMs > resultsLastMs) rmSync(path, { recursive: true })
   } catch {
     // A full disk must not prevent a login. Each process then has its own trial.
   }

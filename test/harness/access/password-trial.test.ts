@@ -1,8 +1,10 @@
 // A wrong password is sent once, however many logins and processes have it, and a right one is never held back.
 import { execFileSync } from 'node:child_process'
+import { readdirSync } from 'node:fs'
 import { createServer, type ServerResponse } from 'node:http'
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest'
-import { passwordTrial } from '../../../harness/access/password-trial.ts'
+import { deletePasswordTrials, forgetPasswordTrials, passwordTrial } from '../../../harness/access/password-trial.ts'
+import { stateDir } from '../../../harness/host/state.ts'
 import { responseAt } from '../../../harness/probes/http.ts'
 import { stateHome } from '../../doomed.ts'
 import { portOf } from '../probes/listening.ts'
@@ -84,4 +86,15 @@ test.each([403, 503])('a standby that answers %i blocks no primary, and is probe
   expect([await statusAt(standby), await statusAt(primary), await statusAt(standby)]).toEqual([status, 200, status])
   together = 2
   expect(await Promise.all([standby, standby].map(statusAt))).toEqual([status, status])
+})
+
+test("a command deletes its own results, and no other's", async () => {
+  const saved = (): unknown[] => readdirSync(stateDir(), { recursive: true })
+  await logIn('a', 'accepted')
+  const ofOther = saved()
+  forgetPasswordTrials()
+  await logIn('a', 'accepted')
+  expect(saved()).not.toEqual(ofOther)
+  deletePasswordTrials()
+  expect(saved()).toEqual(ofOther)
 })
