@@ -65,11 +65,7 @@ export async function newFromCompose(
   const read = (text: string): Target => readTargetText(Buffer.from(text), path)
   const hasPreset = answers.get('extends') !== undefined
   if (hasPreset) await askWorkload(answers, { allowed: workload, thing: 'record', head })
-  const bare = {
-    ...head,
-    dataDirectories: answers.get('dataDirectories'),
-    endpoints: { none: { command: ':' } },
-  }
+  const bare = { ...head, dataDirectories: answers.get('dataDirectories'), endpoints: { none: { command: ':' } } }
   const candidates = [answers.inherited.dataDirectories ?? []].flat().map(String)
   const confirm = answers.asker?.confirm.bind(answers.asker)
   const withDisks = withDirectoriesAmong(candidates, read(shortYaml(bare)), all)

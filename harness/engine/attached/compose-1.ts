@@ -27,6 +27,8 @@ const impossible = [
 /** Compose 1 refuses `${A:+b}`, and gives `${A:-${B}}` a wrong value. */
 const newerVariable = /\$\{(\w+)(?::?\+|:?[-?][^}"]*\$[{\w])/g
 
+const booleans = new Map(Object.entries({ yes: true, on: true, no: false, off: false }))
+
 /** What the file uses and Compose 1 cannot do. */
 export function beyondCompose1(content: Keys): string[] {
   const keys = impossible.flatMap(path => placesOf(path, content)).map(({ path }) => `\`${path}\``)
@@ -48,6 +50,9 @@ export function forCompose1(original: Keys, { folder, files }: { folder: string;
   for (const path of withoutEffect) change(path, () => undefined)
   for (const map of ['environment', 'labels', 'build.args'])
     change(`services.*.${map}.*`, value => (typeof value === 'boolean' ? String(value) : value))
+  // Compose 1 converts the text `yes` for its other booleans.
+  for (const path of ['services.*.init', 'networks.*.enable_ipv6'])
+    change(path, value => booleans.get(String(value).toLowerCase()) ?? value)
   for (const key of ['command', 'entrypoint']) change(`services.*.${key}`, value => value ?? undefined)
   // An override, or a service that extends another, may inherit its context.
   change('services.*.build', (build, service) =>

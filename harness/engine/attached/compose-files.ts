@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
-import { isScalar, parseDocument, stringify, visit } from 'yaml'
+import { isScalar, parseDocument, stringify, visit, type Scalar } from 'yaml'
 import { anchorPaths, beyondCompose1, forCompose1 } from './compose-1.ts'
 
 /** Disposing it deletes the copies. */
@@ -82,9 +82,7 @@ function parsed(path: string): Parsed[] {
     visit(document, {
       Node(_, node) {
         if (node.tag?.startsWith('!')) tags.push(`\`${node.tag}\``)
-        // A password may have more digits than a number keeps.
-        if (isScalar(node) && typeof node.value === 'number' && node.value > Number.MAX_SAFE_INTEGER)
-          node.value = node.source
+        if (isScalar(node) && node.type === 'PLAIN' && !node.tag) node.value = valueOf(node)
       },
     })
     const content = Object(document.toJS({ maxAliasCount: -1 })) as Parsed['content']
@@ -94,6 +92,14 @@ function parsed(path: string): Parsed[] {
   } catch {
     return []
   }
+}
+
+/** Unlike YAML 1.2, every Compose reads `022` as octal and `1_000` as a number. */
+function valueOf({ value, source = '' }: Scalar): unknown {
+  const digits = source.replaceAll('_', '')
+  const read = /^\d[\d_]*$/.test(source) ? parseInt(digits, /^0[0-7]+$/.test(digits) ? 8 : 10) : value
+  // A password may have more digits than a number keeps.
+  return typeof read === 'number' && read > Number.MAX_SAFE_INTEGER ? source : read
 }
 
 function isCompose1(program: string): boolean {

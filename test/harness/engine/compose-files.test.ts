@@ -23,6 +23,7 @@ test.for<[string, object]>([
     'environment: { A: true, B: yes, C: 12345678901234567891 }',
     { environment: { A: 'true', B: 'yes', C: '12345678901234567891' } },
   ],
+  ['init: yes, environment: { A: 022, B: 1_000, C: "022" }', { init: true, environment: { A: 18, B: 1000, C: '022' } }],
   ['ports: [{ name: sql, host_ip: 127.0.0.1, published: "1", target: 2 }]', { ports: ['127.0.0.1:1:2/tcp'] }],
   ['env_file: [{ path: none, required: false }, { path: needed }]', { env_file: ['needed'] }],
   ['build: { target: db }', { build: { context: '.', target: 'db' } }],
