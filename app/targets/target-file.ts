@@ -19,7 +19,7 @@ import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { chainOf, type Chain } from './presets/chain.ts'
 import { inheritedIn } from './presets/inherited.ts'
-import { cappedLimits } from '../../harness/scenario/preset-limits.ts'
+import { withoutChangedLimits } from '../../harness/scenario/preset-limits.ts'
 import { mergedContentOf } from './presets/merge.ts'
 import { candidatesIn, withDirectoriesAmong } from './presets/data-directories.ts'
 import { fittedToNodes } from './presets/unusable.ts'
@@ -129,7 +129,7 @@ function readChain(
   const candidates = candidatesIn(content, format)
   return 'mistakes' in candidates
     ? candidates
-    : { value: { ...read.value, ...inheritedIn(content, chain) }, directories: candidates.value }
+    : { value: { ...withoutChangedLimits(read.value), ...inheritedIn(content, chain) }, directories: candidates.value }
 }
 
 /** The keys of a target file and its presets, with their current names. They are not validated. */
@@ -137,9 +137,8 @@ export function mergedKeysOf(bytes: Uint8Array, path: string): Record<string, un
   const chain = chainOf({ path, source: parseSource(bytes, path) })
   const format = formatFor(chain)
   const merged = mergedContentOf(chain, format)
-  const keys: Partial<Target> = Object(merged.value)
-  const bounds = keys.bounds && cappedLimits({ bounds: keys.bounds, ...inheritedIn(merged, chain) })
-  return Object(withCurrentNames({ ...keys, ...(bounds && { bounds }) }, format.aliases))
+  const { untested: _, ...inherited } = inheritedIn(merged, chain)
+  return Object(withCurrentNames({ ...Object(merged.value), ...inherited }, format.aliases))
 }
 
 /** Omits what each run detects on the nodes: the file has no keys for that. */
@@ -150,17 +149,14 @@ export function targetFileText({
   netem: _n,
   basicNft: _b,
   twinOf: _t,
-  storesData: _s,
   untested: _u,
-  presetLimits = {},
   ...target
 }: Target): string {
   // On a generic node, the key itself says that there is a console.
   const nodes = target.nodes.map(({ console, ...node }) =>
     target.system === 'described' && !hasConsole({ console }) ? node : { ...node, console },
   )
-  const bounds = cappedLimits({ ...target, presetLimits })
-  const yaml = stringify(withCurrentNames({ ...target, nodes, bounds }, aliasesFor(target)), { lineWidth: 0 })
+  const yaml = stringify(withCurrentNames({ ...target, nodes }, aliasesFor(target)), { lineWidth: 0 })
   return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${yaml}`
 }
 

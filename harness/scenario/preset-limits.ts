@@ -1,5 +1,4 @@
 // The user's outage limit takes precedence over the interruptions that a preset allows.
-import type { LimitValues } from '../history/history.ts'
 import type { Target } from '../target/target.ts'
 
 export type LayeredLimits = Pick<Target, 'bounds' | 'presetLimits'>
@@ -13,9 +12,9 @@ export function outageOver(name: string, { bounds, presetLimits = {} }: LayeredL
   return yields ? bounds.outageMs : undefined
 }
 
-/** For a file that has no `extends`, in which a preset's limits would count as the user's. */
-export function cappedLimits(target: LayeredLimits): LimitValues {
-  return Object.fromEntries(
-    Object.entries(target.bounds).map(([name, limit]) => [name, Math.min(limit, outageOver(name, target) ?? limit)]),
-  )
+/** A limit that the user has changed in a copy of a target is no longer the preset's. */
+export function withoutChangedLimits<T extends LayeredLimits>(target: T): T {
+  if (!target.presetLimits) return target
+  const unchanged = Object.entries(target.presetLimits).filter(([name, limit]) => target.bounds[name] === limit)
+  return { ...target, presetLimits: Object.fromEntries(unchanged) }
 }

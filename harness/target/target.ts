@@ -274,10 +274,6 @@ export interface Target extends Omit<CommonKeys, 'upgrade' | 'bounds'> {
   untested?: UntestedPart[]
   /** set if `dataDirectories` were chosen among those of a preset */
   inheritsDataDirectories?: true
-  /** those of `bounds` that a preset gave */
-  presetLimits?: Record<string, number>
-  /** set if a preset has a client, so that the nodes have data to replicate */
-  storesData?: true
   /** a machine on the clients' network, with python3 and raw sockets, from which probes also run */
   client?: { ssh: RootAccess; address: string }
   /** once Haywire has attached to containers: their names, and where `clientCommands.inImage` runs commands */

@@ -25,7 +25,7 @@ export function formerCommandTable(): string {
 export function formerKeyTable(): string {
   const files = { 'Target file': targetAliases, '`defect.json`': defectAliases, '`details.yaml`': detailsAliases }
   const rows = Object.entries(files).flatMap(([file, { keys, values }]) => [
-    ...keys.map(([path, name]) => [file, code(path), code(name)]),
+    ...keys.filter(([path]) => !path.startsWith('presetLimits.')).map(([path, name]) => [file, code(path), code(name)]),
     ...values.map(([path, old, value]) => [file, code(`${path}: ${old}`), code(value)]),
   ])
   return table(['In', 'Old name', 'Name'], rows)

@@ -101,7 +101,9 @@ function resolved(schema: Schema): Schema {
 
 /** Limits have their own table. The keys of a power driver and of an SSH login are spelled out only once. */
 function keysOf(definition: string): Row[] {
-  const rows = rowsOf(definitions[definition] ?? {}).filter(([key]) => !/^`(?:limits|devices\[]\.power)\./.test(key))
+  const rows = rowsOf(definitions[definition] ?? {}).filter(
+    ([key]) => !/^`(?:limits|presetLimits|devices\[]\.power)\./.test(key),
+  )
   const genericRows = rowsOf(definitions.generic ?? {})
   return rows.flatMap(([key, meaning]): Row[] => {
     const [, login, name] = /^`(.*\.(?:ssh|root))\.(\w+)`$/.exec(key) ?? []

@@ -67,6 +67,11 @@ export const workload = z.strictObject({
   cleanUp: z.enum(['remove', 'keep']).describe('`remove` deletes the test data after each scenario; `keep` leaves it.'),
 })
 
+const limits = z.record(
+  z.string().regex(/(Ms|PerSecond|Mb)$/, 'unknown limit'),
+  z.number().nonnegative().max(longestMs, tooLong),
+)
+
 /** What the cluster is. A stored target begins with these. */
 export const identityKeys = {
   name: name.describe("The cluster's name. You confirm each run with `--yes NAME`."),
@@ -145,14 +150,19 @@ export const commonKeys = {
     .prefault({})
     .describe('What Haywire may use on the nodes.'),
   // The scenarios define which limits exist.
-  bounds: z
-    .record(z.string().regex(/(Ms|PerSecond|Mb)$/, 'unknown limit'), z.number().nonnegative().max(longestMs, tooLong))
-    .default({})
-    .meta({
-      writtenAs: 'limits',
-      knownKeys: limitKeys,
-      description: 'The longest outage and other limits that the checks enforce. Each needs a unit.',
-    }),
+  bounds: limits.default({}).meta({
+    writtenAs: 'limits',
+    knownKeys: limitKeys,
+    description: 'The longest outage and other limits that the checks enforce. Each needs a unit.',
+  }),
+  presetLimits: limits.optional().meta({
+    knownKeys: limitKeys,
+    description: "Written by `target show` and `lab up`: a limit is a preset's while `limits` has the same value.",
+  }),
+  storesData: z
+    .literal(true)
+    .optional()
+    .describe('If `true`, results say when replication is not checked. A preset with a client sets it.'),
   // The system defines which labels and readings exist.
   words: z.record(z.string(), z.string().min(1)).optional().meta({
     writtenAs: 'labels',

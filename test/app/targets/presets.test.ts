@@ -272,14 +272,16 @@ test.each([
   expect(withStatedLimits(target, { statedLimits }).bounds.writeStallMs).toBe(parseInt(inFailover))
 })
 
-test('a copy without `extends` keeps the outage limit over the preset, and its optional logs', async () => {
+test('a copy without `extends` knows what it inherited, until a limit is changed', async () => {
   const copies = [
     (await ran(showCommand(), write('', 'limits: { outage: 2s }'))).stdout,
     targetFileText(readTargetFile(file)).replaceAll(/ *discoverAddress.*\n/g, ''),
   ]
   for (const copy of copies) {
-    const { bounds, onNodes } = readTargetText(Buffer.from(copy), 'copy.yaml')
-    expect([bounds, onNodes.logs.optional]).toEqual([{ outageMs: 2000, writeStallMs: 2000 }, ['units']])
+    const { presetLimits, storesData, onNodes } = readTargetText(Buffer.from(copy), 'copy.yaml')
+    expect([presetLimits, storesData, onNodes.logs.optional]).toEqual([{ writeStallMs: 5000 }, true, ['units']])
+    const changed = readTargetText(Buffer.from(copy.replace('writeStall: 5s', 'writeStall: 6s')), 'copy.yaml')
+    expect([changed.bounds, changed.presetLimits]).toEqual([{ outageMs: 2000, writeStallMs: 6000 }, {}])
   }
 })
 
