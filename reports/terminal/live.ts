@@ -31,6 +31,7 @@ import { remindEveryMs, sayWaiting } from './waiting.ts'
 
 /** Polling more often would not be noticeable, and would take CPU time from the probes. */
 const pollMs = 200
+const writesShown = 20
 
 /** What the live view knows, from the events so far. */
 interface LiveState {
@@ -60,6 +61,8 @@ interface LiveState {
   /** the endpoints that have responded at least once */
   responded: Set<string>
   made: Map<string, Record<'ok' | 'fail' | 'info', number>>
+  /** whether each of the latest writes was acknowledged */
+  latestWrites: boolean[]
 }
 
 export function emptyState(): LiveState {
@@ -82,6 +85,7 @@ export function emptyState(): LiveState {
     announced: new Set(),
     responded: new Set(),
     made: new Map(),
+    latestWrites: [],
   }
 }
 
@@ -102,6 +106,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       return []
     case 'scenario': {
       state.step = undefined
+      state.latestWrites = []
       state.hasEnded ||= event.phase === 'end'
       const title = state.plan.casesOf(event.scenario)[0] ?? event.title ?? event.scenario
       state.scenario = event.phase === 'begin' ? { title } : undefined
@@ -125,6 +130,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       const counts = state.made.get(writes.thing) ?? { ok: 0, fail: 0, info: 0 }
       counts[event.phase] += 1
       state.made.set(writes.thing, counts)
+      state.latestWrites = [...state.latestWrites, event.phase === 'ok'].slice(-writesShown)
       return []
     }
     case 'pause':
@@ -244,10 +250,12 @@ function takePause(
   ]
 }
 
-/** What the run is waiting for and since when, with every endpoint and node that does not look healthy. */
+/** What the run is waiting for and since when, with the writes, endpoints and nodes that do not look healthy. */
 function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
   const bad = [...state.words.values()].filter(({ t, style }) => t > nowT - freshMs && ['bad', 'down'].includes(style))
   const seen = [...new Set(bad.map(({ name, text }) => `${name}: ${text}`))]
+  const failed = state.latestWrites.filter(isAcknowledged => !isAcknowledged).length
+  if (failed > 0) seen.unshift(`${failed} of the last ${state.latestWrites.length} writes failed`)
   const waiting = sayWaiting(awaited(state), nowT - (state.step ?? state.since).t)
   return lineAt(nowT, oneLine([waiting, ...(seen.length > 0 ? [sayFirst(seen)] : [])].join('; ')), paint)
 }

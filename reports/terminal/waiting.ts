@@ -34,11 +34,13 @@ type Poll<T> = (signal: AbortSignal) => Promise<PollResult<T>>
 /** Before that, most servers are still starting, and their errors would mislead. */
 const firstReasonMs = 5000
 
-/** The same poll, which now and then says why the wait goes on. */
+/** The same poll, which now and then says why the wait goes on, if the reason has changed. */
 export function sayingWhy<T>(poll: Poll<T>, what: string, say: (line: string) => void): Poll<T> {
   let dueAt = performance.now() + firstReasonMs
+  let said: string | undefined
   const remind = (why: string): void => {
-    if (performance.now() < dueAt) return
+    if (performance.now() < dueAt || why === said) return
+    said = why
     dueAt = performance.now() + remindEveryMs
     say(`waiting for ${what}: ${oneLine(why)}`)
   }

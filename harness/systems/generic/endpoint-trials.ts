@@ -63,7 +63,7 @@ function trial(
       const ask = (): Promise<Pick<Sample, 'value' | 'error'>> =>
         new Promise((emit, reject) =>
           samplerTo({ clock: startClock(), emit })({ t: 0, slipMs: 0 }, () =>
-            pods ? reject(relayFailure()) : emit({ error: 'its probe did not finish' }),
+            pods ? reject(relayFailure()) : emit({ error: 'its probe gave no result' }),
           ),
         )
       const { value, error } = await unlessRelayFailed(pods, ask, sample => sample.error !== undefined)

@@ -34,8 +34,10 @@ test('a run that is silent for 20 s says what it waits for, also among several s
       fault(41_000, 'proven'),
       { t: 42_000, type: 'step', step: '#1', phase: 'begin', title: 'b takes over' },
       { t: 59_900, type: 'sample', probe: 'vip-tcp', from: 'harness', error: 'timeout' },
+      { t: 59_910, type: 'op', id: 1, client: 'accounts-1', f: 'create', value: 'x', phase: 'ok' },
+      { t: 59_920, type: 'op', id: 2, client: 'accounts-1', f: 'create', value: 'y', phase: 'info' },
     ),
-  ).toBe('60.0 s  waiting for the step "b takes over" (18 s); VIP: no answer')
+  ).toBe('60.0 s  waiting for the step "b takes over" (18 s); 1 of the last 2 writes failed, VIP: no answer')
   const step = { t: 62_000, type: 'step', step: '#2', title: 'look', check: 'scenario-steps' } as const
   expect(
     await after(
@@ -59,14 +61,18 @@ test('a wait outside a scenario reminds until it is over', async () => {
   expect(lines).toEqual(['waiting for the twin to start (20 s)', 'waiting for the twin to start (40 s)'])
 })
 
-test('a poll that keeps failing says why after 5 s, and then every 20 s', async () => {
+test('a poll that keeps failing says why after 5 s, and then every 20 s if the reason is new', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const said: string[] = []
   let second = 0
-  const refused = async () => ({ value: undefined, satisfied: false, observed: `no login at ${second} s` })
+  const refused = async () => ({
+    value: undefined,
+    satisfied: false,
+    observed: `no login at ${Math.min(second, 25)} s`,
+  })
   const poll = sayingWhy(refused, 'health', line => said.push(line))
-  for (; second < 30; second += 1) {
+  for (; second < 60; second += 1) {
     await poll(new AbortController().signal)
     vi.advanceTimersByTime(1000)
   }
