@@ -3,6 +3,7 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
 import { powerOffKind } from '../../harness/faults/node/power-off.ts'
 import { caveatsOfChecks } from '../../harness/systems/checks.ts'
+import { throttledPods } from './throttled-pods.ts'
 import { unobservedPods } from './unobserved-pods.ts'
 
 const onSimulator = 'this run was on a simulator; the real product was not tested'
@@ -11,6 +12,7 @@ export function caveatsOf(view: ScenarioView): string[] {
   return [
     ...(view.run?.target?.simulator ? [onSimulator] : []),
     ...unobservedPods(view),
+    ...throttledPods(view),
     ...endpointCaveats(view).map(({ says, remedy }) => `${says} (${remedy})`),
     ...caveatsOfChecks(view),
     ...view.events.flatMap(event => (event.type === 'step' && event.isCaveat ? event.title : [])),

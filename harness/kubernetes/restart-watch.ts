@@ -3,6 +3,7 @@
 import type { HistoryWriter, PowerEvent } from '../history/history.ts'
 import { isCrashLooping, stateOf } from './container-state.ts'
 import { membersOf, type MemberPod } from './members.ts'
+import { sampleThrottling } from './throttling.ts'
 import { message } from '../message.ts'
 import { messageOf } from '../text/error-text.ts'
 import { now } from '../time/clock.ts'
@@ -52,12 +53,14 @@ export class RestartWatch implements BootWatch {
       changes[Symbol.dispose]()
       clearInterval(timer)
     })
+    await sampleThrottling(this.#parts, this.#over.signal)
     // If this fails, the first fault tries again.
     await this.afterBoot.begin(this.#over.signal).catch(() => undefined)
   }
 
   async stop(): Promise<void> {
     await this.#sampleContainers()
+    await sampleThrottling(this.#parts, this.#over.signal)
     await this.#returns
     await this.afterBoot.end(this.#over.signal)
     this[Symbol.dispose]()

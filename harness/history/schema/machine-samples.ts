@@ -33,6 +33,18 @@ const podAddress = z
   })
   .describe("The address of a member's pod, when a scenario began and after each change.")
 
+const throttling = z
+  .strictObject({
+    ...sample,
+    probe: z.literal('throttling'),
+    node: z.string(),
+    value: z.object({
+      container: z.string(),
+      throttledMs: z.number().describe('Since that container started, summed over all CPUs.'),
+    }),
+  })
+  .describe("How long a CPU limit had held back a member's container, when a scenario began and when it ended.")
+
 const residue = z
   .strictObject({
     ...timedSample,
@@ -143,4 +155,4 @@ const host = z
   })
   .describe('The load on the test host, once a second.')
 
-export const machineSamples = [boot, power, podAddress, residue, logs, wear, host]
+export const machineSamples = [boot, power, podAddress, throttling, residue, logs, wear, host]
