@@ -16,7 +16,11 @@ const secrets: Record<string, Record<string, string>> = {
   'pg-app': { username: 'app', password: 'of-app', dbname: 'shop' },
   'pg-pguser-pg': { user: 'pg', password: 'of-pg', dbname: 'pg' },
   'postgres.pg.credentials': { password: 'of-admin' },
-  chart: { password: 'of-app', 'admin-password': 'of-admin' },
+  chart: {
+    password: 'of-app',
+    'admin-password': 'of-admin',
+    '11-default_user.conf': 'default_user = generated\ndefault_pass = of-conf\n',
+  },
 }
 
 function podWith(env: PodContainer['env'], labels = {}): Pod {
@@ -35,6 +39,8 @@ const zalando = podWith([
   { name: 'PGUSER_SUPERUSER', value: 'postgres' },
   { name: 'PGPASSWORD_SUPERUSER', valueFrom: { secretKeyRef: { name: 'postgres.pg.credentials', key: 'password' } } },
 ])
+// rabbitmq/cluster-operator mounts the file in the default folder, which a test cannot write to.
+const rabbitMqOperator = podWith(plain({ RABBITMQ_CONFIG_FILES: 'secrets' }))
 // bitnami/charts: each chart's StatefulSet, with `usePasswordFiles`
 const bitnami = (admin: string, others = {}): Pod => podWith(plain({ [admin]: 'secrets/admin-password', ...others }))
 const appUser = { POSTGRES_USER: 'app', POSTGRES_PASSWORD_FILE: 'secrets/password' }
@@ -62,6 +68,7 @@ function start({ env = [], volumeMounts = [] }: PodContainer, folder: string): N
 }
 
 const ofPostgres = 'eval "$SQL_FUNCTIONS"; echo $PGUSER $PGPASSWORD $PGDATABASE'
+const ofRabbitMq = 'eval "$RABBITMQ_LOGIN"; echo $user $password'
 
 test.for<[string, string, Pod, string, string]>([
   ['CloudNativePG', 'postgres', cloudNativePg, ofPostgres, 'app of-app shop'],
@@ -77,6 +84,8 @@ test.for<[string, string, Pod, string, string]>([
   ['Bitnami', 'galera', bitnami('MARIADB_ROOT_PASSWORD_FILE'), 'eval "$SQL_FUNCTIONS"; echo $MYSQL_PWD', 'of-admin'],
   ['Bitnami', 'redis', bitnami('REDIS_PASSWORD_FILE'), 'eval "$REDIS_FUNCTIONS"; echo $password', 'of-admin'],
   ['Bitnami', 'etcd', bitnami('ETCD_ROOT_PASSWORD_FILE'), 'eval "$ETCD_FUNCTIONS"; echo $login', 'root:of-admin'],
+  ['Bitnami', 'rabbitmq', bitnami('RABBITMQ_PASSWORD_FILE', { RABBITMQ_USERNAME: 'me' }), ofRabbitMq, 'me of-admin'],
+  ["RabbitMQ's operator", 'rabbitmq', rabbitMqOperator, ofRabbitMq, 'generated of-conf'],
 ])('%s with %s', ([, preset, object, script, expected]) => {
   const { access, folder } = fakeKubectl([object, { ...object, metadata: fakePod('db-1').metadata }])
   const target = targetOf(preset)
