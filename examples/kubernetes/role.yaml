@@ -15,7 +15,7 @@ rules:
   # The client pod. As a Job, it deletes itself even if the test host is lost.
   - { apiGroups: [''], resources: [pods], verbs: [create, delete] }
   - { apiGroups: [batch], resources: [jobs], verbs: [create, list, delete] }
-  # Optional: explain a blocked client, and refuse a deletion that would start a pending update.
+  # Optional: explain a blocked client, notice an operator, and refuse a deletion that would start a pending update.
   - { apiGroups: [networking.k8s.io], resources: [networkpolicies], verbs: [list] }
   - { apiGroups: [apps], resources: [statefulsets], verbs: [get] }
   # Only for variables that name a Secret. List those Secrets here.

@@ -66,18 +66,24 @@ export interface PodContainer {
   lifecycle?: { preStop?: { exec?: { command: string[] } } }
   volumeMounts?: { name: string; mountPath: string; readOnly?: boolean }[]
   resources?: { limits?: Record<string, string> }
-  readinessProbe?: {
-    exec?: { command: string[] }
-    httpGet?: {
-      scheme?: string
-      host?: string
-      port: number | string
-      path?: string
-      httpHeaders?: { name: string; value: string }[]
-    }
-  }
+  readinessProbe?: KubeletProbe
+  livenessProbe?: KubeletProbe
+  startupProbe?: KubeletProbe
   ports?: { name?: string; containerPort: number; protocol?: string }[]
   securityContext?: SecurityContext
+}
+
+interface KubeletProbe {
+  exec?: { command: string[] }
+  httpGet?: {
+    scheme?: string
+    host?: string
+    port: number | string
+    path?: string
+    httpHeaders?: { name: string; value: string }[]
+  }
+  tcpSocket?: { port: number | string }
+  grpc?: { port: number }
 }
 
 export interface Volume {

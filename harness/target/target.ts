@@ -100,8 +100,8 @@ export interface KubernetesAccess {
   namespaceUid?: string
   /** the API server's own ports, which a pod may use instead of its Service */
   apiPorts?: number[]
-  /** if an operator owns the pods: their ports at which it and the kubelet ask for their state */
-  statusPorts?: number[]
+  /** if an operator may decide on a failover: the only TCP ports of a pod that a partition leaves open */
+  sparedPorts?: number[]
   tools?: PodTools
   /** what Haywire cannot do here, each with the reason */
   lacks?: Partial<Record<KubernetesAbility, string>>

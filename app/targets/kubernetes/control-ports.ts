@@ -1,11 +1,13 @@
-// Finds the ports through which Kubernetes or an operator decides on a failover, so that a partition can cut them.
+// Finds the ports by which a partition cuts a pod off from Kubernetes or an operator, which may decide on a failover.
 import { hostAndPortOf } from '../../../harness/endpoints/addresses.ts'
 import { failedAs, kubectlJson } from '../../../harness/host/kubectl.ts'
 import { controllerOf } from '../../../harness/kubernetes/membership.ts'
 import type { MemberPod } from '../../../harness/kubernetes/members.ts'
+import type { Pod, PodContainer } from '../../../harness/kubernetes/objects.ts'
+import { statefulSetOf } from '../../../harness/kubernetes/stateful-set.ts'
 import type { ServicePort } from '../../../harness/kubernetes/clients/services.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
-import type { KubernetesAccess } from '../../../harness/target/target.ts'
+import { kubernetesOf, type KubernetesAccess } from '../../../harness/target/target.ts'
 
 const builtInControllers = ['StatefulSet', 'ReplicaSet', 'ReplicationController', 'DaemonSet', 'Node']
 
@@ -20,20 +22,39 @@ export async function apiPortsOf(access: KubernetesAccess, signal?: AbortSignal)
   )
 }
 
-/** If an operator owns the pod: the port of its readiness probe, unless clients use that too. */
-export function statusPortsOf(
-  { object, container }: MemberPod,
-  { doors }: GenericTarget,
+/**
+ * An operator can watch a member at any port, so a partition spares only those of clients and the kubelet. Undefined
+ * if no operator could choose a primary, or if the clients' ports are unknown.
+ */
+export async function sparedPortsOf(
+  { object }: MemberPod,
+  target: GenericTarget,
   services: ServicePort[],
-): number[] | undefined {
+  signal?: AbortSignal,
+): Promise<number[] | undefined> {
+  const urls = Object.values(target.doors).flatMap(endpoint => ('url' in endpoint ? endpoint.url : []))
   const owner = controllerOf(object)
-  if (!owner || builtInControllers.includes(owner.kind)) return undefined
-  const { readinessProbe, ports = [] } = object.spec.containers.find(({ name }) => name === container) ?? {}
-  const probed = readinessProbe?.httpGet?.port
-  const port = typeof probed === 'string' ? ports.find(({ name }) => name === probed)?.containerPort : probed
+  if (!owner || urls.length === 0 || target.onNodes.holds === undefined) return undefined
+  const isOperatorsOwn = !builtInControllers.includes(owner.kind)
+  const set = await statefulSetOf(object, kubernetesOf(target), signal)
+  if (!isOperatorsOwn && !set?.metadata.ownerReferences?.length) return undefined
   const ofClients = [
-    ...Object.values(doors).flatMap(endpoint => ('url' in endpoint ? hostAndPortOf(new URL(endpoint.url)).port : [])),
-    ...services.filter(({ backends }) => backends > 0).map(({ targetPort }) => targetPort),
+    ...urls.map(url => hostAndPortOf(new URL(url)).port),
+    ...services.flatMap(({ backends, targetPort }) => (backends > 0 ? (targetPort ?? []) : [])),
   ]
-  return port === undefined || ofClients.includes(port) ? [] : [port]
+  // CloudNativePG asks at the port of the readiness probe, and waits until the kubelet agrees.
+  const watched = isOperatorsOwn ? probedPorts(object, ['readinessProbe']) : []
+  // A restart by the kubelet would hide a split brain.
+  const ofKubelet = probedPorts(object, ['readinessProbe', 'livenessProbe', 'startupProbe'])
+  return [...new Set([...ofClients, ...ofKubelet.filter(port => !watched.includes(port))])]
+}
+
+function probedPorts({ spec }: Pod, probes: (keyof PodContainer & `${string}Probe`)[]): number[] {
+  return spec.containers.flatMap(container =>
+    probes.flatMap(probe => {
+      const { httpGet, tcpSocket, grpc } = container[probe] ?? {}
+      const port = (httpGet ?? tcpSocket ?? grpc)?.port
+      return (typeof port === 'string' ? container.ports?.find(({ name }) => name === port)?.containerPort : port) ?? []
+    }),
+  )
 }

@@ -12,7 +12,7 @@ import type { KubernetesAccess, Target, TargetNode } from '../../../harness/targ
 import { asUnfit, ExitError, exitCodes } from '../../exit.ts'
 import { chooseMembers } from './choose-members.ts'
 import { requireHarmlessLabels } from './client-labels.ts'
-import { apiPortsOf, statusPortsOf } from './control-ports.ts'
+import { apiPortsOf, sparedPortsOf } from './control-ports.ts'
 import { isServiceId } from '../../../harness/target/untested.ts'
 import { untestedServices } from './untested-services.ts'
 
@@ -36,7 +36,7 @@ export async function surveyed<T extends Target & { recognize?: string }>(target
       ...(await identified(written, signal)),
       lacks,
       apiPorts: await apiPortsOf(written, signal),
-      statusPorts: first && statusPortsOf(first, generic, found?.ports ?? []),
+      sparedPorts: first && (await sparedPortsOf(first, generic, found?.ports ?? [], signal)),
     }
     const ofPresets = target.untested?.filter(({ id }) => !isServiceId(id)) ?? []
     return withLacksApplied({

@@ -1,19 +1,15 @@
 // Refuses a member whose pod would not return as it was, or whose worker must not be touched.
 import { networkInterfaces } from 'node:os'
 import type { WhyNot } from '../../fault.ts'
-import { failedAs, kubectlJson } from '../../host/kubectl.ts'
+import { failedAs } from '../../host/kubectl.ts'
 import { membersOf } from '../../kubernetes/members.ts'
 import { controllerOf } from '../../kubernetes/membership.ts'
 import { isReady, type Pod } from '../../kubernetes/objects.ts'
+import { statefulSetOf } from '../../kubernetes/stateful-set.ts'
 import { membersOn, readWorker, type Worker } from '../../kubernetes/workers.ts'
 import { kubernetesOf } from '../../target/target.ts'
 import { referenceTo, runningPod, type OnCluster, type PodReference } from './pods.ts'
 import { requirePromptStop } from './stop-hooks.ts'
-
-interface StatefulSet {
-  spec: { updateStrategy?: { type?: string } }
-  status: { updateRevision?: string }
-}
 
 /** The member's pod. Rejects with the reason if it must not be removed. */
 export async function replaceablePod(node: string, context: OnCluster): Promise<PodReference> {
@@ -63,15 +59,11 @@ export function asHazard(look: (node: string, context: OnCluster) => Promise<unk
   }
 }
 
-async function requireUpToDate({ metadata }: Pod, owner: string, { access, signal }: OnCluster): Promise<void> {
+async function requireUpToDate(pod: Pod, owner: string, { access, signal }: OnCluster): Promise<void> {
+  const { metadata } = pod
   const revision = metadata.labels?.['controller-revision-hash']
   if (revision === undefined) return
-  const cluster = kubernetesOf(access.target)
-  const path = `/apis/apps/v1/namespaces/${cluster.namespace}/statefulsets/${owner}`
-  const set = await kubectlJson<StatefulSet>(cluster, ['get', '--raw', path], { signal }).catch((error: unknown) => {
-    // The right to read it is optional, and another API group may have a kind of that name.
-    if (!failedAs(error, 'forbidden', 'not-found')) throw error
-  })
+  const set = await statefulSetOf(pod, kubernetesOf(access.target), signal)
   if (set?.spec.updateStrategy?.type === 'OnDelete' && set.status.updateRevision !== revision)
     throw new Error(`the StatefulSet ${owner} has a pending update, which removing ${metadata.name} would roll out`)
 }

@@ -77,6 +77,7 @@ export function fakeKubectl(first: Pod[] = ['db-0', 'db-1', 'db-2'].map(name => 
   list()
   for (const kind of ['services', 'endpointslices']) on(`get ${kind}`, { json: { items: [] } })
   on('config view', { stdout: 'https://192.0.2.1:6443' })
+  on('/statefulsets/db$', { json: { metadata: {} } })
   on('get --raw /api$', { json: {} })
   on('/namespaces/db$', { json: { metadata: { uid: 'uid-db' } } })
   on('get --raw */pods?', { script: 'cat "$here/pods"' })

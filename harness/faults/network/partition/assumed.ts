@@ -4,7 +4,7 @@ import { firstPriority, type Link, type PartitionScope, type Plan } from './surv
 
 /** The survey before the fault also finds unlisted links, and the peers' MAC addresses and virtual IPs. */
 export function assumedLinks(
-  { from, peers, serverPorts, statusPorts }: PartitionScope,
+  { from, peers, serverPorts, allTcpExcept }: PartitionScope,
   node: string,
   { nodes }: Target,
 ): Plan {
@@ -25,7 +25,7 @@ export function assumedLinks(
     links: links.length > 0 ? links : [{ device: 'DEVICE', ours: true }],
     ssh: { harness: 'TEST_HOST', own: session || 'ADDRESS', ports, nextHop: 'NEXT_HOP' },
     ...(peers && {
-      peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'], serverPorts, statusPorts },
+      peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'], serverPorts, allTcpExcept },
     }),
     answering: [],
   }

@@ -51,7 +51,6 @@ export function ruleset(cut: Cut): string {
 /** The expressions that match the IP packets from the peers, or those to them. */
 export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
   const byPort = (peers.serverPorts ?? []).map(port => `tcp ${way === 'in' ? 'sport' : 'dport'} ${port}`)
-  const byOwnPort = (peers.statusPorts ?? []).map(port => `tcp ${way === 'in' ? 'dport' : 'sport'} ${port}`)
   const byAddress = (['ip', 'ip6'] as const).flatMap(ip => {
     const there = `${ip} ${way === 'in' ? 'saddr' : 'daddr'}`
     const fixed = byFamily(peers.addresses)[ip]
@@ -63,7 +62,17 @@ export function peerMatches(peers: PeerSelection, way: 'in' | 'out'): string[] {
         : []),
     ]
   })
-  return [...byAddress, ...byPort, ...byOwnPort]
+  return [...byAddress, ...byPort, ...otherTcpMatches(peers, way)]
+}
+
+function otherTcpMatches({ allTcpExcept }: PeerSelection, way: 'in' | 'out'): string[] {
+  if (!allTcpExcept) return []
+  const [there, ownPort] = way === 'in' ? ['saddr', 'dport'] : ['daddr', 'sport']
+  return (['ip', 'ip6'] as const).map(ip => {
+    const spared = byFamily(allTcpExcept.addresses)[ip]
+    const hosts = spared.length > 0 ? `${ip} ${there} != ${set(spared)}` : `meta protocol ${ip}`
+    return `${hosts} tcp ${ownPort} != ${set(allTcpExcept.ports.map(String))}`
+  })
 }
 
 function droppingChain({ plan }: Cut, way: 'in' | 'out', card: Card, index: number): string {

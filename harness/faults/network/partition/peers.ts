@@ -36,8 +36,8 @@ export interface PeerSelection {
   spared?: string[]
   /** TCP ports of servers that count as peers, whatever their address */
   serverPorts?: number[]
-  /** TCP ports of a pod whose callers count as peers, whatever their address */
-  statusPorts?: number[]
+  /** All TCP traffic of a pod counts as that of peers, except at these ports of its own, and with these addresses. */
+  allTcpExcept?: { ports: number[]; addresses: string[] }
 }
 
 /** What the node has too, such as the address of docker0 or VRRP's MAC address, does not identify a peer. */
@@ -53,9 +53,7 @@ export async function inspectPeer(peer: TargetNode, own: NodeAddresses, context:
     paths.some(({ peer }) => peer.address === one.address) ||
     besides(one, own.main).length >= besides(one, found.main).length
   const fixed = [
-    ...Object.values(peer.addresses).map(normalized),
-    // The worker translates a Service's address, so the pod sees that one in its packets.
-    ...(peer.pod?.aliases ?? []).filter(alias => isIP(alias)),
+    ...listedAddresses(peer),
     ...main.filter(stays).map(({ address }) => address),
     ...found.linkLocal.filter(identifies),
   ]
@@ -66,6 +64,11 @@ export async function inspectPeer(peer: TargetNode, own: NodeAddresses, context:
     macs: found.macs.filter(mac => !own.topology.hasMac(mac)),
     paths,
   }
+}
+
+/** The worker translates a Service's address, so a pod sees that one in its packets. */
+export function listedAddresses({ addresses, pod }: TargetNode): string[] {
+  return [...Object.values(addresses).map(normalized), ...(pod?.aliases ?? []).filter(alias => isIP(alias))]
 }
 
 /** `areAll`: the node has no other peers. */

@@ -21,7 +21,7 @@ export interface PartitionScope {
   from?: string[]
   peers?: string[]
   serverPorts?: PeerSelection['serverPorts']
-  statusPorts?: PeerSelection['statusPorts']
+  allTcpExcept?: PeerSelection['allTcpExcept']
 }
 
 export interface Plan {
@@ -65,7 +65,7 @@ export interface Link {
  * peer answers may be unplugged, so it is `known` only with `keepSilent`.
  */
 export async function survey(
-  { from, peers, serverPorts, statusPorts }: PartitionScope,
+  { from, peers, serverPorts, allTcpExcept }: PartitionScope,
   node: string,
   context: FaultContext,
   { keepSilent = false }: { keepSilent?: boolean } = {},
@@ -144,7 +144,7 @@ export async function survey(
       peers: {
         ...selectPeers(inspected, addresses, { areAll: others.length === access.target.nodes.length - 1 }),
         serverPorts,
-        statusPorts,
+        allTcpExcept,
       },
     }),
     answering: candidates.filter(({ address }) => answered.includes(address)),

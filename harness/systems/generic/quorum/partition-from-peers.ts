@@ -2,28 +2,38 @@
 import { nameOf, type NodeLike } from '../../../cluster.ts'
 import type { Fault } from '../../../fault.ts'
 import { isolate } from '../../../faults/network/isolate.ts'
+import { listedAddresses } from '../../../faults/network/partition/peers.ts'
 import { message } from '../../../message.ts'
 import { dropFromPeer } from '../faults/drop-from-peer.ts'
 import type { GenericTarget } from '../target.ts'
 
 /** That of its Service, and its usual own. Presets do not list them: a machine may be managed through port 443. */
 const apiServerPorts = [443, 6443]
+/** Linkerd and Istio's ambient mode deliver a client's connection at these ports. */
+const meshPorts = [4143, 15008]
 
 export function partitionFromPeers(
   node: NodeLike,
   peers: NodeLike[],
-  { lockServicePorts, kubernetes }: Pick<GenericTarget, 'lockServicePorts' | 'kubernetes'>,
+  target: Partial<Pick<GenericTarget, 'lockServicePorts' | 'kubernetes' | 'nodes'>>,
 ): Fault[] {
-  const statusPorts = kubernetes?.statusPorts
+  const { lockServicePorts, kubernetes, nodes = [] } = target
   const apiPorts = kubernetes ? [...apiServerPorts, ...(kubernetes.apiPorts ?? [])] : []
-  const serverPorts = (lockServicePorts ?? statusPorts) && [...new Set([...(lockServicePorts ?? []), ...apiPorts])]
-  const ports = [...(serverPorts ?? []), ...(statusPorts ?? [])]
+  const serverPorts = lockServicePorts && [...new Set([...lockServicePorts, ...apiPorts])]
+  const ownSide = nodes.filter(({ name }) => !peers.map(nameOf).includes(name))
+  const spared = kubernetes?.sparedPorts
+  const allTcpExcept = spared && { ports: [...spared, ...meshPorts], addresses: ownSide.flatMap(listedAddresses) }
+  const ports = spared ? `≠ ${spared.join('/')}` : serverPorts?.join('/')
   const isolation = isolate(node, { peers, direction: 'in' })
-  const lost = [...peers.map(nameOf), ...(ports.length > 0 ? [`TCP ${ports.join('/')}`] : [])].join(', ')
+  const lost = [...peers.map(nameOf), ...(ports ? [`TCP ${ports}`] : [])].join(', ')
   return [
     {
       ...isolation,
-      parameters: { ...isolation.parameters, ...(serverPorts && { serverPorts }), ...(statusPorts && { statusPorts }) },
+      parameters: {
+        ...isolation.parameters,
+        ...(serverPorts && { serverPorts }),
+        ...(allTcpExcept && { allTcpExcept }),
+      },
       title: message('fault.drop-packets-from-node', 'drop packets from {lost} to {node}', {
         node: nameOf(node),
         lost,

@@ -217,14 +217,25 @@ test.for([
 })
 
 test.for([
-  ['StatefulSet', 8000, 'db-1'],
-  ['Cluster', 8000, 'db-1, TCP 443/6443/8443/8000'],
-  ['Cluster', 5432, 'db-1, TCP 443/6443/8443'],
-] as const)('the pod of a %s, with a probe on port %d, is cut off from %s', async ([kind, port, lost]) => {
-  const { file, on, put } = cluster({ extends: 'postgres' })
+  ['postgres', ['StatefulSet'], 8000, 'db-1'],
+  ['patroni', ['StatefulSet'], 8000, 'db-1, TCP 2181/2379/8500/443/6443/8443'],
+  ['postgres', ['StatefulSet', 'Cluster'], 8000, 'db-1, TCP ≠ 5432/8000/9000'],
+  ['postgres', ['Cluster'], 8000, 'db-1, TCP ≠ 5432/9000'],
+  ['postgres', ['Cluster'], 9000, 'db-1, TCP ≠ 5432'],
+  ['postgres', ['Cluster'], 5432, 'db-1, TCP ≠ 5432/9000'],
+] as const)('%s, owned by %j and ready at port %d, loses %s', async ([preset, [kind, ...above], port, lost]) => {
+  const { file, on, put } = cluster({ extends: preset })
+  on('/statefulsets/db$', { json: { metadata: { ownerReferences: above.map(owner => ({ kind: owner })) } } })
   on('/api$', { json: { serverAddressByClientCIDRs: [{ serverAddress: '192.0.2.1:8443' }] } })
   const metadata = { ownerReferences: [{ kind, name: 'db', uid: 'db', controller: true }] }
-  const containers = [{ name: 'db', image: 'postgres', readinessProbe: { httpGet: { port } } }]
+  const containers = [
+    {
+      name: 'db',
+      image: 'postgres',
+      readinessProbe: { httpGet: { port } },
+      livenessProbe: { tcpSocket: { port: 9000 } },
+    },
+  ]
   for (const name of ['db-0', 'db-1']) put(fakePod(name, { metadata, spec: { containers } }))
   const [{ title }] = partitionFromPeers('db-0', ['db-1'], await surveyed(readTargetFile(file)))
   expect(title).toBe(`drop packets from ${lost} to db-0`)

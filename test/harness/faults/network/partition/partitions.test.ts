@@ -5,6 +5,7 @@ import { isolate, isolateKind } from '../../../../../harness/faults/network/isol
 import { linkDown, linkDownKind } from '../../../../../harness/faults/network/link-down.ts'
 import { Leases } from '../../../../../harness/leases/lease.ts'
 import { partitionFromPeers } from '../../../../../harness/systems/generic/quorum/partition-from-peers.ts'
+import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import type { MemoryCluster } from '../../../../memory-cluster.ts'
 import { runFiles } from '../../../../run-files.ts'
 import { faultContract } from '../../contract.ts'
@@ -46,13 +47,18 @@ for (const tool of ['nft', 'iptables'] as const) {
       )
     })
 
+    const knock = async (cluster: ReturnType<typeof access>, from: string, to: string) =>
+      (await cluster.root(from).run(`timeout 1 bash --norc -c 'echo > /dev/tcp/${to}'`)).code
+    const [refused, silent] = [1, 124]
+
     test('a node loses its lock service with its peers, but neither its clients nor other servers', async () => {
       const cluster = access()
-      const knock = async (from: string, to: string) =>
-        (await cluster.root(from).run(`timeout 1 bash --norc -c 'echo > /dev/tcp/${to}'`)).code
       const observe = () =>
-        Promise.all([knock(node, '10.10.1.1/2379'), knock(node, '10.10.1.1/443'), knock('harness', '10.10.1.5/2379')])
-      const [refused, silent] = [1, 124]
+        Promise.all([
+          knock(cluster, node, '10.10.1.1/2379'),
+          knock(cluster, node, '10.10.1.1/443'),
+          knock(cluster, 'harness', '10.10.1.5/2379'),
+        ])
       const [fault] = partitionFromPeers(node, [peer], { lockServicePorts: [2379] })
       {
         await using _cut = await new Leases({ access: cluster, ...runFiles(), kinds }).inject(fault!)
@@ -60,6 +66,31 @@ for (const tool of ['nft', 'iptables'] as const) {
       }
       expect(await observe()).toEqual([refused, refused, refused])
     })
+
+    // Pods always have nft.
+    if (tool === 'nft')
+      test.for([
+        ['a host', [], [silent, silent, refused]],
+        [
+          'a node on its own side',
+          [{ name: 'other', addresses: { public: '10.10.1.1' } }],
+          [refused, refused, refused],
+        ],
+      ] as const)(
+        "an operator's pod keeps its clients' port, and any other only for its own side: %s",
+        async ([, nodes, codes]) => {
+          const cluster = access()
+          const target = { nodes, kubernetes: { sparedPorts: [5432] } } as unknown as GenericTarget
+          const [fault] = partitionFromPeers(node, [peer], target)
+          await using _cut = await new Leases({ access: cluster, ...runFiles(), kinds }).inject(fault!)
+          const knocks = [
+            knock(cluster, node, '10.10.1.1/7443'),
+            knock(cluster, 'harness', '10.10.1.5/8000'),
+            knock(cluster, 'harness', '10.10.1.5/5432'),
+          ]
+          expect(await Promise.all(knocks)).toEqual(codes)
+        },
+      )
 
     // Whatever cuts elsewhere.
     if (tool === 'iptables')
