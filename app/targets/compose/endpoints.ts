@@ -26,8 +26,11 @@ export function proxyEndpoint(endpoints: Endpoints, others: Service[]): Endpoint
   const [proxy, ...rivals] = others.filter(isProxy)
   if (!proxy || rivals.length > 0) return {}
   const [port, ...more] = likelyPorts(proxy, endpoints)
-  // With another server in the project, it may be in front of that one.
-  const isOnlyChoice = more.length === 0 && others.filter(isServer).length === 1
+  // With another server in the project, it may be in front of that one, unless it depends only on the nodes.
+  const servers = others.filter(isServer)
+  const awaited = others.filter(({ name }) => proxy.dependsOn.includes(name))
+  const needsOnlyNodes = proxy.dependsOn.length > awaited.length && !awaited.some(isServer)
+  const isOnlyChoice = more.length === 0 && (servers.length === 1 || needsOnlyNodes)
   const isCertain = port !== undefined && (port === onEachNode(endpoints)?.port || isOnlyChoice)
   return isCertain ? { main: `tcp://${proxy.name}:${port}` } : {}
 }

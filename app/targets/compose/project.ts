@@ -19,6 +19,7 @@ export interface Service {
   command: string
   environment: Record<string, unknown>
   replicas: number
+  dependsOn: string[]
   /** another service waits until it has exited */
   isAwaited: boolean
   /** where it has volumes of its own that start empty */
@@ -106,6 +107,7 @@ export function servicesIn(config: string, folder: string): Service[] {
       ports: portsOf(rest),
       hosts: [name, ...otherHostsOf(rest)],
       sharesNetwork: /^(?:host$|service:|container:)/.test(rest.network_mode ?? ''),
+      dependsOn: Object.keys(rest.depends_on ?? {}),
       isAwaited: started.some(([, other]) => other.depends_on?.[name]?.condition === 'service_completed_successfully'),
     }))
     .filter(({ replicas }) => replicas > 0)

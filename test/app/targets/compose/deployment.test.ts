@@ -89,6 +89,9 @@ test('each node is probed at the port in its command', () => {
 
 const advice = (port: string, more = '') =>
   `not checked: service/haproxy (if clients use this proxy, add \`endpoints: { proxy: 'tcp://haproxy:${port}' }\`${more})`
+const needing = (...names: string[]) => ({
+  haproxy: { ...haproxy(3000).haproxy, depends_on: Object.fromEntries(names.map(name => [name, {}])) },
+})
 const web = { image: 'web' }
 const ofWeb = 'not checked: service/web (neither a node nor an endpoint)'
 
@@ -99,6 +102,8 @@ test.for<[string, object, string[], string?]>([
   ['two ports', haproxy('6000-6001:6000-6001'), [advice('6000', ', or port 6001')]],
   ['only statistics', haproxy('8404:8404', '53:53/udp'), [advice('PORT')]],
   ['another server', { ...haproxy(3000), web }, [advice('3000'), ofWeb]],
+  ['it needs only nodes', { ...needing('db1', 'db2'), web }, ['tcp://haproxy:3000', ofWeb]],
+  ['it needs the other server too', { ...needing('db1', 'web'), web }, [advice('3000'), ofWeb]],
   ["the user's endpoint", haproxy(5000), [], "endpoints: { sql: 'tcp://haproxy:5002' }"],
   ['its published port', haproxy('6000:5000'), [], "endpoints: { sql: 'tcp://localhost:6000' }"],
   ['ruled out', haproxy(5000), ['not checked: service/haproxy (unused)'], 'notApplicable: { service/haproxy: unused }'],
