@@ -11,6 +11,14 @@ export type Partitions = Map<string, Faults>
 
 const partitionKinds = ['isolate', storedId('fault', 'drop-from-peer')]
 
+/** A phase gets no line while another part is in one of these. One part can finish before the next has begun. */
+const silencedBy: Record<FaultEvent['phase'], FaultEvent['phase'][]> = {
+  requested: ['requested'],
+  proven: ['requested'],
+  healed: ['healed', 'proven-healed'],
+  'proven-healed': ['proven', 'healed'],
+}
+
 /** Applies the event, and returns what to print for it. */
 export function faultLine(
   { faults, partitions }: { faults: Faults; partitions: Partitions },
@@ -31,9 +39,7 @@ export function faultLine(
 function partitionTitle(partitions: Partitions, id: string, fault: OpenFault): string | undefined {
   const parts: Faults = partitions.get(fault.blow) ?? new Map()
   partitions.set(fault.blow, parts.set(id, fault))
-  const change = fault.phase === 'requested' || fault.phase === 'proven' ? 'requested' : 'healed'
-  if ([...parts.values()].some(part => part !== fault && part.phase === change)) return undefined
-  if (fault.phase === change) return fault.title
+  if ([...parts.values()].some(part => part !== fault && silencedBy[fault.phase].includes(part.phase))) return undefined
   const [first = fault, ...others] = [...parts.values()].filter(({ phase }) => phase === fault.phase)
   return others.length === 0 ? first.title : `${first.title}, and ${count(others.length, 'more rule')}`
 }

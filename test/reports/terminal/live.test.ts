@@ -258,7 +258,8 @@ test('a partition has one line for each phase, and the new primary is named', ()
   const events = [
     [roles(0, 'a'), parts(1000, 'requested'), parts(2000, 'proven')],
     [roles(3000, 'a'), roles(4000, 'b'), roles(5000, 'b')],
-    [parts(6000, 'healed'), parts(7000, 'proven-healed'), ended],
+    parts(6000, 'healed').map((healed, index) => [healed, parts(7000, 'proven-healed')[index]]),
+    [ended],
   ].flat(2) as HistoryEvent[]
   const state = emptyState()
   expect(events.flatMap(event => take(state, event, generic, unpainted))).toEqual([
