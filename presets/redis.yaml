@@ -58,7 +58,10 @@ onNodes:
       password=${REDISCLI_AUTH:-${REDIS_PASSWORD:-${REDIS_PASSWORD_FILE:+$(cat "$REDIS_PASSWORD_FILE")}}}
       password=${password:-$own_password}
       port=${REDIS_PORT_NUMBER:-${own_port:-6379}}
-      sentinel_ports=${REDIS_SENTINEL_PORT_NUMBER:-${HAYWIRE_MEMO:-26379}}
+      read -r last_sentinel last_name last_ports <<END
+      $HAYWIRE_MEMO
+      END
+      sentinel_ports=${REDIS_SENTINEL_PORT_NUMBER:-${last_ports:-26379}}
       sentinel_port=${sentinel_ports%% *}
 
       # cli SECONDS HOST PORT [WORD...] sends the words, or else the commands on its input. SECONDS may be empty.
@@ -97,7 +100,7 @@ onNodes:
       # Each argument is a command. On its input, the client goes on if the Sentinel needs no password.
       on_sentinel() {
         printf '%s\n' "$@" |
-          password=${REDIS_SENTINEL_PASSWORD:-$password} cli 4 "$sentinel" "$sentinel_port" 2>/dev/null
+          password=${REDIS_SENTINEL_PASSWORD:-$password} cli "${patience:-4}" "$sentinel" "$sentinel_port" 2>/dev/null
       }
 
       # split_server HOST[:PORT] sets $server_host and $server_port.
@@ -179,12 +182,20 @@ onNodes:
           take_answer "$(first_answer ask_sentinels_of "$1")"
       }
 
+      # Asking all Sentinels takes up to 25 processes, which is too much for each write.
+      try_last_sentinel() {
+        [ -n "$last_name" ] || return
+        take_answer "$(patience=0.5 REDIS_MASTER_SET=${REDIS_MASTER_SET:-$last_name} ask_sentinel "$last_sentinel")"
+      }
+
       # find_sentinel SERVER... sets the variables of take_answer.
       find_sentinel() {
-        try_sentinels "$*" && return
-        sentinel_ports=$(first_answer announced_ports "$*")
-        try_sentinels "$*" || fail 'No Sentinel with quorum names a master'
-        [ -z "${HAYWIRE_MEMO+set}" ] || echo "HAYWIRE_MEMO=$sentinel_ports" >&2
+        try_last_sentinel && return
+        if ! try_sentinels "$*"; then
+          sentinel_ports=$(first_answer announced_ports "$*")
+          try_sentinels "$*" || fail 'No Sentinel with quorum names a master'
+        fi
+        [ -z "${HAYWIRE_MEMO+set}" ] || echo "HAYWIRE_MEMO=$sentinel $name $sentinel_ports" >&2
       }
 
       require_all_sentinels() {
