@@ -7,6 +7,8 @@ const presetKeys = [
   'extends',
   'system',
   'recognize',
+  'presetLimits',
+  'storesData',
   'doors',
   'onNodes',
   'onWitnesses',
