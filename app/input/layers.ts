@@ -43,3 +43,8 @@ export function layered(base: Content, over: Content, replaces: (path: string[],
 export function locatedIn(content: Content, mistake: Mistake): Mistake {
   return { ...mistake, line: mistake.line ?? content.lineOf(mistake.path), file: content.fileOf?.(mistake.path) ?? '' }
 }
+
+/** The index of the layer that has the last word on a key, or -1. Each layer overrides those after it. */
+export function depthOf(key: string[], layers: Content[]): number {
+  return layers.findIndex(({ value }) => valueAt(value, key) !== undefined)
+}

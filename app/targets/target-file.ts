@@ -129,7 +129,7 @@ function readChain(
   const candidates = candidatesIn(content, format)
   return 'mistakes' in candidates
     ? candidates
-    : { value: { ...withoutChangedLimits(read.value), ...inheritedIn(content, chain) }, directories: candidates.value }
+    : { value: { ...withoutChangedLimits(read.value), ...inheritedIn(content) }, directories: candidates.value }
 }
 
 /** The keys of a target file and its presets, with their current names. They are not validated. */
@@ -137,7 +137,7 @@ export function mergedKeysOf(bytes: Uint8Array, path: string): Record<string, un
   const chain = chainOf({ path, source: parseSource(bytes, path) })
   const format = formatFor(chain)
   const merged = mergedContentOf(chain, format)
-  const { untested: _, ...inherited } = inheritedIn(merged, chain)
+  const { untested: _, ...inherited } = inheritedIn(merged)
   return Object(withCurrentNames({ ...Object(merged.value), ...inherited }, format.aliases))
 }
 

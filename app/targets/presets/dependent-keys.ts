@@ -4,10 +4,9 @@ import { namesContainers } from '../../../harness/systems/generic/container-sche
 import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
 import type { UntestedPart } from '../../../harness/target/untested.ts'
 import type { Content } from '../../input/content.ts'
-import { isKeys } from '../../input/layers.ts'
+import { depthOf, isKeys } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
 import { shippedPaths } from './shipped.ts'
-import { depthOf } from './unusable.ts'
 
 interface DependentKey {
   preset: string

@@ -2,9 +2,8 @@
 import type { LimitValues } from '../../../harness/history/history.ts'
 import { interruptionLimits } from '../../../harness/scenario/preset-limits.ts'
 import type { Target } from '../../../harness/target/target.ts'
-import type { Content } from '../../input/content.ts'
+import { depthOf } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
-import type { Chain } from './chain.ts'
 import type { Merged } from './unusable.ts'
 
 const clientKeys = [
@@ -13,9 +12,9 @@ const clientKeys = [
   ['workload', 'module'],
 ]
 
-export function inheritedIn(merged: Merged, chain: Chain): Pick<Target, 'presetLimits' | 'storesData' | 'untested'> {
+export function inheritedIn(merged: Merged): Pick<Target, 'presetLimits' | 'storesData' | 'untested'> {
   const { untested = [] } = merged
-  const presetLimits = presetLimitsIn(merged, chain)
+  const presetLimits = presetLimitsIn(merged)
   const storesData = clientKeys.some(key => valueAt(merged.value, key) !== undefined && merged.fileOf?.(key))
   return {
     ...(Object.keys(presetLimits).length > 0 && { presetLimits }),
@@ -25,11 +24,13 @@ export function inheritedIn(merged: Merged, chain: Chain): Pick<Target, 'presetL
 }
 
 /** A file that sets `outage` over the limits of the preset that it extends speaks for the user. */
-function presetLimitsIn(merged: Content, chain: Chain): LimitValues {
-  const limits: LimitValues = Object(valueAt(merged.value, ['bounds']))
-  const depthOf = (name: string): number => chain.findIndex(({ path }) => path === merged.fileOf?.(['bounds', name]))
-  const isOutageOwn = interruptionLimits.some(name => name in limits && depthOf(name) > depthOf('outageMs'))
+function presetLimitsIn({ value, layers }: Merged): LimitValues {
+  const limits: LimitValues = Object(valueAt(value, ['bounds']))
+  const ofOutage = depthOf(['bounds', 'outageMs'], layers)
+  const isOutageOwn = interruptionLimits.some(name => name in limits && depthOf(['bounds', name], layers) > ofOutage)
   return Object.fromEntries(
-    Object.entries(limits).filter(([name]) => depthOf(name) > 0 && !(name === 'outageMs' && isOutageOwn)),
+    Object.entries(limits).filter(
+      ([name]) => depthOf(['bounds', name], layers) > 0 && !(name === 'outageMs' && isOutageOwn),
+    ),
   )
 }

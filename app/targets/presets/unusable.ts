@@ -6,7 +6,7 @@ import { replacedByModule } from '../../../harness/systems/generic/registers/sch
 import type { UntestedPart } from '../../../harness/target/untested.ts'
 import { registerChecks } from '../../../harness/workload/register-ops.ts'
 import type { Content } from '../../input/content.ts'
-import { isKeys, type Keys } from '../../input/layers.ts'
+import { depthOf, isKeys, type Keys } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
 
 export interface Merged extends Content {
@@ -81,11 +81,6 @@ export function dropOutdatedWriteEach({ onThisHost }: Keys, layers: Content[]): 
   if (!isKeys(onThisHost)) return
   const ofWrite = onThisHost.write === undefined ? 0 : depthOf(['onThisHost', 'write'], layers)
   if (depthOf(['onThisHost', 'writeEach'], layers) > ofWrite) delete onThisHost.writeEach
-}
-
-/** The index of the layer that has the last word on a key, or -1. The target file is the first. */
-export function depthOf(key: string[], layers: Content[]): number {
-  return layers.findIndex(({ value }) => valueAt(value, key) !== undefined)
 }
 
 /** A preset with `replicatesFrom` shows that the software replicates, so a result must say what it did not check. */
