@@ -6,6 +6,8 @@ export interface UntestedPart {
   why: string
   /** there is nothing to test, so `--strict` accepts it */
   notApplicable?: true | undefined
+  /** set if it decides on failovers, so that a partitioned node must lose it; empty until Haywire has attached */
+  voterAddresses?: string[] | undefined
 }
 
 interface Deployment {
@@ -30,6 +32,10 @@ export function untestedIn({ untested = [], notApplicable = {} }: Deployment = {
   })
 }
 
+export function voterAddressesIn(parts: UntestedPart[]): string[] {
+  return parts.flatMap(({ voterAddresses = [] }) => voterAddresses)
+}
+
 /** One line for each reason. */
 export function untestedLines(parts: UntestedPart[]): string[] {
   return [...Map.groupBy(parts, ({ why }) => why)].map(
@@ -39,7 +45,9 @@ export function untestedLines(parts: UntestedPart[]): string[] {
 
 /** Follows a sentence which says that no node took over. Empty if no service was left out. */
 export function sayPossibleVoters(deployment?: Deployment): string {
-  const ids = untestedIn(deployment).flatMap(({ id, notApplicable }) => (notApplicable ? [] : id))
+  const ids = untestedIn(deployment).flatMap(({ id, notApplicable, voterAddresses }) =>
+    notApplicable || voterAddresses?.length ? [] : id,
+  )
   if (ids.length === 0) return ''
   return `. Partitions leave out ${ids.join(', ')}; if one decides on failovers, list it with \`role: witness\``
 }

@@ -9,7 +9,7 @@ import { leadsTo, likelyPorts, proxyEndpoint, withOwnPorts, type Endpoints } fro
 import { chosenNodes, composeFileOf } from './nodes.ts'
 import { servicesIfReadable, servicesOf, type Service } from './project.ts'
 import { isProxy, isServer } from './traits.ts'
-import { witnessesAmong } from './witnesses.ts'
+import { witnessesAmong, witnessesOf } from './witnesses.ts'
 
 export interface Deployment {
   /** the keys of the target file that the project completes */
@@ -67,11 +67,13 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
   const mayProbe = !written.activeActive || written.workload !== undefined
   const addsProxy = own.length === 0 && inherited.length > 0 && mayProbe
   const entrances = addsProxy ? proxyEndpoint(ofPreset, wanted) : Object.fromEntries(own)
-  const doors = { ...written.doors, ...withOwnPorts(ofPreset, dataServices(nodes, services)), ...entrances }
+  const members = dataServices(nodes, services)
+  const doors = { ...written.doors, ...withOwnPorts(ofPreset, members), ...entrances }
 
+  const voters = witnessesOf([...members.values()], witnesses).filter(({ sharesNetwork }) => !sharesNetwork)
   const untested = others
-    .filter(other => !leadsTo(entrances, other))
-    .map(other => (witnesses.includes(other) && !other.sharesNetwork ? asUnlisted(other) : asUntested(other, doors)))
+    .filter(other => voters.includes(other) || !leadsTo(entrances, other))
+    .map(other => (voters.includes(other) ? asUnlisted(other) : asUntested(other, doors)))
   return { keys: { nodes, doors }, services, isChosen: !written.nodes, untested }
 }
 
@@ -90,7 +92,8 @@ function dataServices(nodes: Node[], services: Service[]): Map<string, Service> 
 }
 
 function asUnlisted({ name }: Service): UntestedPart {
-  return { id: serviceId(name), why: 'if it decides on failovers, list it in `nodes` with `role: witness`' }
+  const why = 'a partitioned node loses it, but no fault hits it unless `nodes` lists it with `role: witness`'
+  return { id: serviceId(name), why, voterAddresses: [] }
 }
 
 function asUntested(service: Service, endpoints: Endpoints): UntestedPart {

@@ -6,7 +6,7 @@ import { serviceId, type UntestedPart } from '../../../harness/target/untested.t
 import { withoutRole } from '../compose/deployment.ts'
 import { leadsTo } from '../compose/endpoints.ts'
 
-/** The target's untested parts, with those among the engine's running containers. */
+/** The target's untested parts, with those among the engine's running containers, and the addresses of voters. */
 export function untestedAmong(
   running: Container[],
   { nodes = [], doors = {}, hostNames = {}, untested = [] }: Partial<GenericTarget>,
@@ -14,9 +14,13 @@ export function untestedAmong(
   const members = nodes.flatMap(node => attachedContainerOf(node)?.id ?? [])
   const namesOf = (addresses: string[]): string[] =>
     Object.keys(hostNames).filter(name => hostNames[name]?.some(one => addresses.includes(one)))
-  const ids = neighboursOf(members, running)
+  const neighbours = neighboursOf(members, running)
+  const addressesOf = (id: string): string[] =>
+    neighbours.flatMap(({ name, addresses }) => (serviceId(name) === id ? addresses : []))
+  const known = untested.map(part => (part.voterAddresses ? { ...part, voterAddresses: addressesOf(part.id) } : part))
+  const ids = neighbours
     .filter(({ addresses, ports }) => !leadsTo(doors, { hosts: [...addresses, ...namesOf(addresses)], ports }))
     .map(({ name }) => serviceId(name))
     .filter(id => !untested.some(part => part.id === id))
-  return [...untested, ...[...new Set(ids)].sort().map(id => ({ id, why: withoutRole }))]
+  return [...known, ...[...new Set(ids)].sort().map(id => ({ id, why: withoutRole }))]
 }

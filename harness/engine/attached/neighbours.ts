@@ -19,7 +19,9 @@ export function neighboursOf(nodes: string[], running: Container[]): Neighbour[]
     .filter(one => !members.includes(one) && members.some(member => belongsTo(one, member)))
     .map(one => ({
       name: serviceOf({ Labels: { ...one.Labels } }) || (one.Names[0]?.slice(1) ?? one.Id),
-      addresses: Object.values(one.NetworkSettings.Networks).flatMap(({ IPAddress }) => IPAddress || []),
+      addresses: Object.values(one.NetworkSettings.Networks).flatMap(({ IPAddress, GlobalIPv6Address }) =>
+        [IPAddress, GlobalIPv6Address].filter(Boolean),
+      ),
       ports: (one.Ports ?? []).map(({ PrivatePort, PublicPort }) => ({ own: PrivatePort, published: PublicPort })),
     }))
 }

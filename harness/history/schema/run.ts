@@ -40,7 +40,14 @@ const target = z.object({
     .describe('By the id of a check, why the target file says that it does not apply.'),
   nodes: z.array(node),
   untested: z
-    .array(z.object({ id: z.string(), why: z.string(), notApplicable: z.literal(true).optional() }))
+    .array(
+      z.object({
+        id: z.string(),
+        why: z.string(),
+        notApplicable: z.literal(true).optional(),
+        voterAddresses: z.array(z.string()).optional().describe('Set if a partition cuts a node off from it.'),
+      }),
+    )
     .optional()
     .describe('The services of the deployment that are neither nodes nor endpoints.'),
   voters: z.enum(['all', 'witnesses']).optional().describe('Which nodes elect the primary.'),

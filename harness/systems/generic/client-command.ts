@@ -6,12 +6,13 @@ import { clientVariables, forTestHost } from '../../own-commands.ts'
 import { addressOf, hasContainers } from '../../target/target.ts'
 import { withMemo } from './client-memo.ts'
 import { isOnEachNode, nodesWith } from './endpoint.ts'
+import { voterAddressesIn } from '../../target/untested.ts'
 import { bracketed } from '../../text/ip-address.ts'
 import type { GenericTarget } from './target.ts'
 import { relayOf } from '../../kubernetes/clients/relay.ts'
 
 export type ClientSettings = Pick<GenericTarget, 'onThisHost'> &
-  Partial<Pick<GenericTarget, 'nodes' | 'doors' | 'clientContainer' | 'kubernetes'>>
+  Partial<Pick<GenericTarget, 'nodes' | 'doors' | 'clientContainer' | 'kubernetes' | 'untested'>>
 
 type Options = CommandLimits & { env?: Record<string, string> }
 
@@ -22,7 +23,7 @@ export function runAsClient(client: ClientSettings, command: string, options: Op
 }
 
 async function runWhereClientsAre(
-  { onThisHost, nodes = [], doors = {}, clientContainer, kubernetes }: ClientSettings,
+  { onThisHost, nodes = [], doors = {}, clientContainer, kubernetes, untested = [] }: ClientSettings,
   command: string,
   options: Options,
 ): Promise<CommandExit> {
@@ -36,6 +37,7 @@ async function runWhereClientsAre(
     HAYWIRE_WITNESSES: nodes
       .filter(({ role }) => role === 'witness')
       .map(addressOf)
+      .concat(voterAddressesIn(untested))
       .join(' '),
     ...options.env,
   }

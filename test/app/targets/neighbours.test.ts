@@ -26,3 +26,15 @@ test("an endpoint, a helper and another network's container are not named", () =
     { id: 'service/monitor', why: 'neither a node nor an endpoint' },
   ])
 })
+
+test('an unlisted witness gets the addresses of its own container', () => {
+  const running = [container('db', 'lab', 1), container('monitor', 'lab', 2), container('shop', 'lab', 3)]
+  const target = {
+    nodes: [{ container: { id: 'db', socket: '' } }],
+    untested: [{ id: 'service/monitor', voterAddresses: [] }, { id: 'service/shop' }],
+  }
+  expect(untestedAmong(running as never, target as never)).toEqual([
+    { id: 'service/monitor', voterAddresses: ['192.0.2.2'] },
+    { id: 'service/shop' },
+  ])
+})

@@ -79,6 +79,7 @@ test('a client command gets `env` and the addresses of the data nodes and shared
   const { stdout } = await runAsClient(
     {
       nodes: [at('a'), at('b'), { ...at('c'), role: 'witness' }],
+      untested: [{ id: 'service/d', why: '', voterAddresses: ['d'] }],
       doors: {
         sql: { url: 'tcp://vip:5000' },
         each: { url: 'tcp://NODE:1', ports: { b: 2 } },
@@ -89,5 +90,5 @@ test('a client command gets `env` and the addresses of the data nodes and shared
     'echo "$LOGIN, $HAYWIRE_ADDRESSES, $HAYWIRE_ENDPOINTS, $HAYWIRE_SERVERS, $HAYWIRE_WITNESSES"',
     { limitMs: 60_000 },
   )
-  expect(stdout).toBe("it's $secret, a b, vip:5000, a:1 b:2, c\n")
+  expect(stdout).toBe("it's $secret, a b, vip:5000, a:1 b:2, c d\n")
 })

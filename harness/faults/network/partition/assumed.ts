@@ -4,7 +4,7 @@ import { firstPriority, type Link, type PartitionScope, type Plan } from './surv
 
 /** The survey before the fault also finds unlisted links, and the peers' MAC addresses and virtual IPs. */
 export function assumedLinks(
-  { from, peers, serverPorts, allTcpExcept }: PartitionScope,
+  { from, peers, serverAddresses, serverPorts, allTcpExcept }: PartitionScope,
   node: string,
   { nodes }: Target,
 ): Plan {
@@ -19,13 +19,19 @@ export function assumedLinks(
       return { device: deviceOn(network), ours: address === session, known: { network, own: address, peers: there } }
     })
   const addresses = links.flatMap(({ known }) => known?.peers.map(({ address }) => address) ?? [])
+  const servers = serverAddresses?.length === 0 ? ['WITNESS'] : (serverAddresses ?? [])
   const ports = own?.container || own?.pod ? [] : [own?.ssh?.port ?? 22]
   return {
     priority: firstPriority,
     links: links.length > 0 ? links : [{ device: 'DEVICE', ours: true }],
     ssh: { harness: 'TEST_HOST', own: session || 'ADDRESS', ports, nextHop: 'NEXT_HOP' },
     ...(peers && {
-      peers: { addresses: addresses.length > 0 ? addresses : ['PEER'], macs: ['PEER_MAC'], serverPorts, allTcpExcept },
+      peers: {
+        addresses: [...(addresses.length > 0 ? addresses : ['PEER']), ...servers],
+        macs: ['PEER_MAC'],
+        serverPorts,
+        allTcpExcept,
+      },
     }),
     answering: [],
   }

@@ -20,6 +20,8 @@ export type Direction = 'both' | 'in' | 'out'
 export interface PartitionScope {
   from?: string[]
   peers?: string[]
+  /** of servers that count as peers, but are no nodes */
+  serverAddresses?: string[]
   serverPorts?: PeerSelection['serverPorts']
   allTcpExcept?: PeerSelection['allTcpExcept']
 }
@@ -65,7 +67,7 @@ export interface Link {
  * peer answers may be unplugged, so it is `known` only with `keepSilent`.
  */
 export async function survey(
-  { from, peers, serverPorts, allTcpExcept }: PartitionScope,
+  { from, peers, serverAddresses = [], serverPorts, allTcpExcept }: PartitionScope,
   node: string,
   context: FaultContext,
   { keepSilent = false }: { keepSilent?: boolean } = {},
@@ -134,6 +136,7 @@ export async function survey(
   const diskAtRisk = peers || own.pod ? undefined : describeNetworkDisk(seen, node)
   const risksTunnel = tunnel !== undefined && !peers && links.some(({ device }) => !sessionDevices.includes(device))
   const ports = own.ssh ? [...new Set([facts.ssh.port, own.ssh.port, ...(own.root ? [own.root.port] : [])])] : []
+  const selected = selectPeers(inspected, addresses, { areAll: others.length === access.target.nodes.length - 1 })
   return {
     priority: firstPriority - facts.cuts,
     links,
@@ -142,7 +145,8 @@ export async function survey(
     ...(diskAtRisk === undefined ? {} : { diskAtRisk }),
     ...(peers && {
       peers: {
-        ...selectPeers(inspected, addresses, { areAll: others.length === access.target.nodes.length - 1 }),
+        ...selected,
+        addresses: [...selected.addresses, ...serverAddresses],
         serverPorts,
         allTcpExcept,
       },

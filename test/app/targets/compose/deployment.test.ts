@@ -5,6 +5,8 @@ import { join } from 'node:path'
 import { afterAll, beforeEach, expect, test, vi } from 'vitest'
 import { printPlan } from '../../../../app/catalogue/plan.ts'
 import { readTargetText } from '../../../../app/targets/target-file.ts'
+import { isolateKind } from '../../../../harness/faults/network/isolate.ts'
+import { partitionFromPeers } from '../../../../harness/systems/generic/quorum/partition-from-peers.ts'
 import type { GenericTarget } from '../../../../harness/systems/generic/target.ts'
 import { untestedIn, untestedLines } from '../../../../harness/target/untested.ts'
 
@@ -69,9 +71,15 @@ test.for<[string, string, object, string, string?]>([
   expect(voters).toBe(expected.includes('(') ? 'witnesses' : undefined)
 })
 
-test('a witness that the listed nodes omit is named', () => {
+test('a witness that the listed nodes omit is named, and cut off by rules on the partitioned node', () => {
   const target = read('patroni', { ...pair, dcs }, 'nodes: [{ service: db1 }, { service: db2 }]')
   expect(untestedLines(untestedIn(target))).toEqual([expect.stringMatching(/service\/dcs .*`role: witness`/)])
+  const faults = partitionFromPeers('db1', ['db2'], target)
+  expect(faults.map(({ node, title }) => `${node}: ${title}`)).toEqual([
+    'db1: drop packets from db2, service/dcs, TCP 2181/2379/8500 to db1',
+    'db2: drop packets from db1 to db2',
+  ])
+  expect(String(isolateKind.plan(faults[0]?.parameters as never, 'db1', target).do as string[])).toContain('WITNESS }')
 })
 
 test("a target's own `isPrimary` replaces the preset's search for the leader", () => {
