@@ -5,7 +5,14 @@ import { eventually } from '../../time/eventually.ts'
 import type { FaultContext } from '../../fault.ts'
 import type { ProcessIdentity } from '../../host/process-identity.ts'
 import { readUnits, startsAtBoot } from '../../host/systemd-units.ts'
-import { otherInstances, requireTestedUnit, type InstanceAccess, type TopProcess } from './instances.ts'
+import {
+  OnlyOtherInstance,
+  otherInstances,
+  requireTestedInstance,
+  requireTestedUnit,
+  type InstanceAccess,
+  type TopProcess,
+} from './instances.ts'
 import { asRoot, type NodeAccess } from '../on-node.ts'
 
 export interface SystemdUnit {
@@ -126,18 +133,25 @@ async function instanceUnderTest(
   context: InstanceAccess,
 ): Promise<{ service: Service; processes: SeenProcess[] }> {
   const all = safeToSignal(service, found, node)
+  const requireTested = (name: string, processes: TopProcess[]): Promise<void> => {
+    const findOn = async (peer: string, brief: NodeAccess): Promise<TopProcess[]> =>
+      (await matching({ ...service, names: [name] }, peer, brief)).tops
+    return requireTestedInstance({ name, processes, findOn }, node, context)
+  }
   if (service.unit) {
-    await requireTestedUnit(service.unit.id, found.tops, node, context)
+    const { id } = service.unit
+    await requireTestedUnit(id, found.tops, node, context)
+    await requireTested(
+      sayService(service),
+      found.tops.filter(({ unit }) => unit === id),
+    )
     return { service, processes: all }
   }
   const spared: TopProcess[] = []
   for (const name of service.names) {
-    const others = await otherInstances(
-      name,
-      found.tops.filter(top => isCalled(top, name)),
-      node,
-      context,
-    )
+    const tops = found.tops.filter(top => isCalled(top, name))
+    const others = await otherInstances(name, tops, node, context)
+    if (others.length === 0) await requireTested(name, tops)
     spared.push(...others.map(({ pid, startTime, unit }) => ({ pid, startTime, unit })))
   }
   const tested = found.tops.filter(top => !spared.some(({ pid }) => pid === top.pid))
@@ -159,6 +173,18 @@ export async function signalTargets(
   const service = await findService(wanted, node, context)
   const found = await matching(service, node, context)
   return found.processes.length === 0 ? undefined : instanceUnderTest(service, found, node, context)
+}
+
+/** Whether the program runs only as an unrelated instance, as on a cold standby. A fault reports any other error. */
+export function runsOnlyOtherInstance(
+  wanted: Pick<Service, 'names' | 'argument'>,
+  node: string,
+  context: InstanceAccess,
+): Promise<boolean> {
+  return signalTargets(wanted, node, context).then(
+    () => false,
+    (error: unknown) => error instanceof OnlyOtherInstance,
+  )
 }
 
 /** The faults that apply to it: a unit can be stopped, killed or paused; a plain process only killed or paused. */

@@ -25,7 +25,8 @@ import { smallerSide } from './quorum/smaller-side.ts'
 import { wipeNode } from './quorum/wipe-node.ts'
 import { primariesAmong } from './sampler/primaries.ts'
 import { askedStatus, noAnswer, type Status } from './sampler/status.ts'
-import { onService } from './services.ts'
+import { runsOnlyOtherInstance } from '../../faults/process/processes.ts'
+import { onService, serviceCalled } from './services.ts'
 import type { GenericTarget } from './target.ts'
 import { shutDown } from '../../faults/node/shut-down.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -156,7 +157,10 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   async servicesOn(node: ClusterNode): Promise<readonly string[]> {
     const { dryRun, signal } = this.story
     if (dryRun) return this.services
-    const running = await thoseThatRun(this.services, node.name, { access: this.cluster.access, signal })
+    const context = { access: this.cluster.access, signal }
+    const running: string[] = []
+    for (const service of await thoseThatRun(this.services, node.name, context))
+      if (!(await runsOnlyOtherInstance(serviceCalled(service), node.name, context))) running.push(service)
     if (running.length === 0) throw new Error(`none of \`onNodes.services\` runs on ${node}`)
     return running
   }

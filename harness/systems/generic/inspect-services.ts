@@ -1,6 +1,7 @@
 // What `target check` says about `onNodes.services`: what a kill would hit on each node, or why it would be refused.
 import type { Access } from '../../access.ts'
 import { messageOf } from '../../text/error-text.ts'
+import { OnlyOtherInstance } from '../../faults/process/instances.ts'
 import { IsFirstProcess, signalTargets, whyNotFirstInPod } from '../../faults/process/processes.ts'
 import { nodeOf, shellOn } from '../../own-commands.ts'
 import { dataNodesOf, hasContainers } from '../../target/target.ts'
@@ -34,12 +35,12 @@ async function describeOn(
   signal: AbortSignal,
 ): Promise<string | undefined> {
   // `target new` asks for the services before it has found a root shell, and any user can list processes.
-  const shell = shellOn(access, node)
   const found = await signalTargets(serviceCalled(name), node, {
-    access: { ...access, root: () => shell },
+    access: { ...access, root: on => shellOn(access, on) },
     signal,
   }).catch((error: unknown) => {
     if (error instanceof IsFirstProcess && nodeOf(access.target, node)?.pod) return `skipped (${whyNotFirstInPod})`
+    if (error instanceof OnlyOtherInstance) return `not running (${error.message})`
     throw error
   })
   if (typeof found !== 'object') return found

@@ -16,6 +16,9 @@ import { inject, noSandbox, sandbox, type Sandbox } from '../sandbox.ts'
 const node = 'primary-node'
 const inContainer = 'unshare --pid --fork'
 const running = (name: string): string => `grep -s '(${name}) S' /proc/[0-9]*/stat | wc -l`
+const serve = (port: number): string => `python3 -c 'import os, socket, time
+server = ${port} and socket.create_server(("127.0.0.1", ${port}))
+if os.fork() == 0: os.fork(); os.closerange(0, 3); time.sleep(600)'`
 
 function describedNode(...services: string[]): Promise<Sandbox> {
   const described = { doors: {}, onNodes: { services }, onThisHost: {}, promises: [] }
@@ -69,11 +72,7 @@ describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, ()
 
   test("are those of the instance with the endpoint's port, or else none", async () => {
     const { access, sh } = await describedNode('python3')
-    const serve = (port: number): Promise<string> =>
-      sh(`python3 -c 'import os, socket, time
-server = socket.create_server(("127.0.0.1", ${port}))
-if os.fork() == 0: os.fork(); os.closerange(0, 3); time.sleep(600)'`)
-    await Promise.all([5432, 5433].map(serve))
+    await Promise.all([5432, 5433].map(port => sh(serve(port))))
     const kill = (): Promise<AsyncDisposable> => inject(access, killProcessKind, killProcess(node, 'python3'))
     await expect(kill()).rejects.toThrow('primary-node runs several instances of python3')
     Object.assign(access.target, { doors: { sql: { url: 'tcp://NODE:5432' } } })
@@ -83,6 +82,23 @@ if os.fork() == 0: os.fork(); os.closerange(0, 3); time.sleep(600)'`)
     }
     await using _killed = await kill()
     expect(await sh(`${running('python3')}; ss -Hltn | grep -o ':543.'`)).toBe('2\n:5433')
+  })
+
+  test.for<[string, string, number, number[], string?]>([
+    ['beside a peer that serves', 'tcp://vip:5432', 5433, [5432], 'unlike the one under test on another node'],
+    ['while no node serves', 'tcp://NODE:5432', 5433, [5433], 'no node is seen to listen on a port of the target'],
+    ['beside a peer with two', 'tcp://proxy:5000', 5433, [5432, 5433], 'another node runs several'],
+    ['behind a proxy', 'tcp://proxy:5000', 5432, [5432]],
+    ['a standby without a port', 'tcp://vip:5432', 0, [5432]],
+  ])('are spared if the only instance may be unrelated: %s', async ([, url, port, ofPeer, refusal]) => {
+    const target = { ...memoryTarget, doors: { sql: { url } } }
+    const [own, peer] = await Promise.all([sandbox(target), sandbox()])
+    await Promise.all([own.sh(serve(port)), ...ofPeer.map(one => peer.sh(serve(one)))])
+    const shell = own.access.root(node)
+    own.access.root = name => (name === node ? shell : peer.access.root(name))
+    const outcome = await inject(own.access, killProcessKind, killProcess(node, 'python3')).then(() => 'killed', String)
+    expect(outcome).toContain(refusal ?? 'killed')
+    expect(await own.sh(running('python3'))).toBe(refusal ? '2' : '0')
   })
 
   test('do not include our own programs', async () => {
