@@ -65,6 +65,8 @@ export interface FaultKind<P = unknown> {
   removesPod?: true
   /** Set if it stops services. Its heal then also restarts the services that went down with them. */
   stops?(parameters: P, node: string): StoppedUnits | undefined
+  /** With `stops`: the units of any type that were known beforehand to go down with them. */
+  dependents?(parameters: P): string[]
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
   /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */

@@ -37,6 +37,7 @@ import { Pauses } from './pauses.ts'
 import { participantsIn } from './participants.ts'
 import { brokenInvariant, failureSoFar } from './proven-failure.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
+import { prepareRepair, repair } from './repair.ts'
 import type { ScenarioResult } from './result.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
 import { noteProductVersions } from './product-version.ts'
@@ -189,6 +190,7 @@ export async function conduct(
     found: known ? undefined : session.readInPeace,
   })
   await using steps = connectOwnSteps(story, session, { live, participants, timeoutMs: timing.timeoutMs })
+  await attempt('running services', () => prepareRepair(scenario, session, signal))
   for (const { begins, start } of participants) await attempt(begins, async () => start?.(signal))
 
   const until = checks.filter(check => context.until.includes(check))
@@ -232,11 +234,13 @@ export async function conduct(
   const after = fetching.signal
   // If the early verdict stands, the rest can be skipped. Judge again, since a heal may excuse an earlier failure.
   const stands = bodyError !== undefined && until.length > 0 && (await redForGood(enough, after)) !== undefined
+  let hasRecovered = false
   if (unhealed.length === 0 && scenario.destroys !== 'for good' && !stands) {
     story.stage('settle')
     await attempt('settle', async () => {
       const waiting = { within: settling, signal: after }
       const steadyAfterMs = await isSteady(opened, waiting)
+      hasRecovered = true
       if (bodyError === undefined) {
         using _ = fetching.stopClock()
         // A failback that began during the watch has to end before it can be judged.
@@ -268,6 +272,7 @@ export async function conduct(
     using keeping = limited(milliseconds(afterwards))
     await packets.keep({ scenario: scenario.id, endedAt, story, history, signal: keeping.signal })
   }
+  if (unhealed.length === 0) await repair(scenario, session, { hasRecovered })
   return scenarioResultOf({
     scenario,
     verdicts,

@@ -1,4 +1,5 @@
 // Reads systemd's units, and tells the services that are meant to keep running from those that come and go.
+import { quote } from '../access.ts'
 
 /** A unit's properties, as `systemctl show` prints them. Older versions leave out those that they do not have. */
 export type UnitProperties = Partial<Record<string, string>>
@@ -13,6 +14,25 @@ export const showServices = `if [ -d /run/systemd/system ]; then
     names=$(printf '%s\\n' "$listed" | awk '$1 ~ /[.]service$/ && $3 != "failed" && $4 != "exited" { print $1 }') &&
     systemctl show -p ${serviceProperties} -- $names
 fi`
+
+/** systemd passes a stop along these dependencies, but not a start (systemd.unit(5)). Each has its inverse. */
+const passesStop = {
+  Requires: 'RequiredBy',
+  Requisite: 'RequisiteOf',
+  BindsTo: 'BoundBy',
+  PartOf: 'ConsistsOf',
+  StopPropagatedFrom: 'PropagatesStopTo',
+}
+/** The properties that name the units with which a unit stops, and those that stop with it. */
+export const stopsWith: string[] = Object.keys(passesStop)
+export const stopsAlong: string[] = Object.values(passesStop)
+
+/** A shell command that prints the state and the dependencies of these units. */
+export function showUnits(ids: string[]): string {
+  const state = 'LoadState,ActiveState,Job,CanStart,RemainAfterExit,ControlGroup'
+  const asked = [serviceProperties, state, 'Wants,Conflicts,ConflictedBy', ...stopsWith, ...stopsAlong]
+  return `systemctl show -p ${asked.join(',')} -- ${ids.map(quote).join(' ')}`
+}
 
 export function readUnits(shown: string): UnitProperties[] {
   return shown

@@ -27,6 +27,7 @@ import {
   type JournalProcess,
 } from './journal.ts'
 import { bootLimitMs, faultLimitMs, servesAgainWithinMs } from './limits.ts'
+import { startLostAtBoot } from './lost-at-boot.ts'
 import type { Ownership } from './ownership.ts'
 import { restartServices } from './running-services.ts'
 import { either, limited } from '../time/deadline.ts'
@@ -128,6 +129,10 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
   }
   // Follow-up actions are needed only if a fault was healed here. Otherwise the scenario has run them.
   if (faults.healed.length > 0 && faults.left.length === 0) faults.left.push(...(await putAllInForce(healing, signal)))
+  // Days after the faults have ended, someone else may have rebooted a node.
+  const isRecent = healing.by === 'guardian' || faults.healed.length > 0
+  const services =
+    isRecent && faults.left.length === 0 ? await startLostAtBoot(healing, { signal }) : { healed: [], left: [] }
   const processes = await endProcesses(healing, { signal })
   const made = await removeMade(healing, { signal })
   const configuration = (await healing.configuration?.(signal)) ?? { healed: [], left: [] }
@@ -139,8 +144,8 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
         line.slice(0, 200),
     )
   return {
-    healed: [...faults.healed, ...processes.healed, ...made.healed, ...configuration.healed],
-    left: [...faults.left, ...processes.left, ...made.left, ...configuration.left, ...unreadable],
+    healed: [...faults.healed, ...services.healed, ...processes.healed, ...made.healed, ...configuration.healed],
+    left: [...faults.left, ...services.left, ...processes.left, ...made.left, ...configuration.left, ...unreadable],
   }
 }
 
@@ -433,12 +438,13 @@ async function proveWithServices(
 ): Promise<Proof> {
   const stopped = kind.stops?.(parameters, node)
   if (!stopped) return kind.proveHealed(parameters, node, context)
-  const started = await restartServices(stopped, journal, context)
+  const units = { stopped, dependents: kind.dependents?.(parameters) ?? [] }
+  const started = await restartServices(units, journal, context)
   const proof = await kind.proveHealed(parameters, node, context)
-  started.push(...(await restartServices(stopped, journal, context)))
+  started.push(...(await restartServices(units, journal, context)))
   if (!proof.proven || started.length === 0) return proof
-  const units = [...new Set(started)].join(', ')
-  return { proven: true, evidence: `${proof.evidence}; Haywire started ${units}, which the fault had taken down` }
+  const names = [...new Set(started)].join(', ')
+  return { proven: true, evidence: `${proof.evidence}; Haywire started ${names}, which the fault had taken down` }
 }
 
 /** Retries while the node is unreachable, as a watchdog or its peers may have rebooted it. */

@@ -71,6 +71,8 @@ export type NewJournalEntry =
   | { type: 'configuration'; phase: ConfigurationPhase; by: Healer; path: string; text?: string }
   | { type: 'power'; node: string; phase: PowerPhase; by: Healer }
   | { type: 'boot'; node: string; phase: BootPhase; by: Healer; boot?: string }
+  /** what runs on each node before a scenario; without `running`, those that a boot has lost were dealt with */
+  | { type: 'services'; by: Healer; running?: Record<string, RunningServices> }
   /** any other action, as a message for the user */
   | { type: 'note'; by: Healer; text: string }
 
@@ -129,6 +131,8 @@ export interface JournalState {
   powered: string[]
   /** the nodes that need `afterBoot` if they boot; absent if there are none */
   boots?: JournalBoot[]
+  /** what ran on each node before a scenario that is not cleaned up yet */
+  services?: Record<string, RunningServices>
   /** when a fault or a node's power last changed, in ms since 1970 */
   disturbedMs?: number
   /** the latest configuration entry, if any */
@@ -230,6 +234,7 @@ export function parseJournal(text: string): JournalState {
   let faultsEndMs = 0
   let disturbedMs = 0
   const unreadable: string[] = []
+  let services: JournalState['services']
   let configuration: JournalState['configuration']
   for (const line of text.split('\n').filter(line => line.trim() !== '')) {
     const entry = readEntry(line)
@@ -240,6 +245,7 @@ export function parseJournal(text: string): JournalState {
     else if (entry.type === 'configuration') configuration = entry
     else if (entry.type === 'power') takePower(entry)
     else if (entry.type === 'boot') takeBoot(entry)
+    else if (entry.type === 'services') services = entry.running
   }
   const nodesThatAre = (wanted: PowerPhase): string[] => [...power.keys()].filter(node => power.get(node) === wanted)
   return {
@@ -249,6 +255,7 @@ export function parseJournal(text: string): JournalState {
     fenced: nodesThatAre('fenced'),
     powered: nodesThatAre('on'),
     ...(boots.size > 0 && { boots: Array.from(boots, ([node, boot]) => ({ node, ...boot, faultsEndMs })) }),
+    ...(services && { services }),
     ...(disturbedMs > 0 && { disturbedMs }),
     ...(configuration ? { configuration } : {}),
     unreadable,

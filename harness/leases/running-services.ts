@@ -1,6 +1,6 @@
 // Records the services that run before a fault, and restarts those that it took down. systemd passes a stop on to
 // dependent units, but not a start, and a user's start command may undo less than the stop command did.
-import { AccessError, quote, type Access } from '../access.ts'
+import type { Access } from '../access.ts'
 import type { FaultContext, StoppedUnits } from '../fault.ts'
 import {
   isClusterResource,
@@ -8,27 +8,22 @@ import {
   readUnits,
   showServices,
   startsAtBoot,
-  unitsIn,
   type UnitProperties,
 } from '../host/systemd-units.ts'
-import { hasMachineShell, nodeOf, shellOn } from '../own-commands.ts'
+import { hasMachineShell, nodeOf } from '../own-commands.ts'
 import { patientTimeoutMs, readBoot } from './boot.ts'
+import { isOff } from './fenced-nodes.ts'
 import { openFaults, type Journal, type RunningServices } from './journal.ts'
-
-type Context = Pick<FaultContext, 'access' | 'signal'>
+import { startUnits, systemdSays, type UnitContext } from './start-units.ts'
 
 /** A node may have been fenced, and waiting for it would delay the fault or its heal. */
 const briefTimeoutMs = 5000
-/** systemd gives a service 90 s to start. */
-const startTimeoutMs = 100_000
-/** A unit stops with the units that it names here (systemd.unit(5)). */
-const stopsWith = ['Requires', 'Requisite', 'BindsTo', 'PartOf', 'StopPropagatedFrom']
 
 /** What runs on the node and its peers, by node. One that has no systemd or does not answer is left out. */
 export async function recordServices(
   node: string,
   journal: Journal,
-  context: Context,
+  context: UnitContext,
 ): Promise<Record<string, RunningServices> | undefined> {
   const open = openFaults(journal.read())
   const read = async (name: string): Promise<RunningServices | undefined> => {
@@ -43,49 +38,35 @@ export async function recordServices(
 }
 
 /**
- * Resolves with the units that it has started, and rejects if one does not start. What runs after a reboot is left to
- * the node, and "No leaked state" judges it, as it does a node that does not answer now.
+ * Resolves with the units that it has started, and rejects if one does not start. What a reboot has lost is
+ * left until the verdict: see lost-at-boot.ts.
  */
 export async function restartServices(
-  stopped: StoppedUnits,
+  { stopped, dependents }: { stopped: StoppedUnits; dependents: string[] },
   journal: Journal,
-  context: Context & Pick<FaultContext, 'lease'>,
+  context: UnitContext & Pick<FaultContext, 'lease'>,
 ): Promise<string[]> {
   const open = openFaults(journal.read())
   const index = open.findIndex(({ id }) => id === context.lease)
   const { fault: { node } = { node: '' }, running = {} } = open[index] ?? {}
   const before = running[node]
   const now = before && (await servicesOn(node, context, briefTimeoutMs))
-  if (!now || now.boot !== before.boot) return []
+  if (!now && (dependents.length === 0 || (await isOff(node, context.access, context.signal).catch(() => false))))
+    return []
   const ofLaterFaults = open
     .slice(0, index)
     .flatMap(later => (later.fault.node === node && later.running?.[node]?.units) || [])
-  const left = new Set([...now.units, ...before.resources, ...ofLaterFaults])
-  const missing = before.units.filter(id => !left.has(id))
-  const ranAnywhere = new Set(Object.values(running).flatMap(({ units }) => units))
-  const started: string[] = []
-  for (;;) {
-    const due: string[] = []
-    for (const unit of await show(
-      missing.filter(id => !started.includes(id)),
-      node,
-      context,
-    )) {
-      const needed = await show(unitsIn(unit, stopsWith), node, context)
-      const wantedIds = unitsIn(unit, ['Wants']).filter(id => ranAnywhere.has(id))
-      const pulledIn = [...needed, ...(await show(wantedIds, node, context))]
-      // Starting it would also start what it needs or wants, which may be a resource that has moved.
-      const mayStart = wasTakenDown(unit, needed, { stopped, before }) && pulledIn.every(isSatisfied)
-      if (mayStart && (await belongsOn(node, unit, running, context))) due.push(unit.Id ?? '')
-    }
-    if (due.length === 0) return started
-    const start = `systemctl start --no-ask-password -- ${due.map(quote).join(' ')}`
-    await output(node, start, context, startTimeoutMs).catch((cause: Error) => {
-      if (cause instanceof AccessError) throw cause
-      throw new Error(`${due.join(' and ')} stopped with it, and must be started on ${cause.message}`, { cause })
-    })
-    started.push(...due)
+  const missing = now && now.boot === before.boot ? before.units.filter(id => !now.units.includes(id)) : []
+  const left = new Set([...(before?.resources ?? []), ...ofLaterFaults])
+  const isDue = async (unit: UnitProperties, needed: UnitProperties[]): Promise<boolean> => {
+    // A service that only some nodes ran may follow a role, as one that keepalived's notify script starts.
+    const belongsHere = startsAtBoot(unit) || peersWithout(unit, node, running, context.access).length === 0
+    const isOwed =
+      dependents.includes(unit.Id ?? '') || (before && belongsHere && wasTakenDown(unit, needed, { stopped, before }))
+    return isOwed === true && !(await hasMoved(unit, node, running, context))
   }
+  const ids = [...new Set([...dependents, ...missing])].filter(id => !left.has(id))
+  return startUnits({ ids, running, isDue }, node, context)
 }
 
 /** A service that has crashed for another reason is a finding about the cluster, which a restart would hide. */
@@ -94,40 +75,46 @@ function wasTakenDown(
   needed: UnitProperties[],
   { stopped, before }: { stopped: StoppedUnits; before: RunningServices },
 ): boolean {
-  if (unit.ActiveState !== 'inactive' && unit.ActiveState !== 'failed') return false
   const wasHit = stopped === 'any' ? unit.ActiveState === 'inactive' : stopped.includes(unit.Id ?? '')
   return (wasHit && startsAtBoot(unit)) || needed.some(one => startOf(one) > before.lastStart)
 }
 
-function isSatisfied({ ActiveState, LoadState, Type, RemainAfterExit }: UnitProperties): boolean {
-  return ActiveState === 'active' || LoadState === 'not-found' || (Type === 'oneshot' && RemainAfterExit === 'no')
-}
-
-/** A service that only some nodes ran may follow a role, as one that keepalived's notify script starts. */
-async function belongsOn(
-  node: string,
+/** Whether a peer runs it now that is not known to have run it before. */
+export async function hasMoved(
   unit: UnitProperties,
+  node: string,
   before: Record<string, RunningServices>,
-  context: Context,
+  context: UnitContext,
 ): Promise<boolean> {
-  const runsIt = ({ units }: RunningServices): boolean => units.includes(unit.Id ?? '')
-  const without = peersOf(node, context.access).filter(peer => !before[peer] || !runsIt(before[peer]))
-  if (without.length === 0) return true
-  if (!startsAtBoot(unit)) return false
+  if (!before[node]) return false
+  const without = peersWithout(unit, node, before, context.access)
   const now = await Promise.all(without.map(peer => servicesOn(peer, context, briefTimeoutMs)))
-  return !now.some(running => running && runsIt(running))
+  return now.some(running => running?.units.includes(unit.Id ?? ''))
 }
 
-function peersOf(node: string, { target }: Access): string[] {
+export function peersWithout(
+  { Id = '' }: UnitProperties,
+  node: string,
+  running: Record<string, RunningServices>,
+  access: Access,
+): string[] {
+  return peersOf(node, access).filter(peer => !running[peer]?.units.includes(Id))
+}
+
+export function peersOf(node: string, { target }: Access): string[] {
   const own = nodeOf(target, node)
   return target.nodes.filter(({ name, role }) => name !== node && role === own?.role).map(({ name }) => name)
 }
 
-async function servicesOn(node: string, context: Context, timeoutMs: number): Promise<RunningServices | undefined> {
+export async function servicesOn(
+  node: string,
+  context: UnitContext,
+  timeoutMs: number,
+): Promise<RunningServices | undefined> {
   const { access, signal } = context
   if (!hasMachineShell(access.target, node)) return undefined
   try {
-    const all = readUnits(await output(node, showServices, context, timeoutMs))
+    const all = readUnits(await systemdSays(node, showServices, context, timeoutMs))
     const units = all.filter(unit => unit.SubState === 'running' && isLasting(unit))
     if (all.length === 0) return undefined
     return {
@@ -143,19 +130,6 @@ async function servicesOn(node: string, context: Context, timeoutMs: number): Pr
   }
 }
 
-function startOf(unit: UnitProperties): number {
+export function startOf(unit: UnitProperties): number {
   return Number(unit.ActiveEnterTimestampMonotonic ?? 0)
-}
-
-async function show(ids: string[], node: string, context: Context): Promise<UnitProperties[]> {
-  if (ids.length === 0) return []
-  const asked = `Id,LoadState,ActiveState,Type,RemainAfterExit,UnitFileState,WantedBy,ActiveEnterTimestampMonotonic`
-  const command = `systemctl show -p ${asked},Wants,${stopsWith.join(',')} -- ${ids.map(quote).join(' ')}`
-  return readUnits(await output(node, command, context, patientTimeoutMs))
-}
-
-async function output(node: string, command: string, { access, signal }: Context, timeoutMs: number): Promise<string> {
-  const { code, stdout, stderr } = await shellOn(access, node).run(command, { signal, timeoutMs })
-  if (code !== 0) throw new Error(`${node}: ${stderr.trim() || `systemctl exited ${code}`}`)
-  return stdout
 }

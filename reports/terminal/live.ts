@@ -113,6 +113,7 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       return state.scenario ? line(paint('bold', oneLine(state.scenario.title))) : heldSoFar(state, paint)
     }
     case 'step':
+      if (event.repair) return line(`${paint('yellow', 'repair:')} ${oneLine(event.title)}`)
       return takeStep(state, event, line, paint)
     case 'fault': {
       const text = faultLine(state, event, paint)

@@ -3,12 +3,16 @@ import { afterAll, expect, onTestFinished, test } from 'vitest'
 import { arm, disarm, undoFile, whetherArmed } from '../../harness/faults/armed-undo.ts'
 import { killProcess, killProcessKind } from '../../harness/faults/process/kill-process.ts'
 import { throttleCpu, throttleCpuKind } from '../../harness/faults/node/throttle-cpu.ts'
+import { powerOff, powerOffKind } from '../../harness/faults/node/power-off.ts'
+import { stopService, stopServiceKind } from '../../harness/faults/process/stop-service.ts'
 import { healOpenLeases } from '../../harness/leases/heal.ts'
+import { noteServices, startLostAtBoot } from '../../harness/leases/lost-at-boot.ts'
 import { stopNode, stopNodeKind } from '../../harness/systems/generic/faults/stop-node.ts'
 import { accessTo } from '../../harness/systems/index.ts'
 import { inject, output } from '../harness/faults/sandbox.ts'
 import { MemoryCluster } from '../memory-cluster.ts'
 import { runFiles } from '../run-files.ts'
+import { untilEnd } from '../until-end.ts'
 import { nodes, target } from './cluster.ts'
 
 const [node = '', peer = ''] = nodes
@@ -20,7 +24,7 @@ const unitsOfLease = `systemctl list-units --all --plain --no-legend 'haywire-${
 
 /** Installs a unit until the test ends. */
 async function withUnit(name: string, settings: string, on = node): Promise<void> {
-  const folder = '/run/systemd/system'
+  const folder = '/etc/systemd/system'
   onTestFinished(async () => {
     await sh(
       `systemctl stop ${name}; rm -f ${folder}/${name} /run/systemd/system/*.wants/${name}; systemctl daemon-reload`,
@@ -93,6 +97,18 @@ test('a heal from the journal restarts what a stop took down, but nothing that t
   expect(await sh('systemctl is-active monitor clone of-primary; :')).toBe('active\ninactive\ninactive')
 })
 
+test('the dependents of a stopped service return, even if they need each other, unless they have moved', async () => {
+  await withUnit('base.service', '')
+  await withUnit('left.service', '[Unit]\\nRequires=base.service right.service')
+  await withUnit('right.service', '[Unit]\\nRequires=left.service')
+  await Promise.all(nodes.map(on => withUnit('role.service', '[Unit]\\nPartOf=base.service', on)))
+  await sh('systemctl start left role')
+  const stopped = await inject(access, stopServiceKind, stopService(node, 'base'))
+  await sh('systemctl start role', peer)
+  await stopped.heal()
+  expect(await sh('systemctl is-active left right role; :')).toBe('active\nactive\ninactive')
+})
+
 test("a kill by name hits only the unit with the endpoint's port, and the heal starts that unit", async () => {
   await withUnit('other.service', 'ExecStart=\\nExecStart=/usr/bin/python3 -m http.server 81')
   await sh('systemctl start other')
@@ -126,4 +142,20 @@ alias systemd-run='echo 0.1 0.0 1.0; :'`
   await expect(inject(busy, throttleCpuKind, throttleCpu(node, 20))).rejects.toThrow(
     `the kernel of ${node} has no quota for system.slice`,
   )
+})
+
+test('what a boot has lost is started after the heal, unless it may follow a role or be a former primary', async () => {
+  await withUnit('report.service', '[Unit]\\nRequires=network-online.target')
+  for (const name of ['database', 'role']) await Promise.all(nodes.map(on => withUnit(`${name}.service`, '', on)))
+  await sh('systemctl start database', peer)
+  await sh('systemctl start database report role')
+  const [unhealthy, healthy] = [runFiles(), runFiles()]
+  for (const { journal } of [unhealthy, healthy]) await noteServices(journal, { access, signal: untilEnd() })
+  await (await inject(access, powerOffKind, powerOff(node), unhealthy)).heal()
+  expect(await startLostAtBoot({ ...unhealthy, access, by: 'guardian' })).toEqual({
+    healed: [`Haywire started report.service on ${node}, which its boot had not`],
+    left: [`${node} lost services in a boot. If they should run there: systemctl start database.service role.service`],
+  })
+  await startLostAtBoot({ ...healthy, access, by: 'harness' }, { hasRecovered: true })
+  expect(await sh('systemctl is-active report database role; :')).toBe('active\nactive\ninactive')
 })

@@ -92,7 +92,8 @@ export async function requireTestedInstance(
   const advice =
     'If it is the one under test, give the full name of its systemd unit, or its port as PORT in `onNodes.env`'
 
-  const tested = peers.flatMap(({ listeners }) => listeners).filter(process => hasPortOfTarget(process, context))
+  const elsewhere = peers.flatMap(({ listeners }) => listeners)
+  const tested = elsewhere.filter(process => hasPortOfTarget(process, context))
   if (tested.some(model => own.listeners.some(process => couldBecome(process, model)))) return
   if (tested.length > 0)
     throw new OnlyOtherInstance(
@@ -102,6 +103,10 @@ export async function requireTestedInstance(
   if (own.listeners.every(({ sockets }) => sockets.length === 0)) return
   if (peers.some(({ listeners }) => listeners.length > 1 && !isOneInstance(listeners)))
     throw new Error(`${found}, but another node runs several, so the one under test may be down. ${advice}`)
+  const isAlike = (model: Listener): boolean =>
+    own.listeners.some(one => one.unit === model.unit || sharesPort(one, model))
+  if (elsewhere.length > 0 && !elsewhere.some(isAlike))
+    throw new Error(`${found}, unlike those on the other nodes: ${describe(elsewhere)}. ${advice}`)
   const isServed = [own, ...peers].some(machine => hasPortOfTarget(machine, context))
   // Without NODE, an endpoint's port may be that of a load balancer.
   const mayBeDown = peers.length < asked.length || tcpUrlsOf(context).some(url => eachNode.test(url))
@@ -114,8 +119,11 @@ export async function requireTestedInstance(
 /** A standby may open the clients' port only when it takes over. Each login has another scope. */
 function couldBecome(process: Listener, model: Listener): boolean {
   const [service, ofModel] = [process, model].map(({ unit }) => (unit?.endsWith('.service') ? unit : undefined))
-  const ports = portsOf(process)
-  return service === ofModel && (ports.length === 0 || ports.some(port => portsOf(model).includes(port)))
+  return service === ofModel && (process.sockets.length === 0 || sharesPort(process, model))
+}
+
+function sharesPort(one: Listener, other: Listener): boolean {
+  return portsOf(one).some(port => portsOf(other).includes(port))
 }
 
 /** The workers of a supervisor have one unit, and share their sockets if they have any. */

@@ -3,7 +3,7 @@ import { quote } from '../../access.ts'
 import { nameOf, type NodeLike } from '../../cluster.ts'
 import type { Fault, FaultContext, FaultKind, Proof } from '../../fault.ts'
 import { faultStep, takes } from '../../fault-step.ts'
-import { isClusterResource, readUnits, unitsIn } from '../../host/systemd-units.ts'
+import { isClusterResource, readUnits, showUnits, stopsAlong, unitsIn } from '../../host/systemd-units.ts'
 import { message } from '../../message.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
 import { arm, disarm, disarmByHand, onlyIfArmed, proofIfOffOrArmed } from '../armed-undo.ts'
@@ -15,7 +15,7 @@ interface StopService {
   unit: string
   /** The scenario tests whether the product starts the service by itself. */
   untilStarted?: true
-  /** found on the node before: the active units that stop with it */
+  /** found on the node before: the active units that stop with it, which the node's own undo must know */
   dependents?: string[]
 }
 
@@ -28,9 +28,6 @@ interface UnitState {
   /** the units to which systemd passes a stop on */
   stops: string[]
 }
-
-/** systemd passes a stop along these dependencies, but not a start (systemd.unit(5)). */
-const stopsAlong = ['RequiredBy', 'RequisiteOf', 'BoundBy', 'ConsistsOf', 'PropagatesStopTo']
 
 /** Stops an active systemd unit gracefully, such as `consul` or `z.service`. Healing starts it again. */
 export function stopService(
@@ -52,6 +49,7 @@ export const stopServiceKind: FaultKind<StopService> = {
   details: 'It stays down until healing runs systemctl start. It may notify its peers as it stops.',
   effect: () => 'hurt',
   stops: ({ unit }) => [unit],
+  dependents: ({ dependents = [] }) => dependents,
   needs: ['root-shell'],
   step: faultStep({
     parameters: { service: takes.text },
@@ -73,12 +71,12 @@ export const stopServiceKind: FaultKind<StopService> = {
   async inject(parameters, node, context) {
     const { unit } = parameters
     const { lease, deadlineMs } = context
-    await asRoot(node, arm({ lease, undo: startAll(parameters), afterMs: deadlineMs }), context)
+    await asRoot(node, arm({ lease, undo: start(unitsOf(parameters)), afterMs: deadlineMs }), context)
     context.armed(`the node starts ${unit} automatically after ${deadlineMs} ms`)
     await asRoot(node, `${onlyIfArmed(lease)}\n${stop(unit)}`, context)
   },
 
-  prove: ({ unit }, node, context) => untilTheyAre(['inactive', 'failed'], [unit], node, context),
+  prove: ({ unit }, node, context) => untilItIs(['inactive', 'failed'], unit, node, context),
 
   async inForce({ unit, untilStarted }, node, context) {
     const { state } = await inspect(unit, node, context)
@@ -88,25 +86,25 @@ export const stopServiceKind: FaultKind<StopService> = {
       : { proven: false, why: `something else started ${unit}: it is ${state}` }
   },
 
-  async heal(parameters, node, context) {
+  async heal({ unit }, node, context) {
     await unlessOff(node, context, () =>
-      asRoot(node, `${startAll(parameters)} || exit 1\n${disarm(context.lease)}`, {
+      asRoot(node, `${start([unit])} || exit 1\n${disarm(context.lease)}`, {
         ...context,
         lastsMs: serviceMs,
       }),
     )
   },
 
-  async proveHealed(parameters, node, context) {
+  async proveHealed({ unit }, node, context) {
     const early = await proofIfOffOrArmed(node, context)
     if (early) return early
-    return untilTheyAre(['active'], unitsOf(parameters), node, context)
+    return untilItIs(['active'], unit, node, context)
   },
 
   plan: (parameters, node) => ({
     do: armedRuns(node, stop(parameters.unit)),
     proof: [rootRuns(node, `systemctl show reports it as inactive within ${serviceWithin}`)],
-    undo: [rootRuns(node, `${startAll(parameters)}, and the units that stopped with it`)],
+    undo: [rootRuns(node, `${start([parameters.unit])}, and the units that stopped with it`)],
   }),
 
   undo: (parameters, node, lease) =>
@@ -129,27 +127,21 @@ function unitsOf({ unit, dependents = [] }: StopService): string[] {
   return [unit, ...dependents]
 }
 
-function startAll(parameters: StopService): string {
-  return `systemctl start ${unitsOf(parameters).map(quote).join(' ')}`
+function start(units: string[]): string {
+  return `systemctl start ${units.map(quote).join(' ')}`
 }
 
-function untilTheyAre(states: string[], units: string[], node: string, context: FaultContext): Promise<Proof> {
+function untilItIs(states: string[], unit: string, node: string, context: FaultContext): Promise<Proof> {
   const observe = async (): Promise<PollResult<undefined>> => {
-    const seen: string[] = []
-    for (const unit of units) seen.push((await inspect(unit, node, context)).state)
-    const observed = units.map((unit, index) => `${unit} is ${seen[index]}`).join(', ')
-    return { value: undefined, satisfied: seen.every(state => states.includes(state)), observed }
+    const { state } = await inspect(unit, node, context)
+    return { value: undefined, satisfied: states.includes(state), observed: `${unit} is ${state}` }
   }
-  const expected = units.map(unit => `${unit} is ${states[0]}`).join(', ')
+  const expected = `${unit} is ${states[0]}`
   return proofOf(eventually(expected, observe, { within: serviceWithin, every: '50ms', signal: context.signal }))
 }
 
 async function inspect(unit: string, node: string, context: FaultContext): Promise<UnitState> {
-  const asked = ['Id', 'ActiveState', 'ControlGroup', 'CanStart', 'DropInPaths', ...stopsAlong]
-    .map(key => `-p ${key}`)
-    .join(' ')
-  const shown = await asRoot(node, `systemctl show ${asked} -- ${quote(unit)}`, context)
-  const [found = {}] = readUnits(shown)
+  const [found = {}] = readUnits(await asRoot(node, showUnits([unit]), context))
   return {
     id: found.Id ?? '',
     state: found.ActiveState ?? '',

@@ -62,6 +62,7 @@ export const stepEvent = z
       })
       .optional()
       .describe("What the scenario's own command or task changes."),
+    repair: z.literal(true).optional().describe('It tells of services that a boot has lost, after the verdict.'),
     undoes: z.string().optional().describe('The lease of the change that was undone.'),
     unseen: z.boolean().optional().describe('The last poll got no usable answer.'),
     productError: z

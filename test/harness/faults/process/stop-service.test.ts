@@ -21,7 +21,7 @@ test.each([
   expect(await stopServiceKind.inForce?.(parameters, node, context)).toEqual(expected)
 })
 
-test('the active units that stop with it are started and proven too', async () => {
+test('the undo on the node also starts the active units that stop with it', async () => {
   const machine = new ScriptedMachine()
   const units = {
     corosync: 'ActiveState=active\nRequiredBy=pacemaker idle\nConsistsOf=sbd',
@@ -34,10 +34,7 @@ test('the active units that stop with it are started and proven too', async () =
   const { parameters, node } = stopService('primary-node', 'corosync')
   const context = { access: machine, lease: 'x', deadlineMs: 1000, signal: untilEnd(), armed: () => undefined }
   const found = await stopServiceKind.prepare!(parameters, node, context)
-  await stopServiceKind.heal(found, node, context)
-  expect(machine.commands.at(-1)).toContain("systemctl start 'corosync' 'pacemaker' 'page' ||")
-  expect(await stopServiceKind.proveHealed(found, node, context)).toEqual({
-    proven: true,
-    evidence: 'corosync is active, pacemaker is active, page is active',
-  })
+  await stopServiceKind.inject(found, node, context)
+  expect(machine.commands.join()).toMatch(/systemctl start\W+corosync\W+pacemaker\W+page/)
+  expect(stopServiceKind.dependents?.(found)).toEqual(['pacemaker', 'page'])
 })

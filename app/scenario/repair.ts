@@ -1,0 +1,33 @@
+// Leaves the nodes' services as they were before a scenario, once that has been judged.
+import { noteServices, startLostAtBoot } from '../../harness/leases/lost-at-boot.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import { upgradesForGood } from '../catalogue/capabilities.ts'
+import type { Session } from './session.ts'
+
+/** A built-in product manages all of its machine, and an upgrade may retire a service. */
+export async function prepareRepair(
+  scenario: Scenario,
+  { journal, access }: Session,
+  signal: AbortSignal,
+): Promise<void> {
+  const { target } = access
+  if (target.system !== 'described' || scenario.destroys === 'for good' || upgradesForGood(target, scenario)) return
+  await noteServices(journal, { access, signal })
+}
+
+export async function repair(
+  { id }: Scenario,
+  session: Session,
+  { hasRecovered }: { hasRecovered: boolean },
+): Promise<void> {
+  const { healed, left } = await startLostAtBoot({ ...session, by: 'harness' }, { hasRecovered })
+  for (const [index, title] of [...healed, ...left].entries())
+    session.history.append({
+      type: 'step',
+      step: `${id}#repair-${index}`,
+      phase: 'end',
+      stage: 'heal',
+      title,
+      repair: true,
+    })
+}

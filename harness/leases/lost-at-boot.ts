@@ -1,0 +1,94 @@
+// Starts the services that ran before a scenario, and that a boot during it did not start. This comes after the
+// verdict, because Haywire's repair is not the cluster's recovery.
+import { startsAtBoot, stopsWith, unitsIn, type UnitProperties } from '../host/systemd-units.ts'
+import { messageOf } from '../text/error-text.ts'
+import { patientTimeoutMs } from './boot.ts'
+import type { FencedNodes } from './fenced-nodes.ts'
+import { noted, type Journal, type RunningServices } from './journal.ts'
+import { hasMoved, peersOf, peersWithout, servicesOn, startOf } from './running-services.ts'
+import { isDown, startUnits, unitsOn, type UnitContext } from './start-units.ts'
+
+interface Repair extends UnitContext {
+  running: Record<string, RunningServices>
+  /** the cluster is healthy without the lost services */
+  hasRecovered: boolean
+}
+
+/** Any node may boot, because the cluster may fence it. */
+export async function noteServices(journal: Journal, context: UnitContext): Promise<void> {
+  const running: Record<string, RunningServices> = {}
+  await Promise.all(
+    context.access.target.nodes.map(async ({ name }) => {
+      const found = await servicesOn(name, context, patientTimeoutMs)
+      if (found) running[name] = found
+    }),
+  )
+  if (Object.keys(running).length > 0) journal.append({ type: 'services', by: 'harness', running })
+}
+
+/** Call it once all faults are healed. It tries once, and says what it has started and what has stayed down. */
+export async function startLostAtBoot(
+  { journal, access, by, ownership }: FencedNodes,
+  {
+    hasRecovered = false,
+    signal = new AbortController().signal,
+  }: { hasRecovered?: boolean; signal?: AbortSignal | undefined } = {},
+): Promise<{ healed: string[]; left: string[] }> {
+  const [healed, left]: [string[], string[]] = [[], []]
+  const { services: running } = journal.read()
+  if (!running || (await ownership?.successor()) !== undefined) return { healed, left }
+  const repair = { access, signal, running, hasRecovered }
+  const repairNode = async (node: string, before: RunningServices): Promise<void> => {
+    const ids = await lostOn(node, before, repair)
+    const started = await startUnits({ ids, running, isDue: unit => isSafeToStart(unit, node, repair) }, node, repair)
+    if (started.length > 0) healed.push(`Haywire started ${started.join(', ')} on ${node}, which its boot had not`)
+    const down = (await unitsOn(node, ids, repair)).filter(isDown).map(({ Id }) => Id)
+    if (down.length > 0)
+      left.push(`${node} lost services in a boot. If they should run there: systemctl start ${down.join(' ')}`)
+  }
+  // Members may wait for each other as they start.
+  await Promise.all(
+    Object.entries(running).map(([node, before]) =>
+      repairNode(node, before).catch((error: unknown) => void left.push(messageOf(error))),
+    ),
+  )
+  noted(() => journal.append({ type: 'services', by }))
+  return { healed, left }
+}
+
+async function lostOn(node: string, before: RunningServices, repair: Repair): Promise<string[]> {
+  const now = await servicesOn(node, repair, patientTimeoutMs)
+  if (!now) throw new Error(`it is unknown whether ${node} has lost services, because its systemd does not answer`)
+  if (now.boot === before.boot) return []
+  const missing = before.units.filter(id => !now.units.includes(id) && !before.resources.includes(id))
+  const lost: string[] = []
+  for (const unit of await unitsOn(node, missing, repair)) {
+    const isQueued = /^[1-9]/.test(unit.Job ?? '')
+    if (!isQueued && !(await hasMoved(unit, node, repair.running, repair))) lost.push(unit.Id ?? '')
+  }
+  return lost
+}
+
+async function isSafeToStart(unit: UnitProperties, node: string, repair: Repair): Promise<boolean> {
+  const wasStoppedSince = unit.ActiveState !== 'failed' && startOf(unit) > 0
+  if (wasStoppedSince || unit.LoadState !== 'loaded') return false
+  if (startsAtBoot(unit)) return true
+  const without = peersWithout(unit, node, repair.running, repair.access)
+  const there = await Promise.all(without.map(peer => unitsOn(peer, [unit.Id ?? ''], repair)))
+  // If a peer has it but did not run it, it may follow a role.
+  if (there.flat().some(({ LoadState }) => LoadState !== 'not-found')) return false
+  return without.length === peersOf(node, repair.access).length || mayStartClusterWide(unit, repair)
+}
+
+/**
+ * A database may be disabled at boot so that a former primary cannot return as a second one. It may return if the
+ * start command names it, or a service that it needs. If the health check passes, the unit is not that database.
+ */
+function mayStartClusterWide(unit: UnitProperties, { access, hasRecovered }: Repair): boolean {
+  const { onNodes = {} } = access.target as { onNodes?: { start?: unknown; whole?: unknown } }
+  const words = typeof onNodes.start === 'string' ? onNodes.start.split(/[\s;&|'"]+/) : []
+  const isNamed = unitsIn(unit, ['Id', ...stopsWith]).some(id =>
+    words.some(word => id === word || id === `${word}.service`),
+  )
+  return isNamed || (hasRecovered && onNodes.whole !== undefined)
+}
