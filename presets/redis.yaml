@@ -207,7 +207,7 @@ onNodes:
       find_master() {
         servers=$HAYWIRE_SERVERS
         if [ -n "$REDIS_PORT_NUMBER" ] || [ -z "$servers" ]; then
-          servers=${HAYWIRE_ADDRESSES:-$HAYWIRE_ADDRESS}
+          servers=$HAYWIRE_ADDRESSES
         fi
         find_sentinel "$servers"
       }

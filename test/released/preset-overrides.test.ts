@@ -37,16 +37,14 @@ test.for<[string, string, string, string]>([
   ],
   ['pacemaker', pacemaker('db'), 'web pacemaker-can-fail-over', ''],
   ['pacemaker', pacemaker('null'), 'web', 'precondition/pacemaker-can-fail-over'],
+  ['redis', '', 'redis', 'endpoint/master'],
+  ['redis', workload, 'redis master', ''],
+  ['redis', 'endpoints: { master: { expect: served } }', 'redis master', ''],
   ['redis', ownStatus, 'redis', 'endpoint/master'],
   ['redis', `${ownStatus}\nendpoints: { master: { command: ask } }`, 'redis master', ''],
 ])('%s with %j', ([preset, own, ...expected]) => {
   const { doors, checks, untested = [] } = read(preset, own)
   expect([Object.keys({ ...doors, ...checks }).join(' '), untested.map(({ id }) => id).join(' ')]).toEqual(expected)
-})
-
-test("the test host needs redis-cli only for the preset's workload", () => {
-  expect(read('redis', '').doors.master).toHaveProperty('onAnyNode', true)
-  expect(read('redis', workload).doors.master).not.toHaveProperty('onAnyNode')
 })
 
 test('a witness need not be a Sentinel', () => {

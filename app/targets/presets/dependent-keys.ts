@@ -73,6 +73,15 @@ const dependentKeys: DependentKey[] = [
   },
   {
     preset: 'redis',
+    key: 'doors.master',
+    loss: {
+      id: 'endpoint/master',
+      why: 'if the test host has the client program, add `endpoints: { master: { expect: served } }`',
+    },
+    fits: hasRedisClient,
+  },
+  {
+    preset: 'redis',
     key: 'onWitnesses.healthCheck',
     loss: {
       id: 'health/witnesses',
@@ -93,10 +102,6 @@ export function dropDependentKeys(merged: Content, layers: Content[]): UntestedP
     remove(merged.value, key.split('.'))
     if (loss) losses.push(loss)
   }
-  const master = valueAt(merged.value, ['doors', 'master'])
-  // Otherwise the test host would need the client program, its certificates and a route to the Sentinels only for this.
-  if (isFrom('redis', 'doors.master.command') && isKeys(master) && !hasRedisClient(merged.value))
-    master.onAnyNode ??= true
   return losses.map(loss => ({ ...loss, notApplicable: true }))
 }
 
