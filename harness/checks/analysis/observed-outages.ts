@@ -26,7 +26,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
     .filter(({ readings }) => readings.length > 0)
     .map(observer => ({
       observer,
-      byFault: Map.groupBy(observer.interruptions, ({ from, latestStart = from }) => faultsBehind(joint, latestStart)),
+      byFault: Map.groupBy(observer.interruptions, interruption => causeOf(interruption, joint)),
     }))
   return joint.flatMap(faults =>
     seen.map(({ observer, byFault }) => {
@@ -71,6 +71,14 @@ export function longestOfEach(all: Outage[]): Outage[] {
     if (longest.beforeHealMs === undefined) return longest
     return { ...longest, beforeHealMs: Math.max(...ofFault.map(({ ms, beforeHealMs = ms }) => beforeHealMs)) }
   })
+}
+
+/** A fault also fails the requests that are in flight, so its outage can seem to begin before it. */
+function causeOf(
+  { from, to, latestStart = from }: ObservedInterruption,
+  joint: readonly JointFault[],
+): JointFault | undefined {
+  return faultsBehind(joint, latestStart) ?? joint.find(({ began }) => began < to)
 }
 
 function provingMost(a: { ms: number; errorMs: number }, b: { ms: number; errorMs: number }): number {

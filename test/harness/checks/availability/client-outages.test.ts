@@ -234,3 +234,8 @@ test.each([
   }
   expect(verdictOn('outage-shorter-than-bound', served).verdict).toBe(verdict)
 })
+
+test('an outage is reported even if its first failed request began before the fault', () => {
+  const reportedMs = (to: number) => scenarioOutages(viewOf({ requests: [{ from: 7, to }] }))[0]?.ms
+  expect([reportedMs(15), reportedMs(9)]).toEqual([8000, 0])
+})
