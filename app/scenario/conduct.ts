@@ -234,13 +234,11 @@ export async function conduct(
   const after = fetching.signal
   // If the early verdict stands, the rest can be skipped. Judge again, since a heal may excuse an earlier failure.
   const stands = bodyError !== undefined && until.length > 0 && (await redForGood(enough, after)) !== undefined
-  let hasRecovered = false
   if (unhealed.length === 0 && scenario.destroys !== 'for good' && !stands) {
     story.stage('settle')
     await attempt('settle', async () => {
       const waiting = { within: settling, signal: after }
       const steadyAfterMs = await isSteady(opened, waiting)
-      hasRecovered = true
       if (bodyError === undefined) {
         using _ = fetching.stopClock()
         // A failback that began during the watch has to end before it can be judged.
@@ -272,7 +270,7 @@ export async function conduct(
     using keeping = limited(milliseconds(afterwards))
     await packets.keep({ scenario: scenario.id, endedAt, story, history, signal: keeping.signal })
   }
-  if (unhealed.length === 0) await repair(scenario, session, { hasRecovered })
+  if (unhealed.length === 0) await repair(scenario, session)
   return scenarioResultOf({
     scenario,
     verdicts,

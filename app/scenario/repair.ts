@@ -15,12 +15,10 @@ export async function prepareRepair(
   await noteServices(journal, { access, signal })
 }
 
-export async function repair(
-  { id }: Scenario,
-  session: Session,
-  { hasRecovered }: { hasRecovered: boolean },
-): Promise<void> {
-  const { healed, left } = await startLostAtBoot({ ...session, by: 'harness' }, { hasRecovered })
+export async function repair({ id }: Scenario, session: Session): Promise<void> {
+  const { healed, left } = await startLostAtBoot({ ...session, by: 'harness' })
+  // The health check may ignore a lost service, and the next fault could take down its last copy.
+  if (left.length > 0) session.stoppedBy = { why: left.join('\n'), clusterInDoubt: true }
   for (const [index, title] of [...healed, ...left].entries())
     session.history.append({
       type: 'step',

@@ -28,7 +28,7 @@ export interface Session {
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
   calibrated?: Calibrated | undefined
-  /** the result of an unmet precondition, which all later scenarios get too */
+  /** the result of all later scenarios, after an unmet precondition or a service that has stayed down */
   stoppedBy?: Pick<ScenarioResult, 'why' | 'spoiled' | 'clusterInDoubt'>
   /** the returns of nodes that this run has watched in full */
   watchedReturns?: WatchedReturns

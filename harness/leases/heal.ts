@@ -132,7 +132,7 @@ export async function healRun(healing: RunHealing, signal?: AbortSignal): Promis
   // Days after the faults have ended, someone else may have rebooted a node.
   const isRecent = healing.by === 'guardian' || faults.healed.length > 0
   const services =
-    isRecent && faults.left.length === 0 ? await startLostAtBoot(healing, { signal }) : { healed: [], left: [] }
+    isRecent && faults.left.length === 0 ? await startLostAtBoot(healing, signal) : { healed: [], left: [] }
   const processes = await endProcesses(healing, { signal })
   const made = await removeMade(healing, { signal })
   const configuration = (await healing.configuration?.(signal)) ?? { healed: [], left: [] }

@@ -1,17 +1,15 @@
 // Starts the services that ran before a scenario, and that a boot during it did not start. This comes after the
 // verdict, because Haywire's repair is not the cluster's recovery.
-import { startsAtBoot, stopsWith, unitsIn, type UnitProperties } from '../host/systemd-units.ts'
+import { isHelper, startsAtBoot, stopsWith, unitsIn, type UnitProperties } from '../host/systemd-units.ts'
 import { messageOf } from '../text/error-text.ts'
 import { patientTimeoutMs } from './boot.ts'
 import type { FencedNodes } from './fenced-nodes.ts'
 import { noted, type Journal, type RunningServices } from './journal.ts'
-import { hasMoved, peersOf, peersWithout, servicesOn, startOf } from './running-services.ts'
+import { hasMoved, peersWithout, servicesOn, startOf } from './running-services.ts'
 import { isDown, startUnits, unitsOn, type UnitContext } from './start-units.ts'
 
 interface Repair extends UnitContext {
   running: Record<string, RunningServices>
-  /** the cluster is healthy without the lost services */
-  hasRecovered: boolean
 }
 
 /** Any node may boot, because the cluster may fence it. */
@@ -29,22 +27,21 @@ export async function noteServices(journal: Journal, context: UnitContext): Prom
 /** Call it once all faults are healed. It tries once, and says what it has started and what has stayed down. */
 export async function startLostAtBoot(
   { journal, access, by, ownership }: FencedNodes,
-  {
-    hasRecovered = false,
-    signal = new AbortController().signal,
-  }: { hasRecovered?: boolean; signal?: AbortSignal | undefined } = {},
+  signal: AbortSignal = new AbortController().signal,
 ): Promise<{ healed: string[]; left: string[] }> {
   const [healed, left]: [string[], string[]] = [[], []]
   const { services: running } = journal.read()
   if (!running || (await ownership?.successor()) !== undefined) return { healed, left }
-  const repair = { access, signal, running, hasRecovered }
+  const repair = { access, signal, running }
   const repairNode = async (node: string, before: RunningServices): Promise<void> => {
     const ids = await lostOn(node, before, repair)
     const started = await startUnits({ ids, running, isDue: unit => isSafeToStart(unit, node, repair) }, node, repair)
-    if (started.length > 0) healed.push(`Haywire started ${started.join(', ')} on ${node}, which its boot had not`)
+    if (started.length > 0) healed.push(`Haywire started ${started.join(', ')} on ${node}, because the boot did not`)
     const down = (await unitsOn(node, ids, repair)).filter(isDown).map(({ Id }) => Id)
     if (down.length > 0)
-      left.push(`${node} lost services in a boot. If they should run there: systemctl start ${down.join(' ')}`)
+      left.push(
+        `${node} booted without services that ran before. If they should run there: systemctl start ${down.join(' ')}`,
+      )
   }
   // Members may wait for each other as they start.
   await Promise.all(
@@ -64,31 +61,27 @@ async function lostOn(node: string, before: RunningServices, repair: Repair): Pr
   const lost: string[] = []
   for (const unit of await unitsOn(node, missing, repair)) {
     const isQueued = /^[1-9]/.test(unit.Job ?? '')
-    if (!isQueued && !(await hasMoved(unit, node, repair.running, repair))) lost.push(unit.Id ?? '')
+    if (!isQueued && !isHelper(unit) && !(await hasMoved(unit, node, repair.running, repair))) lost.push(unit.Id ?? '')
   }
   return lost
 }
 
-async function isSafeToStart(unit: UnitProperties, node: string, repair: Repair): Promise<boolean> {
+/**
+ * A database may be disabled at boot so that a former primary cannot return as a second one. So a disabled service
+ * starts only if `onNodes.start` starts it, or a service that it needs. If a peer did not run it, it may follow a role.
+ */
+function isSafeToStart(unit: UnitProperties, node: string, { access, running }: Repair): boolean {
   const wasStoppedSince = unit.ActiveState !== 'failed' && startOf(unit) > 0
   if (wasStoppedSince || unit.LoadState !== 'loaded') return false
   if (startsAtBoot(unit)) return true
-  const without = peersWithout(unit, node, repair.running, repair.access)
-  const there = await Promise.all(without.map(peer => unitsOn(peer, [unit.Id ?? ''], repair)))
-  // If a peer has it but did not run it, it may follow a role.
-  if (there.flat().some(({ LoadState }) => LoadState !== 'not-found')) return false
-  return without.length === peersOf(node, repair.access).length || mayStartClusterWide(unit, repair)
+  const { onNodes } = access.target as { onNodes?: { start?: unknown } }
+  const named = unitsStartedBy(String(onNodes?.start))
+  const isNamed = unitsIn(unit, ['Id', ...stopsWith]).some(id => named.includes(id))
+  return isNamed && peersWithout(unit, node, running, access).length === 0
 }
 
-/**
- * A database may be disabled at boot so that a former primary cannot return as a second one. It may return if the
- * start command names it, or a service that it needs. If the health check passes, the unit is not that database.
- */
-function mayStartClusterWide(unit: UnitProperties, { access, hasRecovered }: Repair): boolean {
-  const { onNodes = {} } = access.target as { onNodes?: { start?: unknown; whole?: unknown } }
-  const words = typeof onNodes.start === 'string' ? onNodes.start.split(/[\s;&|'"]+/) : []
-  const isNamed = unitsIn(unit, ['Id', ...stopsWith]).some(id =>
-    words.some(word => id === word || id === `${word}.service`),
-  )
-  return isNamed || (hasRecovered && onNodes.whole !== undefined)
+/** None if the command does anything else, such as turning a former primary into a standby first. */
+function unitsStartedBy(command: string): string[] {
+  const [, names] = /^(?:sudo )?systemctl start ([\w@. -]+)$/.exec(command.trim()) ?? []
+  return names?.split(' ').flatMap(name => [name, `${name}.service`]) ?? []
 }

@@ -14,7 +14,7 @@ interface Candidates {
   /** what ran before, by node */
   running: Record<string, RunningServices>
   /** asked for each that is down, with the units that it needs */
-  isDue: (unit: UnitProperties, needed: UnitProperties[]) => Promise<boolean>
+  isDue: (unit: UnitProperties, needed: UnitProperties[]) => boolean | Promise<boolean>
 }
 
 /** systemd gives a service 90 s to start. */

@@ -144,18 +144,15 @@ alias systemd-run='echo 0.1 0.0 1.0; :'`
   )
 })
 
-test('what a boot has lost is started after the heal, unless it may follow a role or be a former primary', async () => {
-  await withUnit('report.service', '[Unit]\\nRequires=network-online.target')
-  for (const name of ['database', 'role']) await Promise.all(nodes.map(on => withUnit(`${name}.service`, '', on)))
-  await sh('systemctl start database', peer)
-  await sh('systemctl start database report role')
-  const [unhealthy, healthy] = [runFiles(), runFiles()]
-  for (const { journal } of [unhealthy, healthy]) await noteServices(journal, { access, signal: untilEnd() })
-  await (await inject(access, powerOffKind, powerOff(node), unhealthy)).heal()
-  expect(await startLostAtBoot({ ...unhealthy, access, by: 'guardian' })).toEqual({
-    healed: [`Haywire started report.service on ${node}, which its boot had not`],
-    left: [`${node} lost services in a boot. If they should run there: systemctl start database.service role.service`],
-  })
-  await startLostAtBoot({ ...healthy, access, by: 'harness' }, { hasRecovered: true })
-  expect(await sh('systemctl is-active report database role; :')).toBe('active\nactive\ninactive')
+test('a disabled service returns after a boot only if the start command names it, and all nodes ran it', async () => {
+  for (const name of ['agent', 'database', 'role'])
+    await Promise.all(nodes.map(on => withUnit(`${name}.service`, '[Unit]\\nRequires=network-online.target', on)))
+  await Promise.all(nodes.map(on => sh('systemctl start agent database', on)))
+  await sh('systemctl start role')
+  const files = runFiles()
+  await noteServices(files.journal, { access, signal: untilEnd() })
+  await (await inject(access, powerOffKind, powerOff(node), files)).heal()
+  const withStart = { ...target, onNodes: { start: 'systemctl start agent role' } }
+  await startLostAtBoot({ ...files, access: { ...access, target: withStart }, by: 'guardian' })
+  expect(await sh('systemctl is-active agent database role; :')).toBe('active\ninactive\ninactive')
 })
