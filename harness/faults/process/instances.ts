@@ -13,12 +13,15 @@ export interface TopProcess extends ProcessIdentity {
 }
 
 interface Listener extends TopProcess {
+  node: string
   /** its listening TCP sockets, as in /proc/net/tcp: `0100007F:1538` */
   sockets: string[]
 }
 
+type UrlEndpoint = { url: string; ports?: Record<string, number> }
+
 /** Only the target of a generic cluster has these keys. */
-type GenericKeys = { doors?: Record<string, { url?: string }>; onNodes?: { env?: NodeEnv } }
+type GenericKeys = { doors?: Record<string, Partial<UrlEndpoint>>; onNodes?: { env?: NodeEnv } }
 
 export interface InstanceAccess extends NodeAccess {
   access: NodeAccess['access'] & { target?: Target }
@@ -109,7 +112,7 @@ export async function requireTestedInstance(
     throw new Error(`${found}, unlike those on the other nodes: ${describe(elsewhere)}. ${advice}`)
   const isServed = [own, ...peers].some(machine => hasPortOfTarget(machine, context))
   // Without NODE, an endpoint's port may be that of a load balancer.
-  const mayBeDown = peers.length < asked.length || tcpUrlsOf(context).some(url => eachNode.test(url))
+  const mayBeDown = peers.length < asked.length || tcpEndpointsOf(context).some(({ url }) => eachNode.test(url))
   if (!isServed && mayBeDown)
     throw new Error(
       `${found}, and no node is seen to listen on a port of the target, so the one under test may be down. ${advice}`,
@@ -133,18 +136,20 @@ function isOneInstance(processes: Listener[]): boolean {
 }
 
 /** A target names ports in its endpoints, and in variables such as `PGPORT`. */
-function hasPortOfTarget(owner: Pick<Listener, 'sockets'>, context: InstanceAccess): boolean {
+function hasPortOfTarget(owner: Pick<Listener, 'node' | 'sockets'>, context: InstanceAccess): boolean {
   const variables = Object.entries(keysOf(context).onNodes?.env ?? {})
   const named = [
-    ...tcpUrlsOf(context).map(url => hostAndPortOf(new URL(url)).port),
+    ...tcpEndpointsOf(context).map(({ url, ports }) => ports?.[owner.node] ?? hostAndPortOf(new URL(url)).port),
     ...variables.flatMap(([name, value]) => (name.includes('PORT') ? Number(value) : [])),
   ]
   return portsOf(owner).some(port => named.includes(port))
 }
 
-function tcpUrlsOf(context: InstanceAccess): string[] {
+function tcpEndpointsOf(context: InstanceAccess): UrlEndpoint[] {
   const endpoints = Object.values(keysOf(context).doors ?? {})
-  return endpoints.flatMap(({ url = '' }) => (/^(?:tcp|https?):/.test(url) && URL.canParse(url) ? url : []))
+  return endpoints.flatMap(({ url = '', ports = {} }) =>
+    /^(?:tcp|https?):/.test(url) && URL.canParse(url) ? { url, ports } : [],
+  )
 }
 
 function keysOf({ access }: InstanceAccess): GenericKeys {
@@ -175,7 +180,7 @@ async function withSockets(
   processes: TopProcess[],
   node: string,
   context: NodeAccess,
-): Promise<{ listeners: Listener[]; sockets: string[] }> {
+): Promise<{ node: string; listeners: Listener[]; sockets: string[] }> {
   const listing = await asRoot(
     node,
     `grep -hs ' 0A ' /proc/net/tcp /proc/net/tcp6
@@ -189,9 +194,10 @@ done; :`,
   const open = new Set(listing.split(/\r?\n/))
   const listeners = processes.map(process => ({
     ...process,
+    node,
     sockets: listening
       .flatMap(([, socket = '', inode]) => (open.has(`${process.pid} [${inode}]`) ? socket : []))
       .sort(),
   }))
-  return { listeners, sockets: listening.map(([, socket = '']) => socket) }
+  return { node, listeners, sockets: listening.map(([, socket = '']) => socket) }
 }

@@ -75,7 +75,7 @@ describe.skipIf(noSandbox)(`processes that are named in a fault${noSandbox}`, ()
     await Promise.all([5432, 5433].map(port => sh(serve(port))))
     const kill = (): Promise<AsyncDisposable> => inject(access, killProcessKind, killProcess(node, 'python3'))
     await expect(kill()).rejects.toThrow('primary-node runs several instances of python3')
-    Object.assign(access.target, { doors: { sql: { url: 'tcp://NODE:5432' } } })
+    Object.assign(access.target, { doors: { sql: { url: 'tcp://NODE:5433', ports: { [node]: 5432 } } } })
     {
       await using _paused = await inject(access, pauseProcessKind, pauseProcess(node, 'python3'))
       expect(await sh(running('python3'))).toBe('2')
