@@ -18,7 +18,7 @@ import { withCurrentNames } from '../input/renamed.ts'
 import { parseSource, readLimited } from '../input/source.ts'
 import { exampleClusters } from './example-clusters.ts'
 import { chainOf, type Chain } from './presets/chain.ts'
-import { inheritedIn } from './presets/inherited.ts'
+import { asCopy, inheritedIn, isLeftOut } from './presets/inherited.ts'
 import { withoutChangedLimits } from '../../harness/scenario/preset-limits.ts'
 import { mergedContentOf } from './presets/merge.ts'
 import { candidatesIn, withDirectoriesAmong } from './presets/data-directories.ts'
@@ -74,9 +74,9 @@ export function readTargetText(bytes: Uint8Array, path: string, completed?: (con
   let deployment: Deployment | undefined
   const read = readChain(chainOf({ path, source }), (written, merged) => {
     const content = completed?.(written) ?? written
-    if (namesPods(content)) return withMembers(content, path)
+    if (namesPods(content)) return { keys: withMembers(content, path) }
     deployment = deploymentOf(content, path, merged)
-    return deployment ? { ...Object(content), ...deployment.keys } : content
+    return deployment ? { ...deployment, keys: { ...Object(content), ...deployment.keys } } : { keys: content }
   })
   if ('mistakes' in read) throw new ExitError(exitCodes.usage, `${path} is not a valid target file:\n${read.mistakes}`)
   hideSecretsOf(read.value)
@@ -108,23 +108,24 @@ function withModuleFound(target: Target & Partial<Pick<GenericTarget, 'workload'
 /** Validates the content of a target file that is not written yet. */
 export function readTargetContent(content: unknown): ParseResult<Target> {
   const path = 'the target file'
-  return readChain(chainOf({ path, source: parseSource(Buffer.from(stringify(content)), path) }), written =>
-    namesPods(written) ? withMembers(written, path) : written,
-  )
+  return readChain(chainOf({ path, source: parseSource(Buffer.from(stringify(content)), path) }), written => ({
+    keys: namesPods(written) ? withMembers(written, path) : written,
+  }))
 }
 
 /** `directories` are the presets' candidates for `dataDirectories`. */
 function readChain(
   chain: Chain,
-  completed?: (content: unknown, merged: Content) => unknown,
+  completed: (content: unknown, merged: Content) => { keys: unknown; witnesses?: string[] },
 ): { value: Target; directories: string[] } | { mistakes: string } {
   const format = formatFor(chain)
   const content = mergedContentOf(chain, format)
   // Until `system` is known, no key can be matched with that of a preset.
   const isOutline = chain.length > 1 && Object.is(format, outlineFormat)
-  const read = validated(isOutline ? { ...content, doubts: [] } : content, format, written =>
-    fittedToNodes(completed?.(written, content) ?? written, content),
-  )
+  const read = validated(isOutline ? { ...content, doubts: [] } : content, format, written => {
+    const { keys, witnesses } = completed(written, content)
+    return fittedToNodes(keys, content, witnesses)
+  })
   if ('mistakes' in read) return read
   const candidates = candidatesIn(content, format)
   return 'mistakes' in candidates
@@ -137,8 +138,7 @@ export function mergedKeysOf(bytes: Uint8Array, path: string): Record<string, un
   const chain = chainOf({ path, source: parseSource(bytes, path) })
   const format = formatFor(chain)
   const merged = mergedContentOf(chain, format)
-  const { untested: _, ...inherited } = inheritedIn(merged)
-  return Object(withCurrentNames({ ...Object(merged.value), ...inherited }, format.aliases))
+  return Object(withCurrentNames(asCopy({ ...Object(merged.value), ...inheritedIn(merged) }), format.aliases))
 }
 
 /** Omits what each run detects on the nodes: the file has no keys for that. */
@@ -149,14 +149,13 @@ export function targetFileText({
   netem: _n,
   basicNft: _b,
   twinOf: _t,
-  untested: _u,
   ...target
 }: Target): string {
   // On a generic node, the key itself says that there is a console.
   const nodes = target.nodes.map(({ console, ...node }) =>
     target.system === 'described' && !hasConsole({ console }) ? node : { ...node, console },
   )
-  const yaml = stringify(withCurrentNames({ ...target, nodes }, aliasesFor(target)), { lineWidth: 0 })
+  const yaml = stringify(withCurrentNames(asCopy({ ...target, nodes }), aliasesFor(target)), { lineWidth: 0 })
   return `# Written by \`haywire lab up\`. Use it with: haywire run --target THIS-FILE --yes ${target.name}\n${yaml}`
 }
 
@@ -213,7 +212,7 @@ function buildFormat(base: z.ZodType<Target>, outline: Pick<Target, 'system'>): 
       const path = ['notApplicable', check]
       if (check === everyFaultProvenAndHealed.name)
         context.addIssue({ code: 'custom', path, message: 'always applies, because an unproven fault tests nothing' })
-      else if (!isServiceId(check) && !checks.some(known => known.name === check))
+      else if (!isServiceId(check) && !isLeftOut(check, target) && !checks.some(known => known.name === check))
         context.addIssue({ code: 'custom', path, message: 'is not the id of a check; `haywire list` shows them' })
     }
   })

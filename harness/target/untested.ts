@@ -1,7 +1,7 @@
 // The parts of a deployment that Haywire has found, but neither faults nor probes.
 
 export interface UntestedPart {
-  /** `service/NAME`, by which `notApplicable` can refer to it */
+  /** such as `service/NAME`, by which `notApplicable` can refer to it */
   id: string
   why: string
   /** there is nothing to test, so `--strict` accepts it */

@@ -1,6 +1,6 @@
 // A target for the release 9ea6d4a4 that replaces a preset's commands, or calls its functions, needs nothing new.
 import { expect, test } from 'vitest'
-import { readTargetText } from '../../app/targets/target-file.ts'
+import { readTargetText, targetFileText } from '../../app/targets/target-file.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { presetCalled, type Variables } from '../presets/commands.ts'
 
@@ -25,8 +25,19 @@ test.for<[string, string, string, string]>([
   ['nats', 'onNodes: { isPrimary: role }', 'nats monitoring-port', 'endpoint/leader'],
   ['postgres', `${workload}clientCommands: { write: put }`, `sql query ${publication}`, ''],
   ['postgres', `${workload}clientCommands: { setup: null }`, `sql query ${publication}`, ''],
-  ['postgres', `${workload}clientCommands: { setup: null, write: put }`, 'sql query', ''],
-  ['postgres', 'workload: { prefix: hw, module: presets/clients/etcd.mjs }', 'sql query', ''],
+  ['postgres', `${workload}clientCommands: { setup: null, write: put }`, 'sql query', `precondition/${publication}`],
+  [
+    'postgres',
+    `${workload}clientCommands: { setup: null, write: into public."haywire" }`,
+    `sql query ${publication}`,
+    '',
+  ],
+  [
+    'postgres',
+    'workload: { prefix: hw, module: presets/clients/etcd.mjs }',
+    'sql query',
+    `precondition/${publication}`,
+  ],
   ['patroni', workload, `sql query ${publication} patroni-may-fail-over`, ''],
   ['patroni', ownStatus, `sql query ${publication}`, 'precondition/patroni-may-fail-over'],
   [
@@ -45,6 +56,14 @@ test.for<[string, string, string, string]>([
 ])('%s with %j', ([preset, own, ...expected]) => {
   const { doors, checks, untested = [] } = read(preset, own)
   expect([Object.keys({ ...doors, ...checks }).join(' '), untested.map(({ id }) => id).join(' ')]).toEqual(expected)
+})
+
+test('a copy of a target still names what was left out', () => {
+  const copy = targetFileText(read('nats', ownStatus)).replaceAll(/ *discoverAddress.*\n/g, '')
+  expect(readTargetText(Buffer.from(copy), 'copy.yaml').notApplicable).toEqual({
+    'endpoint/leader': "it relies on the preset's `onNodes.isPrimary`",
+  })
+  expect(() => read('nats', 'notApplicable: { endpoint/leader: slow }')).toThrow('is not the id of a check')
 })
 
 test('a witness need not be a Sentinel', () => {

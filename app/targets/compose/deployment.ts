@@ -17,6 +17,8 @@ export interface Deployment {
   services: Service[]
   /** the target file lists no nodes */
   isChosen: boolean
+  /** the services that match `onWitnesses.recognize` */
+  witnesses: string[]
   untested: UntestedPart[]
 }
 
@@ -74,7 +76,13 @@ export function deploymentOf(content: unknown, path: string, merged?: Content): 
   const untested = others
     .filter(other => voters.includes(other) || !leadsTo(entrances, other))
     .map(other => (voters.includes(other) ? asUnlisted(other) : asUntested(other, doors)))
-  return { keys: { nodes, doors }, services, isChosen: !written.nodes, untested }
+  return {
+    keys: { nodes, doors },
+    services,
+    isChosen: !written.nodes,
+    witnesses: marked.map(({ name }) => name),
+    untested,
+  }
 }
 
 function isRuledOut({ name }: Service, { notApplicable }: Outline): boolean {

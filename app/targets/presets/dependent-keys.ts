@@ -20,6 +20,8 @@ interface DependentKey {
 const ownRole = "it relies on the preset's `onNodes.isPrimary`"
 const ownHealth = "it relies on the preset's `onNodes.healthCheck`"
 const noLogin = "no status command uses the preset's SQL login"
+/** It may be quoted, or have a schema. */
+const testTable = /\b(?:into|table|exists) +[\w."\\]*\bhaywire\b/i
 
 /** Of two entries for a key, the first that does not fit counts. */
 const dependentKeys: DependentKey[] = [
@@ -57,7 +59,8 @@ const dependentKeys: DependentKey[] = [
   {
     preset: 'postgres',
     key: 'checks.no-publication-of-test-data',
-    fits: target => has(target, /\b(?:into|table|exists) +haywire\b/i, 'onThisHost.once', 'onThisHost.write'),
+    loss: { id: 'precondition/no-publication-of-test-data', why: "the client does not use the preset's table" },
+    fits: target => has(target, testTable, 'onThisHost.once', 'onThisHost.write') || !has(target, /./, 'workload'),
   },
   {
     preset: 'postgres',

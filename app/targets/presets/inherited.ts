@@ -2,6 +2,7 @@
 import type { LimitValues } from '../../../harness/history/history.ts'
 import { interruptionLimits } from '../../../harness/scenario/preset-limits.ts'
 import type { Target } from '../../../harness/target/target.ts'
+import { isServiceId } from '../../../harness/target/untested.ts'
 import { depthOf } from '../../input/layers.ts'
 import { valueAt } from '../../input/mistakes.ts'
 import type { Merged } from './unusable.ts'
@@ -21,6 +22,22 @@ export function inheritedIn(merged: Merged): Pick<Target, 'presetLimits' | 'stor
     ...(storesData && { storesData }),
     ...(untested.length > 0 && { untested }),
   }
+}
+
+/** A copy of a target has no `extends`, so `notApplicable` must name what was left out of its presets. */
+export function asCopy<T extends Pick<Target, 'untested' | 'notApplicable'>>({
+  untested = [],
+  ...keys
+}: T): Omit<T, 'untested'> {
+  const reasons = untested.flatMap(({ id, why }) => (isServiceId(id) ? [] : [[id, why]]))
+  if (reasons.length === 0) return keys
+  return { ...keys, notApplicable: { ...Object.fromEntries(reasons), ...keys.notApplicable } }
+}
+
+/** Whether a copy may have this id in `notApplicable`. That cannot turn off an endpoint or a precondition. */
+export function isLeftOut(id: string, target: Target): boolean {
+  const [, kind, name = ''] = /^(endpoint|health|precondition)\/(.+)/.exec(id) ?? []
+  return kind !== undefined && valueAt(target, [kind === 'endpoint' ? 'doors' : 'checks', name]) === undefined
 }
 
 /** A file that sets `outage` over the limits of the preset that it extends speaks for the user. */

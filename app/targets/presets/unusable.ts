@@ -3,6 +3,7 @@ import { namesItsNode } from '../../../harness/endpoints/addresses.ts'
 import { namesContainers } from '../../../harness/systems/generic/container-schema.ts'
 import { namesPods } from '../../../harness/systems/generic/pod-schema.ts'
 import { replacedByModule } from '../../../harness/systems/generic/registers/schema.ts'
+import { pattern } from '../../../harness/target/keys/fields.ts'
 import type { UntestedPart } from '../../../harness/target/untested.ts'
 import { registerChecks } from '../../../harness/workload/register-ops.ts'
 import type { Content } from '../../input/content.ts'
@@ -42,22 +43,33 @@ export function dropUnusable(merged: Keys, own: unknown): void {
 }
 
 /** The same for keys that need certain nodes, which a compose file supplies only after the merge. */
-export function fittedToNodes(target: unknown, merged: Merged): unknown {
+export function fittedToNodes(target: unknown, merged: Merged, witnessServices: string[] = []): unknown {
   if (!isKeys(target)) return target
   const nodes: unknown[] = Array.isArray(target.nodes) ? target.nodes : []
-  const witnesses = nodes.filter(node => valueAt(node, ['role']) === 'witness').length
+  const witnesses = nodes.filter(node => valueAt(node, ['role']) === 'witness')
   const fitted = { ...target }
   // These are only candidates: see data-directories.ts.
   if (merged.fileOf?.(['dataDirectories'])) delete fitted.dataDirectories
-  if (witnesses === 0 && merged.fileOf?.(['onWitnesses'])) delete fitted.onWitnesses
+  if (witnesses.length === 0 && merged.fileOf?.(['onWitnesses'])) delete fitted.onWitnesses
   // On machines, the nodes with data usually run a voter too.
-  if ((witnesses === 0 || !namesContainers(target)) && merged.fileOf?.(['voters'])) delete fitted.voters
-  if (nodes.length - witnesses === 1 && merged.fileOf?.(upstreamKey) && isKeys(target.onNodes)) {
+  const onlyWitnessesVote =
+    witnesses.length > 0 &&
+    namesContainers(target) &&
+    witnesses.every(node => isRecognized(node, target, witnessServices))
+  if (!onlyWitnessesVote && merged.fileOf?.(['voters'])) delete fitted.voters
+  if (nodes.length - witnesses.length === 1 && merged.fileOf?.(upstreamKey) && isKeys(target.onNodes)) {
     const { replicatesFrom: _, ...onNodes } = target.onNodes
     fitted.onNodes = onNodes
   }
   if (!namesPods(target) && isKeys(target.doors)) fitted.doors = withoutBarePorts(target.doors, merged)
   return fitted
+}
+
+/** A user may also list a proxy as a witness, and that has no vote. */
+function isRecognized(witness: unknown, target: Keys, witnessServices: string[]): boolean {
+  const { data: mark = '' } = pattern.safeParse(valueAt(target, ['onWitnesses', 'recognize']))
+  const names = ['name', 'service', 'container'].map(key => String(valueAt(witness, [key])))
+  return names.some(name => witnessServices.includes(name) || new RegExp(mark, 'i').test(name))
 }
 
 /**

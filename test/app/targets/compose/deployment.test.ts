@@ -71,6 +71,14 @@ test.for<[string, string, object, string, string?]>([
   expect(voters).toBe(expected.includes('(') ? 'witnesses' : undefined)
 })
 
+test.for([
+  ['dcs', 'witnesses'],
+  ['haproxy', undefined],
+])('with the listed witness %s, the voters are %s', ([name, voters]) => {
+  const nodes = `nodes: [{ service: db1 }, { service: db2 }, { service: ${name}, role: witness }]`
+  expect(read('patroni', { ...pair, dcs, ...haproxy() }, nodes).voters).toBe(voters)
+})
+
 test('a witness that the listed nodes omit is named, and cut off by rules on the partitioned node', () => {
   const target = read('patroni', { ...pair, dcs }, 'nodes: [{ service: db1 }, { service: db2 }]')
   expect(untestedLines(untestedIn(target))).toEqual([expect.stringMatching(/service\/dcs .*`role: witness`/)])
