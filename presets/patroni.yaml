@@ -9,6 +9,8 @@ onNodes:
       case $PATRONI_POSTGRESQL_LISTEN in *:*) : "${PGPORT:=${PATRONI_POSTGRESQL_LISTEN##*:}}" ;; esac
     # Haywire leaves this out if the target replaces all other commands that log in on a node.
     NODES_USE_SQL: 'yes'
+    # And this if it replaces the health check, perhaps because the API cannot be reached in this way.
+    NODES_USE_API: 'yes'
     # api PATH [OPTION...] asks the node's own Patroni, whose certificate need not name its address. curl exits 35 if
     # the server has no TLS. The login stays off the command line.
     API_FUNCTIONS: |
@@ -74,7 +76,7 @@ checks:
       eval "$API_FUNCTIONS"
       count() { printf %s "$said" | { grep -oE "$1" || :; } | wc -l; }
 
-      said=$(api cluster --show-error) || exit 125
+      said=$(api cluster --show-error) || [ -z "$NODES_USE_API" ] || exit 125
       [ "$(count '"pause": true')" = 0 ] || fail 'Patroni is paused, so it would not fail over. Run: patronictl resume'
       standby='"role": "(replica|sync_standby|quorum_standby)"'
       standbys=$(count "$standby")

@@ -39,7 +39,7 @@ test.for<[string, string, string, string]>([
     `precondition/${publication}`,
   ],
   ['patroni', workload, `sql query ${publication} patroni-may-fail-over`, ''],
-  ['patroni', ownStatus, `sql query ${publication}`, 'precondition/patroni-may-fail-over'],
+  ['patroni', ownStatus, `sql query ${publication} patroni-may-fail-over`, 'precondition/pause-without-api'],
   [
     'patroni',
     workload + withoutSql,
@@ -100,4 +100,14 @@ test.for<[string, string, string, string]>([
   ['nats', 'NATS', `page() { echo '"server_name":"a"'; }; look; group_at none || echo $said`, '"server_name":"a"'],
 ])('the functions of %s work as they did (%#)', ([preset, library, script, expected]) => {
   expect(presetCalled(preset).run(`set -e; eval "$${library}_FUNCTIONS"; ${script}`).stdout.trim()).toBe(expected)
+})
+
+test.for<[string, string, number]>([
+  ['', 'return 7', 125],
+  [ownStatus, 'return 7', 0],
+  [ownStatus, `echo '{"pause": true}'`, 1],
+])("with %j and an API that does `%s`, Patroni's precondition exits %i", ([own, api, code]) => {
+  const { checks, run } = presetCalled('patroni')
+  const env = { NODES_USE_API: '', ...(read('patroni', own).onNodes.env as Variables) }
+  expect(run(`curl() { ${api}; }\n${checks['patroni-may-fail-over']?.command}`, env).status).toBe(code)
 })

@@ -46,8 +46,8 @@ const dependentKeys: DependentKey[] = [
   },
   {
     preset: 'patroni',
-    key: 'checks.patroni-may-fail-over',
-    loss: { id: 'precondition/patroni-may-fail-over', why: ownHealth },
+    key: 'onNodes.env.NODES_USE_API',
+    loss: { id: 'precondition/pause-without-api', why: "a pause is found only if Patroni's API answers the preset" },
     fits: target => has(target, /API_FUNCTIONS/, 'onNodes.whole'),
   },
   {
