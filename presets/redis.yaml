@@ -222,12 +222,38 @@ onNodes:
         cli '' "$master" "$master_port" -e "$@"
       }
 
+      # try_proxy HOST:PORT exits 0 if it leads to a master, 1 if it does not, and 2 if it cannot say, like a Sentinel.
+      try_proxy() {
+        split_server "$1"
+        replication=$(cli 3 "$server_host" "$server_port" info replication 2>&1)
+        case $?:$replication in
+          *role:*) accepts_writes ;;
+          0:* | *'Protocol error'*) return 2 ;;
+          124:*) return 1 ;;
+          # twemproxy closes the connection at INFO.
+          *) if cli 1 "$server_host" "$server_port" ping >/dev/null 2>&1; then return 2; else return 1; fi ;;
+        esac
+      }
+
+      # One is enough, because others may be for reads. The Service of a chart leads to the replicas too, by design.
+      require_proxy_to_master() {
+        [ -z "$KUBERNETES_SERVICE_HOST" ] || : "${REDIS_PROXIES:=none}"
+        [ "$REDIS_PROXIES" != none ] || return 0
+        wrong=''
+        for proxy in ${REDIS_PROXIES:-$HAYWIRE_ENDPOINTS}; do
+          try_proxy "$proxy" && return
+          [ $? = 2 ] || wrong=$proxy
+        done
+        [ -z "$wrong" ] || fail "$wrong leads to no master. If it is not for writes, set REDIS_PROXIES to none"
+      }
+
       probe_master() {
         replication=$(printf 'dbsize\ninfo replication\n' | on_master) || exit
         case $replication in
           *role:*) accepts_writes || fail 'the master that Sentinel names accepts no writes' ;;
           *) fail "$replication" ;;
         esac
+        require_proxy_to_master
         echo served
       }
 

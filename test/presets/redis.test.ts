@@ -10,6 +10,9 @@ const cli = `cli() {
     'node:6379 client') echo 'id=1 addr=watcher:5 laddr=node:6379 fd=8 name=sentinel-1f-cmd age=1' ;;
     'node:6379 subscribe') printf 'message\\nwatcher,%s,1f,0,ours\\n' "$SENTINEL" ;;
     'node:6379 -e') echo "$ANSWER" ;;
+    to-*) echo "role:\${2#to-}" ;;
+    'without-info:1 ping') echo PONG ;;
+    without-*) return 1 ;;
     lost:*) sleep 9 ;;
     "watcher:$SENTINEL sentinel master ours") printf 'num-other-sentinels\\n%s\\n' "\${OTHERS:-0}" ;;
     "watcher:$SENTINEL info"*) echo "master0:name=ours,status=ok $MORE" ;;
@@ -74,6 +77,20 @@ test.for<[string, string]>([
   ['LOADING role:master', ''],
 ])('the endpoint, if the master says %s', ([ANSWER, expected]) => {
   expect(printedBy('redis', `${cli}; probe_master`, { ...places, ANSWER })).toBe(expected)
+})
+
+test.for<[string, boolean, Variables?]>([
+  ['to-slave:1 to-master:1', true],
+  ['to-slave:1', false],
+  ['without-backend:1', false],
+  ['without-info:1', true],
+  ['watcher:26379', true],
+  ['watcher:26379 to-slave:1', false],
+  ['to-slave:1', true, { REDIS_PROXIES: 'none' }],
+  ['to-slave:1', true, { KUBERNETES_SERVICE_HOST: 'api' }],
+])('with the shared endpoints %s, the master is served: %s %o', ([HAYWIRE_ENDPOINTS, isServed, variables]) => {
+  const given = { ...places, ANSWER: 'role:master', HAYWIRE_ENDPOINTS, ...variables }
+  expect(printedBy('redis', `${cli}; probe_master`, given)).toBe(isServed ? 'served\n' : '')
 })
 
 test.for<[string, string, Variables, string]>([
