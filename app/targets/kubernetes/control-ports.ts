@@ -23,21 +23,24 @@ export async function apiPortsOf(access: KubernetesAccess, signal?: AbortSignal)
 }
 
 /**
- * An operator can watch a member at any port, so a partition spares only those of clients and the kubelet. Undefined
- * if no operator could choose a primary, or if the clients' ports are unknown.
+ * An operator can watch a member at any port, so a partition spares only those of clients and the kubelet. Empty if
+ * no operator could choose a primary. `doubt` says why one may not be cut off.
  */
 export async function sparedPortsOf(
   { object }: MemberPod,
   target: GenericTarget,
   services: ServicePort[],
   signal?: AbortSignal,
-): Promise<number[] | undefined> {
+): Promise<{ ports?: number[]; doubt?: string }> {
   const urls = Object.values(target.doors).flatMap(endpoint => ('url' in endpoint ? endpoint.url : []))
   const owner = controllerOf(object)
-  if (!owner || urls.length === 0 || target.onNodes.holds === undefined) return undefined
+  if (!owner || target.onNodes.holds === undefined) return {}
   const isOperatorsOwn = !builtInControllers.includes(owner.kind)
   const set = await statefulSetOf(object, kubernetesOf(target), signal)
-  if (!isOperatorsOwn && !set?.metadata.ownerReferences?.length) return undefined
+  if (owner.kind === 'StatefulSet' && !set) return { doubt: `the StatefulSet ${owner.name} cannot be read` }
+  if (!isOperatorsOwn && !set?.metadata.ownerReferences?.length) return {}
+  if (urls.length === 0 && !services.some(({ name, backends }) => backends > 0 && !name.endsWith('-metrics')))
+    return { doubt: "no endpoint or Service names the clients' port" }
   const ofClients = [
     ...urls.map(url => hostAndPortOf(new URL(url)).port),
     ...services.flatMap(({ backends, targetPort }) => (backends > 0 ? (targetPort ?? []) : [])),
@@ -46,7 +49,7 @@ export async function sparedPortsOf(
   const watched = isOperatorsOwn ? probedPorts(object, ['readinessProbe']) : []
   // A restart by the kubelet would hide a split brain.
   const ofKubelet = probedPorts(object, ['readinessProbe', 'livenessProbe', 'startupProbe'])
-  return [...new Set([...ofClients, ...ofKubelet.filter(port => !watched.includes(port))])]
+  return { ports: [...new Set([...ofClients, ...ofKubelet.filter(port => !watched.includes(port))])] }
 }
 
 function probedPorts({ spec }: Pod, probes: (keyof PodContainer & `${string}Probe`)[]): number[] {

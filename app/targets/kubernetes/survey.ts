@@ -16,6 +16,8 @@ import { apiPortsOf, sparedPortsOf } from './control-ports.ts'
 import { isServiceId } from '../../../harness/target/untested.ts'
 import { untestedServices } from './untested-services.ts'
 
+const operatorId = 'operator'
+
 /** Leaves a target without pods as it is. Throws ExitError 2 or 3. */
 export async function surveyed<T extends Target & { recognize?: string }>(target: T, signal?: AbortSignal): Promise<T> {
   const { kubernetes: written } = target
@@ -32,18 +34,22 @@ export async function surveyed<T extends Target & { recognize?: string }>(target
     const found = await findServices(written, members, signal)
     requireHarmlessLabels(written, found?.services)
     const generic = target as T & GenericTarget
+    const { ports, doubt } = first ? await sparedPortsOf(first, generic, found?.ports ?? [], signal) : {}
+    const operator = doubt
+      ? [{ id: operatorId, why: `a partition does not cut off an operator, because ${doubt}` }]
+      : []
     const kubernetes = {
       ...(await identified(written, signal)),
       lacks,
       apiPorts: await apiPortsOf(written, signal),
-      sparedPorts: first && (await sparedPortsOf(first, generic, found?.ports ?? [], signal)),
+      sparedPorts: ports,
     }
-    const ofPresets = target.untested?.filter(({ id }) => !isServiceId(id)) ?? []
+    const ofPresets = target.untested?.filter(({ id }) => !isServiceId(id) && id !== operatorId) ?? []
     return withLacksApplied({
       ...target,
       nodes,
       kubernetes,
-      untested: [...ofPresets, ...untestedServices(generic, found, members)],
+      untested: [...ofPresets, ...operator, ...untestedServices(generic, found, members)],
     })
   } catch (error) {
     signal?.throwIfAborted()

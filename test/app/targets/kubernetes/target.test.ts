@@ -241,6 +241,16 @@ test.for([
   expect(title).toBe(`drop packets from ${lost} to db-0`)
 })
 
+test.for([
+  [{ error: 'Error from server (Forbidden)' }, 'the StatefulSet db cannot be read'],
+  [{ json: { metadata: { ownerReferences: [{}] } } }, "no endpoint or Service names the clients' port"],
+] as const)('an operator that a partition may miss is not checked: %j', async ([reply, why]) => {
+  const { file, on } = cluster({ extends: 'postgres' })
+  on('/statefulsets/db$', reply)
+  const { untested } = await surveyed(await surveyed({ ...readTargetFile(file), doors: {} }))
+  expect(untested).toEqual([{ id: 'operator', why: `a partition does not cut off an operator, because ${why}` }])
+})
+
 test('without the egress hook, pods can still be partitioned from each other', () => {
   const target = withPrograms(readTargetFile(cluster().file), [basicNft])
   const [fault] = partitionFromPeers('db-0', ['db-1'], target)
