@@ -7,8 +7,13 @@ runs:
   partition:
     scenario: any/primary-partitioned
     verdict: passed
-    reason: The majority elects a leader. The old one acknowledges nothing without a quorum, and steps down.
-    source: https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering
+    mayFail: [no-recovery-outage]
+    reason: >-
+      The majority elects a leader. The old one acknowledges nothing without a quorum, and steps down. There is no
+      pre-vote, so if it has begun an election by the heal, its higher term deposes the new leader (processVoteRequest).
+    source:
+      - https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering
+      - https://github.com/nats-io/nats-server/blob/v2.9.10/server/raft.go
   tight-limit:
     scenario: any/primary-power-loss
     target: tight-limit.yaml
