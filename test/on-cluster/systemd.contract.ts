@@ -145,8 +145,10 @@ alias systemd-run='echo 0.1 0.0 1.0; :'`
 })
 
 test('a disabled service returns after a boot only if the start command names it, and all nodes ran it', async () => {
+  // Without [Install], a unit is not disabled, but a helper that others start.
+  const settings = '[Unit]\\nRequires=network-online.target\\n[Install]\\nWantedBy=multi-user.target'
   for (const name of ['agent', 'database', 'role'])
-    await Promise.all(nodes.map(on => withUnit(`${name}.service`, '[Unit]\\nRequires=network-online.target', on)))
+    await Promise.all(nodes.map(on => withUnit(`${name}.service`, settings, on)))
   await Promise.all(nodes.map(on => sh('systemctl start agent database', on)))
   await sh('systemctl start role')
   const files = runFiles()
