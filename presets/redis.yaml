@@ -235,7 +235,8 @@ onNodes:
         esac
       }
 
-      # One is enough, because others may be for reads. The Service of a chart leads to the replicas too, by design.
+      # The first that reaches a server decides, because a later one may be for reads, and reach the master by chance.
+      # The Service of a chart leads to the replicas too, by design.
       require_proxy_to_master() {
         [ -z "$KUBERNETES_SERVICE_HOST" ] || : "${REDIS_PROXIES:=none}"
         [ "$REDIS_PROXIES" != none ] || return 0
@@ -243,8 +244,9 @@ onNodes:
         for proxy in ${REDIS_PROXIES:-$HAYWIRE_ENDPOINTS}; do
           try_proxy "$proxy" && return
           [ $? = 2 ] || wrong=$proxy
+          case $replication in *role:*) break ;; esac
         done
-        [ -z "$wrong" ] || fail "$wrong leads to no master. If it is not for writes, set REDIS_PROXIES to none"
+        [ -z "$wrong" ] || fail "$wrong leads to no master. Set REDIS_PROXIES to the proxy for writes, or to none"
       }
 
       probe_master() {

@@ -80,7 +80,10 @@ test.for<[string, string]>([
 })
 
 test.for<[string, boolean, Variables?]>([
-  ['to-slave:1 to-master:1', true],
+  ['to-master:1 to-slave:1', true],
+  ['to-slave:1 to-master:1', false],
+  ['to-slave:1 to-master:1', true, { REDIS_PROXIES: 'to-master:1' }],
+  ['without-backend:1 to-master:1', true],
   ['to-slave:1', false],
   ['without-backend:1', false],
   ['without-info:1', true],
