@@ -1,0 +1,51 @@
+// Describes one run on the model cluster. It is plain data, so a case can be printed and pasted into a test.
+import type { Defect } from './cluster/defects.ts'
+import type { Timing, Topology } from './cluster/topology.ts'
+
+export interface Case {
+  seed: number
+  /** Each is the id of a generic scenario, or `plans/NAME` for a test plan in that folder. */
+  scenarios: string[]
+  topology: Topology
+  /** One VIP, or an endpoint on each node. Writes find the primary in either case. */
+  endpoints: 'shared' | 'per-node'
+  timing: Timing
+  noise: Noise
+  /** in ms */
+  limits: Partial<Record<'outage' | 'writeStall' | 'demotion' | 'convergence' | 'recoveryWatch', number>>
+  strict: boolean
+  /** counted from the start of the run */
+  interruptAtMs?: number
+  defect?: Defect
+}
+
+/** What a correct cluster may do without failing a run. */
+export interface Noise {
+  /** how long a status command takes */
+  statusMs: number
+  /** the longest random delay of a request */
+  jitterMs: number
+  /** A status command gives a single wrong "no" now and then. */
+  flickers: boolean
+  /** SSH connections break now and then. */
+  reconnects: boolean
+  /** A returning node restarts its service once. */
+  restartsToRejoin: boolean
+}
+
+/** A correct cluster of three nodes without noise or limits, apart from the changes. */
+export function plainCase(scenario: string, changes: Partial<Case> = {}): Case {
+  return {
+    seed: 1,
+    scenarios: [scenario],
+    topology: 'three-nodes',
+    endpoints: 'shared',
+    timing: plainTiming,
+    noise: { statusMs: 5, jitterMs: 0, flickers: false, reconnects: false, restartsToRejoin: false },
+    limits: {},
+    strict: false,
+    ...changes,
+  }
+}
+
+export const plainTiming: Timing = { failoverMs: 6000, demotionMs: 3000, bootMs: 4000, rejoinMs: 2000 }

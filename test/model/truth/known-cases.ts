@@ -1,0 +1,41 @@
+// Defects that a runner can easily let pass: by leaving out a check, by healing early, or by excusing too much.
+import { plainCase, plainTiming, type Case } from '../case.ts'
+import type { Defect } from '../cluster/defects.ts'
+
+const neverFailsOver: Defect = { kind: 'never-fails-over', phase: 'failing-over', afterMs: 0 }
+const promotesItself: Defect = { kind: 'promotes-itself-in-partition', phase: 'degraded', afterMs: 20_000 }
+const slowRejoin = { ...plainTiming, rejoinMs: 70_000 }
+
+export const knownCases: Record<string, Case> = {
+  'writes fail at times after a hung service has recovered': plainCase('any/primary-services-hung', {
+    defect: { kind: 'sporadic-write-errors', phase: 'recovered', afterMs: 0 },
+  }),
+  'a third of the writes stay slow after recovery': plainCase('any/primary-power-loss', {
+    defect: { kind: 'slow-writes', phase: 'recovered', afterMs: 0 },
+  }),
+  'a killed service causes no failover': plainCase('any/primary-services-killed', {
+    topology: 'pair',
+    defect: neverFailsOver,
+  }),
+  'a hung service causes no failover': plainCase('any/primary-services-hung', { defect: neverFailsOver }),
+  'a partitioned node promotes itself again after 20 s': plainCase('any/primary-partitioned', {
+    defect: promotesItself,
+  }),
+  'a minority promotes itself again after a slow failover, with --strict': plainCase('any/primary-in-minority', {
+    timing: { ...plainTiming, failoverMs: 45_000 },
+    strict: true,
+    defect: promotesItself,
+  }),
+  'a standby follows nobody after a failover of 20 s': plainCase('any/primary-power-loss', {
+    timing: { ...plainTiming, failoverMs: 20_000 },
+    defect: { kind: 'standby-follows-nobody', phase: 'degraded', afterMs: 0 },
+  }),
+  'a standby stops replicating while another node rejoins': plainCase('any/primary-power-loss', {
+    timing: slowRejoin,
+    defect: { kind: 'bystander-stops-replicating', phase: 'rejoining', afterMs: 10_000, lengthMs: 50_000 },
+  }),
+  'a standby refuses clients long after the failover': plainCase('any/late-rejoin', {
+    endpoints: 'per-node',
+    defect: { kind: 'bystander-stops-serving', phase: 'degraded', afterMs: 20_000, lengthMs: 15_000 },
+  }),
+}
