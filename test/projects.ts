@@ -14,7 +14,7 @@ const reachesOutside = [
 
 /** These go through every recording, release, scenario, defect or example. They take long, but only use the CPU. */
 const exhaustive = [
-  'test/{mutations,released,lint}/**',
+  'test/{model,mutations,released,lint}/**',
   'test/harness/api/copied-scenarios.test.ts',
   'test/app/catalogue/defects.test.ts',
   'test/harness/checks/robustness.test.ts',

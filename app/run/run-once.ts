@@ -10,15 +10,14 @@ import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
 import { whileWaiting } from '../../reports/terminal/waiting.ts'
 import { allSecretsOf } from '../../harness/access/secrets.ts'
 import { now, startClock } from '../../harness/time/clock.ts'
-import { accessTo, faultKinds, systemOf } from '../../harness/systems/index.ts'
+import { accessTo, systemOf } from '../../harness/systems/index.ts'
 import { startGuardian, type Guardian } from '../../harness/leases/guardian.ts'
-import { Journal, noted, openLeases, owedAfterBoot, type JournalLease } from '../../harness/leases/journal.ts'
+import { Journal, noted } from '../../harness/leases/journal.ts'
 import { startProbes, type ProbeProcess } from './probes.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { beginRun, type BegunRun, type Lineage } from './begin.ts'
 import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
-import { configurationText } from '../scenario/configuration.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import { needingPerson } from '../catalogue/needs-person.ts'
 import type { FromPresenter } from '../scenario/pauses.ts'
@@ -32,13 +31,12 @@ import { guardianProgram } from './healing.ts'
 import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
-import { withRunProblems } from './run-problems.ts'
+import { stillOpen, withRunProblems } from './run-problems.ts'
 import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
 import { redactRun } from '../targets/redaction.ts'
-import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
 import { readHistory } from '../../harness/history/history.ts'
@@ -263,25 +261,6 @@ function begun(begin: () => BegunRun): BegunRun {
       { cause },
     )
   }
-}
-
-/** Lists what has not been undone, with instructions for undoing it by hand. */
-function stillOpen(journal: Journal): string[] {
-  const state = journal.read()
-  return [
-    ...openLeases(state).map(inForce),
-    ...state.fenced.map(node => `  ${node} was powered off during a fault\n    by hand: switch ${node} on`),
-    ...owedAfterBoot(state).map(node => `  ${node} has not rejoined\n    by hand: ${sayAfterBootByHand(node)}`),
-    ...state.made.map(prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`),
-    ...(state.configuration?.phase === 'changed'
-      ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]
-      : []),
-  ]
-}
-
-function inForce({ id, fault }: JournalLease): string {
-  const undo = faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'
-  return `  still active on ${fault.node}: ${fault.title}\n    by hand: ${undo}`
 }
 
 /** Starts the guardian and the probes. If one fails to start, the other is stopped. */

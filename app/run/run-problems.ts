@@ -1,4 +1,8 @@
 // Applies the problems of a whole run to the results of its scenarios.
+import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
+import { openLeases, owedAfterBoot, type Journal, type JournalLease } from '../../harness/leases/journal.ts'
+import { faultKinds } from '../../harness/systems/index.ts'
+import { configurationText } from '../scenario/configuration.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 
 interface RunProblems {
@@ -22,4 +26,23 @@ export function withRunProblems(results: ScenarioResult[], { blind, open }: RunP
       ? { ...result, verdict: 'inconclusive', why: blind, clusterInDoubt: true }
       : result
   })
+}
+
+/** Lists what has not been undone, with instructions for undoing it by hand. */
+export function stillOpen(journal: Journal): string[] {
+  const state = journal.read()
+  return [
+    ...openLeases(state).map(inForce),
+    ...state.fenced.map(node => `  ${node} was powered off during a fault\n    by hand: switch ${node} on`),
+    ...owedAfterBoot(state).map(node => `  ${node} has not rejoined\n    by hand: ${sayAfterBootByHand(node)}`),
+    ...state.made.map(prefix => `  test data is left\n    by hand: delete everything whose name starts with ${prefix}`),
+    ...(state.configuration?.phase === 'changed'
+      ? [`  ${configurationText(state.configuration).replaceAll('\n', '\n  ')}`]
+      : []),
+  ]
+}
+
+function inForce({ id, fault }: JournalLease): string {
+  const undo = faultKinds[fault.kind]?.undo(fault.parameters, fault.node, id) ?? 'unknown to this version'
+  return `  still active on ${fault.node}: ${fault.title}\n    by hand: ${undo}`
 }

@@ -42,7 +42,7 @@ export class LiveView implements Disposable {
       const began = performance.now()
       const isDue = began >= due
       const satisfied = isDue && shows(this.read())
-      if (isDue) due = began + (performance.now() - began) / cpuShare
+      if (isDue) due = began + this.costOfLook(began) / cpuShare
       return { value: undefined, satisfied, observed: 'not yet' }
     }
     try {
@@ -52,6 +52,11 @@ export class LiveView implements Disposable {
       if (error instanceof NotObserved && !error.unseen) return false
       throw error
     }
+  }
+
+  /** In ms. A virtual clock stands still during a look, so a simulation puts an estimate in its place. */
+  costOfLook(began: number): number {
+    return performance.now() - began
   }
 
   [Symbol.dispose](): void {
