@@ -29,32 +29,45 @@ export interface MissedLimit {
 }
 
 /** A guarantee that Haywire verifies after a scenario, as a pure function of the recorded history. */
-export interface Check {
+export interface Check extends CheckReporting, CheckScenarios, CheckTargets, CheckEvidence {
   /** its id, which says what should be true: `no-split-brain` */
   name: string
-  /** a short name, such as `No split brain`; `checkTitle` supplies the default */
-  title?: string
   /** the guarantee, in one sentence */
   statement: string
+  /** the names of the limits that it applies, for reports and `haywire list` */
+  bounds: string[]
+  /**
+   * Whether the history has anything for this check to judge. Called only if the history does not list its checks.
+   * Such a history keeps its verdicts only if a new check returns false, or looks for evidence that is new too.
+   */
+  applies(view: ScenarioView): boolean
+  judge(view: ScenarioView): Verdict
+}
+
+/** What reports show of a check, besides its verdict. */
+interface CheckReporting {
+  /** a short name, such as `No split brain`; `checkTitle` supplies the default */
+  title?: string
   /** what summaries call it, together with related checks; it also ranks failures */
   topic?: Topic
+  /** the deviations that it deliberately accepts */
+  tolerances?: readonly Tolerance[]
+  /** The figures that it measured, for the reports. */
+  measure?(view: ScenarioView): Measures
+}
+
+/** Which scenarios a check judges. */
+interface CheckScenarios {
   /** Which scenarios it judges, by their disruption. Without a rule, it judges only those that list it. */
   judges?: Rule
-  /** what a run must collect for it, besides the probes, writes, logs and node state that it always records */
-  evidence?: readonly ExtraEvidence[]
   /** the call without which a scenario gives it nothing to judge, such as `t.expectServed()` */
   assertedBy?: string
   /** It judges the state in which the cluster is left. An upgrade that is not undone rules out `unchanged`. */
   finalState?: 'recovered' | 'unchanged'
-  /**
-   * When no later evidence can excuse a failure, so that the scenario may end early: `at-once` if it fails only on what
-   * was seen, and never on what has not happened yet. Default: only at the end.
-   */
-  failureIsFinal?(limits: LimitValues): 'at-once' | 'after-recovery'
-  /** the names of the limits that it applies, for reports and `haywire list` */
-  bounds: string[]
-  /** the deviations that it deliberately accepts */
-  tolerances?: readonly Tolerance[]
+}
+
+/** Which targets a check concerns. */
+interface CheckTargets {
   /** the capabilities that it requires; on a target without them, it is reported as not checked */
   needs?: Need[]
   /** It concerns only some clusters: a target that lacks this capability leaves it out, and does not report it. */
@@ -63,16 +76,19 @@ export interface Check {
   inapplicable?: string
   /** It makes no sense on a target that has this capability, which leaves it out and does not report it. */
   unless?: Need
-  /**
-   * Whether the history has anything for this check to judge. Called only if the history does not list its checks.
-   * Such a history keeps its verdicts only if a new check returns false, or looks for evidence that is new too.
-   */
-  applies(view: ScenarioView): boolean
+}
+
+/** What the runner collects for a check, and when that is too little or already enough. */
+interface CheckEvidence {
+  /** what a run must collect for it, besides the probes, writes, logs and node state that it always records */
+  evidence?: readonly ExtraEvidence[]
   /** Why it must be reported as not checked, if that became clear only while the scenario ran. */
   unwatched?(view: ScenarioView): string | undefined
-  judge(view: ScenarioView): Verdict
-  /** The figures that it measured, for the reports. */
-  measure?(view: ScenarioView): Measures
+  /**
+   * When no later evidence can excuse a failure, so that the scenario may end early: `at-once` if it fails only on what
+   * was seen, and never on what has not happened yet. Default: only at the end.
+   */
+  failureIsFinal?(limits: LimitValues): 'at-once' | 'after-recovery'
 }
 
 /** Whether a check judges the scenarios with this disruption. */

@@ -47,76 +47,91 @@ export interface FaultContext {
  * The implementation of one kind of fault. Each method must work from the parameters only, so that another process can
  * heal the fault from the journal. `heal` may be called twice, or for a fault that never took effect.
  */
-export interface FaultKind<P = unknown> {
+export interface FaultKind<P = unknown>
+  extends
+    FaultDescription<P>,
+    FaultConsequences<P>,
+    FaultPreconditions<P>,
+    FaultLifecycle<P>,
+    FaultTimeouts<P>,
+    FaultOnKubernetes<P>,
+    FaultUses {
   name: string
   /** one sentence, for `haywire list` */
   what: string
+  /** What it does to its node. */
+  effect(parameters: P): Effect
+  /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
+  needs: (Need | 'console')[]
+  /** Injects the fault. May return the node's output, for the report. */
+  inject(parameters: P, node: string, context: FaultContext): Promise<string | void>
+  prove(parameters: P, node: string, context: FaultContext): Promise<Proof>
+  heal(parameters: P, node: string, context: FaultContext): Promise<string | void>
+  proveHealed(parameters: P, node: string, context: FaultContext): Promise<Proof>
+  /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
+  undo(parameters: P, node: string, lease: string, target?: Target): string
+}
+
+/** What reports and `--plan` say about a fault. */
+interface FaultDescription<P> {
   /** for the report: how it is injected and healed, and what it cannot test */
   details?: string
   /** It is a planned operation, so the acceptance report does not present its outage as that of a failure. */
   graceful?: true
-  /** What it does to its node. */
-  effect(parameters: P): Effect
+  /** For `--plan`: what it would run on this target. It gets the parameters from before `prepare`. */
+  plan?(parameters: P, node: string, target: Target): FaultPlan
+  /**
+   * For `--plan`: which setting of the target file it uses.
+   * @deprecated Use `plan`.
+   */
+  by?(parameters: P, node: string): string
+}
+
+/** What a fault does to the cluster, in more detail than its `effect`. */
+interface FaultConsequences<P> {
   /** set if its effect is `off`, but the node's power driver still reports it as on */
   keepsPower?: true
-  /** set if it runs in `access.podNetwork` on a pod */
-  usesPodNetwork?: true
-  /** it removes its node's pod, and is over for that node when the replacement starts */
-  removesPod?: true
   /** Set if it stops services. Its heal then also restarts the services that went down with them. */
   stops?(parameters: P, node: string): StoppedUnits | undefined
   /** With `stops`: the units of any type that were known beforehand to go down with them. */
   dependents?(parameters: P): string[]
   /** Which traffic it drops, if it is a network fault. */
   drops?(parameters: P): Dropped
-  /** the capabilities that the target must have, for `haywire list`; only a scenario's own `needs` make it skip */
-  needs: (Need | 'console')[]
+  /** whether the software starts anew or goes on after the heal, if the effect does not say */
+  returnsBy?: 'restart' | 'resumption'
+  /** a cluster need not fail over for it, so a scenario may assert the service after the heal only */
+  needsNoFailover?: true
+}
+
+/** The reasons to skip the scenarios that have a fault. */
+interface FaultPreconditions<P> {
   /**
    * Asked in order on every node before a run; a reason skips the scenarios that have this fault. Kinds that list the
    * same function share its answer. `prepare` must refuse such a node too, because it may have changed since.
    */
   hazards?(target: Target): WhyNot[]
+  /** Whether the hazards do not apply to a fault with these parameters. */
+  avoidsHazards?(parameters: P): boolean
   /** What the target lacks for a fault with these parameters. A reason skips the scenarios that have it. */
   whyImpossible?(parameters: P, node: string, target: Target): string | undefined
   /** Whether a person injects or undoes it. An unattended run skips the scenarios that have such a fault. */
   needsPerson?(parameters: P, node: string, target: Target): boolean
-  /** Whether the hazards do not apply to a fault with these parameters. */
-  avoidsHazards?(parameters: P): boolean
-  /** whether the software starts anew or goes on after the heal, if the effect does not say */
-  returnsBy?: 'restart' | 'resumption'
-  /** a cluster need not fail over for it, so a scenario may assert the service after the heal only */
-  needsNoFailover?: true
-  /** how a test plan injects it; absent if it is only a part of a longer procedure */
-  step?: FaultAsStep
-  /** the uses of it that `haywire explore` draws from */
-  examples?: FaultExample[]
-  /** A use that `haywire explore` draws for each of the target's services. */
-  serviceExample?(service: string): FaultExample
-  /** extra time allowed for injecting or healing it */
-  lastsMs?: number
-  /** How long each of its commands and proofs may take, if the user decides that. */
-  timeoutMs?(parameters: P): number
-  /** On Kubernetes: moves Haywire's own pods out of its way. The time for that is no part of the fault. */
-  makeWay?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<void>
+}
+
+/** Further calls around the injection and the heal. */
+interface FaultLifecycle<P> {
   /**
    * Inspects the node without changing it, for example to find processes or links. The result replaces the parameters,
    * and is journalled before the fault is injected.
    */
   prepare?(parameters: P, node: string, context: FaultContext): Promise<P>
-  /** Injects the fault. May return the node's output, for the report. */
-  inject(parameters: P, node: string, context: FaultContext): Promise<string | void>
-  prove(parameters: P, node: string, context: FaultContext): Promise<Proof>
   /**
    * Checks, just before the heal, that the fault is still active. If it ended early, the run is inconclusive. Omit it
    * for a fault with no lasting state.
    */
   inForce?(parameters: P, node: string, context: FaultContext): Promise<Proof>
-  /** Prolongs a hold until the platform below the cluster, such as Kubernetes, has reacted to the fault. */
-  untilNoticed?(parameters: P, context: Pick<FaultContext, 'access' | 'signal'>): Promise<void>
   /** The other nodes that `heal` must reach. If the cluster has fenced one, it is powered on first. */
   alsoHealsOn?(parameters: P): string[]
-  heal(parameters: P, node: string, context: FaultContext): Promise<string | void>
-  proveHealed(parameters: P, node: string, context: FaultContext): Promise<Proof>
   /**
    * Called after the heal. Returns the reason if the node now shows that the fault was milder than it claims, which
    * makes the run inconclusive. `sinceMs` is the `performance.now()` of its request.
@@ -129,15 +144,36 @@ export interface FaultKind<P = unknown> {
    * effect.
    */
   afterwards?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Fault | undefined>
-  /**
-   * For `--plan`: which setting of the target file it uses.
-   * @deprecated Use `plan`.
-   */
-  by?(parameters: P, node: string): string
-  /** For `--plan`: what it would run on this target. It gets the parameters from before `prepare`. */
-  plan?(parameters: P, node: string, target: Target): FaultPlan
-  /** Instructions for undoing it manually. `target` is passed for `--plan`, as the instructions may depend on it. */
-  undo(parameters: P, node: string, lease: string, target?: Target): string
+}
+
+/** More time for a fault that is slow to inject or heal. */
+interface FaultTimeouts<P> {
+  /** extra time allowed for injecting or healing it */
+  lastsMs?: number
+  /** How long each of its commands and proofs may take, if the user decides that. */
+  timeoutMs?(parameters: P): number
+}
+
+/** How a fault behaves if its node is a pod. */
+interface FaultOnKubernetes<P> {
+  /** set if it runs in `access.podNetwork` on a pod */
+  usesPodNetwork?: true
+  /** it removes its node's pod, and is over for that node when the replacement starts */
+  removesPod?: true
+  /** On Kubernetes: moves Haywire's own pods out of its way. The time for that is no part of the fault. */
+  makeWay?(node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<void>
+  /** Prolongs a hold until the platform below the cluster, such as Kubernetes, has reacted to the fault. */
+  untilNoticed?(parameters: P, context: Pick<FaultContext, 'access' | 'signal'>): Promise<void>
+}
+
+/** Offers a fault to test plans and to `haywire explore`. */
+interface FaultUses {
+  /** how a test plan injects it; absent if it is only a part of a longer procedure */
+  step?: FaultAsStep
+  /** the uses of it that `haywire explore` draws from */
+  examples?: FaultExample[]
+  /** A use that `haywire explore` draws for each of the target's services. */
+  serviceExample?(service: string): FaultExample
 }
 
 /** The systemd units that a fault stops directly, or `any` if that is up to a user's command. */
