@@ -19,6 +19,7 @@ export const knownCases: Record<string, Case> = {
   }),
   'a hung service causes no failover': plainCase('any/primary-services-hung', { defect: neverFailsOver }),
   'a partitioned node promotes itself again after 20 s': plainCase('any/primary-partitioned', {
+    timing: { ...plainTiming, failoverMs: 12_000 },
     defect: promotesItself,
   }),
   'a minority promotes itself again after a slow failover, with --strict': plainCase('any/primary-in-minority', {
