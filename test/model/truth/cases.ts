@@ -1,5 +1,16 @@
 // Draws a case from a seed. The first value of each choice is the simplest, and a failing case shrinks towards it.
-import { boolean, constantFrom, integer, nat, noShrink, record, sample, type Arbitrary } from 'fast-check'
+import {
+  boolean,
+  constantFrom,
+  integer,
+  nat,
+  noShrink,
+  record,
+  sample,
+  unbiased,
+  type Arbitrary,
+  type UniversalPlugin,
+} from 'fast-check'
 import type { Case } from '../case.ts'
 import type { Defect, DefectKind } from '../cluster/defects.ts'
 import type { Phase } from '../cluster/episode.ts'
@@ -52,12 +63,12 @@ export const cases: Arbitrary<Case> = choices.map(drawn => {
 })
 
 /** The options with which fast-check draws the one case of a seed. */
-export function drawing(seed: number): { seed: number; numRuns: number; unbiased: boolean } {
-  return { seed, numRuns: 1, unbiased: true }
+export function drawing(seed: number): { seed: number; numRuns: number; plugins: UniversalPlugin[] } {
+  return { seed, numRuns: 1, plugins: [unbiased()] }
 }
 
-export function caseOf(seed: number): Case {
-  return pick(sample(cases, drawing(seed)), 0)
+export async function caseOf(seed: number): Promise<Case> {
+  return pick(await sample(cases, drawing(seed)), 0)
 }
 
 function correctCase(drawn: Choices, fits: (scenario: string, topology: Topology) => boolean = () => true): Case {
