@@ -27,7 +27,9 @@ export class HistoryTail {
    * reported when the history is judged.
    */
   read(most = Infinity): HistoryEvent[] {
-    const part = Buffer.allocUnsafe(Math.min(this.unread, most))
+    const { unread } = this
+    if (unread === 0) return []
+    const part = Buffer.allocUnsafe(Math.min(unread, most))
     const length = readSync(this.#file, part, 0, part.length, this.#position)
     this.#position += length
     const bytes = Buffer.concat([this.#rest, part.subarray(0, length)])

@@ -26,7 +26,7 @@ export function offsetFrom({
 
 /** The estimate with the smallest error. Clocks drift, so pass only estimates of about the same age. */
 export function best(estimates: ClockOffset[]): ClockOffset | undefined {
-  return estimates.toSorted((a, b) => (a.errorNs < b.errorNs ? -1 : 1))[0]
+  return estimates.reduce((least, one) => (least && least.errorNs <= one.errorNs ? least : one), estimates[0])
 }
 
 /** The number of round trips, of which the best is used. Each takes well under 1 ms on a LAN. */

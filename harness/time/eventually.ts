@@ -58,6 +58,7 @@ export async function eventually<T>(
   const started = performance.now()
   const log = new PollLog(started)
   using limit = limited(limitMs, signal)
+  const everyMs = milliseconds(every)
   let lastError: unknown
   for (;;) {
     const found = await attempt(observe, limit.signal)
@@ -75,7 +76,7 @@ export async function eventually<T>(
     // Check both, as a timer may fire slightly early. A poll with an aborted signal would hang.
     if (limit.expired || tookMs >= limitMs)
       throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
-    await nextPoll(milliseconds(every), limit.signal, changed)
+    await nextPoll(everyMs, limit.signal, changed)
     signal.throwIfAborted()
   }
 }
@@ -144,13 +145,15 @@ function byThisHost(error: unknown): boolean {
 }
 
 async function nextPoll(everyMs: number, signal: AbortSignal, changed: WaitOptions['changed']): Promise<void> {
+  if (!changed) return pause(everyMs, undefined, { signal }).catch(() => undefined)
   const over = new AbortController()
   using until = either(signal, over.signal)
-  const woken = [pause(everyMs, undefined, { signal: until.signal }), ...(changed ? [changed(until.signal)] : [])].map(
-    wait => wait.catch(() => undefined),
+  const woken = [pause(everyMs, undefined, { signal: until.signal }), changed(until.signal)].map(wait =>
+    wait.catch(() => undefined),
   )
   await Promise.race(woken)
-  over.abort()
+  // Without a reason, each poll would pay for a stack trace.
+  over.abort('woken')
 }
 
 class PollLog {
