@@ -35,12 +35,13 @@ const longestRunMs = 12 * 3_600_000
  */
 export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}): Promise<Simulated> {
   using folder = mkdtempDisposableSync(join(tmpdir(), 'haywire-simulation-'))
+  const world = new World(given)
+  using _host = modelHost(world, given.seed)
   using _faults = allowAllFaults()
   const runDir = join(folder.path, `seed-${given.seed}`)
   mkdirSync(runDir)
   const target = targetOf(given)
   const scenarios = (await Promise.all(given.scenarios.map(name => scenariosCalled(name, target)))).flat()
-  const world = new World(given)
   const ended = await runInside(world, { given, target, scenarios, runDir }).finally(() => {
     if (keepIn !== undefined) cpSync(runDir, keepIn, { recursive: true })
   })
@@ -71,7 +72,6 @@ async function scenariosCalled(name: string, target: Target): Promise<CatalogueE
 async function runInside(world: World, run: Run): Promise<Ended> {
   using _clock = world.clock.install()
   using _files = synchronousFiles()
-  using _host = modelHost(world, run.given.seed)
   using _faults = modelFaults(world)
   return await world.clock.run(Promise.race([world.failed, runOn(world, run)]), longestRunMs)
 }

@@ -47,7 +47,7 @@ export function modelHost(world: World, seed: number): Disposable {
   stack.use(replace(childProcess, { spawn }))
   stack.use(replace(process, { env: {} }))
   stack.use(replace(Math, { random }))
-  stack.use(replace(crypto, { randomBytes }))
+  stack.use(replace(crypto, { randomBytes, randomUUID: () => '00000000-0000-4000-8000-000000000000' }))
   stack.use(replace(os, { loadavg: () => [0, 0, 0] }))
   stack.use(
     replace(LiveView.prototype, {

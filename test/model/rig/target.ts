@@ -16,6 +16,9 @@ const unmodelledChecks = [
   'records-keep-their-order',
 ]
 
+/** Without a host key, reading the file would run `ssh -G`. */
+const hostKey = `ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAI${'A'.repeat(43)}`
+
 export function targetOf({ topology, endpoints, limits }: Case): Target {
   const { nodes, guarantees, activeActive } = topologies[topology]
   const driver = ': $HAYWIRE_NODE'
@@ -25,7 +28,7 @@ export function targetOf({ topology, endpoints, limits }: Case): Target {
     nodes: nodes.map(node => ({
       ...node,
       addresses: addressesOf(node.name),
-      ssh: `root@${addressesOf(node.name).public}`,
+      ssh: { host: addressesOf(node.name).public, user: 'root', hostKey, agent: true },
     })),
     endpoints: { db: { command: `model-request${endpoints === 'shared' ? '' : ' $HAYWIRE_NODE'}`, expect: 'ok' } },
     ...(activeActive && { activeActive }),
