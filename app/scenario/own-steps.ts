@@ -28,7 +28,7 @@ interface RunningScenario {
 }
 
 /** Disposing of it closes the pages that the steps have opened. */
-interface OwnSteps extends AsyncDisposable {
+export interface OwnSteps extends AsyncDisposable {
   /** Runs each `undo`, newest first, and returns what is left. No step with an `undo` acts afterwards. */
   undo(): Promise<string[]>
 }

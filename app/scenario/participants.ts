@@ -42,7 +42,7 @@ import { startNetworkSidecars } from './network-sidecars.ts'
 const readingLimitMs = 360_000
 
 /** If a participant fails, the scenario goes on but is inconclusive. */
-interface Participant extends Pick<Observer, 'beforeChange'> {
+export interface Participant extends Pick<Observer, 'beforeChange'> {
   /** names the step in the message if it fails */
   begins: string
   ends: string
