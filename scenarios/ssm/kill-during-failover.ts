@@ -27,9 +27,8 @@ export default scenario(
 
     t.stage('fault')
     const stopping = cluster.inject(haStop(first), { atOnce: true })
-    // The active server has shipped its log and stepped down. The standby is about to promote its database, or just
-    // has.
-    await ssm.expectVipUnserved('gui-as-documented', { within: ssm.timeouts.handover })
+    // Wait for a state that lasts: the VIP may move too quickly for any request to fail.
+    await ssm.expectStatus(second, { replication: { role: 'master' } }, { within: ssm.timeouts.handover })
     await using loss = await cluster.inject(killProcess(second, 'postgres'), { atOnce: true })
     await using failover = await stopping
     t.stage('observe')

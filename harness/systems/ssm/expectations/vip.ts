@@ -1,9 +1,11 @@
 // Assertions about which server answers at the VIP and at a server's own address.
 import type { ClusterNode } from '../../../cluster.ts'
 import { message, nested } from '../../../message.ts'
+import type { PollResult } from '../../../time/eventually.ts'
+import { overlappingPolls } from '../../../time/overlapping-polls.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { whoServes } from '../access/who-serves.ts'
-import { serverAt } from '../access/server-at.ts'
+import { serverAt, type SsmAnswer } from '../access/server-at.ts'
 import type { SsmParts } from './parts.ts'
 
 export async function expectVipServedBy(ssm: SsmParts, node: ClusterNode, wait: ExpectOptions): Promise<void> {
@@ -51,13 +53,16 @@ async function expectSilence(
   check: string,
   wait: ExpectOptions,
 ): Promise<void> {
+  const ask = async (signal: AbortSignal): Promise<PollResult<SsmAnswer>> => {
+    const answer = await serverAt(address, ssm.cluster.target, signal)
+    return { value: answer, satisfied: answer.silent, observed: answer.observed }
+  }
+  // A request that is under way when its address is removed hangs, possibly for longer than the silence lasts.
+  using overlapping = overlappingPolls(ask)
   await ssm.story.expect(title, {
     check,
     expected: `no answer at https://${address}`,
     ...wait,
-    look: async signal => {
-      const answer = await serverAt(address, ssm.cluster.target, signal)
-      return { value: answer, satisfied: answer.silent, observed: answer.observed }
-    },
+    look: wait.within && !wait.for ? overlapping.poll : ask,
   })
 }
