@@ -27,7 +27,7 @@ import { noFailoverDegradation } from './recovery/no-failover-degradation.ts'
 import { noLeakedState } from './recovery/no-leaked-state.ts'
 import { noLogErrors } from './recovery/no-log-errors.ts'
 import { sameOutputAfterRecovery } from './recovery/same-output-after-recovery.ts'
-import { serviceClockIsRight } from './recovery/service-clock-is-right.ts'
+import { serviceClockCheck } from './recovery/service-clock-is-right.ts'
 import { commandsReturnWhenDone } from './status/commands-return-when-done.ts'
 import { consistentStatus } from './status/consistent-status.ts'
 import { consoleAsDocumented } from './status/console-as-documented.ts'
@@ -66,7 +66,7 @@ export interface SystemFacts {
   noWriteFails?: Adapted & { endpoints?: EndpointAnalysis }
   survivorsAnswer: Adapted
   lostNodesReported: FactsOf<typeof lostNodesReported>
-  serviceClockIsRight: Adapted
+  serviceClockIsRight: FactsOf<typeof serviceClockCheck>
   listsAreCurrent?: Adapted
   consistentStatus?: FactsOf<typeof consistentStatus>
   serviceResponds?: FactsOf<typeof serviceResponds>
@@ -119,7 +119,7 @@ export function generalChecks(system: SystemFacts): Check[] {
     given(system.consistentStatus, consistentStatus),
     given(system.survivorsAnswer, () => survivorsAnswer),
     given(system.lostNodesReported, lostNodesReported),
-    given(system.serviceClockIsRight, () => serviceClockIsRight),
+    given(system.serviceClockIsRight, serviceClockCheck),
     given(system.listsAreCurrent, () => listsAreCurrent),
     given(system.serviceResponds, serviceResponds),
     given(system.consoleAnswersInTime, consoleAnswersInTime),

@@ -4,26 +4,21 @@ import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { offMs, skewMs, type ClockOffset } from '../analysis/clocks.ts'
 import { evidenceOf, isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
-import { ended, faultsOf, sinceFault } from '../analysis/faults.ts'
+import { faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
-import { isDown } from '../analysis/losses.ts'
 import { atTime } from '../analysis/say.ts'
 import { hasSurvivors } from '../rules.ts'
+import {
+  clockSkew,
+  longestPauseMs,
+  movedByFault,
+  stoppedByMigration,
+  syncAfterBoot,
+  wrongClockAllowedBy,
+} from '../tolerances/service-clock.ts'
 
 /** A Date header has whole seconds, so each of two readings is up to half a second off. */
 const resolutionMs = 1000
-const syncMs = 120_000
-
-const clockSkew: Tolerance = {
-  name: 'service-clock-skew',
-  allows: `a service clock that moves by at most ${sayMs(skewMs)}`,
-  reason: 'The clocks of two nodes differ a little, and a virtual machine starts from a clock with whole seconds.',
-}
-const syncAfterBoot: Tolerance = {
-  name: 'clock-sync-after-boot',
-  allows: `a wrong clock at a node's own endpoint in the first ${sayMs(syncMs)} after that node's return`,
-  reason: 'A node that has just booted may answer before NTP has set its clock.',
-}
 
 interface Sample extends ClockOffset {
   t: number
@@ -36,50 +31,62 @@ interface Clock {
   after: Sample[]
 }
 
-export const serviceClockIsRight: Check = {
-  name: 'service-clock-is-right',
-  title: 'No clock drift',
-  topic: 'clock accuracy',
-  judges: hasSurvivors,
-  evidence: ['service-clock'],
-  statement: "After a fault, the service's clock in its HTTP Date header is correct or unchanged.",
-  bounds: [],
-  tolerances: [clockSkew, syncAfterBoot],
-  applies: view => evidenceOf(view).samples.has('service-clock'),
-  unwatched: view =>
-    clocksOf(view).clocks.length > 0 ? undefined : 'no endpoint sent an HTTP Date header before the first fault',
-  judge(view) {
-    const { clocks, odd } = clocksOf(view)
-    const samples = clocks.flatMap(clock =>
-      clock.after.map(sample => ({ clock, look: sample, offMs: offMs(clock.before, sample) })),
-    )
-    const wrong = samples.filter(({ offMs }) => offMs > skewMs)
-    const counted = wrong.filter(({ clock, look: sample }) => !hasJustReturned(view, clock.node, sample.t))
-    return conclude({
-      broken: clocks.flatMap(clock => {
-        const first = counted.find(one => one.clock === clock)
-        return first ? [moved(view, clock, first.look)] : []
-      }),
-      missing: [
-        ...odd,
-        ...(clocks.length === 0 ? [finding('no clock was read before the first fault')] : []),
-        ...clocks.flatMap(({ called, after }) =>
-          after.length === 0 ? [finding(`${called} sent no Date header after the first fault`)] : [],
-        ),
-      ],
-      seen: () => finding(`the clock was right in ${samples.length - wrong.length} responses after the first fault`),
-      tolerated: [
-        samples.some(({ offMs }) => offMs > resolutionMs && offMs <= skewMs) && clockSkew,
-        counted.length < wrong.length && syncAfterBoot,
-      ],
-    })
-  },
+interface Assessment {
+  isWrong: boolean
+  tolerance: Tolerance | false
 }
 
-/** The endpoints whose clock was read before the first fault. */
+interface ClockFacts {
+  /** the kind of fault that live-migrates the service's virtual machine */
+  migration?: string
+}
+
+export function serviceClockCheck(facts: ClockFacts): Check {
+  return {
+    name: 'service-clock-is-right',
+    title: 'No clock drift',
+    topic: 'clock accuracy',
+    judges: hasSurvivors,
+    finalState: 'recovered',
+    evidence: ['service-clock'],
+    statement: "After a fault, the service's clock in its HTTP Date header is correct or unchanged.",
+    bounds: [],
+    tolerances: [clockSkew, syncAfterBoot, movedByFault, ...(facts.migration ? [stoppedByMigration] : [])],
+    applies: view => evidenceOf(view).samples.has('service-clock'),
+    unwatched: view =>
+      clocksOf(view).clocks.length > 0 ? undefined : 'no endpoint sent an HTTP Date header before the first fault',
+    judge(view) {
+      const { clocks, odd } = clocksOf(view)
+      const samples = clocks.flatMap(clock =>
+        clock.after.map(sample => ({ clock, sample, ...assess(view, clock, sample, facts) })),
+      )
+      const right = samples.filter(({ isWrong }) => !isWrong)
+      const since = faultsOf(view).length > 0 ? 'after the first fault' : 'after the first response'
+      return conclude({
+        broken: clocks.flatMap(clock => {
+          const first = samples.find(one => one.clock === clock && one.isWrong && !one.tolerance)
+          return first ? [moved(view, clock, first.sample)] : []
+        }),
+        missing: [
+          ...odd,
+          ...(clocks.length === 0 ? [finding('no clock was read before the first fault')] : []),
+          ...clocks.flatMap(({ called, after }) =>
+            after.length === 0 ? [finding(`${called} sent no Date header ${since}`)] : [],
+          ),
+        ],
+        seen: () => finding(`the clock was right in ${right.length} responses ${since}`),
+        tolerated: [...new Set(samples.map(({ tolerance }) => tolerance))],
+      })
+    },
+  }
+}
+
+export const serviceClockIsRight: Check = serviceClockCheck({})
+
+/** The endpoints whose clock was read before the first fault. Without a fault, the first response is the baseline. */
 const clocksOf = memoized((view): { clocks: Clock[]; odd: Finding[] } => {
   const { readings, odd } = readingsOf(view, { probe: 'service-clock' }, readClock)
-  const { began = Infinity, phases } = faultsOf(view)[0] ?? {}
+  const fault = faultsOf(view).at(0)
   const samples = readings.flatMap(({ t, end, node, value }) =>
     value ? [{ t, node, errorMs: (end - t) / 2, ...value }] : [],
   )
@@ -90,8 +97,8 @@ const clocksOf = memoized((view): { clocks: Clock[]; odd: Finding[] } => {
   const clocks = Array.from(byEndpoint, ([called, own]) => ({
     called,
     node: own[0]?.node,
-    before: own.filter(({ t }) => t < began),
-    after: own.filter(({ t }) => t >= (phases?.proven ?? began)),
+    before: fault ? own.filter(({ t }) => t < fault.began) : own.slice(0, 1),
+    after: fault ? own.filter(({ t }) => t >= (fault.phases.proven ?? fault.began)) : own.slice(1),
   }))
   return { clocks: clocks.filter(({ before }) => before.length > 0), odd }
 })
@@ -101,10 +108,21 @@ function readClock(value: unknown): { endpoint: string; aheadMs: number } | unde
   return { endpoint: value.endpoint, aheadMs: value.aheadMs }
 }
 
-function hasJustReturned(view: ScenarioView, node: string | undefined, t: number): boolean {
-  return faultsOf(view).some(
-    fault => fault.node === node && isDown(fault.effect) && t >= fault.began && t <= ended(fault) + syncMs,
-  )
+/** Whether the sample shows a wrong clock, and the tolerance that it needs to pass. */
+function assess(view: ScenarioView, { node, before }: Clock, sample: Sample, { migration }: ClockFacts): Assessment {
+  const { t, aheadMs, errorMs } = sample
+  const off = offMs(before, sample)
+  if (off <= skewMs) return { isWrong: false, tolerance: off > resolutionMs && clockSkew }
+  // Without the pauses, the clock would be ahead of this sample by anything from 0 to `pauseMs`.
+  const pauseMs = longestPauseMs(view, migration, answeredAt(sample))
+  const unpaused = { aheadMs: aheadMs + pauseMs / 2, errorMs: errorMs + pauseMs / 2 }
+  if (offMs(before, unpaused) <= skewMs) return { isWrong: true, tolerance: stoppedByMigration }
+  const tolerance = wrongClockAllowedBy(view, node, t) ?? wrongClockAllowedBy(view, node, answeredAt(sample))
+  return { isWrong: true, tolerance: tolerance ?? false }
+}
+
+function answeredAt({ t, errorMs }: Sample): number {
+  return t + 2 * errorMs
 }
 
 function moved(view: ScenarioView, { called, before }: Clock, { t, aheadMs }: Sample): Finding {

@@ -19,7 +19,7 @@ import { vipAnnouncedAfterTakeover } from './vip-announced-after-takeover.ts'
 import { clusterIsHealthy } from './health.ts'
 import { lostServer } from './lost-server.ts'
 import { differing, generalChecks } from '../../../checks/general.ts'
-import { never, primaryStays, hasSurvivorsOfNodeLoss } from '../../../checks/rules.ts'
+import { always, never, primaryStays, hasSurvivorsOfNodeLoss } from '../../../checks/rules.ts'
 import { losesQuorum } from '../../../scenario/disruption.ts'
 import { storedId } from '../../../history/stored-ids.ts'
 
@@ -105,7 +105,7 @@ const general = generalChecks({
   clusterConverges: clusterIsHealthy,
   lostNodesReported: { ...lostServer, ...differing({ judges: hasSurvivorsOfNodeLoss }) },
   survivorsAnswer: differing({ judges: hasSurvivorsOfNodeLoss }),
-  serviceClockIsRight: differing({ judges: hasSurvivorsOfNodeLoss }),
+  serviceClockIsRight: differing({ judges: always }),
   sameOutputAfterRecovery: {},
   noLeakedState: leakedState,
   noLogErrors: {},

@@ -13,7 +13,7 @@ import { consoles, running, tellers } from './status-accuracy.ts'
 import { views } from './views.ts'
 import { health } from './health.ts'
 import { differing, generalChecks } from '../../../checks/general.ts'
-import { never, servesCleanly, hasSurvivorsOfNodeLoss } from '../../../checks/rules.ts'
+import { always, never, servesCleanly, hasSurvivorsOfNodeLoss } from '../../../checks/rules.ts'
 import { businessVmsKeepTheirDisks } from './business-vms-keep-their-disks.ts'
 import { noMaintenanceOutage } from './no-maintenance-outage.ts'
 import { businessVmsRunOnce } from './business-vms-run-once.ts'
@@ -99,7 +99,7 @@ const general = generalChecks({
   },
   clusterConverges: clusterConverges(health),
   survivorsAnswer: differing({ judges: hasSurvivorsOfNodeLoss }),
-  serviceClockIsRight: differing({ judges: hasSurvivorsOfNodeLoss }),
+  serviceClockIsRight: { migration: 'migrate', ...differing({ judges: always }) },
   sameOutputAfterRecovery: {},
   noLeakedState: {
     statement:

@@ -5,13 +5,13 @@ import { judgeBy } from '../../../../harness/checks/judge.ts'
 import { listsAreCurrent } from '../../../../harness/checks/data/lists-are-current.ts'
 import { lostNodesReported } from '../../../../harness/checks/status/lost-nodes-reported.ts'
 import { readingsOf } from '../../../../harness/checks/analysis/evidence.ts'
-import { serviceClockIsRight } from '../../../../harness/checks/recovery/service-clock-is-right.ts'
+import { serviceClockCheck, serviceClockIsRight } from '../../../../harness/checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../../harness/checks/availability/survivors-answer.ts'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { nobodyStates } from '../../../../harness/scenario/scenario.ts'
 import { records } from '../../../../harness/systems/generic/writes.ts'
 import { notDescribed } from '../../../../scripts/validate-history.ts'
-import { ack, fault, heal, sample, sampleSeries, read, viewOf } from '../literal.ts'
+import { ack, fault, heal, phase, sample, sampleSeries, read, viewOf } from '../literal.ts'
 import { primary, secondary } from '../story.ts'
 import { begun, outcome } from './outcome.ts'
 
@@ -115,6 +115,41 @@ describe('service-clock-is-right', () => {
     ['a node that did not boot', [clock(1, 0, secondary), clock(55, 9000, secondary)], ['fail']],
     ['no date after the fault', [clock(1, 0)], ['unknown']],
   ])('%s', (_, events, expected) => expect(judged(serviceClockIsRight, during('power-off', events))).toEqual(expected))
+
+  test.each([
+    ['a shared endpoint meanwhile', [clock(1, 0), clock(50, 600_000), clock(51, 0)], ['pass', 'clock-moved-by-fault']],
+    ['a shared endpoint after the heal', [clock(1, 0), clock(50.2, 600_000)], ['fail']],
+    ['another node', [clock(1, 0, secondary), clock(20, 600_000, secondary)], ['fail']],
+  ])('a fault moves a clock, and the time is wrong at %s', (_, events, expected) => {
+    for (const kind of ['clock-offset', 'clock-jump'])
+      expect(judged(serviceClockIsRight, during(kind, events))).toEqual(expected)
+  })
+
+  test.each([
+    [169, ['pass', 'clock-sync-after-boot']],
+    [171, ['fail']],
+  ])('all nodes return at 50 s, and a shared endpoint has the wrong time at %i s', (seconds, expected) => {
+    const other = [fault(10, 'other', 'power-off', secondary), heal(50, 'other', 'power-off', secondary)]
+    const view = during('power-off', ...other, clock(1, 0), clock(seconds, 9000))
+    expect(judged(serviceClockIsRight, view)).toEqual(expected)
+  })
+
+  test.each([
+    [-11_000, ['pass', 'clock-stopped-by-migration']],
+    [-11_100, ['fail']],
+    [5100, ['fail']],
+  ])('two migrations of 3 s each move the clock by %i ms', (byMs, expected) => {
+    const moves = [10, 20].map(t => [phase(t, `${t}`, 'requested', 'move'), phase(t + 3, `${t}`, 'proven', 'move')])
+    const view = viewOf({}, ...moves, clock(1, 90_000), clock(30, 90_000 + byMs))
+    expect(judged(serviceClockCheck({ migration: 'move' }), view)).toEqual(expected)
+  })
+
+  test.each([
+    [90_000, ['pass']],
+    [99_000, ['fail']],
+  ])('without a fault, a clock that was 90 s ahead is then %i ms ahead', (aheadMs, expected) => {
+    expect(judged(serviceClockIsRight, viewOf({}, clock(1, 90_000), clock(20, aheadMs)))).toEqual(expected)
+  })
 
   test('an endpoint without a Date header is not checked', () => {
     expect(serviceClockIsRight.unwatched?.(during('power-off'))).toBe(
