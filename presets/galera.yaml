@@ -158,7 +158,8 @@ clientCommands:
   set: eval "$SQL_FUNCTIONS"; on_any "replace into $registers values ('$HAYWIRE_NAME', '$HAYWIRE_VALUE')"
   get: eval "$SQL_FUNCTIONS"; at "$HAYWIRE_ADDRESS" "select value from $registers where name = '$HAYWIRE_NAME'"
   remove: eval "$SQL_FUNCTIONS"; on_any "delete from $records $ours; delete from $registers $ours"
-guarantees: [no-primary-without-quorum, no-record-stored-twice, no-stale-reads, reads-are-durable]
+# A graceful leave reduces the cluster's size: https://galeracluster.com/library/documentation/weighted-quorum.html
+guarantees: [no-primary-without-quorum, quorum-shrinks, no-record-stored-twice, no-stale-reads, reads-are-durable]
 workload: { perSecond: 2, cleanUp: remove }
 dataDirectories: [/var/lib/mysql, /bitnami/mariadb]
 # When a node returns, queries wait up to 7.5 s for the members to agree (evs.install_timeout).

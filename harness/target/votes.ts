@@ -1,4 +1,5 @@
 // Counts the votes of a cluster's nodes. Each has one, unless the witnesses alone elect the primary.
+import type { Effect } from '../history/vocabulary.ts'
 
 interface Voter {
   name: string
@@ -14,4 +15,9 @@ export interface Electorate {
 export function isMajority(present: readonly Pick<Voter, 'role'>[], { nodes, voters }: Electorate): boolean {
   const votes = ({ role }: Pick<Voter, 'role'>): boolean => voters !== 'witnesses' || role === 'witness'
   return 2 * present.filter(votes).length > nodes.filter(votes).length
+}
+
+/** Whether a fault of this kind lets its node tell the others that it is leaving. */
+export function leavesGracefully(kind: string, effect: Effect): boolean {
+  return effect === 'stopped' || kind === 'shut-down'
 }

@@ -12,7 +12,7 @@ import { milliseconds } from '../../../harness/time/duration.ts'
 import { lackingFor } from '../capabilities.ts'
 import type { Moment } from './nodes.ts'
 import type { Step } from './schema.ts'
-import { isMajority } from '../../../harness/target/votes.ts'
+import { isMajority, leavesGracefully } from '../../../harness/target/votes.ts'
 
 type Service = NonNullable<Step['service']>
 
@@ -24,6 +24,8 @@ export interface Impact {
   isHarmless: boolean
   /** the victims do not serve until the heal */
   takesAway: boolean
+  /** the victim gives up its vote until the heal */
+  shrinksQuorum: boolean
   /** it may be over before the cluster notices it */
   isBrief: boolean
   service: Service
@@ -35,9 +37,16 @@ interface Hit {
   effect: Effect
   /** a network fault that leaves other networks or peers reachable */
   isPartial: boolean
+  /** one node leaves gracefully, and the target guarantees `quorum-shrinks` */
+  departs: boolean
 }
 
-type Circumstances = Moment & { t: ScenarioContext; handsOver: boolean }
+type Circumstances = Moment & {
+  t: ScenarioContext
+  handsOver: boolean
+  /** the nodes that have given up their votes */
+  departed: readonly ClusterNode[]
+}
 
 export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impact {
   const { t, primary, handsOver } = now
@@ -65,7 +74,8 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
     failureOf[effect] === 'partition' && (service === 'moves' || (service === 'stays' && !hit.isPartial))
   const takesAway = !staysOnVictim && !handsOver && (isLost(hit) || isOutvoted)
   const isHarmless = effect === 'unharmed' && !handsOver
-  return { victims, hitsPrimary, isHarmless, takesAway, isBrief, service, failure: failure() }
+  const shrinksQuorum = hit.departs && takesAway && service !== 'may-stop'
+  return { victims, hitsPrimary, isHarmless, takesAway, shrinksQuorum, isBrief, service, failure: failure() }
 }
 
 /**
@@ -109,25 +119,29 @@ function hitBy(faults: Fault[], { nodes, target }: Cluster): Hit {
   const [first] = harming
   const { networks, peers } = (first && faultKinds[first.kind]?.drops?.(first.parameters)) ?? {}
   const otherNames = nodes.filter(node => !victims.includes(node)).map(({ name }) => name)
+  const effect = first ? effectOf(first, faultKinds, target) : 'unharmed'
+  const { promises: guarantees = [] } = target as Partial<GenericTarget>
+  const leavesAlone = victims.length === 1 && harming.some(({ kind }) => leavesGracefully(kind, effect))
   return {
     victims,
-    effect: first ? effectOf(first, faultKinds, target) : 'unharmed',
+    effect,
+    departs: leavesAlone && guarantees.includes('quorum-shrinks'),
     isPartial: sparesAny(networks, Object.keys(victims[0]?.addresses ?? {})) || sparesAny(peers, otherNames),
   }
 }
 
-function usualService(hit: Hit, { t, primary, away, handsOver }: Circumstances): Service {
+function usualService(hit: Hit, { t, primary, away, departed, handsOver }: Circumstances): Service {
   const { victims, effect } = hit
   const { nodes, target } = t.cluster
   const present = nodes.filter(node => !away.includes(node))
   const spared = present.filter(node => !victims.includes(node))
-  if (!haveToServe(present, t)) return 'may-stop'
+  if (!haveToServe(present, t, departed)) return 'may-stop'
   if (effect === 'blips' || effect === 'redundancy-lost') return primary ? 'stays' : 'recovers'
   if (effect === 'unharmed' && !handsOver) return 'recovers'
-  if (!haveToServe(spared, t)) return 'may-stop'
+  if (!haveToServe(spared, t, hit.departs ? [...departed, ...victims] : departed)) return 'may-stop'
   const isSplit = failureOf[effect] === 'partition' && !isLost(hit)
   // Either half may win.
-  if (isSplit && !isMajority(spared, target)) return 'recovers'
+  if (isSplit && !hasQuorum(spared, t.cluster, departed)) return 'recovers'
   if (primary && hasOnePrimary(t) && !victims.includes(primary)) return 'stays'
   const mustStepDown = isSplit && !hit.isPartial && lackingFor(target, { needs: ['majority'] }) === undefined
   return isLost(hit) || handsOver || mustStepDown ? 'moves' : 'recovers'
@@ -138,11 +152,15 @@ function isLost({ effect, isPartial }: Hit): boolean {
 }
 
 /** Every cluster has to survive the loss of one node, unless the witnesses alone decide and need that one. */
-function haveToServe(nodes: readonly ClusterNode[], t: ScenarioContext): boolean {
+function haveToServe(nodes: readonly ClusterNode[], t: ScenarioContext, departed: readonly ClusterNode[]): boolean {
   const { length } = t.cluster.nodes
   if (nodes.every(({ role }) => role === 'witness')) return false
   if (nodes.length >= length - 1 && (t.cluster.target as GenericTarget).voters !== 'witnesses') return true
-  return t.cluster.target.system === 'described' ? t.mustServe(nodes) : 2 * nodes.length > length
+  return hasQuorum(nodes, t.cluster, departed) || (t.cluster.target.system === 'described' && t.mustServe(nodes))
+}
+
+function hasQuorum(present: readonly ClusterNode[], cluster: Cluster, departed: readonly ClusterNode[]): boolean {
+  return isMajority(present, { ...cluster.target, nodes: cluster.nodes.filter(node => !departed.includes(node)) })
 }
 
 function hasOnePrimary({ cluster }: ScenarioContext): boolean {

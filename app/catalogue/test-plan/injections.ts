@@ -94,6 +94,7 @@ export class Injections {
     const impact = impactOf(mayStop ? { service: 'may-stop', ...step } : step, faults, {
       ...now,
       t,
+      departed: this.#open.flatMap(open => (open.impact.shrinksQuorum ? open.impact.victims : [])),
       handsOver: kind.handsOver === true,
     })
     if (impact.service === 'moves' && this.#others(impact).every(({ role }) => role === 'witness'))

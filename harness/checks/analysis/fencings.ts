@@ -6,6 +6,7 @@ import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
 import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import type { Span } from './roles.ts'
+import { hasShrunkQuorum } from './shrinking-quorum.ts'
 import { hasMajorityWithout } from './votes.ts'
 
 export interface Fencing {
@@ -113,6 +114,7 @@ function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'
       return side.includes(down.node) && !hasMajorityWithout(view, others)
     }) ??
     losses.findLast(({ began }) => {
+      if (hasShrunkQuorum(view, faultsOf(view), began, 'must')) return false
       const lost = losses.filter(fault => fault.began <= began && began < ended(fault))
       return !hasMajorityWithout(
         view,

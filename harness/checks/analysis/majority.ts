@@ -4,25 +4,29 @@ import { nodesOf, memoized } from './evidence.ts'
 import { ended, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { isLoss } from './losses.ts'
+import { hasShrunkQuorum, type Obligation } from './shrinking-quorum.ts'
 import type { TimeWindow } from './watch.ts'
 import { hasMajorityWithout } from './votes.ts'
 
 type Stretch = TimeWindow & { faults: FaultTimeline[] }
 
 /** The periods in which at most half of the voters could reach each other, each with its faults. */
-export const withoutMajority = memoized((view): Stretch[] =>
-  withTooFew(
+export const withoutMajority = memoized((view): Stretch[] => withTooManyLost(view, 'may'))
+
+/** The periods in which lost nodes left no quorum with which the cluster must serve, or may. */
+export function withTooManyLost(view: ScenarioView, obligation: Obligation): Stretch[] {
+  return withTooFew(
     view,
     fault => isLoss(fault.effect),
-    (_, lost) => !hasMajorityWithout(view, lost),
-  ),
-)
+    (_, lost, t) => !hasMajorityWithout(view, lost) && !hasShrunkQuorum(view, faultsAndFencingsOf(view), t, obligation),
+  )
+}
 
 /** The periods in which the faults that take a node away left too few of them. */
 export function withTooFew(
   view: ScenarioView,
   takesAway: (fault: FaultTimeline) => boolean,
-  areTooFew: (left: number, lost: string[]) => boolean,
+  areTooFew: (left: number, lost: string[], t: number) => boolean,
 ): Stretch[] {
   const nodes = nodesOf(view)
   const faults = faultsAndFencingsOf(view).filter(fault => nodes.includes(fault.node) && takesAway(fault))
@@ -31,7 +35,7 @@ export function withTooFew(
   for (const [index, from] of turns.entries()) {
     const inForce = faults.filter(fault => fault.began <= from && ended(fault) > from)
     const lost = [...new Set(inForce.map(({ node }) => node))]
-    if (!areTooFew(nodes.length - lost.length, lost)) continue
+    if (!areTooFew(nodes.length - lost.length, lost, from)) continue
     const to = turns[index + 1] ?? Infinity
     const last = stretches.at(-1)
     if (last?.to === from) Object.assign(last, { to, faults: [...new Set([...last.faults, ...inForce])] })

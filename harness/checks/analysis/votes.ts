@@ -4,8 +4,15 @@ import { isMajority } from '../../target/votes.ts'
 import { nodesOf, targetNodes } from './evidence.ts'
 import type { FaultTimeline } from './faults.ts'
 
-export function hasMajorityWithout(view: ScenarioView, lost: readonly string[]): boolean {
-  const nodes = nodesOf(view).map(name => ({ name, role: targetNodes(view).find(node => node.name === name)?.role }))
+/** A node that has `departed` is no longer a member, so its vote does not count towards the total. */
+export function hasMajorityWithout(
+  view: ScenarioView,
+  lost: readonly string[],
+  departed: readonly string[] = [],
+): boolean {
+  const nodes = nodesOf(view)
+    .filter(name => !departed.includes(name))
+    .map(name => ({ name, role: targetNodes(view).find(node => node.name === name)?.role }))
   const left = nodes.filter(({ name }) => !lost.includes(name))
   return isMajority(left, { nodes, voters: view.run?.target?.voters })
 }

@@ -66,6 +66,7 @@ const target = z.object({
     .enum(['majority', 'all-members'])
     .optional()
     .describe('Which nodes must be back before a cluster that has lost quorum serves again.'),
+  quorumShrinks: z.boolean().optional().describe('The target states the guarantee quorum-shrinks.'),
   doors: z.array(endpoint).optional().describe('The endpoints of a generic cluster, from its target file.'),
   client: z
     .boolean()

@@ -16,6 +16,7 @@ export const guaranteesTopic: SetupTopic = {
       'lost-nodes-are-told': 'the health check fails on the other nodes while one is down',
       'no-record-stored-twice': 'no record is duplicated',
       'records-keep-their-order': 'records are listed in the order in which they were written',
+      'quorum-shrinks': 'a node that stops gracefully no longer counts towards the majority',
     }),
 }
 

@@ -21,6 +21,7 @@ export const guaranteeNames = [
   'linearizable',
   'fencing',
   'always-fences',
+  'quorum-shrinks',
 ] as const
 
 export const guarantee = z

@@ -24,6 +24,8 @@ export const quorum: Feature = {
       wrong(['onNodes', 'wipe'], `needs ${lacking.map(([, name]) => `\`onNodes.${name}\``).join(' and ')}`)
     if (quorumReturnsWith !== undefined && !guarantees.includes('minority-holds-nothing'))
       wrong(['quorumReturnsWith'], 'needs `no-primary-without-quorum` in `guarantees`')
+    if (guarantees.includes('quorum-shrinks') && !guarantees.includes('minority-holds-nothing'))
+      wrong(['promises'], '`quorum-shrinks` needs `no-primary-without-quorum`')
     const hasWitness = dataNodesOf(nodes).length < nodes.length
     if (voters === 'witnesses' && !hasWitness) wrong(['voters'], 'needs a node with `role: witness`')
     if (!guarantees.includes('last-node-serves')) return
@@ -75,7 +77,8 @@ export const quorum: Feature = {
     ...leaderOverlapTrials(target),
   ],
 
-  noted: ({ quorumReturnsWith, voters }) => ({
+  noted: ({ promises: guarantees, quorumReturnsWith, voters }) => ({
+    ...(guarantees.includes('quorum-shrinks') && { quorumShrinks: true }),
     ...(voters && { voters }),
     ...(quorumReturnsWith && { quorumReturnsWith }),
   }),

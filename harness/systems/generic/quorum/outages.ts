@@ -1,14 +1,15 @@
 // When a cluster that needs a quorum is right to serve no client.
 import type { ScenarioView } from '../../../check.ts'
-import { dataNodesIn, lacks } from '../../../checks/analysis/evidence.ts'
+import { dataNodesIn, lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { mergeWindows } from '../../../checks/analysis/watch.ts'
 import { isDown, isLoss } from '../../../checks/analysis/losses.ts'
-import { minoritiesOf } from '../../../checks/analysis/minorities.ts'
+import { faultsAndFencingsOf } from '../../../checks/analysis/fencings.ts'
+import { hasShrunkQuorum } from '../../../checks/analysis/shrinking-quorum.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
-import { withoutMajority, withTooFew } from '../../../checks/analysis/majority.ts'
+import { withTooFew, withTooManyLost } from '../../../checks/analysis/majority.ts'
 import { records } from '../writes.ts'
 import { usualNoticeMs } from '../limits.ts'
 import { hasMajorityWithout } from '../../../checks/analysis/votes.ts'
@@ -18,16 +19,17 @@ export function withoutQuorum(view: ScenarioView): TimeWindow[] {
   const needsMajority = !lacks(view, 'majority')
   // Without a need for quorum, a cluster that fences its last node has caused the outage itself.
   const isTakenDown = (fault: FaultTimeline): boolean => isDown(fault.effect) && faultsOf(view).includes(fault)
-  const areTooMany = (lost: string[]): boolean => {
+  const areTooMany = (lost: string[], t: number): boolean => {
     const leavesNoData = lost.length > 1 && dataNodesIn(view).every(node => lost.includes(node))
     const votesCount = view.run?.target?.voters === 'witnesses' || (needsMajority && lost.length > 1)
-    return leavesNoData || (votesCount && !hasMajorityWithout(view, lost))
+    const hasQuorum = hasMajorityWithout(view, lost) || hasShrunkQuorum(view, faultsAndFencingsOf(view), t, 'must')
+    return leavesNoData || (votesCount && !hasQuorum)
   }
-  // A stopped node neither votes nor serves. Some clusters shrink their quorum for it, so it only excuses an outage.
+  // A stopped node neither votes nor serves. It only excuses an outage, since a quorum may shrink without a guarantee.
   const withStops = withTooFew(
     view,
     fault => fault.effect === 'stopped' || (needsMajority ? isLoss(fault.effect) : isTakenDown(fault)),
-    (_, lost) => areTooMany(lost),
+    (_, lost, t) => areTooMany(lost, t),
   ).map(({ from, to }) => ({ from, to }))
   return mergeWindows([...(needsMajority ? afterLosses(view) : []), ...withStops])
 }
@@ -37,11 +39,8 @@ export function withoutQuorum(view: ScenarioView): TimeWindow[] {
  * has booted: it cannot vote before. A cold start of all nodes is measured from power-on.
  */
 function afterLosses(view: ScenarioView): TimeWindow[] {
-  const waiting = minoritiesOf(view).filter(
-    ({ isAlone, nodes }) => isAlone && nodes.some(({ until }) => until === Infinity),
-  )
-  return withoutMajority(view).map(({ from, to, faults }) => {
-    const isAwaited = waiting.some(minority => minority.from === from)
+  return withTooManyLost(view, 'must').map(({ from, to, faults }) => {
+    const isAwaited = nodesOf(view).some(node => !faults.some(fault => fault.node === node && isDown(fault.effect)))
     const needed = faults.filter(fault => ended(fault) === to || isMissedMember(view, fault, from))
     const backAt = (fault: FaultTimeline): number =>
       (isAwaited && fault.effect === 'off' ? fault.phases['proven-healed'] : undefined) ?? ended(fault)

@@ -156,3 +156,14 @@ test('a further fault in a planned outage does not wait for the service', async 
   const { events } = await compiled('fault: power-off, on: switch, service: may-stop; fault: stop, on: a')
   expect(outline(events)).toBe('fault switch, fault a, react, heal a, heal switch, healthy')
 })
+
+test.for([
+  ['fault: stop, on: primary; fault: stop, on: primary', 'fault a, served bc, fault b, served c, react'],
+  ['fault: shut-down, on: primary; fault: shut-down, on: primary', 'fault a, served bc, fault b, served c, react'],
+  ['fault: stop, on: primary; fault: power-off, on: primary', 'fault a, served bc, fault b, react'],
+  ['fault: stop, on: [a, b]', 'fault a, fault b, react'],
+] as const)('if the quorum shrinks, the waits of %s', async ([steps, expected]) => {
+  const text = `${labText}guarantees: [no-primary-without-quorum, quorum-shrinks]`
+  const { events } = await compiled(steps, readTargetText(Buffer.from(text), 'lab.yaml'))
+  expect(outline(events).split(', heal')[0]).toBe(expected)
+})

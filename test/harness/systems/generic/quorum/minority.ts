@@ -10,6 +10,8 @@ export const off = (node: string, from: number, to: number): HistoryEvent[] => [
   phase(to, node, 'healed', 'power-off', node),
   phase(to + 20, node, 'proven-healed', 'power-off', node),
 ]
+export const stopped = (...when: Parameters<typeof off>) =>
+  off(...when).map(event => ({ ...event, effect: 'stopped' as const }))
 export const twoOff = [...off('n1', 5, 80), ...off('n2', 10, 50)]
 
 export function write(sent: number, answered: number, outcome: OpEvent['phase']): HistoryEvent[] {
@@ -26,6 +28,7 @@ interface Options {
   lacks?: string[]
   doors?: { name: string; node: string }[]
   nodes?: RunEvent['target']['nodes']
+  quorumShrinks?: true
   voters?: 'witnesses'
   quorumReturnsWith?: 'all-members'
 }

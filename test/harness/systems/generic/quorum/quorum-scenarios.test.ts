@@ -84,6 +84,7 @@ test('a real cluster is wiped only with --destroy', async () => {
 test.each([
   [{ onNodes: { ...pair.onNodes, wipe: 'wipe' } }, 'needs `onNodes.isEmpty`'],
   [{ promises: ['minority-holds-nothing', 'last-node-serves'] }, 'contradicts'],
+  [{ promises: ['quorum-shrinks'] }, 'needs `no-primary-without-quorum`'],
   [{ promises: [], quorumReturnsWith: 'all-members' }, 'needs `no-primary-without-quorum`'],
 ])('a target with %j is refused', (keys, why) => {
   expect(() => genericTargetSchema.parse({ ...pair, ...keys })).toThrow(why)

@@ -7,7 +7,7 @@ import { withoutQuorum } from '../../../../../harness/systems/generic/quorum/out
 import { fault, heal, sample } from '../../../checks/literal.ts'
 import { poweredOff } from '../fencing/fenced.ts'
 import { record } from '../literal.ts'
-import { off, refused, twoOff, viewOf, write } from './minority.ts'
+import { off, refused, stopped, twoOff, viewOf, write } from './minority.ts'
 
 test.each([
   ['is refused', [refused], 'pass'],
@@ -60,8 +60,6 @@ test('a loss of quorum that is too short for a write is not checked', () => {
   expect(check.unwatched?.(viewOf([off('n1', 5, 80), off('n2', 10, 13)]))).toContain('too briefly')
 })
 
-const stopped = (...when: Parameters<typeof off>) =>
-  off(...when).map(event => ({ ...event, effect: 'stopped' as const }))
 const fenceEachOther = [
   off('n1', 5, 80).map(event => ({ ...event, effect: 'cut-apart' as const })),
   poweredOff('n1', 10, 11),
