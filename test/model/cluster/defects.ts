@@ -48,7 +48,8 @@ const rivals: Subjects = (membership, episode) =>
 const formerPrimary: Subjects = (membership, episode) =>
   rivals(membership, episode).filter(node => node === episode.formerLeader)
 const lostPrimary: Subjects = ({ leader, candidates }) => (!leader.isMember && candidates.length > 0 ? [leader] : [])
-const returning: Subjects = ({ nodes, leader }) => nodes.filter(node => node.wasAway && node !== leader)
+const returning: Subjects = ({ nodes, leader }) =>
+  nodes.filter(node => node.wasAway && node.isMember && node !== leader)
 const cutOff: Subjects = ({ nodes, leader }) =>
   nodes.filter(node => node.works && !node.isWitness && (!node.isMember || !node.reaches(leader)))
 const members: Subjects = ({ nodes }) => nodes

@@ -51,7 +51,7 @@ const choices = record({
     /** its place in the time that Haywire watches */
     lateness: constantFrom(0, 0.25, 0.5, 0.75, 1),
     extraMs: constantFrom(Infinity, 0, 3000, 15_000),
-    turn: constantFrom(undefined, 0, 1),
+    turn: constantFrom(undefined, undefined, undefined, 0, 1),
   }),
 })
 
@@ -68,7 +68,7 @@ export function drawing(seed: number): { seed: number; numRuns: number; plugins:
 }
 
 export async function caseOf(seed: number): Promise<Case> {
-  return pick(await sample(cases, drawing(seed)), 0)
+  return pick(await sample<Case>(cases, drawing(seed)), 0)
 }
 
 function correctCase(drawn: Choices, fits: (scenario: string, topology: Topology) => boolean = () => true): Case {

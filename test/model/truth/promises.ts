@@ -113,7 +113,7 @@ export function confirmationMs(kind: DefectKind, given: Case): number {
     share: 20_000,
     // A measured time fails only if the lower end of its interval misses the limit.
     outage: outage + 5000,
-    convergence: convergence + given.timing.bootMs + statusMs + 5000,
+    convergence: convergence + statusMs + 5000,
   }[promises[kind].shape]
 }
 

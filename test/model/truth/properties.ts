@@ -60,7 +60,7 @@ function comparedWithTruth(given: Case, run: Simulated): Conclusion {
   const truth = truthOf(given, run.cluster)
   const why = `${defect && truth !== 'correct' ? `${defect.kind} (${truth})` : 'a correct cluster'}: ${said(run)}`
   if (run.results.every(({ verdict }) => verdict === 'skipped')) return { outcome: 'skipped', why }
-  if (truth === 'too-brief') return { outcome: 'defect-did-not-occur', why }
+  if (truth === 'too-brief' && run.verdict !== 'fail') return { outcome: 'defect-did-not-occur', why }
   if (!passed(run) && run.verdict === 'inconclusive') return { outcome: 'inconclusive', why }
   if (!defect || truth === 'correct')
     return passed(run) ? { outcome: defect ? 'defect-did-not-occur' : 'right', why } : wrong(why)
