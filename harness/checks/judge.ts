@@ -19,14 +19,7 @@ export type NamedVerdict = Verdict & { check: string; scenario?: string }
  * it lists none, plus every check that one of its assertions names. That way a failed assertion is never lost.
  */
 export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: readonly string[]): NamedVerdict[] {
-  const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
-    name =>
-      !roundsOf(view).unused.includes(name) &&
-      checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
-  )
-  const leftOut = [...(view.run?.plan?.without ?? []), ...Object.keys(view.run?.target?.notApplicable ?? {})]
-  const called = checks.flatMap(check => (isCalledFor(check, view) && !leftOut.includes(check.name) ? check.name : []))
-  const wanted = names ?? [...new Set([...selected, ...called, ...namesInSteps(view)])]
+  const wanted = names ?? namesToJudge(checks, view)
   return wanted.map(name => ({
     ...(view.scenario === undefined ? {} : { scenario: view.scenario }),
     check: name,
@@ -41,6 +34,17 @@ export function judgeBy(checks: readonly Check[], view: ScenarioView, names?: re
 /** The worst of a scenario's verdicts. */
 export function outcomeOf(verdicts: readonly Verdict[]): Outcome {
   return worst(verdicts.map(({ verdict }) => verdict))
+}
+
+function namesToJudge(checks: readonly Check[], view: ScenarioView): string[] {
+  const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
+    name =>
+      !roundsOf(view).unused.includes(name) &&
+      checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
+  )
+  const leftOut = [...(view.run?.plan?.without ?? []), ...Object.keys(view.run?.target?.notApplicable ?? {})]
+  const called = checks.flatMap(check => (isCalledFor(check, view) && !leftOut.includes(check.name) ? check.name : []))
+  return [...new Set([...selected, ...called, ...namesInSteps(view)])]
 }
 
 function isCalledFor(check: Check | ReactiveCheck, view: ScenarioView): boolean {

@@ -57,14 +57,16 @@ const allOperationsOf = memoized((view): Operation[] => {
 function paired(events: OpEvent[]): Operation[] {
   const open = new Map<string, { operation: Operation }>()
   const operations: Operation[] = []
-  const lines = new Set<string>()
+  const byId = new Map<number, OpEvent[]>()
   for (const event of events) {
     if (event.key !== undefined) continue
     const key = `${event.client} ${event.id}`
     // A line that is in the file twice, time included, is one event. A second answer has another time or id.
-    const line = `${key} ${event.phase} ${event.t}`
-    if (lines.has(line)) continue
-    lines.add(line)
+    const earlier = byId.get(event.id) ?? []
+    if (earlier.some(({ t, client, phase }) => t === event.t && client === event.client && phase === event.phase))
+      continue
+    earlier.push(event)
+    byId.set(event.id, earlier)
     if (event.phase === 'invoke') {
       const operation: Operation = {
         f: event.f,
