@@ -19,7 +19,7 @@ export async function watchFromHere({
   signal,
 }: {
   doors: Endpoint[]
-  crowd: Crowd
+  crowd: Pick<Crowd, 'waitMs'>
   /** how long each node has had no CPU since the previous call, in ms */
   nodeStalls?: () => Record<string, number>
   clock: RunClock

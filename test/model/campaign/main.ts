@@ -17,6 +17,9 @@ interface Options {
   shrink?: true
 }
 
+/** A run makes much short-lived garbage, and each process should keep to one core. */
+const execArgv = ['--min-semi-space-size=32', '--single-threaded-gc']
+
 const options = new Command('npm run model --')
   .description("Compares Haywire's verdicts on model clusters with the truth.")
   .option('--runs <number>', 'how many seeds to run', atLeast(1), 100)
@@ -40,7 +43,9 @@ async function perform({ seed, case: json, shrink, ...rest }: Options): Promise<
 async function campaign({ runs, from, jobs, verbose }: Options): Promise<boolean> {
   const tally = new Tally()
   const work = async (job: number): Promise<void> => {
-    const worker = fork(join(import.meta.dirname, 'worker.ts'), [from + job, from + runs, jobs].map(String))
+    const worker = fork(join(import.meta.dirname, 'worker.ts'), [from + job, from + runs, jobs].map(String), {
+      execArgv,
+    })
     worker.on('message', (examined: Examined) => {
       const { seed, scenarios, outcome, why } = examined
       tally.add(examined)
