@@ -35,7 +35,7 @@ export function modelHost(world: World, seed: number): Disposable {
   forbid(dgram, 'createSocket')
   for (const resolver of [dns, dns.promises]) forbid(resolver, 'lookup', 'Resolver')
 
-  const spawn = (program: string, words: string[], { env = {} }: childProcess.SpawnOptions = {}): EventEmitter =>
+  const spawn = (program: string, words: string[] = [], { env = {} }: childProcess.SpawnOptions = {}): EventEmitter =>
     processThat(runCommandIn([program, ...words].join(' '), { world, node: env.HAYWIRE_NODE ?? '', env }))
   let draws = 0
   const randomBytes = (outputLength: number): Buffer =>
