@@ -54,6 +54,7 @@ export const testStages: TestStage[] = [
   { ...project('unit'), tier: 'quick', lane: 'cpu' },
   { ...project('integration'), tier: 'integration', lane: 'first', partlyNeeds: ['root', 'programs', 'browser'] },
   { ...project('exhaustive'), tier: 'integration', lane: 'cpu', partlyNeeds: ['programs'] },
+  { ...project('model'), tier: 'integration', lane: 'cpu' },
   { name: 'API reference', tier: 'integration', lane: 'cpu', work: command('node scripts/api-docs.ts --check') },
   ...Object.entries(contractLabs).map(([file, twin]) => contractStage(file, twin)),
   ...(globSync('/usr/lib/postgresql/*/bin').length > 0 ? [] : [fleetInContainer]),

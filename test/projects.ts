@@ -2,7 +2,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { dirname, join, matchesGlob } from 'node:path'
 
-export type Project = 'unit' | 'integration' | 'exhaustive'
+export type Project = 'unit' | 'integration' | 'exhaustive' | 'model'
 
 const root = dirname(import.meta.dirname)
 
@@ -14,7 +14,7 @@ const reachesOutside = [
 
 /** These go through every recording, release, scenario, defect or example. They take long, but only use the CPU. */
 const exhaustive = [
-  'test/{model,mutations,released,lint}/**',
+  'test/{mutations,released,lint}/**',
   'test/harness/api/copied-scenarios.test.ts',
   'test/app/catalogue/defects.test.ts',
   'test/harness/checks/robustness.test.ts',
@@ -28,6 +28,8 @@ export function filesByProject(): Partial<Record<Project, string[]>> {
 }
 
 export function projectOf(file: string): Project {
+  // A simulation replaces the timers and sockets of its process, which other tests may still be using.
+  if (file.startsWith('test/model/')) return 'model'
   if (exhaustive.some(pattern => matchesGlob(file, pattern))) return 'exhaustive'
   return importsOf(file).some(name => reachesOutside.some(pattern => pattern.test(name))) ? 'integration' : 'unit'
 }

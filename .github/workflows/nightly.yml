@@ -146,6 +146,20 @@ jobs:
           if-no-files-found: ignore
           retention-days: 7
 
+  # The runner against model clusters, with new seeds each night. The log has the seed of each wrong verdict.
+  model:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 115
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+          cache: npm
+      - name: Seeded runs
+        timeout-minutes: 100
+        run: timeout --signal=INT 90m npm run model -- --runs 2000 --from "$((GITHUB_RUN_NUMBER * 2000))" --jobs "$(nproc)"
+
   # etcd and Patroni on a real Kubernetes in containers.
   kubernetes:
     runs-on: ubuntu-24.04

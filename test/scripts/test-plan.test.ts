@@ -41,6 +41,7 @@ test.for([
   ['starts a process', 'test/bootstrap/child.test.ts', 'integration'],
   ['has a helper that starts one', 'test/app/fleet/labs.test.ts', 'integration'],
   ['opens a browser', 'test/reports/html/page.test.ts', 'integration'],
+  ['simulates runs', 'test/model/simulate.test.ts', 'model'],
   ['judges every recording', 'test/mutations/mutations.test.ts', 'exhaustive'],
 ] as const)('a test that %s: %s is in %s', ([, file, project]) => {
   expect(projectOf(file)).toBe(project)

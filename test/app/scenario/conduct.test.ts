@@ -205,6 +205,7 @@ test('one that watches and cannot begin leaves it inconclusive, and everything e
 })
 
 test('once the check that it was run for has failed, it is healed and judged by that alone', async () => {
+  simulateTime()
   const check = 'console-as-documented'
   const run = session({ until: [check] })
   const result = await conduct(
@@ -259,6 +260,7 @@ test('of a real cluster that is not watched which cannot be read twice: what was
 
 /** Runs two power losses with a watch of 100 ms, and returns the heals, faults and watches in their order. */
 async function twoLosses({ promises, between = 'settle' }) {
+  simulateTime()
   const run = session()
   run.context.target = { ...target, bounds: { recoveryWatchMs: 100 } }
   const body = async cluster => {

@@ -1,4 +1,7 @@
 // Node's clocks and timers on a time that jumps to the next timer as soon as all promises have settled.
+//
+// The clock of @sinonjs/fake-timers stands still between two timers, but the runner and the checks order events by
+// their times. It also takes 1.7 times as long for each timer.
 import timers from 'node:timers/promises'
 import { replace } from './replace.ts'
 
