@@ -9,7 +9,7 @@ import {
   struckAt,
   type FaultTimeline,
 } from '../../harness/checks/analysis/faults.ts'
-import { isDown, isLoss } from '../../harness/checks/analysis/losses.ts'
+import { faultsSurvivedAt, isDown, isLoss } from '../../harness/checks/analysis/losses.ts'
 import { phaseAt } from '../../harness/checks/analysis/phases.ts'
 import { limitOf } from '../../harness/checks/analysis/say.ts'
 import { unlistedProbe } from '../../harness/checks/data/lists-are-current.ts'
@@ -44,7 +44,7 @@ export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>
   // The peers' side of a partition does nothing to them.
   const faults = inForce(view).filter(({ effect, drops }) => effect !== 'unharmed' || !drops)
   // A change such as a registration may outlast the faults, and has no survivors.
-  if (faults.every(({ effect }) => effect === 'unharmed')) return undefined
+  if (faultsSurvivedAt(view, last).length === 0) return undefined
   const notice = noticeOf(view, system)
   return {
     faulted: [...new Set(faults.map(({ node }) => node))].sort(),
@@ -56,8 +56,7 @@ export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>
 /** Names the faults during which the table was never read, if there are any. Overlapping faults count together. */
 export function unreadFaults(view: ScenarioView): string | undefined {
   const harms = faultsOf(view).filter(({ effect }) => effect !== 'unharmed')
-  const faultsAt = (t: number): string =>
-    [...new Set(harms.filter(fault => fault.began <= t && t < ended(fault)).map(named))].sort().join(' and ')
+  const faultsAt = (t: number): string => [...new Set(faultsSurvivedAt(view, t).map(named))].sort().join(' and ')
   const read = readingsOf(view, { probe: survivorProbe }, value => value).readings.map(({ t }) => faultsAt(t))
   // A fault that another one joins is only a step towards their overlap.
   const latest = harms.flatMap(fault => harms.findLast(({ began }) => began < ended(fault)) ?? [])

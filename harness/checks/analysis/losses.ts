@@ -1,7 +1,7 @@
 // The faults that take a node away from the others.
 import type { ScenarioView } from '../../check.ts'
 import type { Effect } from '../../history/history.ts'
-import { faultsOf, type FaultTimeline } from './faults.ts'
+import { ended, faultsOf, type FaultTimeline } from './faults.ts'
 
 export function isLoss(effect: Effect | undefined): boolean {
   return isDown(effect) || effect === 'cut-off' || effect === 'cut-apart'
@@ -19,4 +19,14 @@ export function sparesAny(cut: readonly string[] | undefined, all: readonly stri
 
 export function lossesOf(view: ScenarioView): FaultTimeline[] {
   return faultsOf(view).filter(({ effect }) => isLoss(effect))
+}
+
+/**
+ * The faults whose survivors a reading at this time shows. The runner and the checks share this rule. Survivors are
+ * read just before the heal, even if the cluster has ended the fault by then.
+ */
+export function faultsSurvivedAt(view: ScenarioView, t: number): FaultTimeline[] {
+  const end = (fault: FaultTimeline): number =>
+    fault.cutShort ? (fault.phases['proven-healed'] ?? Infinity) : ended(fault)
+  return faultsOf(view).filter(fault => fault.effect !== 'unharmed' && fault.began <= t && t < end(fault))
 }

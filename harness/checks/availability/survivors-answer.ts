@@ -13,9 +13,9 @@ import {
   unanswered,
   type StateSnapshot,
 } from '../analysis/snapshots.ts'
-import { ended, faultsOf, named, type FaultTimeline } from '../analysis/faults.ts'
+import { ended, named, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
-import { isDown, lossesOf } from '../analysis/losses.ts'
+import { faultsSurvivedAt, isDown, lossesOf } from '../analysis/losses.ts'
 import { atTime, limitOf } from '../analysis/say.ts'
 import type { ReactiveCheck } from '../judge.ts'
 import { changingFacts } from '../recovery/same-output-after-recovery.ts'
@@ -31,7 +31,8 @@ interface Round {
   latest: StateSnapshot[]
 }
 
-const wereRead = (view: ScenarioView): boolean => evidenceOf(view).samples.has(survivorProbe)
+const wereRead = (view: ScenarioView): boolean =>
+  (evidenceOf(view).samples.get(survivorProbe) ?? []).some(({ t }) => faultsSurvivedAt(view, t).length > 0)
 
 export const survivorsAnswer: ReactiveCheck = {
   name: 'survivors-answer',
@@ -76,11 +77,7 @@ export const survivorsAnswer: ReactiveCheck = {
 }
 
 function roundsOf(view: ScenarioView, snapshots: StateSnapshot[]): Round[] {
-  // The survivors are read just before the heal, even if the cluster has ended the fault by then.
-  const end = (fault: FaultTimeline): number =>
-    fault.cutShort ? (fault.phases['proven-healed'] ?? Infinity) : ended(fault)
-  const inForce = (t = 0): FaultTimeline[] =>
-    faultsOf(view).filter(fault => fault.effect !== 'unharmed' && fault.began < t && t < end(fault))
+  const inForce = (t = 0): FaultTimeline[] => faultsSurvivedAt(view, t)
   return Array.from(Map.groupBy(snapshots, ({ t }) => String(inForce(t).map(({ id }) => id))).values(), attempts => ({
     faults: inForce(attempts[0]?.t),
     attempts,

@@ -5,9 +5,9 @@ import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { lagMs } from '../../workload/late-writes.ts'
 import { evidenceOf, isRecord, memoized, readingsOf, type ProbeReading } from '../analysis/evidence.ts'
-import { ended, sinceFault } from '../analysis/faults.ts'
+import { sinceFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
-import { isDown, lossesOf } from '../analysis/losses.ts'
+import { faultsSurvivedAt, isDown, isLoss } from '../analysis/losses.ts'
 import { atTime } from '../analysis/say.ts'
 import { hasSurvivors } from '../rules.ts'
 import { nodesAt } from '../analysis/addresses.ts'
@@ -83,8 +83,8 @@ function lostNodeAskedBy(view: ScenarioView, { t, error = '' }: ProbeReading<unk
   return lossesAt(view, t).find(({ node }) => named.length === 1 && node === named[0]?.name)?.node
 }
 
-function lossesAt(view: ScenarioView, t: number): ReturnType<typeof lossesOf> {
-  return lossesOf(view).filter(loss => loss.began <= t && t <= ended(loss))
+function lossesAt(view: ScenarioView, t: number): FaultTimeline[] {
+  return faultsSurvivedAt(view, t).filter(({ effect }) => isLoss(effect))
 }
 
 function readUnlisted(value: unknown): unknown[] | undefined {

@@ -113,3 +113,15 @@ test.each([
 ])('the result names %s', (_, events, expected) => {
   expect(unreadFaults(viewOf({}, fault(10, 'f', 'power-off'), events))).toBe(expected)
 })
+
+test.each([
+  ['a power loss', 20_000, true],
+  ['only a harmless change', 30_000, false],
+])('whether a reading during %s calls for the check', (_, t, expected) => {
+  expect(survivorsAnswer.alsoIf(viewOf({}, registered, loss, healed, readAt(t)))).toBe(expected)
+})
+
+test('a reading counts for a fault that the cluster has just ended by itself', () => {
+  const poweredOn = { t: 20_000, type: 'power', node: primary, action: 'on', after: 19_000, endedFaults: ['f'] }
+  expect(unreadFaults(viewOf({}, loss, poweredOn, readAt(22_000), healed))).toBeUndefined()
+})
