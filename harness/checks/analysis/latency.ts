@@ -1,20 +1,25 @@
 // Compares response times in each phase with the baseline, to find a service that answers but has become slow.
 import type { ScenarioView } from '../../check.ts'
+import { sayShare, type Share } from '../../presentation.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { promptMs } from './availability.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { timelineOf, windowsOf } from './phases.ts'
 import { fromTo } from './say.ts'
+import { againstBaseline, normalAfter } from './shares.ts'
 import { during } from './sorted.ts'
 import { hasFailed, medianMs, type Attempt, type Stream } from './streams.ts'
 import { watchOf, type TimeWindow } from './watch.ts'
+import { stalledMsIn } from '../tolerances/overloaded-host.ts'
 import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 
 /** A slowdown counts only if it exceeds all three. A busy host, a cold cache or a more distant site can cause less. */
 const slower = { factor: 10, leastMs: 400, forMs: 10_000 }
 /** Answers needed, so that a single slow one does not count. */
 const fewest = 5
+/** Among fast answers, slow ones count if they are more than this share, and come back this many times. */
+const recurring = { share: 0.1, times: 3 }
 /** This rule as part of a check's statement. */
 export const asFastAsBefore = `Responses do not stay more than ${slower.factor} times as slow as before the first fault`
 
@@ -22,7 +27,8 @@ export const slowerAfterFailover: Tolerance = {
   name: 'slower-after-failover',
   allows:
     `response times of up to ${slower.factor} times the median before the first fault, or ${sayMs(promptMs)} ` +
-    `(${sayMs(slower.leastMs)} for probes after recovery), and slower ones for ${sayMs(slower.forMs)}`,
+    `(${sayMs(slower.leastMs)} for probes after recovery), and slower ones for ${sayMs(slower.forMs)} ` +
+    `or in ${recurring.share * 100} % of the answers`,
   reason: 'The service may now run at a site that is further away, with cold caches.',
 }
 
@@ -30,6 +36,13 @@ export interface Latency {
   broken?: Finding[]
   missing?: Finding[]
   tolerated?: Tolerance[]
+}
+
+/** Answers that are judged together. They are too slow if more than `allowedShare` of them exceed `limitMs`. */
+interface Period {
+  answers: Attempt[]
+  limitMs: number
+  allowedShare: number
 }
 
 export function latencyOf(view: ScenarioView, stream: Stream): Latency {
@@ -45,24 +58,54 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
   const lateMs = Math.max(promptMs, slower.factor * beforeMs)
   const recoveredMs = surface ? Math.max(slower.leastMs, slower.factor * beforeMs) : lateMs
   const recovered = windowsOf(view, ['recovered']).map(({ from, to }) => ({ from, to: Math.min(to, watch.to) }))
-  const periods = [
+  const usual = baseline.filter(one => !hasFailed(one))
+  const comparedIn = ({ answers, limitMs }: Period): string =>
+    againstBaseline(slowShareOf(answers, limitMs), slowShareOf(usual, limitMs))
+  const partlySlow = recovered
+    .flatMap(window => slowStretches(answersIn(window), lateMs, normalAfter))
+    .filter(answers => keepsSlowingDown(answers, lateMs))
+    .map(answers => ({ answers, limitMs: lateMs, allowedShare: recurring.share }))
+  const periods: Period[] = [
     ...recovered.map(({ from, to }) => ({
       answers: answersIn({ from: Math.min((from + to) / 2, to - slower.forMs), to }).filter(({ t }) => t >= from),
       limitMs: recoveredMs,
+      allowedShare: 0.5,
     })),
     ...(surface ? [watch] : [...recovered, ...servedWithoutFaultedNode(view, stream)])
-      .flatMap(window => lateRuns(answersIn(window), lateMs))
-      .map(answers => ({ answers, limitMs: lateMs })),
-  ].flatMap(period => (period.answers.length < fewest ? [] : { ...period, ms: medianMs(period.answers) }))
-  const slow = periods.find(({ ms, limitMs }) => ms > limitMs)
-  if (!slow) return periods.some(({ ms }) => ms > 2 * beforeMs + 50) ? { tolerated: [slowerAfterFailover] } : {}
-  const [from, to] = [slow.answers[0]?.t ?? 0, slow.answers.at(-1)?.t ?? 0]
-  const took = `took ${sayMs(slow.ms)} ${fromTo(from, to)}`
+      .flatMap(window => slowStretches(answersIn(window), lateMs, 1))
+      .map(answers => ({ answers, limitMs: lateMs, allowedShare: 0.5 })),
+    ...partlySlow.filter(period => comparedIn(period) !== 'normal'),
+  ].filter(({ answers }) => answers.length >= fewest)
+  const tooSlow = periods.filter(isTooSlow)
+  const certain = tooSlow.find(period => isTooSlow(withoutStalls(view, period)))
+  const period = certain ?? tooSlow[0]
+  if (!period) {
+    const isSlower = partlySlow.length > 0 || periods.some(({ answers }) => medianMs(answers) > 2 * beforeMs + 50)
+    return isSlower ? { tolerated: [slowerAfterFailover] } : {}
+  }
+  const { answers, limitMs } = period
+  const slow = slowAmong(answers, limitMs)
+  const [from, to] = [answers[0]?.t ?? 0, answers.at(-1)?.t ?? 0]
+  const isPartial = partlySlow.includes(period)
+  const share = isPartial ? ` in ${sayShare(slowShareOf(answers, limitMs))} attempts` : ''
+  const took = `took ${sayMs(medianMs(slow))}${share} ${fromTo(from, to)}`
   // A client's first writes are its slowest, so even one of them sets no limit that is too low.
-  if (baseline.filter(one => !hasFailed(one)).length < (surface ? fewest : 1))
+  if (usual.length < (surface ? fewest : 1) || (isPartial && comparedIn(period) === 'unclear'))
     return { missing: [finding(`${name} ${took}, but has too few answers before the first fault to compare`, from)] }
   const expected = `${name} to be about as fast as before the first fault, ${sayMs(beforeMs)}`
-  return { broken: [tooLate({ byMs: slow.ms - slow.limitMs, from, to }, violation(expected, `it ${took}`, from, to))] }
+  const found = violation(expected, `it ${took}`, from, to)
+  const byMs = Math.min(...slow.map(({ t, end }) => end - t - limitMs))
+  return { broken: [certain ? found : tooLate({ byMs, from, to: slow.at(-1)?.end ?? to }, found)] }
+}
+
+function isTooSlow({ answers, limitMs, allowedShare }: Period): boolean {
+  return slowAmong(answers, limitMs).length > allowedShare * answers.length
+}
+
+/** A stall of the test host delays only the answers that were under way. */
+function withoutStalls(view: ScenarioView, period: Period): Period {
+  const answers = period.answers.map(({ t, end }) => ({ t, end: end - stalledMsIn(view, { from: t, to: end }) }))
+  return { ...period, answers }
 }
 
 /** A client that picks nodes itself may wait for the faulted one, and a write may wait for a degraded replica. */
@@ -73,11 +116,30 @@ function servedWithoutFaultedNode(view: ScenarioView, { picksNodes, node }: Stre
   )
 }
 
-/** The lasting runs of answers that each took longer than `limitMs`. */
-function lateRuns(answers: Attempt[], limitMs: number): Attempt[][] {
-  const runs: Attempt[][] = [[]]
-  for (const answer of answers)
-    if (answer.end - answer.t > limitMs) runs.at(-1)?.push(answer)
-    else if (runs.at(-1)?.length !== 0) runs.push([])
-  return runs.filter(run => (run.at(-1)?.t ?? 0) - (run[0]?.t ?? 0) > slower.forMs)
+/** The lasting stretches from one slow answer to another. `endsAfter` fast answers in a row end a stretch. */
+function slowStretches(answers: Attempt[], limitMs: number, endsAfter: number): Attempt[][] {
+  const stretches: { first: number; last: number }[] = []
+  for (const [index, { t, end }] of answers.entries()) {
+    if (end - t <= limitMs) continue
+    const open = stretches.at(-1)
+    if (open && index - open.last <= endsAfter) open.last = index
+    else stretches.push({ first: index, last: index })
+  }
+  return stretches
+    .map(({ first, last }) => answers.slice(first, last + 1))
+    .filter(own => (own.at(-1)?.t ?? 0) - (own[0]?.t ?? 0) > slower.forMs)
+}
+
+function keepsSlowingDown(answers: Attempt[], limitMs: number): boolean {
+  const slow = new Set<Attempt | undefined>(slowAmong(answers, limitMs))
+  const starts = answers.filter((answer, index) => slow.has(answer) && !slow.has(answers[index - 1]))
+  return slow.size >= fewest && starts.length >= recurring.times
+}
+
+function slowShareOf(answers: Attempt[], limitMs: number): Share {
+  return { failed: slowAmong(answers, limitMs).length, attempts: answers.length }
+}
+
+function slowAmong(answers: Attempt[], limitMs: number): Attempt[] {
+  return answers.filter(({ t, end }) => end - t > limitMs)
 }

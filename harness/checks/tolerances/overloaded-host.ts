@@ -8,7 +8,7 @@ import { isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
 import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/say.ts'
 import { hostPeriodMs, stallsOf } from '../analysis/stalls.ts'
-import { watchOf } from '../analysis/watch.ts'
+import { watchOf, type TimeWindow } from '../analysis/watch.ts'
 
 /** The default if the history has no `hostLateMs`. */
 const usualLateMs = 500
@@ -79,6 +79,12 @@ export function explainedByHost(view: ScenarioView, missed: readonly MissedLimit
     return finding(`the test host was overloaded: ${who} had no CPU for ${sayMs(stoodMs)} in total`, stalls[0].to)
   })
   return reasons.includes(undefined) ? undefined : reasons[0]
+}
+
+/** For how much of this time the probes, or a node on the test host, can have had no CPU. */
+export function stalledMsIn(view: ScenarioView, { from, to }: TimeWindow): number {
+  const overlapMs = (stall: TimeWindow): number => Math.max(0, Math.min(to, stall.to) - Math.max(from, stall.from))
+  return overloadsOf(view).reduce((sum, stall) => sum + Math.min(stall.ms, overlapMs(stall)), 0)
 }
 
 /** The stalls beyond the limits. A node waits a little on any host, and its usual times include that. */
