@@ -96,6 +96,12 @@ export function ended({ phases }: FaultTimeline): number {
   return phases.healed ?? phases['proven-healed'] ?? Infinity
 }
 
+/** When the node was back: at the heal, or once it had booted. */
+export function returnedAt(fault: FaultTimeline): number {
+  const boots = fault.effect === 'off' || fault.effect === 'restarted'
+  return (boots && !fault.cutShort ? fault.phases['proven-healed'] : undefined) ?? ended(fault)
+}
+
 /** A heal takes effect at some time between this and `ended`. */
 export function healBegan(fault: FaultTimeline): number {
   return Math.min(fault.healing ?? Infinity, ended(fault))

@@ -68,8 +68,8 @@ export interface Health {
 export interface Transition extends TimeWindow {
   /** the nodes that return from a fault */
   returning: string[]
-  /** those that have booted, and so have no stale state that could make them look well */
-  booted?: string[]
+  /** until this time, one of them may begin a restart, as a part of rejoining */
+  restartsBy?: number
   /** one of them may take the primary role back, as a part of rejoining */
   mayFailBack?: boolean
 }
@@ -83,7 +83,8 @@ export function healthBy<T>(facts: HealthFacts<T>, view: ScenarioView): Health {
       isLost(reading) ? null : facts.wrongOn?.(node, reading.value, readings.size)
     nodes.set(
       node,
-      own.map(reading => sampleOf(reading, complaintOf(reading))),
+      // A connection to the node that times out is recorded as `unreachable`.
+      own.map(reading => ({ ...sampleOf(reading, complaintOf(reading)), timedOut: reading.error === 'unreachable' })),
     )
     const roles = classify(own, value => {
       const isPrimary = facts.isPrimary?.(value, node)
@@ -149,12 +150,10 @@ function stepsOfRejoining(
   from: number,
 ): { restart: number; failback: number } {
   const later = (samples: Sample[] = []): Sample[] => takenIn({ from, to: window.to }, samples)
-  const restarts = window.returning
-    .filter(node => !window.booted?.includes(node))
-    .flatMap(node => confirmedBad(later(nodes.get(node)))[0]?.from ?? [])
+  const restarts = window.returning.flatMap(node => confirmedBad(later(nodes.get(node)))[0]?.from ?? [])
   const failbacks = window.returning.flatMap(node => later(primaries.get(node)).find(isGood)?.t ?? [])
   return {
-    restart: Math.min(...restarts.filter(t => t - window.from < noticeMs)),
+    restart: Math.min(...restarts.filter(t => t < (window.restartsBy ?? -Infinity))),
     failback: window.mayFailBack ? Math.min(...failbacks) : Infinity,
   }
 }

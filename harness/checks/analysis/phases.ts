@@ -1,7 +1,7 @@
 // The one timeline of a scenario: what each node, and the cluster as a whole, was at each moment.
 import type { ScenarioView } from '../../check.ts'
 import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
-import { ended, faultsOf, type FaultTimeline } from './faults.ts'
+import { ended, faultsOf, returnedAt, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf, fencingsOf, type Fencing } from './fencings.ts'
 import { noticeMs, recoveryIn, stableMs, type Health, type Transition } from './health.ts'
 import { jointAmong } from './joint-faults.ts'
@@ -98,8 +98,9 @@ export function afterHeal(
 ): Transition {
   const harmed = [...faults.filter(({ effect }) => effect !== 'unharmed'), ...fencings].map(({ node }) => node)
   const returning = harmed.length > 0 ? harmed : nodesOf(view)
-  const booted = [...faults.filter(({ effect }) => effect === 'off'), ...fencings].map(({ node }) => node)
-  return { from: healed, to: until, returning, booted, mayFailBack: lacks(view, 'no-failback') }
+  const returns = [...faults.map(returnedAt), ...fencings.map(({ back }) => back)].filter(Number.isFinite)
+  const restartsBy = Math.max(healed, ...returns) + noticeMs
+  return { from: healed, to: until, returning, restartsBy, mayFailBack: lacks(view, 'no-failback') }
 }
 
 const healthBySystem = new Map<string, (view: ScenarioView) => Health>()
@@ -121,7 +122,8 @@ function isBeforeRecovery(view: ScenarioView, { node, cause, after }: Fencing): 
   if (!cause) return false
   const mayBeUnnoticed = cause.effect !== 'off' && after - ended(cause) < noticeMs
   if (mayBeUnnoticed || healthOf(view).nodes.size === 0) return true
-  return after - recoveredIn(view, { from: ended(cause), to: after, returning: [node] }) < stableMs
+  const rejoining = { from: ended(cause), to: after, returning: [node], restartsBy: returnedAt(cause) + noticeMs }
+  return after - recoveredIn(view, rejoining) < stableMs
 }
 
 function timelineFrom(view: ScenarioView, faults: FaultTimeline[], fencings: Fencing[]): Timeline {

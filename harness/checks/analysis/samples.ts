@@ -11,7 +11,7 @@ export interface Sample {
   state: 'good' | 'bad' | 'missing'
   /** what is wrong, if it is bad */
   why?: string
-  /** it is bad only because a client's request timed out */
+  /** it is bad only because a request or a connection got no answer in time */
   timedOut?: boolean
 }
 

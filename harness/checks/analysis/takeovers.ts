@@ -1,6 +1,6 @@
 // Finds the fault behind each change of the primary. A change without one is a failback or a needless failover.
 import type { ScenarioView } from '../../check.ts'
-import { ended, healBegan, unheard, type FaultTimeline } from './faults.ts'
+import { ended, healBegan, returnedAt, unheard, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { noticeMs, stableMs } from './health.ts'
 import { phaseAt } from './phases.ts'
@@ -36,10 +36,10 @@ export function takeoversOf(view: ScenarioView, { held, limitMs }: RoleHistory):
   return explained
 }
 
-/** Elections that a node forced as it returned from a partition, and that its healthy successor won again. */
+/** Elections that a node forced as it returned from a fault, and that the healthy primary won again. */
 export function forcedElectionsOf(view: ScenarioView, { held, limitMs }: RoleHistory): Takeover[] {
   const spans = spansOf(held, limitMs).sort((a, b) => a.first.t - b.first.t)
-  const returns = faultsAndFencingsOf(view).filter(unheard).map(healBegan)
+  const faults = faultsAndFencingsOf(view)
   return spans.flatMap((to, index) => {
     const from = spans[index - 1]
     if (from?.node !== to.node) return []
@@ -48,10 +48,16 @@ export function forcedElectionsOf(view: ScenarioView, { held, limitMs }: RoleHis
     const [lost, confirmed] = during({ from: from.last.t, to: to.first.t }, held.get(to.node) ?? []).filter(
       ({ value }) => value === false,
     )
-    const followsReturn =
-      lost && confirmed && returns.some(t => from.first.t < t && t <= lost.t && lost.t <= t + noticeMs)
-    const laterFault = faultsAndFencingsOf(view).some(({ began }) => from.first.t < began && began <= to.first.t)
-    return followsReturn && !laterFault && !faultBehind(view, held, election, from.first.t) ? election : []
+    if (!lost || !confirmed || faultBehind(view, held, election, from.first.t)) return []
+    const hasForced = (fault: FaultTimeline): boolean => {
+      const healed = healBegan(fault)
+      if (healed <= from.first.t || lost.t < healed || lost.t > returnedAt(fault) + noticeMs) return false
+      // The election must not be a late reaction to a fault. A fault that the cluster has dealt with causes none.
+      const isDealtWith = ({ began }: FaultTimeline): boolean =>
+        began < healed - noticeMs && phaseAt(view, healed - 1).name === 'failed-over'
+      return faults.filter(({ began }) => from.first.t < began && began <= to.first.t).every(isDealtWith)
+    }
+    return faults.some(fault => fault.effect !== 'unharmed' && hasForced(fault)) ? election : []
   })
 }
 

@@ -1,6 +1,7 @@
 // The rule for a state that a cluster has to reach: the limit applies to its first stable start, and then it must last.
-import type { ScenarioView } from '../../check.ts'
+import type { MissedLimit, ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
+import { explainedByHost } from '../tolerances/overloaded-host.ts'
 import { evidenceOf } from './evidence.ts'
 import { sinceFault } from './faults.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
@@ -42,18 +43,25 @@ export function judgeTransition(
     health.sources.flatMap(source => confirmedBad(takenIn(part, source))).sort((a, b) => a.from - b.from)
   // A bad sample is expected before the state is reached, so it confirms no later one.
   const relapses = reached === undefined ? [] : badIn({ from: reached, to })
-  const [lastBad] = badIn(window)
-    .flatMap(run => (run.from < (reached ?? Infinity) ? run.samples.slice(-1) : []))
-    .sort((a, b) => b.t - a.t)
+  const untilReached = badIn(window)
+    .filter(run => run.from < (reached ?? Infinity))
+    .sort((a, b) => b.to - a.to)
+  const lastBad = untilReached[0]?.samples.at(-1)
   const after = (t: number): string => `${sayMs(t - from)} after ${since} ${atTime(from)}`
 
   const broken = reached === undefined ? [] : sayRelapse(view, expected, reached, relapses)
-  if (lastBad && lastBad.t - from > limit.limit) {
-    const { t, why } = lastBad
+  const late = mostCertain(
+    view,
+    untilReached.filter(run => run.to - from > limit.limit),
+  )
+  if (late) {
+    const { t, why } = late.samples.at(-1) ?? late.samples[0]
     const observed = `${after(t)}, ${why} (${atTime(t)}, ${sinceFault(view, t)})`
     const found = violation(`${expected} within ${limit.said} of ${since}`, observed, from, t)
     // A state that was never reached is more than late.
-    broken.push(reached === undefined ? found : tooLate({ byMs: t - from - limit.limit, from, to: t }, found))
+    const lateness = reached === undefined ? undefined : { byMs: t - from - limit.limit, from, to: t }
+    const missed = timeoutsByHost(view, late) ?? lateness
+    broken.push(missed ? tooLate(missed, found) : found)
   }
   if (reached === undefined) {
     const gaps = gapsOf(view, health, window, rule)
@@ -69,19 +77,30 @@ export function judgeTransition(
   const watchMs = to === evidenceOf(view).last ? limitOf(view, 'recoveryWatchMs')?.limit : undefined
   if (watchMs && lastBad && watchOf(view).to - lastBad.t < Math.min(stableMs, watchMs))
     missing.push(finding(`${firstSeen}, too late in the watch to tell whether it lasts`, reached))
-  const hasRestarted = recoveryIn(health, { ...window, booted: window.returning }) !== reached
+  const hasRestarted = recoveryIn(health, { ...window, restartsBy: -Infinity }) !== reached
   return { broken, missing, tookMs: reached - from, hasRestarted }
 }
 
 function sayRelapse(view: ScenarioView, expected: string, reached: number, relapses: SampleRun[]): Finding[] {
-  const certain = relapses.find(({ samples }) => samples.some(({ timedOut }) => !timedOut))
-  const first = certain ?? relapses[0]
+  const first = mostCertain(view, relapses)
   if (!first) return []
   const { from, to, samples } = first
   const when = to > from ? fromTo(from, to) : `repeatedly, first ${atTime(from)}`
   const observed = `it was reached ${atTime(reached)}, but then ${samples[0].why} (${when}, ${sinceFault(view, from)})`
   const found = violation(`${expected} to last`, observed, from, to)
-  return [certain ? found : tooLate({ byMs: to - from, from, to }, found)]
+  const missed = timeoutsByHost(view, first)
+  return [missed ? tooLate(missed, found) : found]
+}
+
+/** The first run that an overloaded test host does not explain, or else the first. */
+function mostCertain(view: ScenarioView, runs: SampleRun[]): SampleRun | undefined {
+  return runs.find(run => !timeoutsByHost(view, run)) ?? runs[0]
+}
+
+/** Set if the run has only timeouts, and the test host stalled for as long as it lasted. */
+function timeoutsByHost(view: ScenarioView, { from, to, samples }: SampleRun): MissedLimit | undefined {
+  const missed = { byMs: to - from, from, to: samples.at(-1)?.end ?? to }
+  return samples.every(({ timedOut }) => timedOut) && explainedByHost(view, [missed]) ? missed : undefined
 }
 
 /** No samples are due after the watch. */

@@ -14,7 +14,7 @@ export const lateFencing: Tolerance = {
 
 export const restartToRejoin: Tolerance = {
   name: 'restart-to-rejoin',
-  allows: `one restart of a returning node that kept its power, if it begins within ${sayMs(noticeMs)} of the heal`,
+  allows: `one restart of a returning node, if it begins within ${sayMs(noticeMs)} of the heal or of the end of its boot`,
   reason:
     'A node may look healthy until it notices that its state is stale. `limits.convergence` includes the restart.',
 }

@@ -41,7 +41,7 @@ export function wrongAt(node: string, upstream: Upstream, direction: Direction):
       `${node} replicates from ${JSON.stringify(upstream.name)}, which does not identify a node ` +
       "or the primary's endpoint (if it is a node's address, add it to that node's `addresses`)"
     )
-  return reachesPrimary(node, direction)
+  return upstream.kind === 'endpoint' || reachesPrimary(upstream.name, direction)
     ? undefined
     : `${node} replicates from ${upstream.name}, which does not lead to the primary ${primary}`
 }

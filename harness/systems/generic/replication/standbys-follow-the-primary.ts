@@ -12,8 +12,9 @@ import {
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import { noticeMs, type Transition } from '../../../checks/analysis/health.ts'
 import { afterHeal, phaseAt, phasesOf, type Phase } from '../../../checks/analysis/phases.ts'
-import { confirmedBad, roundsOf, sampleOf, takenIn } from '../../../checks/analysis/samples.ts'
+import { confirmedBad, roundsOf, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
 import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
+import { during } from '../../../checks/analysis/sorted.ts'
 import { judgeTransition, type JudgedTransition, type TransitionRule } from '../../../checks/analysis/transitions.ts'
 import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { restartToRejoin } from '../../../checks/tolerances/rejoining.ts'
@@ -32,7 +33,13 @@ import { always } from '../../../checks/rules.ts'
 
 const expected = 'replication from the primary to every standby'
 
-type Observation = Direction & { t: number; end: number }
+/** One round of answers. */
+interface Observation extends Direction {
+  t: number
+  end: number
+  /** each node's upstream readings since the previous round; `upstreams` has only the last */
+  readings: Map<string, ProbeReading<Upstream>[]>
+}
 
 export const standbysFollowThePrimary: Check = {
   name: directionCheck,
@@ -113,19 +120,40 @@ function readUpstream(value: unknown): Upstream | undefined {
 
 /** One for each round of answers from these nodes in which exactly one was primary. */
 function observationsIn(view: ScenarioView, window: TimeWindow, nodes = dataNodesIn(view)): Observation[] {
+  const answered = upstreamsOf(view).readings.filter(({ value }) => value !== undefined)
+  const byNode = Map.groupBy(takenIn(window, answered), ({ node }) => node)
   const sources = nodes.flatMap((node): ProbeReading<Upstream | boolean>[][] => [
-    upstreamsOf(view).readings.filter(reading => reading.node === node),
-    (wordsOf(view).find(own => own.node === node)?.readings ?? []).map(one => ({
-      ...one,
-      value: one.value?.holds ?? undefined,
-    })),
+    byNode.get(node) ?? [],
+    takenIn(window, wordsOf(view).find(own => own.node === node)?.readings ?? []).flatMap(one =>
+      typeof one.value?.holds === 'boolean' ? { ...one, value: one.value.holds } : [],
+    ),
   ])
-  const answered = sources.map(own => takenIn(window, own).filter(({ value }) => value !== undefined))
-  return roundsOf(answered).flatMap(({ t, end, answers }) => {
+  return roundsOf(sources).flatMap(({ t, end, answers }, round, rounds) => {
     const [primary, ...others] = answers.flatMap(({ node, value }) => (value === true ? node : []))
-    const upstreams = new Map(answers.flatMap(({ node = '', value }) => (isRecord(value) ? [[node, value]] : [])))
-    return primary === undefined || others.length > 0 ? [] : { t, end, primary, upstreams }
+    if (primary === undefined || others.length > 0) return []
+    const observation = { t, end, primary, upstreams: new Map(), readings: new Map() } satisfies Observation
+    for (const [source, { node, value, t: to }] of answers.entries()) {
+      if (!isRecord(value)) continue
+      const from = rounds[round - 1]?.answers[source]?.t ?? -Infinity
+      observation.upstreams.set(node, value)
+      observation.readings.set(
+        node,
+        during({ from, to }, byNode.get(node) ?? []).filter(one => one.t > from),
+      )
+    }
+    return observation
   })
+}
+
+/** Each node's own samples, so that a node which is asked more often than the others can confirm what it said. */
+function samplesIn(seen: Observation[]): Map<string, Sample[]> {
+  const samplesOf = (node: string, round: Observation): Sample[] =>
+    (round.readings.get(node) ?? []).flatMap(({ value, ...reading }, index, all) => {
+      // A chain depends on another standby's answer, which must not confirm itself.
+      const isChained = value?.kind === 'node' && ![node, value.name].includes(round.primary)
+      return !value || (isChained && index < all.length - 1) ? [] : sampleOf(reading, wrongAt(node, value, round))
+    })
+  return new Map(seen[0]?.upstreams.keys().map(node => [node, seen.flatMap(round => samplesOf(node, round))]))
 }
 
 /** Without the faulted nodes, and without the standbys whose chain ran through a faulted standby. */
@@ -167,21 +195,21 @@ function judgeTerms(
   const [first] = seen
   if (!first) return unseen(`after ${rule.since} ${atTime(window.from)}`)
   const moved = seen.find(({ primary }) => primary !== first.primary)
-  const nodes = new Map(
-    [...first.upstreams].map(([node, upstream]) => [
-      node,
-      seen.map(one => sampleOf(one, wrongAt(node, one.upstreams.get(node) ?? upstream, one))),
-    ]),
-  )
+  const term = seen.filter(({ t }) => t < (moved?.t ?? Infinity))
+  const nodes = samplesIn(term)
   const health = { nodes, sources: [...nodes.values()], service: [], primaries: new Map() }
   if (!moved) return judgeTransition(view, health, window, rule)
   // Standbys may let go of the old primary before it steps down.
-  const term = seen.filter(({ t }) => t < moved.t)
   const handover = term.findLast(one => !wrongIn(one)) ?? term.at(-1) ?? first
-  const next = judgeTerms(view, { ...window, from: handover.t }, seen.slice(term.length), {
-    ...rule,
-    since: 'the change of primary',
-  })
+  const next = judgeTerms(
+    view,
+    { ...window, from: handover.t, restartsBy: handover.t + noticeMs },
+    seen.slice(term.length),
+    {
+      ...rule,
+      since: 'the change of primary',
+    },
+  )
   const { broken, hasRestarted } = judgeTransition(view, health, { ...window, to: handover.end }, rule)
   return { ...next, broken: [...broken, ...next.broken], hasRestarted: hasRestarted || next.hasRestarted }
 }

@@ -6,6 +6,7 @@ import { consistentStatus } from '../../../../harness/checks/status/consistent-s
 import { judgeScenario } from '../../../../harness/systems/checks.ts'
 import { rebooted } from '../../systems/generic/fencing/fenced.ts'
 import { hit } from '../../systems/generic/replication/replicated.ts'
+import { sample, sampleSeries } from '../literal.ts'
 import { within, type Period } from '../primaries.ts'
 import { rejoins, sick, story, type Change } from '../rejoining.ts'
 
@@ -55,8 +56,37 @@ describe('recovery within 30 s', () => {
     ['a node that is unreachable again', 'fail', [['a', 'unreachable', [40, 44]]]],
   ])('%s: %s', (_, verdict, changes) => expect(recovery(story(changes)).verdict).toBe(verdict))
 
-  test('a node that has just booted needs no restart to rejoin', () => {
-    expect(recovery(story([['a', sick, [30, 36]]], hit(12, 20, 'a'))).verdict).toBe('fail')
+  test('a node that has booted by 30 s may restart once too, within 15 s of that', () => {
+    const boot = hit(12, 20, 'a').map(event => (event.t > 20_000 ? { ...event, t: 30_000 } : event))
+    const booting: Change = ['a', 'unreachable', [20, 30]]
+    const restarts = (...periods: Period[]) => recovery(story([booting, ['a', sick, ...periods]], boot)).verdict
+    expect([restarts([44, 47]), restarts([45, 48]), restarts([36, 38], [44, 47])]).toEqual(['pass', 'fail', 'fail'])
+  })
+
+  describe('on a test host that stalls from 60 s to 70 s', () => {
+    const host = sampleSeries(60, 70, 1000, t => sample(t, 'host', { lateMs: 1000 }))
+    const connections = (error: string, period: Period) =>
+      sampleSeries(0, 100, 100, t =>
+        within(t, period)
+          ? sample(t, 'web-tcp', undefined, { from: 'harness', error })
+          : sample(t, 'web-tcp', { connected: true }, { from: 'harness' }),
+      )
+
+    test.each<[string, string, Change]>([
+      ['a node cannot be reached meanwhile', 'unknown', ['c', 'unreachable', [62, 68]]],
+      ['it cannot be reached for longer', 'fail', ['c', 'unreachable', [62, 80]]],
+      ['it cannot be reached again later', 'fail', ['c', 'unreachable', [62, 68], [80, 84]]],
+      ['it is unhealthy meanwhile', 'fail', ['c', sick, [62, 68]]],
+    ])('%s: %s', (_, verdict, change) => expect(recovery(story([change], host)).verdict).toBe(verdict))
+
+    test.each<[string, Period, string]>([
+      ['timeout', [62, 68], 'unknown'],
+      ['timeout', [62, 80], 'fail'],
+      ['refused', [62, 68], 'fail'],
+    ])('a status probe always times out, and connections get "%s" during %j: %s', (error, period, verdict) => {
+      const more = [...host, ...connections(error, period)]
+      expect(recovery(story([['a', 'timeout', [20, 100]]], more, { doors: [{ name: 'web' }] })).verdict).toBe(verdict)
+    })
   })
 
   test('a failback is part of rejoining, unless the target rules it out', () => {

@@ -182,3 +182,23 @@ test.each([
   }
   expect(verdictOn('no-automatic-failback', { primary }).verdict).toBe(verdict)
 })
+
+test.each([
+  ['off', 'n1', 55, 'fail'],
+  ['frozen', 'n1', 55, 'fail'],
+  ['stopped', 'n1', 55, 'fail'],
+  ['off', 'n3', 55, 'fail'],
+  ['cut-apart', 'n3', 55, 'fail'],
+  ['off', 'n1', 16, 'pass'],
+  ['off', 'n2', 49, 'pass'],
+])('after "%s" on %s until 50 s, n2 is elected again at %i s: %s', (effect, node, lost, verdict) => {
+  const first = node === 'n1' ? 14 : 0
+  const primary = {
+    n1: [[0, first - 4]],
+    n2: [
+      [first, lost],
+      [lost + 2, until],
+    ],
+  }
+  expect(verdictOn('no-automatic-failback', { faults: [[effect, node, 10, 50]], primary }).verdict).toBe(verdict)
+})

@@ -57,6 +57,19 @@ describe('standbys-follow-the-primary', () => {
   })
 
   test.each([
+    [1, 'pass'],
+    [4, 'fail'],
+  ])('%i bad samples of a node, while another is asked only every 8 s: %s', (length, verdict) => {
+    const right = { a: 'b', c: 'b' }
+    for (let from = 60; from < 68; from++) {
+      const to = from + length
+      const after = [state(20, from, 'b', right), state(from, to, 'b', { c: 'b' }), state(to, 100, 'b', right)]
+      const sampled = after.flat().filter(({ node, t }) => node !== 'c' || t % 8000 === 0)
+      expect(direction(before, sampled).split(':')[0], `from ${from} s`).toBe(verdict)
+    }
+  })
+
+  test.each([
     ['turns to the new primary', 60, 'b', 'pass'],
     ['follows the lost primary beyond the limit', 60, 'a', 'fail'],
     ['follows the lost primary until an earlier heal', 35, 'a', 'unknown'],
