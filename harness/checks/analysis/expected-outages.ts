@@ -8,6 +8,7 @@ import { disturbancesOf, isNormalIn, type Disturbance } from './disturbances.ts'
 import { ended, faultsOf } from './faults.ts'
 import { gapLimitOf } from './no-outage.ts'
 import { noticeMs, stableMs } from './health.ts'
+import { isLongAfterFailover } from './late-interruptions.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './say.ts'
 import type { Sample } from './samples.ts'
@@ -58,19 +59,26 @@ export function isReturning(view: ScenarioView, { node }: Stream, healed: number
   return faultedNodesIn(view, { from: healed - 1, to: healed - 1 }).some(faulted => faulted === node)
 }
 
+/** Whether the stream asks a node without a fault, in a cluster that had failed over before that heal. */
+function asksSurvivor(view: ScenarioView, stream: Stream, healed: number): boolean {
+  const hadFailedOver = phaseAt(view, healed - settlesMs).name === 'failed-over'
+  return hadFailedOver && stream.node !== undefined && !isReturning(view, stream, healed)
+}
+
 function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
   const { stream, from, faultAt, runs, provenMs, isPartial } = disturbance
   const isSilence = !isPartial && runs.every(({ refusals }) => refusals.length === 0)
   const healed = healedAt(view, stream, faultAt)
   if (faultAt === -Infinity || (!isSilence && mustNotNotice(view, disturbance))) return false
   if (isPartial && (!endsByItself(disturbance, healed) || outlastsRecovery(view, disturbance))) return false
-  if (isAfterTakeover(view, disturbance, healed)) return false
+  if (isAfterTakeover(view, disturbance, healed) || isLongAfterFailover(view, stream, from)) return false
   if (from <= healed + settlesMs) return true
-  if (!stream.surface && phaseAt(view, from).name !== 'recovered') return true
-  // A limit that is meant for lost packets does not allow a refusal.
   const limitMs = gapLimitOf(view, 'recoveryGapMs')?.limit ?? noOutage.limit
+  if (!stream.surface && phaseAt(view, from).name !== 'recovered')
+    return !asksSurvivor(view, stream, healed) || provenMs <= Math.max(limitMs, noOutage.limit)
   // A returning node may drop its clients as it rejoins, too briefly for its status to show it.
   const rejoins = stream.endpoints.nodesNeedEachOther && isReturning(view, stream, healed) && from < healed + noticeMs
+  // A limit that is meant for lost packets does not allow a refusal.
   return provenMs <= limitMs && (isSilence || rejoins || limitMs > noOutage.limit)
 }
 

@@ -62,6 +62,8 @@ export interface Health {
   requests?: HealthSample[][]
   /** good where the node was primary; empty if the cluster has no such role */
   primaries: Map<string, Sample[]>
+  /** what each node said that it replicates from, if the system can ask; no name stands for nothing */
+  upstreams?: Map<string | undefined, { t: number; name?: string }[]>
 }
 
 /** The time in which a cluster has to become healthy and stay so. */

@@ -124,7 +124,7 @@ function afterHeals(view: ScenarioView, stream: Stream, total: Gap[], limitMs: n
     const isAtHeal = ({ from }: Gap): boolean => from < healed + settlesMs
     // The endpoint of a node that has to boot comes back later, which the outage limit covers.
     if (
-      hadFailedOver(view, healed) &&
+      hadFailedOver(view, stream, healed) &&
       !isReturning(view, stream, healed) &&
       !total.some(one => spans(one, healed - settlesMs))
     )
@@ -139,9 +139,11 @@ function spans({ from, to, isUnseen }: Gap, t: number, afterMs = 0): boolean {
 }
 
 /** A node that was only absent has nothing to hand over when it returns: the failover was its fault's one outage. */
-function hadFailedOver(view: ScenarioView, healed: number): boolean {
+function hadFailedOver(view: ScenarioView, { node }: Stream, healed: number): boolean {
   const { name, episode } = phaseAt(view, healed - settlesMs)
-  const wasPresent = episode?.faults.some(({ effect }) => ['hurt', 'blips', 'restarted', 'upgraded'].includes(effect))
+  // A node that was only hurt may take a shared endpoint back, but not that of another node.
+  const present = ['blips', 'restarted', 'upgraded', ...(node === undefined ? ['hurt'] : [])]
+  const wasPresent = episode?.faults.some(({ effect }) => present.includes(effect))
   return (
     name === 'failed-over' && !wasPresent && episode?.faults.every(({ began }) => began < healed - settlesMs) === true
   )

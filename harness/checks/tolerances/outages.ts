@@ -17,7 +17,8 @@ export const oneInterruption: Tolerance = {
     'one interruption when a fault begins and one when it ends, ' +
     `with failed attempts up to ${sayMs(settlesMs)} around each; the second may always last ${sayMs(noOutage.limit)}`,
   reason:
-    'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length.',
+    'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length. ' +
+    'The first must begin while the cluster still reacts to the fault.',
 }
 
 export const linkFlaps: Tolerance = {

@@ -6,7 +6,7 @@ import type { Complaint } from '../../../checks/analysis/samples.ts'
 import { holdsService, type NodeWord } from '../on-nodes.ts'
 import { expectedGapMs } from '../sampler/pace.ts'
 import { endpoints } from './endpoints.ts'
-import { wordProbe, wordsOf } from './readings.ts'
+import { upstreamsOf, wordProbe, wordsOf } from './readings.ts'
 
 /** The longest gap between samples, in ms. A calibration may allow more for the nodes. */
 const gapMs = { word: 20_000, door: 5000 }
@@ -38,7 +38,10 @@ export const health: ConvergenceFacts<NodeWord> = {
   },
 }
 
-defineHealth('described', view => healthBy(health, view))
+defineHealth('described', view => {
+  const upstreams = upstreamsOf(view).readings.flatMap(({ t, node, value }) => (value ? { t, node, ...value } : []))
+  return { ...healthBy(health, view), upstreams: Map.groupBy(upstreams, ({ node }) => node) }
+})
 
 type Words = readonly (readonly [node: string, word: NodeWord | undefined])[]
 

@@ -13,6 +13,7 @@ import type { Minority } from '../../../checks/analysis/minorities.ts'
 import { spansOf } from '../../../checks/analysis/roles.ts'
 import { endpoints } from './endpoints.ts'
 import type { NodeWord } from '../on-nodes.ts'
+import { upstreamProbe, type Upstream } from '../replication/direction.ts'
 import { expectedGapMs } from '../sampler/pace.ts'
 
 /** The probe with the answers of `isPrimary` and `healthCheck` on each node that this host can reach. */
@@ -28,6 +29,8 @@ export const primaries = memoized((view: ScenarioView) =>
 export const wordsOf = memoized((view): (Readings<NodeWord> & { node: string })[] =>
   nodesOf(view).map(node => ({ node, ...readingsOf(view, { probe: wordProbe, node }, readWord) })),
 )
+
+export const upstreamsOf = memoized(view => readingsOf(view, { probe: upstreamProbe }, readUpstream))
 
 /** Which server answered at the endpoints that move with the primary, if the responses say so. */
 export const answerers = memoized((view): { t: number; end: number; who: string }[] =>
@@ -66,6 +69,14 @@ function movingAnswers(view: ScenarioView): ProbeReading<{ ok: boolean }>[] {
 
 function serverOf(answer: { ok: boolean } | undefined): string | undefined {
   return answer?.ok && 'server' in answer && typeof answer.server === 'string' ? answer.server : undefined
+}
+
+function readUpstream(value: unknown): Upstream | undefined {
+  if (!isRecord(value)) return undefined
+  const { kind, name } = value
+  if (kind === 'none') return { kind }
+  const isNamed = kind === 'node' || kind === 'endpoint' || kind === 'unknown'
+  return isNamed && typeof name === 'string' ? { kind, name } : undefined
 }
 
 function readWord(value: unknown): NodeWord | undefined {

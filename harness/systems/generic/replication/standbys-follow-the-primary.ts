@@ -1,44 +1,33 @@
 // Replication runs from the current primary to every standby: before the first fault, once the cluster has failed over,
 // and after each heal.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
-import {
-  dataNodesIn,
-  evidenceOf,
-  isRecord,
-  memoized,
-  readingsOf,
-  type ProbeReading,
-} from '../../../checks/analysis/evidence.ts'
-import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
-import { noticeMs, type Transition } from '../../../checks/analysis/health.ts'
-import { afterHeal, phaseAt, phasesOf, type Phase } from '../../../checks/analysis/phases.ts'
-import { confirmedBad, roundsOf, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
+import { evidenceOf } from '../../../checks/analysis/evidence.ts'
+import { ended, healBegan, isUnsettled } from '../../../checks/analysis/faults.ts'
+import { faultsAndFencingsOf } from '../../../checks/analysis/fencings.ts'
+import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
+import { noticeMs, type Health, type Transition } from '../../../checks/analysis/health.ts'
+import { afterHeal, healthOf, phaseAt, phasesOf, type Phase } from '../../../checks/analysis/phases.ts'
+import { confirmedBad, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
 import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
-import { during } from '../../../checks/analysis/sorted.ts'
 import { judgeTransition, type JudgedTransition, type TransitionRule } from '../../../checks/analysis/transitions.ts'
-import type { TimeWindow } from '../../../checks/analysis/watch.ts'
 import { restartToRejoin } from '../../../checks/tolerances/rejoining.ts'
-import { wordsOf } from '../checks/readings.ts'
+import { sayMs } from '../../../time/duration.ts'
+import type { Tolerance } from '../../../tolerance.ts'
+import { upstreamsOf } from '../checks/readings.ts'
+import { usualNoticeMs } from '../limits.ts'
 import { expectedGapMs } from '../sampler/pace.ts'
-import {
-  directionCheck,
-  sayDirection,
-  upstreamProbe,
-  wrongAt,
-  wrongIn,
-  type Direction,
-  type Upstream,
-} from './direction.ts'
+import { directionCheck, sayDirection, upstreamProbe, wrongIn } from './direction.ts'
+import { amongSurvivors, observationsIn, samplesIn, type Observation } from './observations.ts'
 import { always } from '../../../checks/rules.ts'
 
 const expected = 'replication from the primary to every standby'
 
-/** One round of answers. */
-interface Observation extends Direction {
-  t: number
-  end: number
-  /** each node's upstream readings since the previous round; `upstreams` has only the last */
-  readings: Map<string, ProbeReading<Upstream>[]>
+const noTimeToFollow: Tolerance = {
+  name: 'no-time-to-follow',
+  allows:
+    `standbys that are not yet seen to follow the primary if, within ${sayMs(noticeMs)} of the failover, ` +
+    'another fault begins, or one ends that Haywire must not or cannot prolong',
+  reason: 'The timing of such faults is the test. Before any other heal, Haywire waits for the standbys.',
 }
 
 export const standbysFollowThePrimary: Check = {
@@ -50,7 +39,7 @@ export const standbysFollowThePrimary: Check = {
     'Before the first fault and after each failover or recovery, every standby replicates from the current primary, ' +
     'and the primary from nobody.',
   bounds: ['convergenceMs'],
-  tolerances: [restartToRejoin],
+  tolerances: [restartToRejoin, noTimeToFollow],
   needs: ['upstream'],
   optIn: 'upstream',
   applies: () => false,
@@ -61,17 +50,15 @@ export const standbysFollowThePrimary: Check = {
     const rule = { expected, limit, probe: upstreamProbe, gapMs: expectedGapMs(view, upstreamProbe) }
     const heals = cluster.episodes.map(episode => afterHeal(view, episode)).filter(({ from, to }) => from < to)
     const last = heals.find(({ to }) => to === evidenceOf(view).last)
+    const failedOver = cluster.phases.filter(({ name }) => name === 'failed-over')
+    const sinceFailover = { ...rule, since: 'the failover' }
+    const failovers = failedOver.map(phase => ({
+      ...judgeTerms(view, { ...phase, returning: [] }, amongSurvivors(view, phase), sinceFailover),
+      isDue: !leftNoTime(view, phase),
+    }))
     const judged = [
       { ...judgeBaseline(observationsIn(view, baseline)), isDue: true },
-      ...cluster.phases
-        .filter(({ name }) => name === 'failed-over')
-        .map(phase => ({
-          ...judgeTerms(view, { ...phase, returning: [] }, amongSurvivors(view, phase), {
-            ...rule,
-            since: 'the failover',
-          }),
-          isDue: phase.to - phase.from > noticeMs,
-        })),
+      ...failovers,
       // Between two faults, the scenario's own assertion waits for the direction if the cluster has time to recover.
       ...heals.map(heal => ({
         ...judgeTerms(view, heal, observationsIn(view, heal), { ...rule, since: 'the heal' }),
@@ -81,9 +68,13 @@ export const standbysFollowThePrimary: Check = {
     const right = [baseline, ...heals].flatMap(
       window => observationsIn(view, window).findLast(one => !wrongIn(one)) ?? [],
     )
+    const broken = judged.flatMap(one => one.broken)
     return conclude({
-      broken: judged.flatMap(({ broken }) => broken),
-      tolerated: [judged.some(({ hasRestarted }) => hasRestarted) && restartToRejoin],
+      broken: broken.length > 0 ? broken : failedOver.flatMap(phase => lostUpstreams(view, phase, sinceFailover)),
+      tolerated: [
+        judged.some(({ hasRestarted }) => hasRestarted) && restartToRejoin,
+        failovers.some(({ isDue, missing }) => !isDue && missing.length > 0) && noTimeToFollow,
+      ],
       missing: [
         ...upstreamsOf(view).odd,
         ...judged.flatMap(({ missing, isDue }) => (isDue ? missing : [])),
@@ -108,67 +99,37 @@ export function awaitsStandbys(view: ScenarioView): boolean {
   return !last || wrongIn(last) !== undefined
 }
 
-const upstreamsOf = memoized(view => readingsOf(view, { probe: upstreamProbe }, readUpstream))
-
-function readUpstream(value: unknown): Upstream | undefined {
-  if (!isRecord(value)) return undefined
-  const { kind, name } = value
-  if (kind === 'none') return { kind }
-  const isNamed = kind === 'node' || kind === 'endpoint' || kind === 'unknown'
-  return isNamed && typeof name === 'string' ? { kind, name } : undefined
+/** Whether a `failed-over` phase was brief, and ended in a way that does not let the runner wait for the standbys. */
+function leftNoTime(view: ScenarioView, { from, to, episode }: Phase): boolean {
+  if (to - from > noticeMs) return false
+  const fault = episode?.faults.findLast(one => one.effect !== 'unharmed' && one.began <= from && from < ended(one))
+  if (!fault || fault.cutShort || to !== episode?.healed || healBegan(fault) <= from || isUnsettled(view)) return true
+  const hasAsserted = evidenceOf(view).steps.some(({ t, outcome }) => outcome === 'pass' && fault.began < t && t <= to)
+  const isBrief = !hasAsserted && healBegan(fault) - (fault.phases.proven ?? from) < usualNoticeMs
+  return isBrief || fault.effect === 'blips' || fault.effect === 'upgraded'
 }
 
-/** One for each round of answers from these nodes in which exactly one was primary. */
-function observationsIn(view: ScenarioView, window: TimeWindow, nodes = dataNodesIn(view)): Observation[] {
-  const answered = upstreamsOf(view).readings.filter(({ value }) => value !== undefined)
-  const byNode = Map.groupBy(takenIn(window, answered), ({ node }) => node)
-  const sources = nodes.flatMap((node): ProbeReading<Upstream | boolean>[][] => [
-    byNode.get(node) ?? [],
-    takenIn(window, wordsOf(view).find(own => own.node === node)?.readings ?? []).flatMap(one =>
-      typeof one.value?.holds === 'boolean' ? { ...one, value: one.value.holds } : [],
-    ),
-  ])
-  return roundsOf(sources).flatMap(({ t, end, answers }, round, rounds) => {
-    const [primary, ...others] = answers.flatMap(({ node, value }) => (value === true ? node : []))
-    if (primary === undefined || others.length > 0) return []
-    const observation = { t, end, primary, upstreams: new Map(), readings: new Map() } satisfies Observation
-    for (const [source, { node, value, t: to }] of answers.entries()) {
-      if (!isRecord(value)) continue
-      const from = rounds[round - 1]?.answers[source]?.t ?? -Infinity
-      observation.upstreams.set(node, value)
-      observation.readings.set(
-        node,
-        during({ from, to }, byNode.get(node) ?? []).filter(one => one.t > from),
-      )
-    }
-    return observation
-  })
-}
-
-/** Each node's own samples, so that a node which is asked more often than the others can confirm what it said. */
-function samplesIn(seen: Observation[]): Map<string, Sample[]> {
-  const samplesOf = (node: string, round: Observation): Sample[] =>
-    (round.readings.get(node) ?? []).flatMap(({ value, ...reading }, index, all) => {
-      // A chain depends on another standby's answer, which must not confirm itself.
-      const isChained = value?.kind === 'node' && ![node, value.name].includes(round.primary)
-      return !value || (isChained && index < all.length - 1) ? [] : sampleOf(reading, wrongAt(node, value, round))
-    })
-  return new Map(seen[0]?.upstreams.keys().map(node => [node, seen.flatMap(round => samplesOf(node, round))]))
-}
-
-/** Without the faulted nodes, and without the standbys whose chain ran through a faulted standby. */
-function amongSurvivors(view: ScenarioView, phase: Phase): Observation[] {
-  const before = observationsIn(view, { from: -Infinity, to: phase.episode?.requested ?? phase.from }).at(-1)
-  const away = new Set(
-    dataNodesIn(view).filter(node => !['healthy', 'recovered'].includes(phaseAt(view, phase.from, node).name)),
+/**
+ * Each survivor that has followed the primary must go on doing so, whatever the other nodes do. That includes the time
+ * in which they rejoin, and ends with the next fault or with the primary's term.
+ */
+function lostUpstreams(view: ScenarioView, phase: Phase, rule: TransitionRule): Finding[] {
+  const to = faultsAndFencingsOf(view).find(({ began }) => began > phase.from)?.began ?? evidenceOf(view).last
+  const seen = amongSurvivors(view, phase, to)
+  const primary = seen.findLast(({ t }) => t <= phase.to)?.primary
+  const first = seen.find(one => one.primary === primary)
+  if (!first) return []
+  const [demotion] = confirmedBad(takenIn({ from: first.end, to }, healthOf(view).primaries.get(first.primary) ?? []))
+  // Standbys may let go of the old primary before it steps down.
+  const term = { from: first.t, to: demotion ? demotion.from - noticeMs : to, returning: [] }
+  // A chain through a node that has returned is judged together with that node.
+  const judged = seen.filter(
+    ({ t, upstreams }) =>
+      t < phase.to || !upstreams.values().some(one => one.kind === 'node' && !upstreams.has(one.name)),
   )
-  for (const lost of away)
-    for (const [node, upstream] of before?.upstreams ?? [])
-      if (lost !== before?.primary && upstream.kind === 'node' && upstream.name === lost) away.add(node)
-  return observationsIn(
-    view,
-    phase,
-    dataNodesIn(view).filter(node => !away.has(node)),
+  const atAnyTime = { ...rule, limit: { ...rule.limit, limit: Infinity } }
+  return [...samplesIn(judged)].flatMap(
+    own => judgeTransition(view, healthFrom(new Map([own])), term, atAnyTime).broken,
   )
 }
 
@@ -196,8 +157,7 @@ function judgeTerms(
   if (!first) return unseen(`after ${rule.since} ${atTime(window.from)}`)
   const moved = seen.find(({ primary }) => primary !== first.primary)
   const term = seen.filter(({ t }) => t < (moved?.t ?? Infinity))
-  const nodes = samplesIn(term)
-  const health = { nodes, sources: [...nodes.values()], service: [], primaries: new Map() }
+  const health = healthFrom(samplesIn(term))
   if (!moved) return judgeTransition(view, health, window, rule)
   // Standbys may let go of the old primary before it steps down.
   const handover = term.findLast(one => !wrongIn(one)) ?? term.at(-1) ?? first
@@ -212,6 +172,10 @@ function judgeTerms(
   )
   const { broken, hasRestarted } = judgeTransition(view, health, { ...window, to: handover.end }, rule)
   return { ...next, broken: [...broken, ...next.broken], hasRestarted: hasRestarted || next.hasRestarted }
+}
+
+function healthFrom(nodes: Map<string, Sample[]>): Health {
+  return { nodes, sources: [...nodes.values()], service: [], primaries: new Map() }
 }
 
 function unseen(when: string, why = "it needs one primary, and every node's answer"): JudgedTransition {

@@ -4,7 +4,7 @@ import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { made } from '../../../../harness/systems/checks.ts'
 import { together } from '../../../../reports/verdict/figures.ts'
 import { hit, judged, primary, state, stored, viewWith, writes } from '../../systems/generic/replication/replicated.ts'
-import { heal, phase } from '../literal.ts'
+import { heal, phase, step } from '../literal.ts'
 import { applied, said, write } from '../operations.ts'
 
 test('a cascade passes only if it ends at the primary', () => {
@@ -21,6 +21,16 @@ test('a cascade passes only if it ends at the primary', () => {
   expect(cascade({ a: 'b', c: 'a' })).toEqual(['pass'])
   expect(cascade({ a: 'c', c: 'a' })).toEqual(['fail'])
   expect(cascade({ c: 'a' })).toEqual(['fail'])
+})
+
+test.each([
+  ['of a brief fault', 39, [], ['pass', 'no-time-to-follow']],
+  ['of a longer fault', 41, [], ['unknown']],
+  ['that waited for the failover', 39, step(31, 'b is primary', 'service-is-held', 'pass', 'b'), ['unknown']],
+])('a standby follows nobody from a failover at 30 s until the heal %s', (_, healed, steps, expected) => {
+  const during = [hit(10, healed, 'a'), state(30, healed + 1, 'b', {}), steps]
+  const around = [state(0, 10, 'a', { b: 'a', c: 'a' }), state(healed + 1, 100, 'b', { a: 'b', c: 'b' })]
+  expect(applied(judged('standbys-follow-the-primary', {}, ...during, ...around))).toEqual(expected)
 })
 
 describe('limits.dataLoss', () => {

@@ -65,7 +65,7 @@ describe('standbys-follow-the-primary', () => {
       const to = from + length
       const after = [state(20, from, 'b', right), state(from, to, 'b', { c: 'b' }), state(to, 100, 'b', right)]
       const sampled = after.flat().filter(({ node, t }) => node !== 'c' || t % 8000 === 0)
-      expect(direction(before, sampled).split(':')[0], `from ${from} s`).toBe(verdict)
+      expect(direction(before, sampled), `from ${from} s`).toMatch(new RegExp(`^${verdict}`))
     }
   })
 
@@ -77,6 +77,27 @@ describe('standbys-follow-the-primary', () => {
     const during = [hit(10, healed, 'a'), state(12, 18, 'b', { c: 'a' }), state(18, healed, 'b', { c: upstream })]
     const after = state(healed, 100, 'b', { a: 'b', c: 'b' })
     expect(judged('standbys-follow-the-primary', {}, before, ...during, after).verdict).toBe(verdict)
+  })
+
+  test.each([
+    ['keeps its upstream', 32, 'pass'],
+    ['denies it once', 33, 'pass'],
+    ['stops replicating', 40, 'fail'],
+  ])('while a node rejoins slowly, another that %s', (_, to, verdict) => {
+    const rejoining = [state(12, 32, 'b', { c: 'b' }), state(32, to, 'b', {}), state(to, 45, 'b', { c: 'b' })]
+    expect(direction(before, ...rejoining, state(45, 100, 'b', { a: 'b', c: 'b' })).split(':')[0]).toBe(verdict)
+  })
+
+  test('a survivor may follow the node that has returned, or let go for its failback', () => {
+    const failedOver = [before, state(12, 40, 'b', { a: 'b', c: 'b' })]
+    expect(direction(...failedOver, state(40, 100, 'b', { a: 'b', c: 'a' }))).toMatch(/^pass/)
+    expect(direction(...failedOver, state(40, 44, 'b', {}), state(44, 100, 'a', { b: 'a', c: 'a' }))).toMatch(/^pass/)
+  })
+
+  test('a primary whose own fault has just ended is a survivor of the next one', () => {
+    const faults = [hit(10, 20.2, 'a', 'bond-link-down'), hit(20.5, 50, 'b', 'bond-link-down')]
+    const unchanged = state(0, 100, 'a', { b: 'a', c: 'a' })
+    expect(judged('standbys-follow-the-primary', {}, ...faults, unchanged).verdict).toBe('pass')
   })
 
   test('a running scenario waits until the standby has turned', () => {
