@@ -506,7 +506,11 @@ const cases: Case[] = [
           { t: 36_500, node: secondary, set: { vip: true } },
         ),
       ),
-    becomes: { 'recovery-interrupts-nobody': 'fail', 'no-read-refused-in-service': 'fail' },
+    becomes: {
+      'no-automatic-failback': 'fail',
+      'recovery-interrupts-nobody': 'fail',
+      'no-read-refused-in-service': 'fail',
+    },
   },
   {
     what: 'a server that was hit and has the VIP again loses it to the other',
