@@ -1,4 +1,4 @@
-// Follows the membership of a cluster that guarantees `quorum-shrinks`: a node that leaves gracefully gives up its vote.
+// Follows the membership of a cluster with `quorum-shrinks`: a node that leaves gracefully gives up its vote.
 import type { ScenarioView } from '../../check.ts'
 import { leavesGracefully } from '../../target/votes.ts'
 import { nodesOf } from './evidence.ts'

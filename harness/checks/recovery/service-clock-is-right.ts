@@ -109,7 +109,12 @@ function readClock(value: unknown): { endpoint: string; aheadMs: number } | unde
 }
 
 /** Whether the sample shows a wrong clock, and the tolerance that it needs to pass. */
-function assess(view: ScenarioView, { node, before }: Clock, sample: Sample, { migration }: ClockFacts): Assessment {
+function assess(
+  view: ScenarioView,
+  { node, before, after }: Clock,
+  sample: Sample,
+  { migration }: ClockFacts,
+): Assessment {
   const { t, aheadMs, errorMs } = sample
   const off = offMs(before, sample)
   if (off <= skewMs) return { isWrong: false, tolerance: off > resolutionMs && clockSkew }
@@ -117,7 +122,8 @@ function assess(view: ScenarioView, { node, before }: Clock, sample: Sample, { m
   const pauseMs = longestPauseMs(view, migration, answeredAt(sample))
   const unpaused = { aheadMs: aheadMs + pauseMs / 2, errorMs: errorMs + pauseMs / 2 }
   if (offMs(before, unpaused) <= skewMs) return { isWrong: true, tolerance: stoppedByMigration }
-  const tolerance = wrongClockAllowedBy(view, node, t) ?? wrongClockAllowedBy(view, node, answeredAt(sample))
+  const clock = { node, endsRight: offMs(before, after.at(-1) ?? sample) <= skewMs }
+  const tolerance = wrongClockAllowedBy(view, clock, t) ?? wrongClockAllowedBy(view, clock, answeredAt(sample))
   return { isWrong: true, tolerance: tolerance ?? false }
 }
 

@@ -20,7 +20,7 @@ export const syncAfterBoot: Tolerance = {
   name: 'clock-sync-after-boot',
   allows:
     `a wrong clock at a node's own endpoint in the first ${sayMs(syncMs)} after that node's return, ` +
-    'and at a shared endpoint if every node that runs has just returned',
+    'and at a shared endpoint if every node that runs has just returned and the clock is right in the end',
   reason: 'A node that has just booted may answer before NTP has set its clock.',
 }
 
@@ -37,9 +37,14 @@ export const stoppedByMigration: Tolerance = {
 }
 
 /** The tolerance that allows any time at this node's endpoint, or without a node at a shared one. */
-export function wrongClockAllowedBy(view: ScenarioView, node: string | undefined, t: number): Tolerance | undefined {
+export function wrongClockAllowedBy(
+  view: ScenarioView,
+  { node, endsRight }: { node: string | undefined; endsRight: boolean },
+  t: number,
+): Tolerance | undefined {
   const servers = node === undefined ? dataNodesIn(view) : [node]
   if (servers.some(server => hasClockFault(view, server, t))) return movedByFault
+  if (node === undefined && !endsRight) return undefined
   return servers.length > 0 && servers.every(server => hasJustReturned(view, server, t)) ? syncAfterBoot : undefined
 }
 

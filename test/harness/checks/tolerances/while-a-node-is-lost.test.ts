@@ -126,11 +126,12 @@ describe('service-clock-is-right', () => {
   })
 
   test.each([
-    [169, ['pass', 'clock-sync-after-boot']],
-    [171, ['fail']],
-  ])('all nodes return at 50 s, and a shared endpoint has the wrong time at %i s', (seconds, expected) => {
+    [169, 0, ['pass', 'clock-sync-after-boot']],
+    [171, 0, ['fail']],
+    [60, 9000, ['fail']],
+  ])('all nodes return at 50 s, and a shared clock is wrong at %i s, then %i ms off', (seconds, lastMs, expected) => {
     const other = [fault(10, 'other', 'power-off', secondary), heal(50, 'other', 'power-off', secondary)]
-    const view = during('power-off', ...other, clock(1, 0), clock(seconds, 9000))
+    const view = during('power-off', ...other, clock(1, 0), clock(seconds, 9000), clock(seconds + 2, lastMs))
     expect(judged(serviceClockIsRight, view)).toEqual(expected)
   })
 
