@@ -38,7 +38,8 @@ function isReacting(view: ScenarioView, stream: Stream, t: number, faulted: stri
       { from: healBegan(fault), to: returnedAt(fault) },
     ]),
     ...[...primaries].flatMap(([node, roles]) => (node === stream.node ? [] : changesIn(roles))),
-    ...faulted.flatMap(node => changesIn(nodes.get(node) ?? [])),
+    // When Haywire finds a node unreachable depends on its own timeouts, not on the cluster.
+    ...faulted.flatMap(node => changesIn(nodes.get(node)?.filter(({ timedOut }) => !timedOut) ?? [])),
   ]
   return changes.some(({ from, to }) => from - settlesMs <= t && t <= to + noticeMs)
 }

@@ -15,6 +15,10 @@ const followsAt = (turn: number) => [
     sample(t, 'upstream', { kind: 'node', name: t < turn ? 'n1' : 'n2' }, { node: 'n3' }),
   ),
 ]
+const n1From30 = (change: object) =>
+  takeover.map(event => (event.node === 'n1' && event.t > 30_000 && event.t < 60_000 ? { ...event, ...change } : event))
+const givesUp = n1From30({ value: { holds: false, whole: false } })
+const unreachable = n1From30({ value: undefined, error: 'unreachable' })
 const refuses = (from: number, node?: string) => [{ from, to: from + 5, node, error: 'refused' }]
 
 test.each<[string, string, Served]>([
@@ -23,6 +27,8 @@ test.each<[string, string, Served]>([
   ['it restarts later to follow the new primary', 'pass', { requests: refuses(40, 'n3'), more: followsAt(45) }],
   ['it restarts long after it has followed', 'fail', { requests: refuses(40, 'n3'), more: followsAt(20) }],
   ['it restarts as the role moves again', 'pass', { requests: refuses(40, 'n3'), more: failback }],
+  ['it restarts as the faulted node gives up', 'pass', { requests: refuses(40, 'n3'), more: givesUp }],
+  ['it restarts as Haywire gives up on that node', 'fail', { requests: refuses(40, 'n3'), more: unreachable }],
   ['no role moves, and all nodes notice the loss late', 'pass', { requests: refuses(40) }],
   ['no role moves, and one node refuses late', 'fail', { requests: refuses(40, 'n3') }],
   [
