@@ -60,6 +60,11 @@ interface CheckReporting {
 interface CheckScenarios {
   /** Which scenarios it judges, by their disruption. Without a rule, it judges only those that list it. */
   judges?: Rule
+  /**
+   * Every scenario has it, or an exemption from it. An invariant is required `always`. With `after-recovery`, it judges
+   * the recovered cluster even if `judges` rules out the scenario's faults.
+   */
+  required?: 'always' | 'after-recovery'
   /** the call without which a scenario gives it nothing to judge, such as `t.expectServed()` */
   assertedBy?: string
   /** It judges the state in which the cluster is left. An upgrade that is not undone rules out `unchanged`. */
@@ -161,6 +166,8 @@ export interface ScenarioView {
   end: ScenarioEvent | undefined
   bounds: LimitValues
   events: History
+  /** for an exempt check: the times whose samples and requests were taken out of the `whole` scenario */
+  exempt?: { windows: { from: number; to: number }[]; whole: ScenarioView }
 }
 
 /** The verdict that the guarantee held. `at` lists the times of the evidence, in ms since the run began. */

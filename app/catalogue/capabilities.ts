@@ -16,6 +16,7 @@ import {
   type KubernetesAbility,
   type Target,
 } from '../../harness/target/target.ts'
+import { checksInAnyPhase, reasons as usualReasons, type Exemption } from '../../harness/scenario/exemption.ts'
 
 const mayDrain = onPods('drain', 'right to drain workers')
 
@@ -216,7 +217,7 @@ export function lackedBy(target: Target): string[] {
   return [...needed].filter(need => lackingFor(target, { needs: [need] }) !== undefined)
 }
 
-type ScenarioChecks = Pick<Scenario, 'promises' | 'waived'> & Partial<Pick<Scenario, 'needs'>>
+type ScenarioChecks = Pick<Scenario, 'promises' | 'exemptions' | 'waived'> & Partial<Pick<Scenario, 'needs'>>
 
 /** The scenario's checks that cannot be judged on this target, each with the reason. The others still apply. */
 export function unseenOn(target: Target, scenario: ScenarioChecks): Map<string, string> {
@@ -224,14 +225,12 @@ export function unseenOn(target: Target, scenario: ScenarioChecks): Map<string, 
 }
 
 /** The scenario's checks that concern the target. One that cannot be judged has a function that gives the reason. */
-function obstaclesOn(
-  target: Target,
-  { promises: checkNames, needs = [], waived = {} }: ScenarioChecks,
-): [check: string, why?: () => string][] {
+function obstaclesOn(target: Target, scenario: ScenarioChecks): [check: string, why?: () => string][] {
+  const { needs = [], waived = {} } = scenario
   const { checks } = systemOf(target)
   const changesNodes = upgradesForGood(target, { needs })
   const meets = needsMetBy(target)
-  return concerning(target, checkNames, meets).map(check => {
+  return concerning(target, checksInAnyPhase(scenario), meets).map(check => {
     const declared = target.notApplicable?.[check]
     if (declared !== undefined) return [check, () => `not applicable: ${declared}`]
     const waiver = waived[check]
@@ -255,11 +254,17 @@ export function checksOn(target: Target, scenario: ScenarioChecks): string[] {
   return obstaclesOn(target, scenario).flatMap(([check, why]) => (why ? [] : check))
 }
 
+/** The scenario's exemptions from checks that would otherwise be judged on this target. */
+export function exemptionsOn(target: Target, { exemptions = [], ...scenario }: ScenarioChecks): Exemption[] {
+  const possible = checksOn(target, { ...scenario, promises: exemptions.map(({ check }) => check) })
+  return exemptions.filter(({ check }) => possible.includes(check))
+}
+
 /** The checks that have nothing to judge in this scenario on this target, so that a pass does not lack them. */
 export function inapplicableOn(target: Target, scenario: Scenario): { check: string; why: string }[] {
   const { promises, checksNeedingFault = [] } = scenario
   const meets = needsMetBy(target)
-  const why = message('reason.scenario-has-no-fault', 'the scenario injects no fault')
+  const why = usualReasons.noFault
   return [
     ...concerning(target, checksNeedingFault, meets).map(check => ({ check, why })),
     ...systemOf(target).checks.flatMap(({ name, optIn, inapplicable }) =>

@@ -7,11 +7,13 @@ import { systemOf } from '../../harness/systems/index.ts'
 import { repeats } from '../../harness/workload/repeats.ts'
 import { withStrictCalls } from './strict-context.ts'
 import { resolveId, storedId } from '../../harness/history/stored-ids.ts'
+import { reasons, type ExemptChecks } from '../../harness/scenario/exemption.ts'
+import { withRequiredChecks } from './required-checks.ts'
 
 /** `name` is that of its file, without the extension. Undefined if its disruption cannot happen on the product. */
 export function forProduct({ options, body }: ProductDefinition, name: string): Scenario | undefined {
   const { disruption = {}, checks = [], without = [], waived = {}, workload = true, ...others } = options
-  const { needs = [], covers = [], limits = {}, timeout, expectedLines, ...fields } = others
+  const { needs = [], covers = [], limits = {}, timeout, expectedLines, exemptions = [], ...fields } = others
   const system = systemOf(options)
   const { ownScenarios: own } = system
   const general = withStrictCalls({
@@ -24,11 +26,20 @@ export function forProduct({ options, body }: ProductDefinition, name: string): 
 
   const known = [...checks.filter(check => typeof check !== 'string'), ...system.checks]
   const stored = (id: string): string => resolveId('check', id, known)
-  const inapplicable = [
-    ...(options.destroys ? [storedId('check', 'same-output-after-recovery'), repeats.check, ...own.heldChecks] : []),
-    ...(workload ? [] : (own.workloadChecks ?? [])),
-  ]
-  const isKept = (check: string): boolean => !without.map(stored).includes(check)
+  const listed = checks.map(check => (typeof check === 'string' ? stored(check) : check.name))
+  const ruledOut = (ids: string[], why: string): ExemptChecks => ({
+    checks: ids.filter(id => standard?.promises.includes(id) && !listed.includes(id)),
+    during: 'scenario',
+    why,
+  })
+  const afterRecovery = [storedId('check', 'same-output-after-recovery'), repeats.check, ...own.heldChecks]
+  const stated = [
+    ruledOut(options.destroys ? afterRecovery : [], reasons.destroys),
+    ruledOut(workload ? [] : (own.workloadChecks ?? []), reasons.noWorkload),
+    { checks: without, during: 'scenario' as const, why: reasons.unstated },
+    ...exemptions,
+  ].flatMap(({ checks: ids, during, why }) => ids.map(id => ({ check: stored(id), during, why })))
+  const isKept = (id: string): boolean => !stated.some(({ check }) => check === id)
   const waivers = Object.entries({ ...standard?.waived, ...waived }).map(([id, why]) => [stored(id), why] as const)
   const lines = expectedLines ?? standard?.expectedLines ?? []
   const scenario = own.complete(
@@ -39,10 +50,7 @@ export function forProduct({ options, body }: ProductDefinition, name: string): 
       disruption,
       needs,
       covers,
-      promises: [
-        ...(standard?.promises ?? []).filter(check => !inapplicable.includes(check)),
-        ...checks.map(check => (typeof check === 'string' ? stored(check) : check.name)),
-      ].filter(isKept),
+      promises: [...(standard?.promises ?? []), ...listed].filter(isKept),
       ...(waivers.length > 0 && { waived: Object.fromEntries(waivers) }),
       ...(lines.length > 0 && { expectedLines: lines }),
       bounds: limits,
@@ -52,7 +60,11 @@ export function forProduct({ options, body }: ProductDefinition, name: string): 
     standard,
     { workload },
   )
-  return { ...scenario, promises: scenario.promises.filter(isKept) }
+  const byCheck = new Map([...(standard?.exemptions ?? []), ...stated].map(one => [one.check, one]))
+  return withRequiredChecks(
+    { ...scenario, promises: scenario.promises.filter(isKept), exemptions: [...byCheck.values()] },
+    disruption === 'procedure' ? disruption : portable.facts.failure,
+  )
 }
 
 /** No fault starts the stage `steady`, so a scenario may state it and leave the others automatic. */

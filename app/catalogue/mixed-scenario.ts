@@ -19,6 +19,7 @@ export function mixedScenario(variants: readonly (Scenario & Variant)[]): Scenar
     ...scenario,
     ...(destroys && { destroys }),
     promises: all(({ promises }) => promises),
+    exemptions: [...new Map(all(({ exemptions }) => exemptions).map(one => [one.check, one])).values()],
     // A node that is given by its name may be of either role, also in a cluster that has no standby.
     needs: all(({ needs }) => needs).filter(
       need => need !== 'standby' || variants.every(({ needs }) => needs.includes(need)),

@@ -14,6 +14,7 @@ import { resolveId, storedId } from '../../harness/history/stored-ids.ts'
 import { disruptionsOf } from '../../harness/scenario/disruption.ts'
 import { statedLimitsOf } from '../../harness/scenario/stated-limits.ts'
 import { mixedScenario } from './mixed-scenario.ts'
+import { withOmissionsNamed, withRequiredChecks } from './required-checks.ts'
 
 /** Each node may take an hour to upgrade, and as long again to roll back. */
 const upgradeTimeout = '720min'
@@ -66,7 +67,7 @@ export function perSystem(exported: Exported, name: string): Scenario[] {
 function fromObject(written: Scenario): Scenario {
   const system = systems[storedId('system', written.system)]
   if (!system) return written
-  const scenario = withStoredChecks({ ...written, system: system.name }, system.checks)
+  const scenario = withOmissionsNamed(withStoredChecks({ ...written, system: system.name }, system.checks))
   return system.name === 'described' ? genericScenario(scenario) : scenario
 }
 
@@ -81,7 +82,7 @@ function scenariosOf(definition: ScenarioDefinition, name: string): Scenario[] {
       const listed = portable.checks.map(id => resolveId('check', id, known))
       const variants = disruptionsOf(disruption).map(facts => {
         const scenario = system.forAny({ ...portable, facts, checks: listed })
-        return scenario && { ...scenario, facts }
+        return scenario && { ...withRequiredChecks(scenario, facts.failure), facts }
       })
       return variants.every(variant => variant !== undefined) ? (mixedScenario(variants) ?? []) : []
     })
@@ -103,12 +104,10 @@ function finished(
   const checksNeedingFault = (hasNoFault ? standard.filter(needsFault) : [])
     .map(({ name }) => name)
     .filter(name => scenario.promises.includes(name) && !listed.includes(name))
-  // If faults overlap, the cluster does not recover after each one. The scenario asserts that at its end.
-  const leftOut = overlaps && !scenario.variants ? ['cluster-converges'] : checksNeedingFault
   return {
     ...scenario,
     ...(hasNoFault && { checksNeedingFault }),
-    promises: criticalFirst(scenario).filter(check => !leftOut.includes(check)),
+    promises: criticalFirst(scenario).filter(check => !checksNeedingFault.includes(check)),
     ...(overlaps && { faultsMayOverlap: true }),
     ...(needs.includes('upgrade') && { limit: timeout }),
     ...(customChecks.length > 0 && { customChecks }),

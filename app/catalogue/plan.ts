@@ -8,6 +8,7 @@ import { previewOf, type Preview, type PreviewOptions, type ScenarioPreview } fr
 import type { PreviewStep } from './preview/steps.ts'
 import { shownOnce, type ShownScripts } from './shown-once.ts'
 import { untestedLines } from '../../harness/target/untested.ts'
+import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 export async function printPlan(
   target: Target,
@@ -92,6 +93,10 @@ function linesOf(scenario: ScenarioPreview, cases: PlannedCase[], scripts: Shown
       : []),
     `checks: ${checks.join(', ') || 'none'}`,
     ...notChecked.map(({ checks, why }) => `not checked: ${checks.join(', ')}, because ${why}`),
+    ...Array.from(
+      Map.groupBy(scenario.exemptions, sayExemption),
+      ([when, those]) => `exempt: ${those.map(({ check }) => check).join(', ')}, ${when}`,
+    ),
     `time: about ${sayMinutes(times.expectedMs)}; timeout ${sayMinutes(times.timeoutMs)}`,
   ]
 }

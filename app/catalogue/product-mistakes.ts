@@ -10,6 +10,7 @@ import { nearName } from '../input/near.ts'
 import { forProduct } from './for-product.ts'
 import { isObject, mistakesInOptions, unknownAmong } from './mistakes.ts'
 import { displayIds, plainIdsOf, resolveId } from '../../harness/history/stored-ids.ts'
+import { exemptPhases } from '../../harness/history/vocabulary.ts'
 
 type Shape = [fits: (value: unknown) => boolean, wanted: string]
 
@@ -20,6 +21,11 @@ const flag: Shape = [value => typeof value === 'boolean', 'true or false']
 const shapes: Record<Exclude<keyof ProductOptions, (typeof common)[number]>, Shape> = {
   waived: [eachValue(isText), "an object with a reason for each check, such as { 'no-log-errors': 'the reason' }"],
   without: list,
+  exemptions: [
+    value => Array.isArray(value) && value.every(isExemption),
+    "a list such as [{ checks: ['consistent-status'], during: 'fault', why: 'the reason' }], " +
+      `where \`during\` is one of: ${exemptPhases.join(', ')}`,
+  ],
   limits: [eachValue(isLimit), "an object such as { outageMs: { limit: 30_000, source: 'our SLA' } }"],
   timeout: [isDuration, "a duration, such as '10min'"],
   uses: list,
@@ -76,30 +82,37 @@ export function optionsNeedingSystem({ options }: ScenarioDefinition): string[] 
 
 /** Options that are well formed, but would silently do nothing or hide a critical check. */
 function misleading({ options, body }: ProductDefinition): string[] {
-  const { system, waived = {}, without = [], limits = {}, workload, disruption, checks = [] } = options
-  const full = forProduct({ options: { ...options, without: [] }, body }, 'unnamed')
+  const { system, waived = {}, without = [], exemptions = [], limits = {}, workload, disruption, checks = [] } = options
+  const exempt = exemptions.flatMap(exemption => exemption.checks)
+  const full = forProduct({ options: { ...options, without: [], exemptions: [] }, body }, 'unnamed')
   if (!full) return [`its \`disruption\` cannot happen on ${system}.`]
+  const known = [...full.promises, ...(full.exemptions ?? []).map(({ check }) => check)]
   const plain = (ids: string[]): string[] => displayIds('check', ids)
   const critical = plain(systemOf(options).checks.flatMap(check => (isCritical(check) ? check.name : [])))
-  const stored = (id: string): string => resolveId('check', id, full.promises)
-  const absent = (ids: string[]): string[] => ids.filter(id => !full.promises.includes(stored(id)))
+  const stored = (id: string): string => resolveId('check', id, known)
+  const absent = (ids: string[]): string[] => ids.filter(id => !known.includes(stored(id)))
   const listed = checks.map(check => (typeof check === 'string' ? stored(check) : check.name))
   const knownLimits = [...limitNames.keys()]
   // A custom check may read a limit of its own.
   const standardLimits = Object.keys(limits).filter(name => checks.every(isText) || nearName(name, knownLimits))
   return [
-    ...unknownAmong('check in `waived`', absent(Object.keys(waived)), plain(full.promises)),
+    ...unknownAmong('check in `waived`', absent(Object.keys(waived)), plain(known)),
     ...Object.entries(plainIdsOf('check', Object.keys(waived)))
-      .filter(([, id]) => id in waived && !full.promises.includes(id))
+      .filter(([, id]) => id in waived && !known.includes(id))
       .map(([old, id]) => `\`waived\` has both "${id}" and its old name "${old}". Keep only "${id}".`),
-    ...plain(without)
-      .filter(id => critical.includes(id))
-      .map(id => `\`without\` cannot hide ${id}. Put it in \`waived\` with a reason, so that reports show it.`),
-    ...unknownAmong('check in `without`', absent(without), plain(full.promises)),
-    ...without
-      .filter(id => listed.includes(stored(id)))
-      .map(id => `"${id}" is in both \`checks\` and \`without\`. Remove one.`),
-    ...([...without, ...Object.keys(waived)].includes(everyFaultProvenAndHealed.name)
+    ...Object.entries({ without, exemptions: exempt }).flatMap(([option, ids]) => [
+      ...plain(option === 'exemptions' && options.destroys ? [] : ids)
+        .filter(id => critical.includes(id))
+        .map(id => `\`${option}\` cannot hide ${id}. Put it in \`waived\` with a reason, so that reports show it.`),
+      ...unknownAmong(`check in \`${option}\``, absent(ids), plain(known)),
+      ...ids
+        .filter(id => listed.includes(stored(id)))
+        .map(id => `"${id}" is in both \`checks\` and \`${option}\`. Remove one.`),
+    ]),
+    ...plain(exempt)
+      .filter((id, index, all) => all.indexOf(id) < index)
+      .map(id => `"${id}" has two exemptions. Keep one.`),
+    ...([...without, ...exempt, ...Object.keys(waived)].includes(everyFaultProvenAndHealed.name)
       ? [`${everyFaultProvenAndHealed.name} always applies, because an unproven fault tests nothing.`]
       : []),
     ...unknownAmong('limit', standardLimits, knownLimits),
@@ -107,7 +120,7 @@ function misleading({ options, body }: ProductDefinition): string[] {
       ? [`\`workload: false\` is not supported on ${system}. Use \`disruption: 'procedure'\`.`]
       : []),
     ...(disruption === 'procedure' && checks.length === 0
-      ? ['a procedure has no standard checks. List those that its assertions count toward in `checks`.']
+      ? ['a procedure must list the checks that its assertions count toward in `checks`.']
       : []),
   ]
 }
@@ -118,6 +131,11 @@ function eachValue(fits: Shape[0]): Shape[0] {
 
 function isText(value: unknown): boolean {
   return typeof value === 'string' && value.trim() !== ''
+}
+
+function isExemption(value: unknown): boolean {
+  const { checks, during, why } = Object(value) as Record<string, unknown>
+  return Array.isArray(checks) && checks.every(isText) && exemptPhases.some(phase => phase === during) && isText(why)
 }
 
 function isLimit(value: unknown): boolean {

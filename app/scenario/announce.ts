@@ -4,7 +4,7 @@ import type { LimitValues } from '../../harness/history/history.ts'
 import { message, nested } from '../../harness/message.ts'
 import { limitsFor, hostCrowded, hostCrowdedByContainers, type Scenario } from '../../harness/scenario/scenario.ts'
 import { hasContainers } from '../../harness/target/target.ts'
-import { checksOn, inapplicableOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
+import { asksFor, exemptionsOn, checksOn, inapplicableOn, lackingFor, unseenOn } from '../catalogue/capabilities.ts'
 import { recoveryWatchOf } from '../catalogue/recovery-watch.ts'
 import { mayDifferIn } from './state-snapshots.ts'
 import { uniqueOf } from '../../harness/run-context.ts'
@@ -28,8 +28,10 @@ export function announce(
     check,
     why,
     ...(outOfScope.includes(check) && { outOfScope: true as const }),
+    ...(!scenario.promises.includes(check) && { needsFault: true as const }),
   }))
   const checks = checksOn(target, scenario).filter(check => !without.includes(check))
+  const exemptions = exemptionsOn(target, scenario).filter(({ check }) => !without.includes(check))
   const { badNews, expected } = system.log?.(target).lists ?? { badNews: [], expected: [] }
   const unused = (scenario.uses ?? []).flatMap(capability => {
     const lacking = lackingFor(target, { needs: [capability] })
@@ -53,7 +55,9 @@ export function announce(
     title: scenario.title,
     covers: scenario.covers,
     ...(scenario.expected && { expected: scenario.expected }),
-    promises: checks,
+    promises: checks.filter(check => scenario.promises.includes(check)),
+    ...(exemptions.length > 0 && { exemptions }),
+    ...(system.record && !asksFor(scenario, 'recorder') && { withoutRecorder: true }),
     ...(disruptions && { disruptions }),
     ...(inapplicable.length > 0 && { inapplicable }),
     ...(scenario.checksNeedingFault && { withoutFault: true }),

@@ -6,6 +6,8 @@ import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overl
 import { atTime } from './analysis/say.ts'
 import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 import { roundsOf } from './analysis/rounds.ts'
+import { viewOutside } from './analysis/exemptions.ts'
+import { exemptionsOf, type Exemption } from '../scenario/exemption.ts'
 
 /** If `alsoIf` is true, it also judges a scenario that does not list it, and a target without its `needs`. */
 export interface ReactiveCheck extends Check {
@@ -37,11 +39,10 @@ export function outcomeOf(verdicts: readonly Verdict[]): Outcome {
 }
 
 function namesToJudge(checks: readonly Check[], view: ScenarioView): string[] {
-  const selected = (checkNamesOf(view) ?? applying(view, checks)).filter(
-    name =>
-      !roundsOf(view).unused.includes(name) &&
-      checks.find(check => check.name === name)?.unwatched?.(view) === undefined,
-  )
+  const selected = (checkNamesOf(view) ?? applying(view, checks))
+    .filter(name => !roundsOf(view).unused.includes(name))
+    .concat(partialExemptionsIn(view).map(({ check }) => check))
+    .filter(name => checks.find(check => check.name === name)?.unwatched?.(view) === undefined)
   const leftOut = [...(view.run?.plan?.without ?? []), ...Object.keys(view.run?.target?.notApplicable ?? {})]
   const called = checks.flatMap(check => (isCalledFor(check, view) && !leftOut.includes(check.name) ? check.name : []))
   return [...new Set([...selected, ...called, ...namesInSteps(view)])]
@@ -69,8 +70,24 @@ function verdictOf(view: ScenarioView, name: string, check: Check | undefined): 
   return verdict.verdict === 'pass' ? doubted(view, verdict) : verdict
 }
 
-/** One verdict, unless the scenario mixes disruptions: then a check judges the rounds that it is meant for. */
+/** If the scenario mixes disruptions, a check may be exempt from one kind of fault and judge all of another. */
 function ownVerdicts(view: ScenarioView, check: Check): Verdict[] {
+  const exemption = partialExemptionsIn(view).find(one => one.check === check.name)
+  if (!exemption) return verdictsInAllPhases(view, check)
+  const rest = viewOutside[exemption.during](roundsOf(view).whole)
+  return [
+    ...(checkNamesOf(view)?.includes(check.name) ? verdictsInAllPhases(view, check) : []),
+    rest ? judgeInTime(rest, check) : unknown('it judges the recovered cluster, and no recovery was seen'),
+  ]
+}
+
+function partialExemptionsIn(view: ScenarioView): Exemption[] {
+  const hasFault = evidenceOf(view).faults.length > 0
+  return exemptionsOf(view.begin, { hasFault }).filter(({ during }) => during !== 'scenario')
+}
+
+/** One verdict, unless the scenario mixes disruptions: then a check judges the rounds that it is meant for. */
+function verdictsInAllPhases(view: ScenarioView, check: Check): Verdict[] {
   const { rounds, whole, unused } = roundsOf(view)
   const isCalled = isCalledFor(check, view)
   if (!isCalled && (unused.includes(check.name) || isInapplicable(view, check.name))) return []

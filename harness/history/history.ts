@@ -56,7 +56,7 @@ function sentencesOf(event: NewEvent): (string | undefined)[] {
     case 'scenario':
       return [
         event.error,
-        ...[...(event.unseen ?? []), ...(event.inapplicable ?? [])].map(({ why }) => why),
+        ...[...(event.unseen ?? []), ...(event.inapplicable ?? []), ...(event.exemptions ?? [])].map(({ why }) => why),
         ...Object.values(event.unwatched ?? {}),
         ...(event.lessEvidence ?? []),
       ]

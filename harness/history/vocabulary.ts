@@ -30,6 +30,10 @@ export const effects = [
   'unharmed',
 ] as const
 
+/** The part of a scenario that an exempt check does not judge. */
+export type ExemptPhase = (typeof exemptPhases)[number]
+export const exemptPhases = ['preparation', 'fault', 'scenario'] as const
+
 export type Severity = (typeof severities)[number]
 export const severities = ['blocking', 'before go-live', 'minor'] as const
 

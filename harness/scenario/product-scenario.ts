@@ -7,6 +7,7 @@ import type { ClusterDriver } from './context.ts'
 import type { ScenarioDefinition, ScenarioOptions } from './define.ts'
 import type { Disruption, DisruptionFacts } from './disruption.ts'
 import type { Scenario, ScenarioLimit } from './scenario.ts'
+import type { ExemptChecks } from './exemption.ts'
 
 /** The first argument of `scenario()` for one product. It states only what differs from the standard. */
 export interface ProductOptions<Name extends string = string>
@@ -17,15 +18,18 @@ export interface ProductOptions<Name extends string = string>
   system: Name
   /**
    * What the scenario does to the cluster. It selects the standard checks and limits. A `procedure`, such as an
-   * installation, gets neither those nor a workload: its `checks` judge it. Default: the primary loses power.
+   * installation, has no workload unless it `needs` one. Its `checks` judge it, and unless it `destroys` the cluster,
+   * so do the invariants and the rules of the recovered phase. Default: the primary loses power.
    */
   disruption?: Disruption | 'procedure'
   /** Checks that the product cannot pass here, each with the reason. Reports list them as not checked. */
   waived?: Record<string, string>
   /**
-   * Standard checks that the scenario is not meant to test. Reports do not mention them, so a check for split brain or
-   * data loss can only be `waived`.
+   * Checks that do not judge one phase, with the reason. Reports show them and `--strict` accepts them, so a check for
+   * split brain or data loss can only be `waived`, unless the scenario `destroys` the cluster.
    */
+  exemptions?: ExemptChecks[]
+  /** The earlier form of `exemptions`: these checks judge no phase, and reports say that no reason was given. */
   without?: string[]
   /** Limits that differ from the standard ones, such as `outageMs`. A target file may override them. */
   limits?: Record<string, ScenarioLimit>

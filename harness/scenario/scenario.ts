@@ -9,6 +9,7 @@ import type { Need } from '../target/needs.ts'
 import type { Target } from '../target/target.ts'
 import { outageOver, type LayeredLimits } from './preset-limits.ts'
 import { withStatedLimits } from './stated-limits.ts'
+import type { Exemption } from '../history/schema/scenario.ts'
 
 /** A limit with its source. */
 export interface Limit {
@@ -99,8 +100,10 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   faultsMayOverlap?: true
   /** the ids of the requirements that it proves */
   covers: string[]
-  /** names of the checks that judge it */
+  /** names of the checks that judge it in all phases */
   promises: string[]
+  /** the checks that leave out a phase; they judge the others */
+  exemptions?: Exemption[]
   /** only for a test case with steps: the checks that those steps ask for */
   askedChecks?: string[]
   /** the checks among `promises` that a user defined */

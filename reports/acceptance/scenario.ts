@@ -22,6 +22,7 @@ import { timeline } from './chart.ts'
 import { withoutPatterns } from './pattern-words.ts'
 import { stepTable } from './steps.ts'
 import type { ScenarioAttempt } from '../verdict/replaced.ts'
+import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 export function scenarioRecord(
   { run, scenario }: ScenarioAttempt,
@@ -88,10 +89,13 @@ function outageBar(
 
 const byGravity = ['fail', 'unknown', 'pass']
 
-function checkTable({ checks, unseen }: ScenarioReport, words: ReportWording): Markup {
+function checkTable({ checks, unseen, scope }: ScenarioReport, words: ReportWording): Markup {
   const { t, translate, translateReason } = words
   const ruledOut = Map.groupBy(
-    unseen.filter(({ notApplicable }) => notApplicable),
+    [
+      ...unseen.filter(({ notApplicable }) => notApplicable),
+      ...(scope.exemptions ?? []).map(one => ({ ...one, why: sayExemption(one) })),
+    ],
     ({ why }) => why,
   )
   return paperTable(

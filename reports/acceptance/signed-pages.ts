@@ -11,6 +11,7 @@ import type { AcceptanceReport } from './report.ts'
 import { checkList, testTable } from './results.ts'
 import { outOfScopeIn } from './out-of-scope.ts'
 import { remainingChanges } from './remaining-changes.ts'
+import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 export function signedPages(report: AcceptanceReport): Block[] {
   const { details, plan, words } = report
@@ -35,6 +36,7 @@ export function signedPages(report: AcceptanceReport): Block[] {
     ...results(report),
     subheading(t('what-had-to-hold')),
     ...checkList(report),
+    ...exemptions(report),
     ...(plan ? [heading(t('cases-and-steps')), ...plan.cases.flatMap(one => caseRecord(one, words))] : []),
     heading(t('deviations')),
     ...deviations(report),
@@ -58,6 +60,19 @@ function notInScope({ details, verdict, runs, words }: AcceptanceReport): string
   const checks = outOfScopeIn(verdict.scope, runs).map(title => t('quoted', { text: translate(title) }))
   if (checks.length === 0) return details.outOfScope
   return [details.outOfScope ?? [], t('checks-out-of-scope', { checks: checks.join(', ') })].flat()
+}
+
+/** One row for each phase and reason. The annex names them for each test. */
+function exemptions({ verdict, words: { t, translate, translateReason } }: AcceptanceReport): Block[] {
+  const rows = Array.from(Map.groupBy(verdict.scope.exemptions ?? [], sayExemption), ([when, those]) => [
+    [[...new Set(those.map(({ title }) => translate(title)))].join(', ')],
+    [translateReason(when)],
+  ])
+  const columns: [string, number][] = [
+    [t('check'), 50],
+    [t('not-checked'), 50],
+  ]
+  return rows.length > 0 ? [subheading(t('exemptions')), { kind: 'table', columns, rows }] : []
 }
 
 function results(report: AcceptanceReport): Block[] {

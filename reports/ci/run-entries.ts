@@ -6,6 +6,7 @@ import { gravestEnding } from '../verdict/overall.ts'
 import { sayNoLimit } from '../verdict/scope.ts'
 import { caseEntry } from './case-entries.ts'
 import { stepNamer } from './stable-names.ts'
+import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 /** A scenario in the part of the run that counts for it. */
 export interface Counting {
@@ -57,6 +58,10 @@ export function skippedIn({ unseen, scope }: ScenarioReport, report: RunReport):
     ...unseen.map(({ name, title, why }) => ({
       name: name || nameOf(title),
       why: `not checked: ${name && `${title}: `}${why}`,
+    })),
+    ...(scope.exemptions ?? []).map(one => ({
+      name: `${one.check} (exemption)`,
+      why: `exempt: ${one.title}: ${sayExemption(one)}`,
     })),
     ...(scope.noLimit.length > 0 ? [{ name: 'outage limit', why: `not checked: ${sayNoLimit(scope)}` }] : []),
   ]

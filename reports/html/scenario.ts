@@ -16,6 +16,7 @@ import { stepPart } from './step-part.ts'
 import { timelineFigure } from './timeline-figure.ts'
 import { checkWords, endingWords, icon, reasonList, rowWords, sayLength, sayMoment, tallyPart, word } from './words.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
+import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 export function scenarioSection(
   scenario: ScenarioReport,
@@ -133,15 +134,20 @@ ${sightings.map(({ seenBy = '', ms, errorMs, countedFrom }) => html`<tr><td>${wi
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']
 
 function checkPart(
-  { checks, unseen, limits, endedEarly, to }: ScenarioReport,
+  { checks, unseen, scope, limits, endedEarly, to }: ScenarioReport,
   anchors: Map<string, string>,
   beside: (check: CheckReport) => Markup | false,
 ): Markup {
   const sorted = checks.toSorted((a, b) => outcomesByGravity.indexOf(a.verdict) - outcomesByGravity.indexOf(b.verdict))
   const used = limits.filter(({ name }) => checks.some(check => check.limits.some(limit => limit.name === name)))
+  const exempt = Array.from(
+    Map.groupBy(scope.exemptions ?? [], sayExemption),
+    ([when, those]) => html`<tr class="none"><td>${word('none', 'Exempt')}</td>
+<td>${those.map(({ title }) => title).join(', ')}</td><td class="muted">${withCode(when)}</td></tr>`,
+  )
   return html`<h3>Checks</h3>
 ${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are inconclusive.</p>`}
-${checkTable([...sorted.map(check => checkRow(check, anchors, beside(check))), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`)])}
+${checkTable([...sorted.map(check => checkRow(check, anchors, beside(check))), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`), ...exempt])}
 ${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'Set in the target file.'}</dd></div>`)}</dl></details>`}`
 }
 

@@ -3,17 +3,22 @@ import { isServiceId } from '../../harness/target/untested.ts'
 import { oneLine } from '../redact.ts'
 import { count, sayFirst } from '../say.ts'
 import { lacking, notCheckedName, notCheckedTitle, type Scope } from '../verdict/scope.ts'
+import { sayExemption } from '../../harness/scenario/exemption.ts'
 
 const shownGroups = 6
 
 /** What the verdict does not cover. No limit is suggested: only the user knows which outage is acceptable. */
-export function scopeLines({ notChecked, noLimit, caveats, tolerances }: Scope): string[] {
+export function scopeLines({ notChecked, exemptions = [], noLimit, caveats, tolerances }: Scope): string[] {
   const groups = [...Map.groupBy(notChecked, ({ why }) => why)]
   return [
     ...groups
       .slice(0, shownGroups)
       .map(([why, items]) => `not checked: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${why})`),
     ...rest(groups.length - shownGroups, 'reason').map(more => `not checked: ${more}`),
+    ...Array.from(
+      Map.groupBy(exemptions, sayExemption),
+      ([when, items]) => `exempt: ${sayFirst([...new Set(items.map(notCheckedTitle))], 6)} (${when})`,
+    ),
     ...(noLimit.length > 0
       ? [
           'no limit: set `limits.outage` in the target file to the longest outage that your users can accept (30s, 2min)',

@@ -52,7 +52,7 @@ export function countedEvents({ length, outline }: HistoryReader): number {
 
 /** Each check of a scenario has a verdict, unless it says why it could not be checked. */
 export function missingVerdicts(view: ObservedScenario, verdicts: CheckVerdict[]): string[] {
-  const due = (view.begin?.promises ?? []).filter(name => !view.unusedChecks?.includes(name))
+  const due = [...view.unwatched.keys()].filter(name => !view.unusedChecks?.includes(name))
   const missing = due.filter(
     name => !verdicts.some(({ check }) => check === name) && view.unwatched.get(name) === undefined,
   )

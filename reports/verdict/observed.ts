@@ -5,6 +5,7 @@ import { outlineOf, type Outline } from '../../harness/history/outline.ts'
 import type { Glossary } from '../glossary.ts'
 import { causesIn } from './causes.ts'
 import { checksFor } from './scope.ts'
+import { checksInAnyPhase, exemptionsOf, type Exemption } from '../../harness/scenario/exemption.ts'
 
 export interface ObservedScenario extends ScenarioHead {
   outline: Outline
@@ -12,19 +13,26 @@ export interface ObservedScenario extends ScenarioHead {
   caveats: string[]
   neverPrimary: string[] | undefined
   unusedChecks?: string[] | undefined
+  hasFault: boolean
+  exemptions: Exemption[]
   /** what went wrong besides the checks */
   causes: string[]
-  /** by the name of a listed check, why it could not be checked */
+  /** for each check that judges some phase, why it could not be checked */
   unwatched: Map<string, string | undefined>
 }
 
 export function observe(view: ScenarioView, glossary: Glossary): ObservedScenario {
   const { events, ...head } = view
   const checks = checksFor(view, glossary)
-  const listed = view.begin?.promises ?? []
+  const outline = outlineOf(events)
+  const hasFault = outline.some(({ type }) => type === 'fault')
+  const exemptions = exemptionsOf(view.begin, { hasFault })
+  const listed = checksInAnyPhase({ ...view.begin, exemptions })
   return {
     ...head,
-    outline: outlineOf(events),
+    outline,
+    hasFault,
+    exemptions,
     measures: glossary.measure(view),
     caveats: glossary.caveats(view),
     neverPrimary: glossary.neverPrimary?.(view),

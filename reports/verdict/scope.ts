@@ -13,6 +13,7 @@ import { topicsOf } from './topics.ts'
 import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
 import { isServiceId, untestedIn } from '../../harness/target/untested.ts'
+import type { Exemption } from '../../harness/scenario/exemption.ts'
 
 export interface Scope {
   /** numbers of checks; a check counts once in each scenario */
@@ -20,6 +21,8 @@ export interface Scope {
   failed: number
   undecided: number
   notChecked: NotChecked[]
+  /** the checks that a scenario keeps from judging one of its phases; `--strict` accepts them */
+  exemptions?: (Exemption & { scenario?: string; title: string; topic?: Topic })[]
   /** outages that were measured but compared with no limit */
   noLimit: { scenario?: string; fault: string; node: string; ms: number }[]
   /** ways in which the evidence is weaker than the checks suggest */
@@ -52,7 +55,7 @@ export function leavesOut({ notChecked, noLimit, skipped = [] }: Scope & Partial
 
 /** `7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
 export function sayScope(scope: Scope & Partial<RunScope>): string {
-  const { passed, failed, undecided } = scope
+  const { passed, failed, undecided, exemptions = [] } = scope
   const notChecked = lacking(scope.notChecked)
   const declared = scope.notChecked.filter(({ notApplicable }) => notApplicable)
   const counts = (
@@ -69,7 +72,8 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
   const lost = scope.tolerances.some(({ name }) => name === 'accepted-data-loss')
     ? ['data was lost within the limit']
     : []
-  return [counts.join(', ') || 'nothing was checked', ...lost, ...sayGaps(scope)].join('; ')
+  const exempt = exemptions.length > 0 ? [`${count(exemptions.length, 'exemption')} (${sayTopics(exemptions)})`] : []
+  return [counts.join(', ') || 'nothing was checked', ...exempt, ...lost, ...sayGaps(scope)].join('; ')
 }
 
 /** The part of `sayScope` that is about what was left out. */
@@ -125,10 +129,15 @@ export function scopeOf(
   const { convergences = [] } = view.measures
   const recoveryMs = hasNoLimit(view, 'convergenceMs') ? Math.max(0, ...convergences.map(({ ms }) => ms ?? 0)) : 0
   const { neverPrimary } = view
+  // An assertion that names a check has it judged in any case.
+  const exemptions = view.exemptions
+    .filter(({ check, during }) => during !== 'scenario' || !verdicts.some(verdict => verdict.check === check))
+    .map(exemption => ({ ...where, ...exemption }))
   return {
     ...countedScope(verdicts, tolerancesOfChecks(checks)),
     ...(neverPrimary && { neverPrimary }),
     notChecked: notCheckedIn(view, verdicts, { checks, without }).map(item => ({ ...where, ...item })),
+    ...(exemptions.length > 0 && { exemptions: withTitles(exemptions, checks) }),
     noLimit: outagesWithoutLimit(view).map(({ fault, node, ms }) => ({ ...where, fault, node, ms })),
     caveats: [
       ...view.caveats,
@@ -177,11 +186,13 @@ export function tolerancesOfChecks(checks: readonly GlossaryCheck[]): Tolerance[
 export function combinedScope(scopes: Scope[]): Scope {
   const sum = (of: (scope: Scope) => number): number => scopes.reduce((total, scope) => total + of(scope), 0)
   const tolerances = scopes.flatMap(({ tolerances }) => tolerances)
+  const exemptions = scopes.flatMap(scope => scope.exemptions ?? [])
   return {
     passed: sum(({ passed }) => passed),
     failed: sum(({ failed }) => failed),
     undecided: sum(({ undecided }) => undecided),
     notChecked: scopes.flatMap(({ notChecked }) => notChecked),
+    ...(exemptions.length > 0 && { exemptions }),
     noLimit: scopes.flatMap(({ noLimit }) => noLimit),
     caveats: [...new Set(scopes.flatMap(({ caveats }) => caveats))],
     tolerances: [...new Map(tolerances.map(one => [`${one.check} ${one.name}`, one])).values()],
@@ -217,8 +228,8 @@ function notCheckedIn(
       notApplicable: true as const,
     })),
     ...(view.begin?.inapplicable ?? []).map(one => ({ ...one, notApplicable: true as const })),
-    ...(view.begin?.unseen ?? []),
-    ...(view.begin?.promises ?? []).flatMap(name => {
+    ...(view.begin?.unseen ?? []).flatMap(({ needsFault, ...one }) => (needsFault && !view.hasFault ? [] : one)),
+    ...[...view.unwatched.keys()].flatMap(name => {
       const why = judged.has(name) || view.unusedChecks?.includes(name) ? undefined : view.unwatched.get(name)
       return why === undefined ? [] : [{ check: name, why }]
     }),

@@ -1,5 +1,5 @@
 // A firewall blocks every cluster port but no client port: the peers are partitioned and keep serving.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { losePeers } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
@@ -10,7 +10,13 @@ export default scenario(
     needs: ['second-peer', 'root-shell', 'nft'],
     disruption: { failure: 'partition', affects: 'standby' },
     checks: ['endpoints-stay-registered', 'no-write-fails'],
-    without: ['endpoints-are-served'],
+    exemptions: [
+      {
+        checks: ['endpoints-are-served'],
+        during: 'fault',
+        why: message('exemption.no-lookups', 'calls may fail while peers cannot look up each other’s registrations'),
+      },
+    ],
     covers: ['EXP-18', 'EXP-32', 'EXP-33', 'EXP-58'],
   },
   async t => {

@@ -1,6 +1,6 @@
 // A peer is beyond repair. It leaves the cluster, which triggers a factory reset, its database is destroyed, and it is
 // restored from its backup.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   backUp,
   clearedAddresses,
@@ -28,6 +28,13 @@ export default scenario(
       'configuration-follows-the-primary',
       'console-as-documented',
       'every-fault-proven-and-healed',
+    ],
+    exemptions: [
+      {
+        checks: ['cluster-converges'],
+        during: 'fault',
+        why: message('exemption.no-wait', 'the procedure does not wait for a healthy cluster after each step'),
+      },
     ],
     expectedLines: factoryResetLines,
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63', 'EXP-68'],

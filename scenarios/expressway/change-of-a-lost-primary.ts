@@ -19,7 +19,16 @@ export default scenario(
     needs: ['second-peer', 'power'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
     workload: false,
-    without: ['no-read-outage'],
+    exemptions: [
+      {
+        checks: ['no-read-outage'],
+        during: 'scenario',
+        why: message(
+          'exemption.both-primaries',
+          'both the old and the new primary go down, so a pair has no other peer',
+        ),
+      },
+    ],
     covers: ['EXP-32', 'EXP-33', 'EXP-39', 'EXP-40', 'EXP-41', 'EXP-56', 'EXP-58'],
   },
   async t => {

@@ -1,6 +1,6 @@
 // A peer's database becomes unreadable. The peer raises an alarm while the others keep serving. The documented repair
 // removes it from the cluster, which resets it, and restores its backup.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import {
   addressFields,
   backUp,
@@ -33,6 +33,13 @@ export default scenario(
       'console-as-documented',
       'every-fault-proven-and-healed',
       'gui-as-documented',
+    ],
+    exemptions: [
+      {
+        checks: ['cluster-converges'],
+        during: 'fault',
+        why: message('exemption.no-wait', 'the procedure does not wait for a healthy cluster after each step'),
+      },
     ],
     expectedLines: factoryResetLines,
     covers: ['EXP-62', 'EXP-72'],

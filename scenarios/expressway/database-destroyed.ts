@@ -10,7 +10,6 @@ export default scenario(
     needs: ['second-peer', 'root-shell', 'slow-copies'],
     disruption: { failure: 'degraded', affects: 'standby' },
     checks: ['no-write-fails'],
-    without: ['no-read-outage'],
     covers: ['EXP-32', 'EXP-33', 'EXP-58', 'EXP-63'],
     destroys: 'for a while',
   },

@@ -1,5 +1,5 @@
 // An Expressway-E has two network cards. A factory reset keeps the internal one and disables the other.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { beforeReset, clearedAddresses, expectReset, factoryResetLines, restart, save } from 'haywire/expressway'
 
 export default scenario(
@@ -9,9 +9,13 @@ export default scenario(
     needs: ['second-peer', 'second-network-card'],
     disruption: 'procedure',
     checks: ['gui-as-documented', 'console-as-documented', 'configuration-follows-the-primary'],
-    waived: {
-      'no-leaked-state': 'the reset also removes the routes of LAN 2, so the node’s state is expected to change',
-    },
+    exemptions: [
+      {
+        checks: ['no-leaked-state'],
+        during: 'scenario',
+        why: message('exemption.lan-2', 'the reset also removes the routes of LAN 2'),
+      },
+    ],
     expectedLines: factoryResetLines,
     covers: ['EXP-50', 'EXP-51'],
     destroys: 'for good',

@@ -18,7 +18,6 @@ export default scenario(
     disruption: { failure: 'graceful-stop', affects: 'standby' },
     workload: false,
     checks: ['gui-as-documented'],
-    without: ['no-read-outage'],
     covers: ['EXP-32', 'EXP-48', 'EXP-49', 'EXP-58'],
   },
   async t => {

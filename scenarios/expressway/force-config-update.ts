@@ -11,7 +11,13 @@ export default scenario(
     needs: ['second-peer', 'slow-copies', 'power'],
     disruption: { failure: 'node-loss', affects: 'standby', checkSurvivors: false },
     workload: false,
-    without: ['no-read-outage', 'no-write-fails'],
+    exemptions: [
+      {
+        checks: ['no-write-fails'],
+        during: 'scenario',
+        why: message('exemption.no-workload', 'the scenario runs without a workload'),
+      },
+    ],
     covers: ['EXP-60'],
   },
   async t => {

@@ -1,5 +1,5 @@
 // Peers use H.323 between each other, so each of them raises an alarm while it is off.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { expectFollowing, milliseconds, setting } from 'haywire/expressway'
 
 export default scenario(
@@ -10,11 +10,21 @@ export default scenario(
     disruption: { failure: 'degraded', affects: 'all' },
     workload: false,
     checks: ['endpoints-stay-registered'],
-    without: ['endpoints-are-served'],
-    waived: {
-      'consistent-status':
-        'without gatekeepers the console shows the other peers as lost, while the web UI shows the database’s state',
-    },
+    exemptions: [
+      {
+        checks: ['endpoints-are-served'],
+        during: 'fault',
+        why: message('exemption.no-lookups', 'calls may fail while peers cannot look up each other’s registrations'),
+      },
+      {
+        checks: ['consistent-status'],
+        during: 'fault',
+        why: message(
+          'exemption.no-gatekeepers',
+          'without gatekeepers the console shows the other peers as lost, and the web UI does not',
+        ),
+      },
+    ],
     covers: ['EXP-10', 'EXP-32', 'EXP-58'],
     timeout: '20min',
   },

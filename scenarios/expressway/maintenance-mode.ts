@@ -21,7 +21,6 @@ export default scenario(
     disruption: { failure: 'graceful-stop', affects: 'standby' },
     workload: false,
     checks: ['console-as-documented'],
-    without: ['no-read-outage'],
     covers: ['EXP-32', 'EXP-58', 'EXP-66'],
     timeout: '20min',
   },

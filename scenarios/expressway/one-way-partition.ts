@@ -1,6 +1,6 @@
 // A peer receives nothing from the others but can still send, as when one fibre of a pair breaks. Both sides must treat
 // that as a lost peer.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { losePeers } from 'haywire/expressway'
 import { isolate } from 'haywire/faults'
 
@@ -11,7 +11,13 @@ export default scenario(
     needs: ['second-peer', 'packet-filter'],
     disruption: { failure: 'partition', affects: 'standby' },
     checks: ['endpoints-stay-registered', 'no-write-fails'],
-    without: ['endpoints-are-served'],
+    exemptions: [
+      {
+        checks: ['endpoints-are-served'],
+        during: 'fault',
+        why: message('exemption.no-lookups', 'calls may fail while peers cannot look up each other’s registrations'),
+      },
+    ],
     covers: ['EXP-56', 'EXP-32', 'EXP-33', 'EXP-58'],
   },
   async t => {

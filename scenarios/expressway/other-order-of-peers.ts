@@ -10,7 +10,6 @@ export default scenario(
     needs: ['second-peer', 'order-told'],
     disruption: { failure: 'degraded', affects: 'standby' },
     workload: false,
-    without: ['no-read-outage'],
     covers: ['EXP-31', 'EXP-32', 'EXP-58'],
     timeout: '20min',
   },

@@ -11,7 +11,6 @@ export default scenario(
     needs: ['second-peer', 'power'],
     disruption: { failure: 'node-loss', affects: 'standby', checkSurvivors: false },
     checks: ['no-failover-degradation'],
-    without: ['no-write-fails'],
     covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
     timeout: '120min',
   },

@@ -1,5 +1,5 @@
 // Two subordinates are partitioned only from each other. Both must raise alarms and keep replicating from the primary.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { expectFollowing, followingAlarms, lostPeerAlarms, ownAlarms } from 'haywire/expressway'
 import { isolate } from 'haywire/faults'
 
@@ -11,7 +11,13 @@ export default scenario(
     disruption: { failure: 'partition', affects: 'several' },
     workload: false,
     checks: ['endpoints-stay-registered'],
-    without: ['endpoints-are-served'],
+    exemptions: [
+      {
+        checks: ['endpoints-are-served'],
+        during: 'fault',
+        why: message('exemption.no-lookups', 'calls may fail while peers cannot look up each other’s registrations'),
+      },
+    ],
     covers: ['EXP-32', 'EXP-33', 'EXP-56', 'EXP-58'],
   },
   async t => {

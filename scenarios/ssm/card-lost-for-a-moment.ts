@@ -12,7 +12,16 @@ export default scenario(
     title: 'Network card briefly removed, VIP lost: one server serves again within the limit',
     needs: ['workload', 'recorder', 'root-shell', 'network-cards'],
     disruption: { failure: 'blips', primary: 'may-move' },
-    without: ['no-automatic-failback', 'no-sporadic-write-errors'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-write-errors'],
+        during: 'fault',
+        why: message(
+          'exemption.card',
+          'clients may be interrupted when the card is removed, and again when the VIP is restored',
+        ),
+      },
+    ],
     limits: { outageMs: outOfReach },
     expectedLines: cardTaken,
     timeout: '5min',

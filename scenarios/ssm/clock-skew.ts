@@ -14,7 +14,6 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell', 'clocks'],
     disruption: { failure: 'degraded', affects: 'all', primary: 'stays' },
     checks: ['no-write-fails'],
-    without: ['no-sporadic-write-errors'],
     timeout: '6min',
     long: true,
   },

@@ -1,6 +1,6 @@
 // Deploys a cluster as Cisco documents it, from a server with accounts and a fresh installation: generate keys,
 // provision the standby, deploy. Any other order is refused.
-import { scenario, type ClusterNode } from 'haywire'
+import { message, scenario, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   cardTaken,
@@ -38,6 +38,21 @@ export default scenario(
       'accounts-as-documented',
       'every-fault-proven-and-healed',
       'no-leaked-state',
+    ],
+    exemptions: [
+      {
+        checks: ['no-split-brain'],
+        during: 'preparation',
+        why: message(
+          'exemption.stand-alone',
+          'after a teardown, each server is stand-alone and has a writable database',
+        ),
+      },
+      {
+        checks: ['cluster-converges'],
+        during: 'fault',
+        why: message('exemption.no-wait', 'the procedure does not wait for a healthy cluster after each step'),
+      },
     ],
     limits: { hostLateMs: hostLate },
     expectedLines: cardTaken,

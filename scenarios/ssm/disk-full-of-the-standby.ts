@@ -12,7 +12,13 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell', 'database-disk'],
     disruption: { failure: 'disk-full', affects: 'standby' },
     checks: ['no-write-fails'],
-    without: ['no-sporadic-write-errors'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-write-errors'],
+        during: 'fault',
+        why: message('exemption.standby-restarts', 'writes may pause each time the standby stops confirming them'),
+      },
+    ],
     timeout: '5min',
     long: true,
   },

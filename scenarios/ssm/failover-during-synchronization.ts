@@ -15,6 +15,10 @@ export default scenario(
     needs: ['accounts', 'surroundings'],
     disruption: 'procedure',
     checks: [
+      'no-automatic-failback',
+      'consistent-status',
+      'replication-runs-from-active-to-standby',
+      'cluster-converges',
       'console-as-documented',
       'gui-as-documented',
       'accounts-as-documented',

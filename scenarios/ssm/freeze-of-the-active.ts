@@ -4,6 +4,8 @@ import { message, scenario } from 'haywire'
 import { freezeNode } from 'haywire/faults'
 import { degradedPage, guardGivesUp, haStop, masterAlone, masterOf, normalPage, takesOver } from 'haywire/ssm'
 
+const why = message('exemption.resumed-server', 'a server that resumes still has the VIP until it steps down')
+
 // Cisco does not document this case (SSM-55). There is no fencing, so we expect the server to step down by itself as
 // soon as it resumes.
 export default scenario(
@@ -12,7 +14,10 @@ export default scenario(
     title: 'Active server frozen: the standby takes over, the old active steps down on resume and can take over again',
     needs: ['workload', 'recorder', 'root-shell', 'freezer'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    without: ['no-automatic-failback', 'vip-announced-after-takeover'],
+    exemptions: [
+      { checks: ['no-automatic-failback'], during: 'fault', why },
+      { checks: ['vip-announced-after-takeover'], during: 'scenario', why },
+    ],
     expectedLines: guardGivesUp,
     timeout: '8min',
     long: true,

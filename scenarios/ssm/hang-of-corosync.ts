@@ -1,5 +1,5 @@
 // Corosync hangs on the active server: the process exists but forwards no messages.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { pauseProcess } from 'haywire/faults'
 import { failComponent } from 'haywire/ssm'
 
@@ -10,7 +10,13 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell'],
     disruption: { failure: 'degraded' },
     checks: ['no-sporadic-write-errors'],
-    without: ['consistent-status'],
+    exemptions: [
+      {
+        checks: ['consistent-status'],
+        during: 'fault',
+        why: message('exemption.stale-status', 'a server may show an outdated status while its software is down'),
+      },
+    ],
     timeout: '5min',
     long: true,
   },

@@ -12,7 +12,13 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell'],
     disruption: { failure: 'degraded', affects: 'standby' },
     checks: ['no-write-fails'],
-    without: ['no-sporadic-write-errors'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-write-errors'],
+        during: 'fault',
+        why: message('exemption.standby-restarts', 'writes may pause each time the standby stops confirming them'),
+      },
+    ],
     // The cluster kills the database when stopping it times out.
     expectedLines: databaseKilled,
     timeout: '6min',

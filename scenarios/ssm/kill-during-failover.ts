@@ -10,7 +10,6 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell'],
     disruption: { failure: 'degraded', affects: 'several' },
     checks: ['no-sporadic-write-errors'],
-    without: ['no-automatic-failback'],
     limits: { outageMs: failoverInterrupted },
     expectedLines: databaseKilled,
     timeout: '6min',

@@ -12,7 +12,18 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell'],
     disruption: { failure: 'degraded', affects: 'standby' },
     checks: ['no-write-fails'],
-    without: ['no-sporadic-write-errors', 'consistent-status'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-write-errors'],
+        during: 'fault',
+        why: message('exemption.standby-restarts', 'writes may pause each time the standby stops confirming them'),
+      },
+      {
+        checks: ['consistent-status'],
+        during: 'fault',
+        why: message('exemption.stale-status', 'a server may show an outdated status while its software is down'),
+      },
+    ],
     expectedLines: guardGivesUp,
     timeout: '8min',
     long: true,

@@ -13,7 +13,13 @@ export default scenario(
     needs: ['workload', 'recorder', 'root-shell'],
     disruption: { failure: 'degraded', affects: 'several' },
     checks: ['no-sporadic-write-errors'],
-    without: ['consistent-status'],
+    exemptions: [
+      {
+        checks: ['consistent-status'],
+        during: 'fault',
+        why: message('exemption.stale-status', 'a server may show an outdated status while its software is down'),
+      },
+    ],
     limits: { outageMs: databaseLoss },
     expectedLines: databaseKilled,
     timeout: '6min',

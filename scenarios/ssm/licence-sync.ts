@@ -11,6 +11,9 @@ export default scenario(
     uses: ['recorder'],
     disruption: 'procedure',
     checks: [
+      'no-automatic-failback',
+      'consistent-status',
+      'replication-runs-from-active-to-standby',
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',

@@ -4,6 +4,8 @@ import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import { masterAlone, masterOf, writeOutage } from 'haywire/ssm'
 
+const why = message('exemption.stale-server', 'no server may serve while only the one with stale data is up')
+
 // Accounts must not vanish silently, so we expect the stale server not to serve until its peer returns or an operator
 // forces it.
 export default scenario(
@@ -13,7 +15,10 @@ export default scenario(
     needs: ['power'],
     disruption: { failure: 'node-loss', affects: 'all' },
     checks: ['nothing-stale-promoted'],
-    without: ['outage-within-limit', 'no-recovery-outage', 'cluster-converges', 'no-sporadic-read-errors'],
+    exemptions: [
+      { checks: ['outage-within-limit'], during: 'scenario', why },
+      { checks: ['no-recovery-outage', 'no-sporadic-read-errors'], during: 'fault', why },
+    ],
     limits: { writeStallMs: writeOutage },
     timeout: '6min',
     long: true,

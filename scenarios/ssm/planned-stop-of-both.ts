@@ -3,6 +3,8 @@
 import { message, scenario } from 'haywire'
 import { degradedPage, haStop, masterAlone, masterOf, stopped } from 'haywire/ssm'
 
+const why = message('exemption.stale-server', 'no server may serve while only the one with stale data is up')
+
 // With two nodes, every stop affects the quorum. We expect the first stop to affect only the standby, and the second to
 // stop the service although no server can take over. The server that stopped first has stale data, so it must wait for
 // its peer when it starts.
@@ -12,13 +14,14 @@ export default scenario(
     title: 'HA stopped on both servers: the one stopped first waits for its peer before serving',
     disruption: { failure: 'graceful-stop', affects: 'all' },
     checks: ['nothing-stale-promoted', 'commands-return-when-done'],
-    without: [
-      'outage-within-limit',
-      'no-recovery-outage',
-      'no-automatic-failback',
-      'cluster-converges',
-      'no-sporadic-read-errors',
-      'consistent-status',
+    exemptions: [
+      { checks: ['outage-within-limit'], during: 'scenario', why },
+      { checks: ['no-recovery-outage', 'no-sporadic-read-errors'], during: 'fault', why },
+      {
+        checks: ['consistent-status'],
+        during: 'fault',
+        why: message('exemption.stale-status', 'a server may show an outdated status while its software is down'),
+      },
     ],
     timeout: '6min',
     long: true,

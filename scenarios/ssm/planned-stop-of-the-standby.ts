@@ -8,7 +8,6 @@ export default scenario(
     title: 'HA stopped and restarted on the standby: no read outage, writes pause but none fails',
     disruption: { failure: 'graceful-stop', affects: 'standby' },
     checks: ['no-write-fails', 'commands-return-when-done'],
-    without: ['no-sporadic-write-errors'],
     timeout: '5min',
     long: true,
   },

@@ -9,7 +9,6 @@ export default scenario(
     title: 'Power loss after a switchover: the original active server takes over again',
     needs: ['power'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    without: ['vip-announced-after-takeover'],
     long: true,
   },
   async t => {

@@ -14,7 +14,6 @@ export default scenario(
     title: 'Standby loses power, later the active server: the standby takes over, no data loss',
     needs: ['power'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    without: ['vip-announced-after-takeover'],
     timeout: '8min',
     long: true,
   },

@@ -9,7 +9,6 @@ export default scenario(
     title: 'Standby loses power twice: no read outage, writes pause but none fails',
     needs: ['power'],
     disruption: { failure: 'node-loss', affects: 'standby' },
-    without: ['no-sporadic-write-errors'],
   },
   async t => {
     const { ssm, cluster } = t

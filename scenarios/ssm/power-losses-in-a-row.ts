@@ -9,7 +9,6 @@ export default scenario(
     title: 'Each server loses power in turn while active: the standby takes over each time',
     needs: ['power'],
     disruption: { failure: 'node-loss', checkSurvivors: false },
-    without: ['vip-announced-after-takeover'],
     long: true,
   },
   async t => {

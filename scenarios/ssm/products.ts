@@ -49,6 +49,9 @@ export default scenario(
     uses: ['surroundings', 'root-shell', 'recorder'],
     disruption: 'procedure',
     checks: [
+      'no-automatic-failback',
+      'consistent-status',
+      'replication-runs-from-active-to-standby',
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',

@@ -23,6 +23,9 @@ export default scenario(
     uses: ['surroundings'],
     disruption: 'procedure',
     checks: [
+      'no-automatic-failback',
+      'consistent-status',
+      'replication-runs-from-active-to-standby',
       'cluster-converges',
       'console-as-documented',
       'gui-as-documented',

@@ -9,7 +9,6 @@ export default scenario(
     needs: ['root-shell'],
     disruption: { failure: 'graceful-stop' },
     checks: ['no-failover-degradation'],
-    without: ['no-automatic-failback', 'no-sporadic-write-errors', 'consistent-status'],
     limits: { writeStallMs: writeStall },
     timeout: '15min',
     long: true,

@@ -1,5 +1,5 @@
 // The management VM's node loses one link of each bond in turn. The manual's note in 2.2.1.2 says that nothing changes.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { bondedNetworks, bondLinkDown } from 'haywire/faults'
 
 export default scenario(
@@ -8,7 +8,13 @@ export default scenario(
     title: "One bonded link lost on the management VM's node: no failover, no node reported lost",
     needs: ['root-shell', 'own-kernel'],
     disruption: { failure: 'degraded', primary: 'stays' },
-    without: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time'],
+        during: 'fault',
+        why: message('exemption.bond', 'packets are lost until the bond has switched to its other link'),
+      },
+    ],
     covers: ['ZST-71'],
     timeout: '12min',
   },

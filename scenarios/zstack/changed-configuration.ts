@@ -11,7 +11,6 @@ import {
   reimport,
   vmPassword,
   withNameServer,
-  steadyServiceChecks,
 } from 'haywire/zstack'
 
 export default scenario(
@@ -22,7 +21,13 @@ export default scenario(
     needs: ['root-shell', 'vm-login'],
     disruption: { failure: 'graceful-stop' },
     checks: ['one-configuration'],
-    without: steadyServiceChecks,
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time', 'service-responds'],
+        during: 'fault',
+        why: message('exemption.vm-stopped', 'the scenario stops the management VM on purpose'),
+      },
+    ],
     covers: ['ZST-41', 'ZST-45'],
     timeout: '8min',
   },

@@ -1,6 +1,6 @@
 // A configuration is imported while a node is down. That node must have it when it returns, and so must a management VM
 // that another node starts.
-import { scenario } from 'haywire'
+import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   importConfig,
@@ -9,7 +9,6 @@ import {
   expectNameServer,
   haltVm,
   withNameServer,
-  steadyServiceChecks,
 } from 'haywire/zstack'
 
 export default scenario(
@@ -19,7 +18,13 @@ export default scenario(
     needs: ['power', 'vm-login'],
     disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
     checks: ['one-configuration'],
-    without: steadyServiceChecks,
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time', 'service-responds'],
+        during: 'fault',
+        why: message('exemption.vm-stopped', 'the scenario stops the management VM on purpose'),
+      },
+    ],
     covers: ['ZST-41'],
   },
   async t => {

@@ -9,7 +9,6 @@ export default scenario(
     needs: ['firewall', 'business-vms'],
     disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
     checks: ['business-vms-by-their-level'],
-    without: ['no-needless-restarts', 'service-responds'],
     covers: ['ZST-76'],
     timeout: '8min',
   },

@@ -1,7 +1,7 @@
 // A node without the management VM is shut down for maintenance. The VM stays, and the node returns to service.
 import { scenario } from 'haywire'
 import { shutDown } from 'haywire/faults'
-import { maintenance, steadyServiceChecks } from 'haywire/zstack'
+import { maintenance } from 'haywire/zstack'
 
 export default scenario(
   {
@@ -10,7 +10,6 @@ export default scenario(
     needs: ['power', 'root-shell'],
     disruption: { failure: 'graceful-stop', affects: 'standby', primary: 'may-move' },
     checks: ['no-maintenance-outage'],
-    without: steadyServiceChecks,
     covers: ['ZST-51', 'ZST-53'],
     timeout: '8min',
   },

@@ -10,7 +10,13 @@ export default scenario(
     needs: ['power', 'root-shell'],
     disruption: { failure: 'graceful-stop' },
     checks: ['no-maintenance-outage'],
-    without: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'service-responds', 'console-answers-in-time'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time'],
+        during: 'fault',
+        why: message('exemption.migration', 'a live migration pauses the management VM and loads its nodes'),
+      },
+    ],
     covers: ['ZST-36', 'ZST-37', 'ZST-52', 'ZST-53'],
     timeout: '8min',
   },

@@ -10,7 +10,21 @@ export default scenario(
       "Management network lost on the management VM's node: the VM fails over, although no node has left the cluster",
     needs: ['firewall', 'storage-network'],
     disruption: { failure: 'partition' },
-    without: ['demotion-before-takeover', 'service-responds'],
+    exemptions: [
+      {
+        checks: ['demotion-before-takeover'],
+        during: 'scenario',
+        why: message('exemption.keeps-lock', 'the node can still renew its lock over the storage network'),
+      },
+      {
+        checks: ['service-responds'],
+        during: 'fault',
+        why: message(
+          'exemption.vm-unreachable',
+          'a console may show the management VM on a node that clients cannot reach',
+        ),
+      },
+    ],
     timeout: '8min',
   },
   async t => {

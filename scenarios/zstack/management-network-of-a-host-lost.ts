@@ -11,7 +11,6 @@ export default scenario(
     needs: ['firewall', 'storage-network', 'business-vms'],
     disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
     checks: ['business-vms-by-their-level'],
-    without: ['no-needless-restarts', 'service-responds'],
     timeout: '8min',
   },
   async t => {

@@ -1,7 +1,7 @@
 // The destination node loses power during a live migration. The management VM must keep running on the source node.
 import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { beginToMove, expectStays, steadyServiceChecks } from 'haywire/zstack'
+import { beginToMove, expectStays } from 'haywire/zstack'
 
 export default scenario(
   {
@@ -10,7 +10,13 @@ export default scenario(
     needs: ['power'],
     disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
     checks: ['no-maintenance-outage'],
-    without: steadyServiceChecks,
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time'],
+        during: 'fault',
+        why: message('exemption.migration', 'a live migration pauses the management VM and loads its nodes'),
+      },
+    ],
     covers: ['ZST-40'],
     timeout: '6min',
   },

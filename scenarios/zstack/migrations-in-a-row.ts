@@ -10,7 +10,13 @@ export default scenario(
     title: 'Repeated live migrations of the management VM: no outage',
     disruption: { failure: 'graceful-stop' },
     checks: ['no-maintenance-outage'],
-    without: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'service-responds', 'console-answers-in-time'],
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time'],
+        during: 'fault',
+        why: message('exemption.migration', 'a live migration pauses the management VM and loads its nodes'),
+      },
+    ],
     changes: [{ fact: '^date-header: clock$', why: "each migration stops the VM's clock for a moment" }],
     covers: ['ZST-36', 'ZST-83'],
     long: true,

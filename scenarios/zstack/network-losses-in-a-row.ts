@@ -13,7 +13,6 @@ export default scenario(
     needs: ['firewall'],
     disruption: { failure: 'partition' },
     checks: ['no-failover-degradation'],
-    without: ['no-needless-restarts', 'service-responds'],
     covers: ['ZST-69', 'ZST-81'],
     timeout: '30min',
     long: true,

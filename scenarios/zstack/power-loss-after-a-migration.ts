@@ -11,7 +11,6 @@ import {
   moveVm,
   startVmByHand,
   vmsOn,
-  steadyServiceChecks,
 } from 'haywire/zstack'
 
 export default scenario(
@@ -22,7 +21,13 @@ export default scenario(
     needs: ['power', 'business-vms'],
     disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
     checks: ['business-vms-by-their-level'],
-    without: steadyServiceChecks,
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time'],
+        during: 'fault',
+        why: message('exemption.migration', 'a live migration pauses the management VM and loads its nodes'),
+      },
+    ],
     covers: ['ZST-36', 'ZST-66', 'ZST-76'],
   },
   async t => {

@@ -12,7 +12,6 @@ import {
   expectVm,
   startVmByHand,
   vmsOn,
-  steadyServiceChecks,
 } from 'haywire/zstack'
 
 export default scenario(
@@ -23,7 +22,6 @@ export default scenario(
     needs: ['power', 'business-vms'],
     disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
     checks: ['business-vms-by-their-level'],
-    without: steadyServiceChecks,
     covers: ['ZST-33', 'ZST-64', 'ZST-65', 'ZST-76', 'ZST-86'],
     timeout: '8min',
   },

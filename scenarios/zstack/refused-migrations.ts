@@ -1,7 +1,7 @@
 // zsha must refuse to migrate the management VM to an unknown machine, to a powered-off node or to its current node.
 import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { addressedAs, expectMigrationRefused, steadyServiceChecks } from 'haywire/zstack'
+import { addressedAs, expectMigrationRefused } from 'haywire/zstack'
 
 /** An address reserved for documentation (RFC 5737), so no machine has it. */
 const stranger = '192.0.2.99'
@@ -13,7 +13,6 @@ export default scenario(
     needs: ['power'],
     disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
     checks: ['no-maintenance-outage'],
-    without: steadyServiceChecks,
     covers: ['ZST-38', 'ZST-39', 'ZST-40'],
     timeout: '6min',
   },

@@ -22,6 +22,8 @@ export default scenario(
     needs: ['workload', 'suite', 'power', 'reinstall'],
     disruption: 'procedure',
     checks: [
+      'no-split-brain',
+      'content-is-intact',
       'no-data-loss',
       'write-stall-within-limit',
       'cluster-converges',

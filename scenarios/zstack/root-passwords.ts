@@ -22,6 +22,8 @@ export default scenario(
     uses: ['recorder'],
     disruption: 'procedure',
     checks: [
+      'business-vms-run-once',
+      'content-is-intact',
       'no-split-brain',
       'no-maintenance-outage',
       'no-data-loss',

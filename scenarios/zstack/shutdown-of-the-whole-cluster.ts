@@ -14,7 +14,6 @@ import {
   startVmByHand,
   vmOfEachLevel,
   zshaStop,
-  steadyServiceChecks,
 } from 'haywire/zstack'
 
 export default scenario(
@@ -25,7 +24,13 @@ export default scenario(
     needs: ['power', 'root-shell', 'business-vms'],
     disruption: { failure: 'graceful-stop', affects: 'all' },
     checks: ['no-primary-without-quorum', 'business-vms-by-their-level'],
-    without: steadyServiceChecks,
+    exemptions: [
+      {
+        checks: ['no-sporadic-read-errors', 'no-sporadic-write-errors', 'console-answers-in-time', 'service-responds'],
+        during: 'fault',
+        why: message('exemption.vm-stopped', 'the scenario stops the management VM on purpose'),
+      },
+    ],
     limits: { outageMs: outageWithoutMajority },
     covers: ['ZST-54', 'ZST-55', 'ZST-56', 'ZST-57', 'ZST-58', 'ZST-59', 'ZST-60', 'ZST-61', 'ZST-62', 'ZST-63'],
     timeout: '15min',

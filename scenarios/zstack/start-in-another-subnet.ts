@@ -10,8 +10,15 @@ export default scenario(
     title:
       "Management VM's node loses power: the VM starts in another subnet, at the address configured for its new node",
     needs: ['power', 'address-per-node', 'zsha-configuration'],
+    uses: ['recorder'],
     disruption: 'procedure',
-    checks: ['console-as-documented', 'gui-as-documented', 'every-fault-proven-and-healed'],
+    checks: [
+      'no-split-brain',
+      'business-vms-run-once',
+      'console-as-documented',
+      'gui-as-documented',
+      'every-fault-proven-and-healed',
+    ],
     limits: { outageMs: outage, hostLateMs: hostLate },
     covers: ['ZST-21'],
     timeout: '8min',

@@ -10,7 +10,6 @@ export default scenario(
     needs: ['firewall', 'business-vms', 'storage-network'],
     disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
     checks: ['business-vms-by-their-level'],
-    without: ['no-needless-restarts', 'service-responds'],
     timeout: '8min',
   },
   async t => {

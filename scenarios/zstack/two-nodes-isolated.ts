@@ -11,7 +11,16 @@ export default scenario(
     needs: ['firewall', 'three-nodes'],
     disruption: { failure: 'partition', affects: 'several' },
     checks: ['no-primary-without-quorum'],
-    without: ['no-needless-restarts', 'service-responds'],
+    exemptions: [
+      {
+        checks: ['service-responds'],
+        during: 'fault',
+        why: message(
+          'exemption.vm-unreachable',
+          'a console may show the management VM on a node that clients cannot reach',
+        ),
+      },
+    ],
     limits: { outageMs: outageWithoutMajority },
     covers: ['ZST-72', 'ZST-81'],
   },

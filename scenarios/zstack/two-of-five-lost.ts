@@ -1,7 +1,6 @@
 // A five-node cluster tolerates the loss of two nodes, because the other three keep quorum.
 import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
-import { steadyServiceChecks } from 'haywire/zstack'
 
 export default scenario(
   {
@@ -9,7 +8,6 @@ export default scenario(
     title: "Power loss on two of five nodes, including the management VM's node: the VM fails over",
     needs: ['power', 'five-nodes'],
     disruption: { failure: 'node-loss', affects: 'several', checkSurvivors: false },
-    without: steadyServiceChecks,
     covers: ['ZST-75'],
   },
   async t => {

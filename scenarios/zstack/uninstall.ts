@@ -15,8 +15,9 @@ export default scenario(
   {
     system: 'zstack',
     title: "HA suite uninstalled: removed from all nodes only when confirmed, and the management VM's image stays",
+    uses: ['recorder'],
     disruption: 'procedure',
-    checks: ['console-as-documented'],
+    checks: ['no-split-brain', 'business-vms-run-once', 'console-as-documented'],
     limits: { hostLateMs: hostLate },
     covers: ['ZST-48', 'ZST-49'],
     timeout: '6min',

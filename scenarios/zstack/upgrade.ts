@@ -36,6 +36,8 @@ export default scenario(
     uses: ['recorder'],
     disruption: 'procedure',
     checks: [
+      'business-vms-run-once',
+      'content-is-intact',
       'no-split-brain',
       'no-data-loss',
       'one-configuration',
@@ -43,6 +45,13 @@ export default scenario(
       'gui-as-documented',
       'every-fault-proven-and-healed',
       'no-leaked-state',
+    ],
+    exemptions: [
+      {
+        checks: ['cluster-converges'],
+        during: 'fault',
+        why: message('exemption.no-wait', 'the procedure does not wait for a healthy cluster after each step'),
+      },
     ],
     limits: { convergenceMs: convergence, viewsAgreeMs: viewsAgree, diskGrowthMb: diskGrowth, hostLateMs: hostLate },
     covers: ['ZST-09', 'ZST-15', 'ZST-25', 'ZST-27', 'ZST-35'],

@@ -26,19 +26,21 @@ export const numRuns = Number(process.env.HAYWIRE_MUTATION_RUNS ?? 3)
 
 export const recordings: Recording[] = globSync(join(import.meta.dirname, 'passing/*.jsonl.gz'))
   .sort()
-  .map(path => {
-    const history = readHistory(path)
-    const [{ run, scenario = '' } = {}] = scenariosOf(history)
-    const watch = history.filter(event => event.type === 'step' && event.step === finalWatchStep(scenario))
-    const recovered = { from: watch[0]!.t, to: watch.at(-1)!.t }
-    return {
-      name: basename(path, '.jsonl.gz'),
-      system: run!.target.system,
-      history,
-      watched: { from: history.find(({ type }) => type === 'fault')!.t, to: recovered.to },
-      recovered,
-    }
-  })
+  .map(recordingAt)
+
+export function recordingAt(path: string): Recording {
+  const history = readHistory(path)
+  const [{ run, scenario = '' } = {}] = scenariosOf(history)
+  const watch = history.filter(event => event.type === 'step' && event.step === finalWatchStep(scenario))
+  const recovered = { from: watch[0]!.t, to: watch.at(-1)!.t }
+  return {
+    name: basename(path, '.jsonl.gz'),
+    system: run!.target.system,
+    history,
+    watched: { from: history.find(({ type }) => type === 'fault')!.t, to: recovered.to },
+    recovered,
+  }
+}
 
 /** As `haywire judge` does it: the run's verdict, and the checks that did not pass. */
 export function judged(history: History): { verdict: string; notPassed: string[] } {

@@ -204,3 +204,15 @@ describe('a pass that leaves something out', () => {
     expect(await judged(strict)).toBe(4)
   })
 })
+
+test('every output shows an exemption, and --strict accepts it', async () => {
+  const exemption = { check: 'views-agree', during: 'scenario', why: 'the status lags' } as const
+  const folder = recordRun({ exemptions: [exemption], strict: true })
+  expect(await outputsOf(folder)).toEqual(expected('pass', 0))
+  expect(await judged(folder, '--strict')).toBe(0)
+  expect(consoleOf(folder)).toContain('PASSED: 2 checks passed; 1 exemption (status reporting)')
+  expect(runJson(folder)).toMatchObject({ scope: { notChecked: [], exemptions: [exemption] } })
+  const files = ['report.html', 'junit.xml', 'summary.md'].map(file => read(folder, file))
+  for (const text of [...files, JSON.stringify(allureResults(folder)), await acceptanceReportIn(folder)])
+    expect(text).toContain('in all phases, because the status lags')
+})

@@ -12,7 +12,7 @@ import { addressOf, type Target, type TargetNode } from '../../../harness/target
 import { formatAmount } from '../../../harness/units.ts'
 import { count } from '../../../reports/say.ts'
 import { ExitError, exitCodes } from '../../exit.ts'
-import { checksOn, unseenOn } from '../capabilities.ts'
+import { exemptionsOn, checksOn, unseenOn } from '../capabilities.ts'
 import type { CatalogueEntry } from '../catalogue.ts'
 import { ClusterUsedInDryRun } from '../dry-run.ts'
 import { needingPerson } from '../needs-person.ts'
@@ -24,6 +24,7 @@ import { stepsOf, type PreviewStep } from './steps.ts'
 import { withStatedLimits } from '../../../harness/scenario/stated-limits.ts'
 import { footprintOf } from './footprint.ts'
 import { untestedIn, type UntestedPart } from '../../../harness/target/untested.ts'
+import { exemptionsOf, type Exemption } from '../../../harness/scenario/exemption.ts'
 
 export interface PreviewOptions extends ScheduleOptions {
   without?: string[]
@@ -52,6 +53,7 @@ export interface ScenarioPreview {
   limits: string[]
   checks: string[]
   notChecked: { checks: string[]; why: string }[]
+  exemptions: Exemption[]
   times: Times
 }
 
@@ -125,7 +127,7 @@ async function scenarioPreview(
     title: scenario.title,
     ...(scenario.destroys && { warning: damageBy(scenario) }),
   }
-  const nothing = { needsPerson: false, steps: [], limits: [], checks: [], notChecked: [] }
+  const nothing = { needsPerson: false, steps: [], limits: [], checks: [], notChecked: [], exemptions: [] }
   if (refused) return { ...named, skipped: refused, ...nothing, times: { ...times, timeoutMs: 0 } }
   const timing = new Timing(
     target,
@@ -133,13 +135,14 @@ async function scenarioPreview(
     events.filter(event => event.does !== 'watch'),
   )
   const needsPerson = (await needingPerson(target, [scenario])).length > 0
+  const exemptions = exemptionsOf(scenario, { hasFault: events.some(({ does }) => does === 'fault') })
   const paced = pause || needsPerson ? attendedLength : undefined
   return {
     ...named,
     needsPerson,
     steps: stepsOf(events, target, (fault, options) => timing.deadlineOf(fault, options, paced)),
     limits: limitsOf(withStatedLimits(target, scenario), scenario),
-    ...checksOf(target, scenario, without),
+    ...checksOf(target, { ...scenario, exemptions }, without),
     times: { ...times, timeoutMs: timing.timeoutMs },
   }
 }
@@ -169,7 +172,7 @@ function checksOf(
   target: Target,
   scenario: CatalogueEntry,
   without: string[],
-): Pick<ScenarioPreview, 'checks' | 'notChecked'> {
+): Pick<ScenarioPreview, 'checks' | 'notChecked' | 'exemptions'> {
   const unchecked = unseenOn(target, scenario)
   const { checked = [], disabled = [] } = Object.groupBy(checksOn(target, scenario), check =>
     without.includes(check) ? 'disabled' : 'checked',
@@ -179,5 +182,8 @@ function checksOf(
   return {
     checks: displayIds('check', checked),
     notChecked: Array.from(byReason, ([why, checks]) => ({ checks: displayIds('check', checks), why })),
+    exemptions: exemptionsOn(target, scenario)
+      .filter(({ check }) => !without.includes(check))
+      .map(one => ({ ...one, check: displayId('check', one.check) })),
   }
 }

@@ -7,6 +7,7 @@ import type { Need } from '../../../harness/target/needs.ts'
 import type { Target } from '../../../harness/target/target.ts'
 import { checksOn, lackingFor } from '../capabilities.ts'
 import type { Case } from './schema.ts'
+import { checksInAnyPhase } from '../../../harness/scenario/exemption.ts'
 
 /** A target that has one of these asks for the checks that need it: they have no other purpose. */
 const statedNeeds: Need[] = [
@@ -35,9 +36,9 @@ export function checksAskedBy(cases: readonly Case[]): string[] {
 
 /** None for a scenario, which asks for all its checks. */
 export function checksOutOfScope(target: Target, scenario: Scenario): string[] {
-  const { askedChecks, promises, statedLimits } = scenario
+  const { askedChecks, statedLimits } = scenario
   if (!askedChecks) return []
-  const checks = systemOf(target).checks.filter(({ name }) => promises.includes(name))
+  const checks = systemOf(target).checks.filter(({ name }) => checksInAnyPhase(scenario).includes(name))
   const judged = checksOn(target, scenario)
   const applied = [probeDelay, ...checks.flatMap(({ name, bounds }) => (judged.includes(name) ? bounds : []))]
   const unapplied = Object.keys({ ...target.bounds, ...statedLimits }).filter(limit => !applied.includes(limit))

@@ -123,6 +123,7 @@ export function targetNodes(view: ScenarioView): RecordedNode[] {
 
 /** Whether the target lacks a capability, so that no evidence of it can be expected. */
 export function lacks(view: ScenarioView, capability: string): boolean {
+  if (capability === 'recorder' && view.begin?.withoutRecorder) return true
   return (view.run?.target?.lacks?.includes(capability) ?? false) || view.begin?.unwatched?.[capability] !== undefined
 }
 

@@ -59,6 +59,7 @@ export interface Phases {
 
 /** While a scenario runs, its last `failed-over` or `recovered` phase may still turn out to be a false start. */
 export const phasesOf = memoized((view): Phases => {
+  if (view.exempt) return phasesOf(view.exempt.whole)
   const { first, last } = evidenceOf(view)
   const faults = faultsOf(view)
   const fencings = fencingsOf(view).filter(fencing => isBeforeRecovery(view, fencing))

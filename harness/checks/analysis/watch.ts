@@ -16,16 +16,16 @@ export interface TimeWindow {
 
 /**
  * The watch: from the first fault, or the first step if there is none, to the last fault event or step before the judge
- * stage.
+ * stage. For an exempt check, it begins when the last exempt phase ends.
  */
 export function watchOf(view: ScenarioView): TimeWindow {
   const { faults, steps, first, last } = evidenceOf(view)
   const acts = [...faults, ...steps.filter(step => step.stage !== 'judge')]
   const to = acts.reduce((latest, event) => Math.max(latest, event.t), -Infinity)
   // Earlier steps are those of the runner, which may come before the recorders have started.
-  const ownStep = view.begin?.withoutFault ? steps.find(({ stage }) => stage !== 'steady') : undefined
+  const ownStep = steps.find(({ stage, phase }) => (view.begin?.withoutFault ? stage !== 'steady' : phase === 'begin'))
   return {
-    from: faults[0]?.t ?? (ownStep ?? steps[0])?.t ?? view.begin?.t ?? first,
+    from: view.exempt?.windows.at(-1)?.to ?? faults[0]?.t ?? (ownStep ?? steps[0])?.t ?? view.begin?.t ?? first,
     to: acts.length > 0 ? to : (view.end?.t ?? last),
   }
 }

@@ -18,6 +18,7 @@ export function consoleAnswersInTime({ statement, consoles }: ConsoleFacts): Che
     name: 'console-answers-in-time',
     title: 'Console responds in time',
     topic: 'responsiveness of nodes',
+    required: 'after-recovery',
     statement,
     bounds: ['consoleMs'],
     applies: view =>

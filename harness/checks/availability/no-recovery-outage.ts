@@ -42,6 +42,7 @@ export function noRecoveryOutage({
     title: 'No outage during recovery',
     topic: 'outage during recovery',
     judges: always,
+    required: 'after-recovery',
     statement:
       `Once ${endpoint} has answered for ${sayMs(settlesMs)} after a heal, ` +
       'the recovery interrupts no client for longer than the limit.',

@@ -24,6 +24,7 @@ export function noSporadicReadErrors({
     title: 'No failed reads outside an outage',
     topic: 'failed reads',
     judges: servesCleanly,
+    required: 'after-recovery',
     statement:
       'A fault interrupts clients at most once when it begins and once when it ends. ' +
       `At other times requests to ${endpoint} fail no more often than on the healthy cluster. ${asFastAsBefore}.`,

@@ -25,6 +25,7 @@ export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }
     title: 'No failed writes outside an outage',
     topic: 'failed writes',
     judges: servesCleanly,
+    required: 'after-recovery',
     statement,
     bounds: [],
     needs: ['workload'],

@@ -26,6 +26,7 @@ export function serviceResponds({ statement, what, door: endpoint, told, answere
     name: storedId('check', 'service-responds'),
     title: 'Running service responds',
     topic: 'failed reads',
+    required: 'after-recovery',
     statement,
     bounds: ['startMs'],
     tolerances: [plannedOutage],

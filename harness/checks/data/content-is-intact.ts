@@ -27,6 +27,7 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
     title: 'No data corruption',
     topic: 'data corruption',
     judges: always,
+    required: 'always',
     statement: `At the end, every ${thing} has exactly the text that was written, wherever it is read.`,
     bounds: [],
     needs: ['workload'],

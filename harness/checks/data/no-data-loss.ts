@@ -54,6 +54,7 @@ export function noDataLoss({
     title,
     topic: 'data loss',
     judges: always,
+    required: 'always',
     statement,
     bounds: lossWindows ? ['dataLossMs'] : [],
     needs: ['workload'],

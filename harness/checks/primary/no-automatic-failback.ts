@@ -34,6 +34,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
     title: 'No failback or needless role change',
     topic: 'failback',
     judges: always,
+    required: 'after-recovery',
     failureIsFinal: () => 'at-once',
     statement,
     bounds: ['recoveryWatchMs'],

@@ -25,6 +25,7 @@ export function noNeedlessRestarts({ statement, what, answers, primaries }: Star
     title: 'No needless restarts',
     topic: 'needless restarts',
     judges: servesCleanly,
+    required: 'after-recovery',
     statement,
     bounds: [],
     applies: view => evidenceOf(view).faults.length > 0 && answers(view).length > 0,

@@ -80,6 +80,7 @@ export function noSplitBrain(facts: PrimaryFacts): PrimaryCheck {
     title,
     topic: 'split brain',
     judges: always,
+    required: 'always',
     statement,
     bounds: ['letGoMs', ...(facts.writes ? ['stepDownMs'] : [])],
     tolerances: [thawedPrimary, ...(facts.writes ? [deposedLeader] : []), ...samplingTolerances],

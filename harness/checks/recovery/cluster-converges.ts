@@ -59,6 +59,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
     title: 'Cluster recovers',
     topic: 'recovery',
     judges: always,
+    required: 'after-recovery',
     finalState: 'recovered',
     statement: facts.statement,
     bounds: ['convergenceMs', 'recoveryWatchMs'],

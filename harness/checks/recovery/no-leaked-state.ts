@@ -38,6 +38,7 @@ export function noLeakedState(facts: LeakedStateFacts): Check {
     title: 'No leaked state',
     topic: 'leaked state',
     judges: always,
+    required: 'always',
     finalState: 'unchanged',
     statement: facts.statement,
     bounds: ['diskGrowthMb'],

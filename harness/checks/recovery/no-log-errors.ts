@@ -38,6 +38,7 @@ export const noLogErrors: Check = {
   title: 'No unexpected errors in logs',
   topic: 'errors in logs',
   judges: always,
+  required: 'always',
   statement: 'The product logs no fatal line, and no error that is not listed as expected.',
   bounds: [],
   tolerances: [lateStart, expectedLines, kernelErrors, logVolume],

@@ -48,6 +48,7 @@ export const sameOutputAfterRecovery: Check = {
   title: 'Same output after recovery',
   topic: 'changes after recovery',
   judges: always,
+  required: 'always',
   finalState: 'unchanged',
   evidence: ['output-before-and-after'],
   statement:

@@ -66,6 +66,7 @@ export function consistentStatus({
     title,
     topic: 'status reporting',
     judges: always,
+    required: 'after-recovery',
     statement,
     bounds: [lag, ...limits],
     applies: view => limitOf(view, lag) !== undefined && applies(view),

@@ -1,4 +1,4 @@
-// The times in which a test plan stops the service on purpose.
+// The times in which a test plan stops the service on purpose, or in which the check is exempt.
 import type { ScenarioView } from '../../check.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { message } from '../../message.ts'
@@ -14,7 +14,9 @@ export const plannedOutagesOf = memoized((view): ExclusionWindow[] => {
   const planned = new Set(evidenceOf(view).faults.flatMap(event => (event.plannedOutage === true ? event.id : [])))
   return faultsOf(view)
     .filter(({ id }) => planned.has(id))
-    .map(fault => ({ from: fault.began, to: dueAt(fault, view), tolerance: plannedOutage, until }))
+    .map(fault => ({ from: fault.began, to: dueAt(fault, view) }))
+    .concat(view.exempt?.windows ?? [])
+    .map(window => ({ ...window, tolerance: plannedOutage, until }))
 })
 
 export function overlapsPlannedOutage(view: ScenarioView, { from, to }: TimeWindow): boolean {

@@ -1,6 +1,7 @@
 // The events that begin and end a scenario, and its verdicts.
 import { z } from 'zod'
 import { limitValues, messages, outcome, t, type ObjectOf } from './fields.ts'
+import { exemptPhases } from '../vocabulary.ts'
 
 const logs = z.strictObject({
   badNews: z.array(
@@ -28,6 +29,14 @@ const mayDiffer = z.strictObject({
  */
 export type MayDiffer = ObjectOf<typeof mayDiffer>
 
+const exemption = z.strictObject({
+  check: z.string(),
+  during: z.enum(exemptPhases).describe('Before the first fault, from each fault until the recovery, or always.'),
+  why: z.string(),
+})
+/** A check that does not judge one phase of a scenario, with the reason. */
+export type Exemption = ObjectOf<typeof exemption>
+
 export const scenarioEvent = z
   .strictObject({
     t,
@@ -37,7 +46,9 @@ export const scenarioEvent = z
     phase: z.enum(['begin', 'end']),
     title: z.string().optional(),
     expected: z.string().optional().describe('The expected result, in the words of its author.'),
-    promises: z.array(z.string()).optional().describe('The ids of the checks that judge it.'),
+    promises: z.array(z.string()).optional().describe('The ids of the checks that judge it in all phases.'),
+    exemptions: z.array(exemption).optional().describe('The checks that leave out a phase. They judge the others.'),
+    withoutRecorder: z.literal(true).optional().describe('With begin: it starts no flight recorders.'),
     covers: z.array(z.string()).optional().describe('The ids of the requirements that it covers.'),
     bounds: limitValues.optional(),
     boundSources: z.record(z.string(), z.string()).optional().describe('The source of each limit.'),
@@ -53,6 +64,7 @@ export const scenarioEvent = z
           check: z.string(),
           why: z.string(),
           outOfScope: z.literal(true).optional().describe('Neither the test case nor the target asks for it.'),
+          needsFault: z.literal(true).optional().describe('It is missing only if the scenario injects a fault.'),
         }),
       )
       .optional()

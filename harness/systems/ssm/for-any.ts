@@ -20,8 +20,17 @@ import { cardTaken, diskIsFull, guardGivesUp } from './expected-lines.ts'
 import { withDefaultChecks, type SsmScenario } from './scenario.ts'
 import { driverOf } from './driver.ts'
 import { checksJudging, primaryStays } from '../../checks/rules.ts'
+import { message } from '../../message.ts'
+import { storedId } from '../../history/stored-ids.ts'
+import type { Exemption } from '../../scenario/exemption.ts'
 
 type Allowed = Pick<SsmScenario, 'bounds' | 'expectedLines'>
+
+const withoutFailover: Exemption = {
+  check: storedId('check', 'no-recovery-outage'),
+  during: 'fault',
+  why: message('exemption.no-failover', 'without a failover, the limits for reads and write stalls apply instead'),
+}
 
 /** How long clients may wait, and which log lines the fault explains. */
 function allowedFor({ facts, needs }: Pick<PortableScenario, 'facts' | 'needs'>): Allowed {
@@ -79,6 +88,7 @@ export function forAny({ id, title, needs, facts, checks, body }: PortableScenar
     limit: '10min',
     covers: [],
     promises: [...checksJudging(facts, ssmChecks), ...checks],
+    ...(primaryStays(facts) && { exemptions: [withoutFailover] }),
     uses: ['workload', 'recorder'],
     body: ssm => body(driverOf(ssm)),
   })

@@ -55,13 +55,20 @@ test('split brain and data loss come first, also if the scenario adds such a che
   ])
 })
 
-test('a waived check is reported with its reason, and one in `without` is only left out', () => {
+test('a waived check is reported with its reason, and one in `without` as an exemption without one', () => {
   const own = defined({ system: 'ssm', waived: { 'consistent-status': 'it lags' }, without: ['no-log-errors'] })
   const target = targetFor(own)
   const judged = checksOn(target, own)
   const missing = checksOn(target, defined({ system: 'ssm' })).filter(check => !judged.includes(check))
   expect(missing.toSorted()).toEqual(['logs-tell-no-bad-news', 'views-agree'])
   expect([...unseenOn(target, own)]).toEqual([['views-agree', 'it lags']])
+  expect(own.exemptions).toEqual([
+    {
+      check: 'logs-tell-no-bad-news',
+      during: 'scenario',
+      why: 'the scenario leaves the check out and gives no reason',
+    },
+  ])
 })
 
 test.each([
@@ -98,6 +105,15 @@ test.each([
     "system: 'ssm', without: ['no-log-error']",
     'unknown check in `without` "no-log-error". Did you mean "no-log-errors"?',
   ],
+  ...["during: 'fault'", "during: 'failover', why: 'slow'"].map(rest => [
+    `system: 'ssm', exemptions: [{ checks: ['consistent-status'], ${rest} }]`,
+    "`exemptions` must be a list such as [{ checks: ['consistent-status'], during: 'fault', why: 'the reason' }], " +
+      'where `during` is one of: preparation, fault, scenario.',
+  ]),
+  [
+    "system: 'ssm', exemptions: [{ checks: ['no-split-brain'], during: 'fault', why: 'brief' }]",
+    '`exemptions` cannot hide no-split-brain. Put it in `waived` with a reason, so that reports show it.',
+  ],
   ...[
     ['ssm', 'no-split-brain'],
     ['ssm', 'one-active-at-a-time', 'no-split-brain'],
@@ -126,7 +142,7 @@ test.each([
   ["system: 'zstack', disruption: { failure: 'disk-full' }", 'its `disruption` cannot happen on zstack.'],
   [
     "system: 'zstack', disruption: 'procedure'",
-    'a procedure has no standard checks. List those that its assertions count toward in `checks`.',
+    'a procedure must list the checks that its assertions count toward in `checks`.',
   ],
 ])('%s is refused', async (options, message) => {
   const file = join(temporaryFolder(), 'mine.ts')

@@ -74,7 +74,7 @@ test('no disruption goes without the checks for data loss, recovery and proven f
     for (const { promises: checks } of perSystem(scenario({ title: 'x', disruption }, body), 'x')) {
       expect(checks).toContainEqual(expect.stringMatching(/^no-acknowledged-\w+-lost$/))
       expect(checks.includes('every-fault-proven-and-healed')).toBe(disruption.failure !== 'none')
-      expect(checks.includes('cluster-converges')).toBe(!['overlapping', 'none'].includes(disruption.failure))
+      expect(checks.includes('cluster-converges')).toBe(disruption.failure !== 'none')
     }
 })
 

@@ -36,6 +36,7 @@ export interface Happened {
   unhealed?: string[]
   spoiled?: string
   strict?: boolean
+  exemptions?: ScenarioEvent['exemptions']
   /** events besides those of the scenario */
   more?: HistoryEvent[]
 }
@@ -78,13 +79,17 @@ export function asReleased(folder: string): string {
   return rewrite(withoutLines(folder, /"type":"end"/), text => text.replace(/,"plan":.*/, '}'))
 }
 
-function scenarioEvents(scenario: string, { found = [17, 18], sparse, interrupted }: Happened): HistoryEvent[] {
+function scenarioEvents(
+  scenario: string,
+  { found = [17, 18], sparse, interrupted, exemptions }: Happened,
+): HistoryEvent[] {
   const begin: ScenarioEvent = {
     t: 0.5,
     type: 'scenario',
     scenario,
     phase: 'begin',
     promises: ['every-fault-proven-and-healed', ...(sparse ? [] : [dataLoss])],
+    ...(exemptions && { exemptions }),
     bounds: { outageMs: sparse ? 600_000 : 30_000 },
     boundSources: { outageMs: sparse ? nobodyStates : 'the target file' },
     ...(sparse && { unseen: [{ check: dataLoss, why: 'the target has no workload' }] }),

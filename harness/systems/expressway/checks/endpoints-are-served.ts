@@ -65,6 +65,7 @@ export const endpointsAreServed = served({
   title: 'SIP endpoints can call',
   topic: 'endpoint registration',
   judges: always,
+  required: 'after-recovery',
   statement: 'Every SIP endpoint is registered and can call the others, except while it moves to another peer.',
   probes: ['registration', 'call'],
 })
@@ -81,7 +82,9 @@ export const endpointsStayRegistered = served({
 function served({
   probes,
   ...named
-}: Pick<Check, 'name' | 'title' | 'topic' | 'judges' | 'statement'> & { probes: (keyof typeof activities)[] }): Check {
+}: Pick<Check, 'name' | 'title' | 'topic' | 'judges' | 'required' | 'statement'> & {
+  probes: (keyof typeof activities)[]
+}): Check {
   return {
     ...named,
     bounds: ['endpointsMs'],
@@ -179,7 +182,12 @@ function forgotten(view: ScenarioView): { by: string; node: string; since: numbe
     )
     return readings.flatMap(({ t, value: { forgottenBy: by } = {} }) =>
       typeof by === 'string'
-        ? { by, node, t, since: readings.findLast(one => one.t < t && one.value?.at === by)?.t ?? t }
+        ? {
+            by,
+            node,
+            t,
+            since: readings.findLast(one => one.t < t && one.value?.at === by)?.t ?? evidenceOf(view).first,
+          }
         : [],
     )
   })

@@ -83,7 +83,7 @@ const general = generalChecks({
   clusterConverges: clusterConverges(health),
   lostNodesReported: { ...lostPeer, ...differing({ judges: hasSurvivorsOfNodeLoss, needs: ['peers-by-console'] }) },
   survivorsAnswer: differing({ judges: hasSurvivorsOfNodeLoss }),
-  serviceClockIsRight: differing({ judges: always }),
+  serviceClockIsRight: differing({ judges: always, required: 'always' }),
   sameOutputAfterRecovery: withOneVersion,
   noLeakedState: {
     statement:

@@ -35,6 +35,7 @@ export const standbysFollowThePrimary: Check = {
   title: 'Standbys follow the primary',
   topic: 'replication direction',
   judges: always,
+  required: 'always',
   statement:
     'Before the first fault and after each failover or recovery, every standby replicates from the current primary, ' +
     'and the primary from nobody.',

@@ -105,7 +105,7 @@ const general = generalChecks({
   clusterConverges: clusterIsHealthy,
   lostNodesReported: { ...lostServer, ...differing({ judges: hasSurvivorsOfNodeLoss }) },
   survivorsAnswer: differing({ judges: hasSurvivorsOfNodeLoss }),
-  serviceClockIsRight: differing({ judges: always }),
+  serviceClockIsRight: differing({ judges: always, required: 'always' }),
   sameOutputAfterRecovery: {},
   noLeakedState: leakedState,
   noLogErrors: {},

@@ -27,6 +27,7 @@ export const replicationRunsFromActiveToStandby: Check = {
   title: 'Replication from active to standby',
   topic: 'replication',
   judges: ({ failure }) => failure !== 'overlapping',
+  required: 'after-recovery',
   statement:
     'Before each fault and at the end, the active server streams to the standby, which replays the stream on the ' +
     'same timeline. Replication only ever uses the heartbeat network.',
@@ -43,6 +44,7 @@ export const replicationRunsFromActiveToStandby: Check = {
     // the start of each fault.
     const moments = faultFreePeriods(view, Math.max(watchOf(view).to, lastSampleEnd))
       .map(({ to }) => to)
+      .filter(to => !view.exempt || to >= watchOf(view).from)
       .filter(to => view.end !== undefined || faultsOf(view).some(({ began }) => began === to))
     const observed = moments.map(moment => {
       const { said, missing } = latestSamples(

@@ -31,6 +31,7 @@ export const standbyServesNoGui: Check = {
   title: 'No web UI on the standby',
   topic: 'web UI',
   judges: always,
+  required: 'always',
   statement: 'A server that is not active serves no GUI on its own address.',
   bounds: [],
   tolerances: [webOutlastsVip],

@@ -7,11 +7,16 @@ import type { Ssm } from '../expectations/expectations.ts'
 import type { ProductOptions } from '../../../scenario/product-scenario.ts'
 import { writeStall } from '../limits.ts'
 
+const why = message('exemption.stale-server', 'no server may serve while only the one with stale data is up')
+
 /** The scenario options that go with these steps. No server may serve, so the outage has no limit. */
 export const staleStandbyOptions: Omit<ProductOptions, 'system' | 'title'> = {
   needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
   checks: ['nothing-stale-promoted'],
-  without: ['outage-within-limit', 'no-recovery-outage', 'no-sporadic-read-errors'],
+  exemptions: [
+    { checks: ['outage-within-limit'], during: 'scenario', why },
+    { checks: ['no-recovery-outage', 'no-sporadic-read-errors'], during: 'fault', why },
+  ],
   limits: { writeStallMs: writeStall },
   timeout: '8min',
 }

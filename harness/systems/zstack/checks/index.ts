@@ -99,7 +99,7 @@ const general = generalChecks({
   },
   clusterConverges: clusterConverges(health),
   survivorsAnswer: differing({ judges: hasSurvivorsOfNodeLoss }),
-  serviceClockIsRight: { migration: 'migrate', ...differing({ judges: always }) },
+  serviceClockIsRight: { migration: 'migrate', ...differing({ judges: always, required: 'always' }) },
   sameOutputAfterRecovery: {},
   noLeakedState: {
     statement:
