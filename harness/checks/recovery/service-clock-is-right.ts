@@ -47,7 +47,6 @@ export function serviceClockCheck(facts: ClockFacts): Check {
     title: 'No clock drift',
     topic: 'clock accuracy',
     judges: hasSurvivors,
-    finalState: 'recovered',
     evidence: ['service-clock'],
     statement: "After a fault, the service's clock in its HTTP Date header is correct or unchanged.",
     bounds: [],
