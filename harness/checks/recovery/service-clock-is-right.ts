@@ -72,6 +72,9 @@ export function serviceClockCheck(facts: ClockFacts): Check {
           ...clocks.flatMap(({ called, after }) =>
             after.length === 0 ? [finding(`${called} sent no Date header ${since}`)] : [],
           ),
+          ...samples
+            .filter(({ clock, sample, tolerance }) => tolerance === syncAfterBoot && sample === clock.after.at(-1))
+            .map(({ clock, sample }) => finding(`the clock of ${clock.called} was still wrong at the end`, sample.t)),
         ],
         seen: () => finding(`the clock was right in ${right.length} responses ${since}`),
         tolerated: [...new Set(samples.map(({ tolerance }) => tolerance))],

@@ -20,7 +20,7 @@ export const syncAfterBoot: Tolerance = {
   name: 'clock-sync-after-boot',
   allows:
     `a wrong clock at a node's own endpoint in the first ${sayMs(syncMs)} after that node's return, ` +
-    'and at a shared endpoint if every node that runs has just returned and the clock is right in the end',
+    'and at a shared endpoint if every node that runs has just returned; the clock must be right in the end',
   reason: 'A node that has just booted may answer before NTP has set its clock.',
 }
 
