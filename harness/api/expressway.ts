@@ -61,6 +61,7 @@ export { diagnosticLogging } from '../systems/expressway/faults/diagnostic-loggi
 export { mapAddress } from '../systems/expressway/faults/map-address.ts'
 export { setting } from '../systems/expressway/faults/setting.ts'
 export { expectFollowing, unseenMs } from '../systems/expressway/expectations/following.ts'
+export { expectReplicationCycle } from '../systems/expressway/expectations/replication-cycle.ts'
 export { expectLogged, logsFrom } from '../systems/expressway/expectations/logged.ts'
 export { lostPeers } from '../compat/scenarios/expressway-lost-peers.ts'
 export { expectAddressing } from '../systems/expressway/expectations/peer-addressing.ts'

@@ -1,7 +1,7 @@
 // A firewall blocks the port on which gatekeepers exchange bandwidth data. Consoles then show the other gatekeeper as
 // failed. The web UI shows the database, which still replicates.
 import { message, scenario } from 'haywire'
-import { expectFollowing, expectLogged, logsFrom, noAnswerReported } from 'haywire/expressway'
+import { expectFollowing, expectLogged, expectReplicationCycle, logsFrom, noAnswerReported } from 'haywire/expressway'
 import { closePorts } from 'haywire/faults'
 
 export default scenario(
@@ -17,12 +17,13 @@ export default scenario(
       'every-fault-proven-and-healed',
     ],
     limits: { silenceMs: noAnswerReported },
-    covers: ['EXP-20', 'EXP-32', 'EXP-57', 'EXP-58'],
+    covers: ['EXP-20', 'EXP-32', 'EXP-55', 'EXP-57', 'EXP-58'],
   },
   async t => {
     const { expressway, cluster } = t
     const { timeouts } = expressway
     const { primary, peer } = await expressway.roles()
+    await expectReplicationCycle(expressway, peer, 'idle subordinate')
     const log = await logsFrom(expressway, primary, 'event')
 
     await using closed = await cluster.inject(closePorts(peer, ['udp 1719']))

@@ -9,7 +9,7 @@ export default scenario(
     needs: ['second-peer', 'root-shell'],
     disruption: { failure: 'graceful-stop', affects: 'all' },
     checks: ['console-as-documented'],
-    covers: ['EXP-32', 'EXP-33', 'EXP-54', 'EXP-55', 'EXP-58'],
+    covers: ['EXP-32', 'EXP-33', 'EXP-54', 'EXP-58'],
     timeout: '60min',
   },
   async t => {

@@ -16,7 +16,7 @@ export function restarts(id: `expressway/${string}`, { title, rows = [], order }
     id,
     {
       title,
-      covers: ['EXP-32', 'EXP-33', ...rows, 'EXP-54', 'EXP-55', 'EXP-58'],
+      covers: ['EXP-32', 'EXP-33', ...rows, 'EXP-54', 'EXP-58'],
       checks: ['console-as-documented'],
       limit: '60min',
       needs: ['second-peer', 'root-shell'],
