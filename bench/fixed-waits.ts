@@ -10,5 +10,5 @@ export async function fixedWaits(): Promise<Figure[]> {
   let ms = 0
   for (const scenario of await chooseFor(['any'], { system, real: undefined }, {}))
     ms += (await schedule.add(scenario)).fixedMs
-  return [{ name: 'fixed waits of `run any` on Pacemaker', samplesMs: [ms], ...against(20 * 60_000) }]
+  return [{ name: 'fixed waits of `run any` on Pacemaker', samplesMs: [ms], ...against(28 * 60_000) }]
 }

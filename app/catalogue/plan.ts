@@ -131,7 +131,7 @@ function lineOf({
     case 'heal':
       return `  ${does.padEnd(8)}on ${node}: ${title}`
     case 'hold':
-      return `  hold    ${timed('for', forMs)}${until ? ', or until the failover is complete' : ''}`
+      return `  hold    ${timed('for', forMs)}${until ? ' from the failover on, and until clients are served' : ''}`
     case 'watch':
       return `  do      ${title}${timed(', until it has been healthy for', forMs)}`
   }

@@ -1,18 +1,29 @@
 // Predicts, from dry runs, which holds and watches a run will have and how long it will take.
 import { isDeepStrictEqual } from 'node:util'
 import { stableMs } from '../../harness/checks/analysis/health.ts'
-import { isLoss } from '../../harness/checks/analysis/losses.ts'
+import { isDown } from '../../harness/checks/analysis/losses.ts'
 import { recordedName, effectOf, type Fault } from '../../harness/fault.ts'
 import type { Effect } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
+import { usualNoticeMs } from '../../harness/systems/generic/limits.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { dataNodesOf, hasContainers, type Target } from '../../harness/target/target.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
 import { checksOn } from './capabilities.ts'
 import { dryRun, refusedBy } from './dry-run.ts'
 import { recoveryWatchOf } from './recovery-watch.ts'
-import { afterFailoverMs, hasOneRole, WatchedReturns, type Return } from './waits.ts'
+import {
+  afterFailoverMs,
+  fullHoldMs,
+  hasOneRole,
+  HeldFaults,
+  removesPrimary,
+  takesNodeAway,
+  WatchedReturns,
+  type Harm,
+  type Return,
+} from './waits.ts'
 
 export type PlannedEvent = DryRunEvent | { does: 'watch'; ms: number; repeated: boolean }
 
@@ -41,6 +52,7 @@ export class Schedule {
   readonly #target: Target
   readonly #strict: boolean
   readonly #watched = new WatchedReturns()
+  readonly #held = new HeldFaults()
   /** The first is the primary of every dry run. */
   readonly #nodes: string[]
   #failovers = 0
@@ -100,26 +112,53 @@ export class Schedule {
   #fixedMs(events: PlannedEvent[], scenario: Scenario): number {
     const inForce = new Set<Fault>()
     let [total, since] = [0, 0]
-    for (const event of events) {
+    for (const [index, event] of events.entries()) {
+      if (event.does === 'heal' && !scenario.faultsMayOverlap && leavesHoldToRunner(events.slice(0, index)))
+        total = Math.max(total, since + this.#beforeHealMs([...inForce]))
       if (event.does === 'fault') inForce.add(event.fault)
       if (event.does === 'heal') inForce.delete(event.fault)
       if (event.does === 'fault' || event.does === 'heal') since = total
       if ((event.does === 'expect' || event.does === 'step') && event.for) total += milliseconds(event.for)
       if (event.does === 'watch') total = Math.max(total, since + event.ms)
       if (event.does === 'hold') {
-        const endsEarly = event.until !== undefined && this.#showsFailover([...inForce], scenario)
-        total = Math.max(total, since + Math.min(milliseconds(event.length), endsEarly ? afterFailoverMs : Infinity))
+        const [faults, lengthMs] = [[...inForce], milliseconds(event.length)]
+        const endsEarly = event.until && this.#isRepeat(faults, lengthMs) && this.#haltsPrimary(faults, scenario)
+        total = Math.max(total, since + Math.min(lengthMs, endsEarly ? afterFailoverMs : Infinity))
       }
     }
     return total
   }
 
-  /** An isolated primary cannot be asked whether it has stepped down, but its fencing can be seen. */
-  #showsFailover(faults: Fault[], scenario: Scenario): boolean {
-    const lost = faults.filter(fault => this.#takesAway(fault))
-    const primary = lost.find(({ node }) => node === this.#nodes[0])
-    if (!primary || !hasOneRole(this.#target) || lost.length > this.#target.nodes.length / 2) return false
-    return this.#effectOf(primary) !== 'cut-off' || checksOn(this.#target, scenario).includes('fenced-before-takeover')
+  #beforeHealMs(faults: Fault[]): number {
+    const lengthMs = fullHoldMs(this.#target)
+    const isWatched = this.#failsOver(faults) && removesPrimary(this.#harmsOf(faults))
+    return isWatched && !this.#isRepeat(faults, lengthMs) ? lengthMs : 0
+  }
+
+  /** Also notes that these faults have now been held. */
+  #isRepeat(faults: Fault[], lengthMs: number): boolean {
+    const isCovered = this.#held.cover(this.#harmsOf(faults), lengthMs)
+    this.#held.add(this.#harmsOf(faults), lengthMs)
+    return isCovered && !this.#strict
+  }
+
+  /** A partitioned primary keeps running, and may promote itself again, unless it is fenced. */
+  #haltsPrimary(faults: Fault[], scenario: Scenario): boolean {
+    const isHalted =
+      this.#harmsOf(faults).every(({ effect }) => isDown(effect) || effect === 'stopped') ||
+      checksOn(this.#target, scenario).includes('fenced-before-takeover')
+    return isHalted && hasOneRole(this.#target) && this.#failsOver(faults)
+  }
+
+  #failsOver(faults: Fault[]): boolean {
+    const lost = new Set(faults.filter(fault => this.#takesAway(fault)).map(({ node }) => node))
+    return lost.has(this.#nodes[0] ?? '') && lost.size <= this.#target.nodes.length / 2
+  }
+
+  #harmsOf(faults: Fault[]): Harm[] {
+    return faults
+      .map(one => ({ fault: recordedName(one), effect: this.#effectOf(one), hitsPrimary: one.node === this.#nodes[0] }))
+      .filter(({ effect }) => effect !== 'unharmed')
   }
 
   #recoveryMs(round: DryRunEvent[]): number {
@@ -133,7 +172,7 @@ export class Schedule {
   }
 
   #takesAway(fault: Fault): boolean {
-    return isLoss(this.#effectOf(fault)) || this.#effectOf(fault) === 'stopped'
+    return takesNodeAway(this.#effectOf(fault))
   }
 }
 
@@ -143,6 +182,15 @@ export async function expectedTimes(target: Target, all: Scenario[], options: Sc
   const times: number[] = []
   for (const one of all) times.push((await schedule.add(one).catch(() => undefined))?.expectedMs ?? usualMs.scenario)
   return times
+}
+
+/** Whether the scenario has waited for the cluster since its last fault, and has left open how long that lasts. */
+function leavesHoldToRunner(earlier: PlannedEvent[]): boolean {
+  const during = earlier.slice(earlier.findLastIndex(({ does }) => does === 'fault' || does === 'heal'))
+  return (
+    during.some(({ does }) => does === 'expect') &&
+    !during.some(event => event.does === 'hold' && (event.until || milliseconds(event.length) < usualNoticeMs))
+  )
 }
 
 /** A new round begins with a fault that follows the heal of all earlier ones. */

@@ -3,11 +3,13 @@ import { scenarioSteps } from '../../harness/checks/status/scenario-steps.ts'
 import { extraTimeOf, type Fault } from '../../harness/fault.ts'
 import type { InjectOptions } from '../../harness/leases/lease.ts'
 import { defaultDeadlineMs, faultLimitMs } from '../../harness/leases/limits.ts'
-import { limitFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import { limitFor, limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { longestMs, milliseconds, sayMs, type Duration } from '../../harness/time/duration.ts'
+import { directionCheck } from '../../harness/systems/generic/replication/direction.ts'
+import { checksOn } from './capabilities.ts'
 import { eventsOf } from './dry-run.ts'
 import { withStatedLimits } from '../../harness/scenario/stated-limits.ts'
 
@@ -20,7 +22,8 @@ export class Timing {
   /** each fault, with what happens until its heal */
   readonly #spans: [Injection, DryRunEvent[]][]
 
-  constructor(target: Target, scenario: Scenario, events: DryRunEvent[]) {
+  constructor(target: Target, scenario: Scenario, dryRun: DryRunEvent[]) {
+    const events = withWaitsOfHolds(dryRun, target, scenario)
     this.#target = withStatedLimits(target, scenario)
     const stepsMs = events.length === 0 ? 0 : sum(events.map(longestOf)) + faultLimitMs(target)
     this.timeoutMs = Math.max(limitFor(scenario, this.#target), stepsMs)
@@ -57,6 +60,15 @@ export class Timing {
         : `"${fault.title}" is kept for ${sayMs(heldMs)}, but would be undone at its deadline of ${deadline}.`
     })
   }
+}
+
+/** A hold until the failover also waits for service, and then for the standbys, although the dry run shows neither. */
+function withWaitsOfHolds(events: DryRunEvent[], target: Target, scenario: Scenario): DryRunEvent[] {
+  const { outageMs = 0, convergenceMs = 0 } = limitsFor(scenario, target).bounds
+  const servedMs = Math.max(outageMs, withStatedLimits(target, scenario).bounds.writeStallMs ?? 0)
+  const followedMs = checksOn(target, scenario).includes(directionCheck) ? convergenceMs : 0
+  const wait: DryRunEvent = { does: 'expect', title: '', check: '', expected: '', within: `${servedMs + followedMs}ms` }
+  return events.flatMap(event => (event.does === 'hold' && event.until ? [wait, event] : event))
 }
 
 /** The waits for the cluster overlap, as they are all for the same failover. The user's own steps follow each other. */

@@ -1,7 +1,7 @@
 // A sequence as the file of a scenario, as a person would write it: it can be run, read and changed.
 import type { Target } from '../../harness/target/target.ts'
 import { kindOf } from './kinds.ts'
-import { nextPrimary, saySequence, scheduleOf, type Sequence } from './sequence.ts'
+import { lengths, nextPrimary, saySequence, scheduleOf, type Sequence } from './sequence.ts'
 
 /** What the file calls the nodes, in the order of a sequence's roles. */
 const nodes = ['primary', 'standby', 'otherStandby']
@@ -77,10 +77,15 @@ function body(sequence: Sequence, mayLose: Target['mayLose']): string[] {
     at: ends,
     order: 0,
     lines: [
-      ...(kindOf(move.does).isOver ? [] : [`await ${leases[index]}.hold('${move.forS}s', t.signal)`]),
+      ...(kindOf(move.does).isOver ? [] : [`await ${leases[index]}.${holdFor(move.forS)}`]),
       `await ${leases[index]}.heal()`,
       ...(mayLose === 'one node' && index < sequence.length - 1 ? ['await t.expectHealthy()'] : []),
     ],
   }))
   return [...begins, ...ends].toSorted((a, b) => a.at - b.at || a.order - b.order).flatMap(({ lines }) => lines)
+}
+
+/** The longest fault is meant to be noticed, so the cluster has to end its outage. */
+function holdFor(seconds: number): string {
+  return `hold('${seconds}s', t.signal${seconds < Math.max(...lengths) ? '' : ", { until: 'failover' }"})`
 }

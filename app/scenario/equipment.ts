@@ -61,7 +61,6 @@ interface FaultTools {
   losses: Losses
   live: LiveView
   recovery: RecoveryWatch
-  holds: Holds
 }
 
 interface StepTools {
@@ -113,8 +112,7 @@ function faultToolsFor({ scenario, session, target, limit, pace, cleanup }: Cont
   const leases = new Leases({ ...shared, kinds: faultKinds, power, pace: leasePace })
   const live = cleanup.use(new LiveView(context.historyPath))
   const recovery = new RecoveryWatch(scenario, session, { limit, live })
-  const holds = new Holds(live, { system, access, context: { ...context, target } })
-  return { power, leasePace, leases, losses: new Losses(leases, target), live, recovery, holds }
+  return { power, leasePace, leases, losses: new Losses(leases, target), live, recovery }
 }
 
 function stepToolsFor({ scenario, session, timing, target, limit, pauses, cleanup }: Controls): StepTools {
@@ -157,8 +155,9 @@ function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<un
 }
 
 /** Each round of faults waits for the recovery from the last one, and is refused if the cluster has failed already. */
-function clusterFor(tools: Controls & FaultTools): Cluster {
-  const { scenario, session, timing, target, limit, decisive, leasePace, leases, losses, live, recovery, holds } = tools
+function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
+  const { scenario, session, timing, target, decisive, leasePace, leases, losses, live, recovery } = tools
+  const holds = new Holds(tools)
   return new Cluster(target, session.access, {
     async inject(fault, options) {
       if (scenario.checksNeedingFault) throw new Error(faultDespiteNone)
@@ -168,7 +167,7 @@ function clusterFor(tools: Controls & FaultTools): Cluster {
         if (failure) throw failure
       }
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)
-      return holds.of(await losses.inject(fault, { ...options, for: deadline }), limit.signal)
+      return holds.of(await losses.inject(fault, { ...options, for: deadline }))
     },
   })
 }

@@ -1,155 +1,189 @@
-// Ends a hold with `until: 'failover'` when the history shows that the cluster has dealt with the fault.
+// Keeps a fault in force until the cluster has dealt with it by itself, and has been watched in its degraded state.
 import type { ScenarioView } from '../../harness/check.ts'
-import { evidenceOf, lacks } from '../../harness/checks/analysis/evidence.ts'
-import { ended, unheard } from '../../harness/checks/analysis/faults.ts'
-import { operationsOf } from '../../harness/checks/analysis/ledger.ts'
-import { minoritiesOf } from '../../harness/checks/analysis/minorities.ts'
-import { healthOf, timelineOf, type Episode } from '../../harness/checks/analysis/phases.ts'
-import { confirmedBad } from '../../harness/checks/analysis/samples.ts'
-import { isServedNormally } from '../../harness/checks/analysis/served.ts'
+import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
+import { ended, faultsOf, isUnsettled } from '../../harness/checks/analysis/faults.ts'
+import { isStated } from '../../harness/checks/analysis/say.ts'
+import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
 import type { Lease } from '../../harness/leases/lease.ts'
-import { awaitsStandbys } from '../../harness/systems/generic/replication/standbys-follow-the-primary.ts'
+import { message } from '../../harness/message.ts'
+import { defaultTimeoutMs } from '../../harness/scenario/scenario.ts'
+import type { Story } from '../../harness/scenario/steps/story.ts'
 import { usualNoticeMs } from '../../harness/systems/generic/limits.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
-import { either } from '../../harness/time/deadline.ts'
-import { milliseconds } from '../../harness/time/duration.ts'
+import type { Target } from '../../harness/target/target.ts'
+import { either, stopClocks } from '../../harness/time/deadline.ts'
+import { longestMs, milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
-import { afterFailoverMs, hasOneRole } from '../catalogue/waits.ts'
+import { fullHoldMs, hasOneRole, HeldFaults } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
-import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
+import {
+  areStandbysDue,
+  assertedSinceFault,
+  canFailOver,
+  harmsInForce,
+  hasFailedOver,
+  hasIntactPrimary,
+  isFailoverComplete,
+  isPartlyServed,
+  isUnnoticed,
+  sinceReactionMs,
+  unresolvedOutages,
+  wasServed,
+} from './reaction.ts'
 import type { Session } from './session.ts'
-import { storedId } from '../../harness/history/stored-ids.ts'
+import { Foregone } from './stop-early.ts'
 
-/** The longest wait for a slow cluster's reaction. It is well within the shortest deadline of a fault. */
-const longestMs = 180_000
+/** Without a limit, a cluster gets five minutes to notice a partition, and the probes get time to see that. */
+const slowestNoticeMs = 330_000
+/** How long the samples may take to confirm what an assertion has seen: two rounds of the slowest status probes. */
+const confirmationMs = 20_000
+/** No wait comes closer than this to a fault's deadline, because the survivors are still to be read. */
+const beforeDeadlineMs = 90_000
+
+type Condition = (view: ScenarioView) => boolean
+
+interface Parts {
+  session: Pick<Session, 'access' | 'heldFaults'>
+  target: Target
+  live: LiveView
+  story: Pick<Story, 'step' | 'signal'>
+}
+
+/** How a scenario has held a fault: until the failover, or for a time that is too short to be noticed. */
+type Intent = 'failover' | 'brief' | undefined
 
 export class Holds {
-  readonly #live: LiveView
-  readonly #session: Pick<Session, 'context' | 'system' | 'access'>
-  #serving: Promise<boolean> | undefined
+  readonly #parts: Parts
+  readonly #held: HeldFaults
+  // All parts of a partition share each of these waits.
+  #healing: Promise<void> | undefined
+  #serving: Promise<unknown> | undefined
 
-  constructor(live: LiveView, session: Pick<Session, 'context' | 'system' | 'access'>) {
-    this.#live = live
-    this.#session = session
+  constructor(parts: Parts) {
+    this.#parts = parts
+    this.#held = parts.session.heldFaults ??= new HeldFaults()
   }
 
-  /** The same lease, whose `hold()` and `heal()` follow the history until the scenario is `over`. */
-  of(lease: Lease, over: AbortSignal): Lease {
+  /** The same lease, whose `hold()` and `heal()` follow the history. */
+  of(lease: Lease): Lease {
+    let intent: Intent
     return overriding(lease, {
-      heal: async () => {
-        await this.#untilFullyServed(over)
-        await lease.heal()
-      },
       hold: async (length, signal, { until } = {}) => {
         const { kind, parameters } = lease.fault
-        // A shorter fault is not meant to be noticed.
-        if (until || milliseconds(length) >= usualNoticeMs)
-          await faultKinds[kind]?.untilNoticed?.(parameters, { access: this.#session.access, signal })
-        await (until ? this.#untilFailover(lease, milliseconds(length), signal) : lease.hold(length, signal))
+        intent = until ?? (milliseconds(length) < usualNoticeMs ? 'brief' : undefined)
+        if (intent !== 'brief')
+          await faultKinds[kind]?.untilNoticed?.(parameters, { access: this.#parts.session.access, signal })
+        await (until ? this.#throughFailover(lease, milliseconds(length), signal) : lease.hold(length, signal))
+      },
+      heal: async () => {
+        // Nothing may prevent the heal.
+        await (this.#healing ??= this.#beforeHeal(intent, this.#parts.story.signal).catch(() => undefined))
+        this.#healing = undefined
+        await lease.heal()
       },
     })
   }
 
-  /** All parts of a partition share one wait. It never rejects, because nothing may prevent the heal. */
-  async #untilFullyServed(signal: AbortSignal): Promise<void> {
-    const { outageMs: capMs = longestMs } = this.#session.context.target.bounds
-    this.#serving ??= this.#live.until(view => !isPartlyServed(view), { capMs, signal }).catch(() => false)
-    await this.#serving
-    this.#serving = undefined
+  async #throughFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
+    const { target, live } = this.#parts
+    const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
+    const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
+    await this.#hold(lease, lengthMs, isEnough, signal)
+    const noticeMs = Math.min(target.bounds.outageMs ?? slowestNoticeMs, defaultTimeoutMs)
+    await this.#hold(lease, noticeMs, view => !isUnnoticed(view) || timeLeftMs(view) <= 0, signal)
+    await this.#untilServed(signal)
+    // The next step would wait as long again.
+    const view = live.read()
+    const hopeless = unresolvedOutages(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
+    if (hopeless) throw Foregone.by(hopeless.check)
+    await this.#confirmFailover(signal)
+    await this.#watch(lengthMs, isEnough, signal)
   }
 
-  async #untilFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { outageMs = 0, writeStallMs = 0 } = this.#session.context.target.bounds
-    const isDealtWith = (view: ScenarioView): boolean => this.#isDealtWith(view)
-    await this.#hold(lease, lengthMs, isDealtWith, signal)
-    // A heal would end the outage or the write stall within its limit, although the cluster might never have.
-    const limitMs = Math.max(outageMs, writeStallMs)
-    if (limitMs > lengthMs) await this.#hold(lease, limitMs, view => !isStuck(view), signal)
-    // A cluster that notices the fault late gets the whole length again for its failover.
-    const noticeMs = Math.min(outageMs, longestMs)
-    if (noticeMs <= lengthMs || !isUnnoticed(this.#live.read())) return
-    await this.#hold(lease, noticeMs, view => !isUnnoticed(view), signal)
-    if (!isUnnoticed(this.#live.read())) await this.#live.until(isDealtWith, { capMs: lengthMs, signal })
+  async #beforeHeal(intent: Intent, signal: AbortSignal): Promise<void> {
+    const { target, live } = this.#parts
+    const view = live.read()
+    if (!leavesTimeToCluster(view, intent, target)) return
+    await this.#untilServed(signal)
+    if (intent !== 'failover' && !isUnsettled(view) && (await this.#confirmFailover(signal))) {
+      const lengthMs = fullHoldMs(target)
+      if (intent !== 'brief' && !this.#isRepeat(lengthMs)) await this.#watch(lengthMs, () => false, signal)
+    }
+    await this.#until(later => !areStandbysDue(later) && !awaitsService(later), signal)
   }
 
-  async #hold(lease: Lease, ms: number, shows: (view: ScenarioView) => boolean, signal: AbortSignal): Promise<void> {
+  /** Whether another node has replaced a lost primary. An assertion may see that before the probes do. */
+  async #confirmFailover(signal: AbortSignal): Promise<boolean> {
+    const view = this.#parts.live.read()
+    return canFailOver(view) && this.#until(hasFailedOver, signal, wasServed(view) ? confirmationMs : settlesMs)
+  }
+
+  #isRepeat(lengthMs: number): boolean {
+    const view = this.#parts.live.read()
+    return !view.run?.plan?.strict && this.#held.cover(harmsInForce(view), lengthMs)
+  }
+
+  /** Until clients are served, or their outage has missed its limit. */
+  async #untilServed(signal: AbortSignal): Promise<void> {
+    // It takes some failures to tell a partial outage from lost packets.
+    await this.#until(view => !isPartlyServed(view), signal, usualNoticeMs)
+    const isOver: Condition = view => !awaitsService(view)
+    if (await this.#until(isOver, signal, confirmationMs)) return
+    const view = this.#parts.live.read()
+    const time = sayMs(Math.max(0, ...unresolvedOutages(view).map(({ limit }) => view.bounds[limit] ?? 0)))
+    const title = message('step.wait-for-outage', 'wait for the cluster to end the outage, which may last {time}', {
+      time,
+    })
+    this.#serving ??= this.#parts.story.step(title, () => this.#until(isOver, signal))
+    await this.#serving.finally(() => (this.#serving = undefined))
+  }
+
+  /** Watches the degraded cluster, from its reaction on. A cluster that keeps changing gets the length twice. */
+  async #watch(lengthMs: number, isEnough: Condition, signal: AbortSignal): Promise<void> {
+    const isFull: Condition = view => sinceReactionMs(view) >= lengthMs
+    await this.#until(view => isEnough(view) || isFull(view), signal, 2 * lengthMs)
+    const view = this.#parts.live.read()
+    if (hasFailedOver(view) && isFull(view)) this.#held.add(harmsInForce(view), lengthMs)
+  }
+
+  /** Until `ms` after the fault was proven, unless the history `shows` it sooner. */
+  async #hold(lease: Lease, ms: number, shows: Condition, signal: AbortSignal): Promise<void> {
     const over = new AbortController()
     using both = either(signal, over.signal)
     await Promise.race([
       lease.hold(`${ms}ms`, both.signal),
-      this.#live.until(shows, { capMs: ms, signal: both.signal }),
+      this.#parts.live.until(shows, { capMs: ms, signal: both.signal }),
     ]).finally(() => over.abort())
   }
 
-  #isDealtWith(view: ScenarioView): boolean {
-    const { context, system } = this.#session
-    const { name, from = 0, episode } = timelineOf(view).phases.at(-1) ?? {}
-    if (name !== 'failed-over' || !episode || evidenceOf(view).last - from < afterFailoverMs) return false
-    const told = system.checks.find(
-      check => check.name === storedId('check', 'lost-nodes-reported') && isJudged(view, check.name),
-    )
-    return (
-      hasOneRole(context.target) &&
-      hasSteppedDown(view, episode) &&
-      // A stopped node is the negative control of the health check.
-      (episode.faults.every(({ effect }) => effect !== 'stopped') || hasComplained(view, episode)) &&
-      told?.unwatched?.(view) === undefined &&
-      !awaitsStandbys(view) &&
-      isServedNormally(view)
-    )
+  /** The faults' deadlines limit this wait, so the scenario's timeout need not. */
+  async #until(shows: Condition, signal: AbortSignal, capMs = longestMs): Promise<boolean> {
+    const { live } = this.#parts
+    if (shows(live.read())) return true
+    using _ = stopClocks(signal)
+    return await live.until(shows, { capMs: Math.min(capMs, timeLeftMs(live.read())), signal })
   }
 }
 
-/** Whether the former primary is off, was fenced, or has said that it is not primary. Silence proves nothing. */
-function hasSteppedDown(view: ScenarioView, episode: Episode): boolean {
-  const former = primariesAt(view, episode.requested)
-  const remaining = primariesLeft(view, episode)
-  return former.length > 0 && remaining.length === 1 && !remaining.some(primary => former.includes(primary))
+/** Whether a heal may wait. If a scenario has not waited for the cluster, it has chosen the fault's length itself. */
+function leavesTimeToCluster(view: ScenarioView, intent: Intent, { system }: Target): boolean {
+  if (intent === 'failover' || wasServed(view)) return true
+  const hasAsserted = assertedSinceFault(view).length > 0
+  // A built-in product has many assertions that wait for its service.
+  if (hasAsserted && system !== 'described') return true
+  return !isUnsettled(view) && (hasAsserted ? hasIntactPrimary(view) : intent !== 'brief' && hasFailedOver(view))
 }
 
-/** Whether the only primary is partitioned or without quorum, and the cluster has yet to react. */
-function isUnnoticed(view: ScenarioView): boolean {
-  const episode = timelineOf(view).episodes.at(-1)
-  if (!episode) return false
-  const [primary, ...others] = primariesLeft(view, episode)
-  if (others.length > 0) return false
-  const isPrimary = ({ node }: { node: string }): boolean => node === primary
-  const mustStepDown =
-    !lacks(view, 'majority') && minoritiesOf(view).some(({ to, nodes }) => to === Infinity && nodes.some(isPrimary))
-  return mustStepDown || (episode.faults.filter(unheard).some(isPrimary) && !hasComplained(view, episode))
+/** Once an outage has missed its limit, the verdict is certain. */
+function awaitsService(view: ScenarioView): boolean {
+  const outages = unresolvedOutages(view)
+  return outages.length > 0 && !outages.some(({ isOverdue }) => isOverdue)
 }
 
-/** Whether clients are not served although every node still runs and can be reached. */
-function isStuck(view: ScenarioView): boolean {
-  const { faults = [] } = timelineOf(view).episodes.at(-1) ?? {}
-  return faults.every(({ effect }) => effect === 'hurt') && !isServedNormally(view)
-}
-
-/** Whether the scenario has seen a shared endpoint answer again, but its outage is not over: too much still fails. */
-function isPartlyServed(view: ScenarioView): boolean {
-  const { faults, steps } = evidenceOf(view)
-  const since = faults.at(-1)?.t ?? Infinity
-  const passed = steps.filter(({ t, outcome }) => outcome === 'pass' && t > since)
-  const wasServed = passed.some(({ check }) => check === storedId('check', 'outage-within-limit'))
-  const { requests = [] } = healthOf(view)
-  const done = operationsOf(view).filter(({ invoked, completed }) => invoked > since && completed < Infinity)
-  const successes = [
-    done.map(({ error }) => error === undefined),
-    ...requests.map(samples => samples.flatMap(({ t, why }) => (t > since ? why === undefined : []))),
-  ]
-  const hasRelapsed = successes.some(all => all.lastIndexOf(false) > all.indexOf(true))
-  return wasServed && requests.length > 0 && hasRelapsed && !isServedNormally(view)
-}
-
-function primariesLeft(view: ScenarioView, { faults, fencings }: Episode): string[] {
-  const down = [...faults.filter(fault => fault.effect === 'off' && ended(fault) === Infinity), ...fencings]
-  return primariesAt(view, Infinity).filter(primary => !down.some(({ node }) => node === primary))
-}
-
-function hasComplained(view: ScenarioView, { requested }: Episode): boolean {
-  return [...healthOf(view).nodes.values()].some(own => confirmedBad(own).some(({ to }) => to > requested))
-}
-
-function isJudged({ begin }: ScenarioView, check: string): boolean {
-  return begin?.promises?.includes(check) === true
+/** How much longer the faults in force may be kept; 0 if there are none. */
+function timeLeftMs(view: ScenarioView): number {
+  const { faults, last } = evidenceOf(view)
+  const inForce = faultsOf(view).flatMap(fault => (ended(fault) === Infinity ? fault.id : []))
+  const deadlines = faults.flatMap(({ id, t, limitMs }) => (limitMs && inForce.includes(id) ? t + limitMs : []))
+  return inForce.length === 0 ? 0 : Math.min(...deadlines) - beforeDeadlineMs - last
 }

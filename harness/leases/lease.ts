@@ -57,8 +57,9 @@ export interface Lease extends AsyncDisposable {
   readonly said: string
   readonly saidAtHeal: string
   /**
-   * Waits until `length` has passed since the fault was proven. With `until: 'failover'` it ends sooner, once another
-   * node has served for 10 s and the former primary is seen to have given up its role.
+   * Waits until `length` has passed since the fault was proven. With `until: 'failover'` it also waits until clients
+   * are served, and `length` counts from the failover. If the run has held this kind of fault in full before, and the
+   * former primary is off or stopped, it ends 10 s after the failover.
    */
   hold(length: Duration, signal: AbortSignal, options?: { until?: 'failover' }): Promise<void>
   /** Undoes the fault and verifies that it is gone. Repeated calls heal it once; a call after a failure retries. */

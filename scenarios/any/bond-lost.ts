@@ -21,7 +21,7 @@ export default scenario(
       t.stage('observe')
       await t.step(
         message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
-        () => rest.hold(t.detectionTime, t.signal),
+        () => rest.hold(t.detectionTime, t.signal, { until: 'failover' }),
       )
       await t.expectServed(t.cluster.nodes)
 

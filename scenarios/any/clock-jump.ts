@@ -14,7 +14,7 @@ export default scenario(
       await using jump = await t.cluster.inject(clockJump(await t.primary(), by))
       await t.step(
         message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
-        () => jump.hold(t.detectionTime, t.signal),
+        () => jump.hold(t.detectionTime, t.signal, { until: 'failover' }),
       )
       await t.expectServed(t.cluster.nodes)
 

@@ -11,7 +11,7 @@ export default scenario(
   async t => {
     await using fault = await t.cluster.inject(diskFull(await t.primary()))
     await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '60s' }), () =>
-      fault.hold('60s', t.signal),
+      fault.hold('60s', t.signal, { until: 'failover' }),
     )
     await t.expectServed(t.cluster.nodes)
 

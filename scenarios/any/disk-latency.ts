@@ -15,7 +15,7 @@ export default scenario(
     await using fault = await t.cluster.inject(diskLatency(primary, '100ms'))
     await t.step(
       message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: t.detectionTime }),
-      () => fault.hold(t.detectionTime, t.signal),
+      () => fault.hold(t.detectionTime, t.signal, { until: 'failover' }),
     )
     await t.expectServed(t.cluster.nodes)
 

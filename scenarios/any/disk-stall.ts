@@ -14,7 +14,7 @@ export default scenario(
 
     await using fault = await t.cluster.inject(diskStall(primary))
     await t.step(message('step.cluster-left-to-itself', 'wait {time} without intervening', { time: '30s' }), () =>
-      fault.hold('30s', t.signal),
+      fault.hold('30s', t.signal, { until: 'failover' }),
     )
     await t.expectServed(othersThan(primary, t.cluster))
 

@@ -16,6 +16,7 @@ export default scenario(
     t.stage('fault')
     await using powerLoss = await t.cluster.inject(powerOff(others[0]))
     await powerLoss.hold('12s', t.signal)
+    await t.expectServed([primary])
     await powerLoss.heal()
     await t.expectHealthy()
     await using partition = await t.cluster.inject(isolate(primary))

@@ -4,7 +4,7 @@ import { sayShare, type Share } from '../../presentation.ts'
 import { isBadLuck, isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { backendsOf } from '../tolerances/lost-backend.ts'
 import { settlesMs } from '../tolerances/outages.ts'
-import { ended, faultsOf, healBegan } from './faults.ts'
+import { ended, faultsOf, healBegan, isKill } from './faults.ts'
 import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
 import { tooLate, violation, type Finding } from './findings.ts'
 import { fromTo, type AppliedLimit } from './say.ts'
@@ -48,8 +48,11 @@ export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[
 
 /** Partial failure counts as an outage, unless the scenario degrades the cluster on purpose, as with packet loss. */
 export function partialOutagesOf(view: ScenarioView, stream: Stream): Disturbance[] {
-  if (view.begin?.promises?.includes(storedId('check', 'no-sporadic-read-errors')) === false) return []
-  return disturbancesOf(view, stream).filter(one => one.isPartial && one.faultAt > -Infinity)
+  const mayDegrade = view.begin?.promises?.includes(storedId('check', 'no-sporadic-read-errors')) === false
+  // A dead or hung service is not degraded: it answers nothing, and clients have to be sent elsewhere.
+  const counted = faultsOf(view).filter(fault => !mayDegrade || isKill(fault) || fault.fault === 'pause-process')
+  if (counted.length === 0) return []
+  return disturbancesOf(view, stream).filter(one => one.isPartial && counted.some(({ began }) => began === one.faultAt))
 }
 
 /** The partial outages that missed the limit, and those that may have. */

@@ -81,6 +81,10 @@ export function unheard({ effect }: FaultTimeline): boolean {
   return effect === 'cut-off' || effect === 'cut-apart'
 }
 
+export function isKill({ fault }: FaultTimeline): boolean {
+  return fault === 'kill-service' || fault === 'kill-process'
+}
+
 export function named({ fault, node, through }: Pick<FaultTimeline, 'fault' | 'node' | 'through'>): string {
   // Ids cannot change, and this one means nothing to a reader. Its node is a peer of the partitioned one.
   return fault === storedId('fault', 'drop-from-peer') ? 'the partition' : `${fault} on ${through ?? node}`

@@ -28,7 +28,7 @@ export function violation(expected: string, observed: string, ...at: number[]): 
 /** Marks a finding as nothing but a missed time limit, which an overloaded test host may explain. */
 export const tooLate = (missedLimit: MissedLimit, late: Finding): Finding => ({ ...late, missedLimit })
 
-interface Findings {
+export interface Findings {
   broken: Finding[]
   missing: Finding[]
   seen: () => Finding

@@ -1,6 +1,6 @@
 // After any fault the endpoints answer again within the limit, by every protocol and from every location.
 import { sayObserver, sayShare } from '../../presentation.ts'
-import { unknown, type Check, type ScenarioView } from '../../check.ts'
+import { unknown, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Writes } from '../../presentation.ts'
 import { noOutage } from '../../scenario/scenario.ts'
@@ -16,14 +16,15 @@ import {
 } from '../analysis/availability.ts'
 import { clientOutages, partialObservers } from '../analysis/client-outages.ts'
 import { faultsOf, named } from '../analysis/faults.ts'
-import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Findings } from '../analysis/findings.ts'
 import { longestOfEach, observedOutagesOf } from '../analysis/observed-outages.ts'
 import { partialOutagesBeyond } from '../analysis/disturbances.ts'
 import { probeStreams } from '../analysis/streams.ts'
 import { whileOthersServe } from '../tolerances/faulted-node.ts'
-import { faultedNode, lostPacket, outageTolerances, packetMs } from '../tolerances/outages.ts'
+import { briefFault, faultedNode, lostPacket, outageTolerances, packetMs } from '../tolerances/outages.ts'
 import { refusalIn } from '../analysis/refusals.ts'
 import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
+import { readOutagesOf, withUnresolved, type OutageCheck } from '../analysis/unresolved-outages.ts'
 import { gapsIn } from '../analysis/watch.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -44,7 +45,8 @@ export function outageWithinLimit({
   doors: EndpointAnalysis
   /** the workload's writes; the reported outage includes their stalls */
   writes?: Writes
-}): Check {
+}): OutageCheck {
+  const outagesIn: OutageCheck['outagesIn'] = view => readOutagesOf(view, endpoints, limit)
   return {
     name,
     title,
@@ -53,7 +55,8 @@ export function outageWithinLimit({
     ...(limit === 'outageMs' && { failureIsFinal: () => 'after-recovery' }),
     statement,
     bounds: [limit],
-    tolerances: [lostPacket, ...outageTolerances],
+    tolerances: [lostPacket, briefFault, ...outageTolerances],
+    outagesIn,
     applies: view => limitOf(view, limit) !== undefined && anybodyAsked(view, endpoints),
     // Measure only once, even if a system has this check for several limits.
     ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, endpoints, writes) } : {}),
@@ -86,7 +89,7 @@ export function outageWithinLimit({
             ...gap,
           })),
         )
-      return conclude({
+      const findings: Findings = {
         tolerated: [
           ...endpoints.toleratedIn(view),
           ofFaultedNodes.length > 0 && faultedNode,
@@ -154,7 +157,8 @@ export function outageWithinLimit({
             worst.to,
           )
         },
-      })
+      }
+      return conclude(withUnresolved(view, outagesIn(view), findings))
     },
   }
 }

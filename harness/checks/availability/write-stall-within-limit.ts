@@ -1,5 +1,5 @@
 // Writes may stall until the cluster notices a fault, but one is acknowledged again within the limit.
-import { unknown, type Check, type ScenarioView } from '../../check.ts'
+import { unknown, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
@@ -7,13 +7,14 @@ import { partialOutagesBeyond } from '../analysis/disturbances.ts'
 import { writeStream } from '../analysis/streams.ts'
 import { partialLimitName, writeLimitName } from '../analysis/client-outages.ts'
 import { ended, faultsOf, named, sinceFault, type FaultTimeline } from '../analysis/faults.ts'
-import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
+import { conclude, finding, tooLate, violation, type Finding, type Findings } from '../analysis/findings.ts'
 import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
-import { faultedNode, noMajority, plannedOutage, presenterPause } from '../tolerances/outages.ts'
+import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause } from '../tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
+import { partialOutagesIn, withUnresolved, writeOutagesOf, type OutageCheck } from '../analysis/unresolved-outages.ts'
 import { watchOf, type TimeWindow } from '../analysis/watch.ts'
 import { stallsOf } from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
@@ -36,8 +37,18 @@ export interface StallFacts {
   }
 }
 
-export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): Check {
+export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayServe }: StallFacts): OutageCheck {
   const { thing } = writes
+  const closedIn = (view: ScenarioView): TimeWindow[] =>
+    (nobodyMayServe?.(view).surely ?? []).map(time => ('began' in time ? { from: time.began, to: ended(time) } : time))
+  const outagesIn: OutageCheck['outagesIn'] = view => {
+    const stalls = stallsOf(view, writes, [...closedIn(view), ...plannedOutagesOf(view)])
+    const stream = endpoints && writeStream(view, endpoints, writes)
+    return [
+      ...writeOutagesOf(stalls, { seenBy: `writing ${thing}s`, limit: writeLimitName(view) }),
+      ...(stream ? partialOutagesIn(view, stream, partialLimitName(view, stream)) : []),
+    ]
+  }
   return {
     name: storedId('check', 'write-stall-within-limit'),
     title: 'Write stall duration',
@@ -47,14 +58,15 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
     statement,
     bounds: ['writeStallMs'],
     needs: ['workload'],
-    tolerances: [faultedNode, lostBackend, noMajority, plannedOutage, presenterPause],
+    tolerances: [briefFault, faultedNode, lostBackend, noMajority, plannedOutage, presenterPause],
     applies: view => limitOf(view, 'writeStallMs') !== undefined && attemptsOf(view, writes).length > 0,
+    outagesIn,
     judge(view) {
       const limit = writeLimitName(view)
       const appliedLimit = limitOf(view, limit)
       if (!appliedLimit) return unknown(missingLimit(limit))
-      const { surely, inDoubt } = nobodyMayServe?.(view) ?? { surely: [], inDoubt: [] }
-      const closed = surely.map(time => ('began' in time ? { from: time.began, to: ended(time) } : time))
+      const inDoubt = nobodyMayServe?.(view).inDoubt ?? []
+      const closed = closedIn(view)
       const planned = plannedOutagesOf(view)
       const { stalls, load, acknowledged } = stallsOf(view, writes, [...closed, ...planned])
       const endsInStall = ({ to }: TimeWindow): boolean => stalls.some(({ from }) => from === to)
@@ -85,7 +97,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
           }
         })
       const tooLong = overLimit.filter(({ isBadLuck }) => !isBadLuck)
-      return conclude({
+      const findings: Findings = {
         tolerated: [
           overLimit.length > tooLong.length && faultedNode,
           misrouted.length > 0 && lostBackend,
@@ -135,7 +147,8 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
             worst.to,
           )
         },
-      })
+      }
+      return conclude(withUnresolved(view, outagesIn(view), findings))
     },
   }
 }

@@ -47,6 +47,17 @@ export const plannedOutage: Tolerance = {
   reason: 'The plan stops the service on purpose, and decides for how long.',
 }
 
+/** Most clusters notice a lost node within this time. */
+export const briefFaultMs = 30_000
+
+export const briefFault: Tolerance = {
+  name: 'brief-fault',
+  allows:
+    `an outage until the heal of a fault that is shorter than ${sayMs(briefFaultMs)} or the stated time to notice ` +
+    'it; after a kill, a stop or a power loss only if the disruption is `overlapping`',
+  reason: 'A cluster may wait out a short freeze or partition instead of failing over. The outage limit still applies.',
+}
+
 export const faultedNode: Tolerance = {
   name: 'faulted-node',
   allows:

@@ -167,9 +167,9 @@ test.each([
 })
 
 test.each([
-  [{}, {}, 'about 6 min, of which 70 s'],
-  [{ outageMs: 2_700_000 }, {}, 'about 6 min, of which 70 s'],
-  [{}, { strict: true }, 'about 10 min, of which 5 min'],
+  [{}, {}, 'about 6 min, of which 2 min'],
+  [{ outageMs: 2_700_000 }, {}, 'about 6 min, of which 2 min'],
+  [{}, { strict: true }, 'about 15 min, of which 10 min'],
 ])('the plan ends with its total time: %o, %o', async (bounds, options, total) => {
   const scenario = scenarios.find(({ id, system }) => id === 'any/ten-failovers' && system === pair.system)!
   const target = { ...pair, twin: true, promises: ['no-automatic-failback'], bounds }

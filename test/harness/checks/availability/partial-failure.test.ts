@@ -59,7 +59,7 @@ test.each<[string, Served, failing: string[]]>([
   [
     'it is refused now and then until that heal',
     { ...briefly, writes: [{ from: 10, to: 26, every: 5, refused: true }] },
-    [writes],
+    [writes, `${stall}: unknown`],
   ],
   [
     'a slow client meets it seldom, while the probe keeps failing',
@@ -76,7 +76,11 @@ test.each<[string, Served, failing: string[]]>([
   ['a backend is dead from the start', { requests: [{ ...third(0, 110), error: 'refused' }] }, [reads]],
   ['connections are refused twice during one outage', { requests: [...blips, { from: 15, to: 35, status: 503 }] }, []],
   ['requests are served between those', { requests: [...blips, { from: 15, to: 30, status: 503 }] }, [reads]],
-  ['a balancer never drops it', { requests: [third(10, 60)], writes: [third(10, 60)] }, [reads, writes]],
+  [
+    'a balancer never drops it',
+    { requests: [third(10, 60)], writes: [third(10, 60)] },
+    [reads, writes, `${outage}: unknown`, `${stall}: unknown`],
+  ],
   [
     'a lost packet does not extend the outage',
     {
@@ -113,7 +117,7 @@ test.each<[string, Served, failing: string[]]>([
 ])('%s', (_, served, failing) => {
   const verdicts = judgeScenario(viewOf(served), [reads, writes, outage, stall, recovery, load])
   expect(verdicts.flatMap(({ check, verdict }) => (verdict === 'pass' ? [] : `${check}: ${verdict}`))).toEqual(
-    failing.map(check => `${check}: fail`),
+    failing.map(check => (check.includes(':') ? check : `${check}: fail`)),
   )
 })
 

@@ -5,6 +5,7 @@ import { judgeScenario } from '../../../../harness/systems/checks.ts'
 import { verdictOn, viewOf, type Served } from '../served.ts'
 
 const failover = { from: 10, to: 15 }
+const frozen = [{ effect: 'frozen', node: 'n1', from: 10, to: 60 } as const]
 const limits = { outageMs: 10_000 }
 const after = (...more: NonNullable<Served['requests']>): Served => ({ requests: [failover, ...more] })
 const twoLost = ['n1', 'n2'].map(node => ({ effect: 'off' as const, node, from: 10, to: 40 }))
@@ -50,8 +51,8 @@ test.each<[tolerance: string, check: string, inside: Served, outside: Served]>([
   [
     'presenter-pause',
     'outage-shorter-than-bound',
-    { limits, requests: [{ from: 10, to: 61 }], more: pause(17, 59) },
-    { limits, requests: [{ from: 10, to: 61 }], more: pause(19, 59) },
+    { limits, faults: frozen, requests: [{ from: 10, to: 61 }], more: pause(17, 59) },
+    { limits, faults: frozen, requests: [{ from: 10, to: 61 }], more: pause(19, 59) },
   ],
   [
     'late-during-audits',

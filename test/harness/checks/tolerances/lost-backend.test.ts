@@ -23,7 +23,7 @@ function judge(troubles: Trouble[], more: Served = {}) {
 test.each<[string, Trouble[], Served, failing: string[]]>([
   ['Kubernetes drops the lost pod', [third], {}, []],
   ['it does so too late', [third], { limits: { outageMs: 20_000 } }, [outage, stall]],
-  ['it never does', [{ ...third, to: 60 }], {}, [reads, writes]],
+  ['it never does', [{ ...third, to: 60 }], { limits: { outageMs: 40_000 } }, [reads, outage, writes, stall]],
   ['for a while, no request succeeds', [third, { from: 20, to: 25 }], {}, [gap, reads, write, stall]],
   ['a healthy member fails too', [{ ...third, share: 0.6 }], {}, [gap, reads, write]],
   ['all members fail briefly', [{ from: 10, to: 11.4, error: 'refused' }], {}, [reads, write]],

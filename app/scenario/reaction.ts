@@ -1,0 +1,153 @@
+// Reads from a running scenario's history how far the cluster has got in reacting to the faults in force.
+import type { Check, ScenarioView } from '../../harness/check.ts'
+import { couldHaveServed, lastingFaultsOf } from '../../harness/checks/analysis/ability-to-serve.ts'
+import { evidenceOf, lacks, memoized } from '../../harness/checks/analysis/evidence.ts'
+import { ended, unheard, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
+import { operationsOf } from '../../harness/checks/analysis/ledger.ts'
+import { isDown } from '../../harness/checks/analysis/losses.ts'
+import { minoritiesOf } from '../../harness/checks/analysis/minorities.ts'
+import { healthOf, phaseAt, timelineOf, type Episode } from '../../harness/checks/analysis/phases.ts'
+import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
+import { confirmedBad } from '../../harness/checks/analysis/samples.ts'
+import { isServedNormally } from '../../harness/checks/analysis/served.ts'
+import { isUnresolved, type ClientOutage, type OutageCheck } from '../../harness/checks/analysis/unresolved-outages.ts'
+import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
+import { checksOf } from '../../harness/systems/checks.ts'
+import { directionCheck } from '../../harness/systems/generic/replication/direction.ts'
+import { awaitsStandbys } from '../../harness/systems/generic/replication/standbys-follow-the-primary.ts'
+import { afterFailoverMs, removesPrimary, type Harm } from '../catalogue/waits.ts'
+
+/** A wait outlasts its limit by this much, so that the samples prove that the limit was missed. */
+const proofMs = 10_000
+
+export function harmsInForce(view: ScenarioView): (FaultTimeline & Harm)[] {
+  return lastingFaultsOf(view)
+    .filter(fault => ended(fault) === Infinity)
+    .map(fault => ({ ...fault, hitsPrimary: primariesAt(view, fault.began).includes(fault.node) }))
+}
+
+/** The checks of the assertions that have passed since the last fault event. */
+export function assertedSinceFault(view: ScenarioView): string[] {
+  const { faults, steps } = evidenceOf(view)
+  const since = faults.at(-1)?.t ?? Infinity
+  return steps.flatMap(({ t, outcome, check = [] }) => (outcome === 'pass' && t > since ? check : []))
+}
+
+/** Whether the scenario has waited for service during the faults in force, and has got it. */
+export function wasServed(view: ScenarioView): boolean {
+  return assertedSinceFault(view).includes(storedId('check', 'outage-within-limit'))
+}
+
+/** Whether the primary is lost, and the other nodes are enough to replace it. */
+export function canFailOver(view: ScenarioView): boolean {
+  const harms = harmsInForce(view)
+  return removesPrimary(harms) && couldHaveServed(view, { from: harms[0]?.began ?? Infinity, to: Infinity })
+}
+
+export function hasFailedOver(view: ScenarioView): boolean {
+  return phaseAt(view, Infinity).name === 'failed-over'
+}
+
+/** Whether a node without a fault is primary. */
+export function hasIntactPrimary(view: ScenarioView): boolean {
+  const harmed = harmsInForce(view).map(({ node }) => node)
+  return primariesAt(view, Infinity).some(primary => !harmed.includes(primary))
+}
+
+/** Whether the only primary is partitioned or without quorum, and the cluster has yet to react. */
+export function isUnnoticed(view: ScenarioView): boolean {
+  const episode = timelineOf(view).episodes.at(-1)
+  if (!episode) return false
+  const [primary, ...others] = primariesLeft(view, episode)
+  if (others.length > 0) return false
+  const isPrimary = ({ node }: { node: string }): boolean => node === primary
+  const mustStepDown =
+    !lacks(view, 'majority') && minoritiesOf(view).some(({ to, nodes }) => to === Infinity && nodes.some(isPrimary))
+  return mustStepDown || (episode.faults.filter(unheard).some(isPrimary) && !hasComplained(view, episode))
+}
+
+/** The outages that the cluster could end and has not. One that `isOverdue` has missed its limit. */
+export function unresolvedOutages(view: ScenarioView): (ClientOutage & { check: string; isOverdue: boolean })[] {
+  return outagesOf(view)
+    .filter(outage => isUnresolved(view, outage))
+    .map(outage => ({ ...outage, isOverdue: isOverdue(view, outage.limit, outage.from) }))
+}
+
+/** Whether the scenario has seen a shared endpoint answer again, but its outage is not over: too much still fails. */
+export function isPartlyServed(view: ScenarioView): boolean {
+  const since = evidenceOf(view).faults.at(-1)?.t ?? Infinity
+  const { requests = [] } = healthOf(view)
+  const done = operationsOf(view).filter(({ invoked, completed }) => invoked > since && completed < Infinity)
+  const successes = [
+    done.map(({ error }) => error === undefined),
+    ...requests.map(samples => samples.flatMap(({ t, why }) => (t > since ? why === undefined : []))),
+  ]
+  const hasRelapsed = successes.some(all => all.lastIndexOf(false) > all.indexOf(true))
+  return wasServed(view) && requests.length > 0 && hasRelapsed && !isServedNormally(view)
+}
+
+/** Whether a standby has yet to follow the new primary, and still has time for that. */
+export function areStandbysDue(view: ScenarioView): boolean {
+  const isJudged = judgingChecks(view).some(({ name }) => name === directionCheck)
+  return isJudged && awaitsStandbys(view) && !isOverdue(view, 'convergenceMs', phaseAt(view, Infinity).from)
+}
+
+/** How long ago the cluster last reacted: by a demotion, a failover or the end of an outage. Infinity if never. */
+export function sinceReactionMs(view: ScenarioView): number {
+  const began = harmsInForce(view).at(-1)?.began ?? Infinity
+  const demotions = primariesAt(view, began).flatMap(
+    node => confirmedBad(healthOf(view).primaries.get(node) ?? []).find(({ to }) => to > began)?.from ?? [],
+  )
+  // A service may be restarted in place, and clients may notice a failover before the status probes do.
+  const outages = outagesOf(view).filter(({ from, to, isOpen }) => !isOpen && to - Math.max(from, began) > settlesMs)
+  const served = hasFailedOver(view) ? [phaseAt(view, Infinity).from] : outages.map(({ to }) => to)
+  return evidenceOf(view).last - Math.max(...demotions, ...served)
+}
+
+/** Whether the checks have all their evidence of a failover, and no faulted node runs that could still interfere. */
+export function isFailoverComplete(view: ScenarioView): boolean {
+  const { episode } = phaseAt(view, Infinity)
+  if (!episode || !hasFailedOver(view) || sinceReactionMs(view) < afterFailoverMs) return false
+  const isHalted = ({ node, effect }: FaultTimeline): boolean =>
+    isDown(effect) || effect === 'stopped' || episode.fencings.some(one => one.node === node && one.on === Infinity)
+  const reported = judgingChecks(view).find(({ name }) => name === storedId('check', 'lost-nodes-reported'))
+  return (
+    harmsInForce(view).every(isHalted) &&
+    hasSteppedDown(view, episode) &&
+    // A stopped node is the negative control of the health check.
+    (episode.faults.every(({ effect }) => effect !== 'stopped') || hasComplained(view, episode)) &&
+    reported?.unwatched?.(view) === undefined &&
+    isServedNormally(view)
+  )
+}
+
+/** Whether the former primary is off, was fenced, or has said that it is not primary. Silence proves nothing. */
+function hasSteppedDown(view: ScenarioView, episode: Episode): boolean {
+  const former = primariesAt(view, episode.requested)
+  const remaining = primariesLeft(view, episode)
+  return former.length > 0 && remaining.length === 1 && !remaining.some(primary => former.includes(primary))
+}
+
+function primariesLeft(view: ScenarioView, { faults, fencings }: Episode): string[] {
+  const down = [...faults.filter(fault => fault.effect === 'off' && ended(fault) === Infinity), ...fencings]
+  return primariesAt(view, Infinity).filter(primary => !down.some(({ node }) => node === primary))
+}
+
+function hasComplained(view: ScenarioView, { requested }: Episode): boolean {
+  return [...healthOf(view).nodes.values()].some(own => confirmedBad(own).some(({ to }) => to > requested))
+}
+
+const outagesOf = memoized((view): (ClientOutage & { check: string })[] =>
+  judgingChecks(view)
+    .filter((check): check is OutageCheck => 'outagesIn' in check)
+    .flatMap(check => check.outagesIn(view).map(outage => ({ ...outage, check: check.name }))),
+)
+
+function isOverdue(view: ScenarioView, limit: string, since: number): boolean {
+  return evidenceOf(view).last - since > (view.bounds[limit] ?? 0) + proofMs
+}
+
+function judgingChecks(view: ScenarioView): Check[] {
+  return checksOf(view).filter(({ name }) => view.begin?.promises?.includes(name))
+}

@@ -1,0 +1,148 @@
+// Haywire's heal is not the cluster's recovery. This finds the outages that a cluster could have ended and did not: the
+// runner waits for them, and no check passes one that lasted until a heal.
+import type { Check, ScenarioView } from '../../check.ts'
+import { sayObserver } from '../../presentation.ts'
+import { limitName } from '../../target/limit-names.ts'
+import { sayMs } from '../../time/duration.ts'
+import { briefFault, settlesMs } from '../tolerances/outages.ts'
+import { couldHaveServed, lastingFaultsOf, wasBrief } from './ability-to-serve.ts'
+import type { EndpointAnalysis } from './availability.ts'
+import { isNormalIn, partialOutagesOf } from './disturbances.ts'
+import { evidenceOf } from './evidence.ts'
+import { ended, healBegan, named, type FaultTimeline } from './faults.ts'
+import { finding, violation, type Finding, type Findings } from './findings.ts'
+import { atTime, isStated } from './say.ts'
+import { probeStreams, type Stream } from './streams.ts'
+import { usualGapMs } from './surfaces.ts'
+import type { TimeWindow } from './watch.ts'
+import { longestPauseMs, outagesAmong, type Stalls } from './write-stalls.ts'
+
+/** A time in which all clients of one kind, or a share of them, were not served. */
+export interface ClientOutage extends TimeWindow {
+  /** `the HTTP probe of vip`, `writing records` */
+  seenBy: string
+  /** the name of the limit that applies */
+  limit: string
+  /** the service may have been back this long before `to` */
+  errorMs: number
+  /** the history does not show its end yet */
+  isOpen: boolean
+}
+
+/** A check for whose outages the runner keeps a fault in force. */
+export interface OutageCheck extends Check {
+  outagesIn(view: ScenarioView): ClientOutage[]
+}
+
+export function readOutagesOf(view: ScenarioView, endpoints: EndpointAnalysis, limit: string): ClientOutage[] {
+  const openEnds = endpoints.silencesOf(view).flatMap(({ open, failed, before }) => (open && failed ? before : []))
+  const total = endpoints.servicesOf(view).flatMap(({ name, affects, readings, interruptions }) => {
+    const isKept = affects === 'kept connections'
+    const seen = interruptions
+      .filter(({ countedFrom }) => countedFrom === undefined)
+      .map(({ from, to, errorMs }) => ({ from, to, errorMs: isKept ? 0 : errorMs, isOpen: openEnds.includes(to) }))
+    const all = [...seen, ...(isKept ? unanswered(view, readings) : [])]
+    return all.map(one => ({ ...one, seenBy: sayObserver(name), limit }))
+  })
+  const shared = probeStreams(view, endpoints).filter(({ node }) => node === undefined)
+  return [...total, ...shared.flatMap(stream => partialOutagesIn(view, stream, limit))]
+}
+
+export function writeOutagesOf(stalls: Stalls, head: Pick<ClientOutage, 'seenBy' | 'limit'>): ClientOutage[] {
+  return outagesAmong(stalls)
+    .filter(({ afterClosed }) => !afterClosed)
+    .map(({ from, to }) => ({
+      ...head,
+      from: from + longestPauseMs(stalls),
+      to,
+      errorMs: stalls.usualMs,
+      isOpen: to === stalls.load.at(-1)?.to && to !== stalls.acknowledged.at(-1),
+    }))
+}
+
+/** A partial outage ends only when attempts have succeeded for a while. */
+export function partialOutagesIn(view: ScenarioView, stream: Stream, limit: string): ClientOutage[] {
+  return partialOutagesOf(view, stream).map(({ from, to, runs }) => {
+    // A timeout is recorded later than the successes that began after it.
+    const lagMs = runs.flatMap(({ attempts }) => attempts).reduce((most, { t, end }) => Math.max(most, end - t), 0)
+    const isOpen = !isNormalIn(stream, { from: to, to: evidenceOf(view).last - lagMs })
+    return { from, to: to + settlesMs, seenBy: stream.name, limit, errorMs: 0, isOpen }
+  })
+}
+
+/** Whether a running scenario still has this outage, although the cluster could end it. */
+export function isUnresolved(view: ScenarioView, { from, isOpen }: ClientOutage): boolean {
+  return isOpen && couldHaveServed(view, { from, to: Infinity })
+}
+
+/** Adds to a check's findings the outages that only a heal ended. Within its limit, such an outage proves nothing. */
+export function withUnresolved(view: ScenarioView, outages: ClientOutage[], findings: Findings): Findings {
+  const { brief = [], unresolved = [] } = Object.groupBy(endedByHeals(view, outages), ({ fault, healed }) =>
+    wasBrief(view, fault, healed) ? 'brief' : 'unresolved',
+  )
+  const overdue = unresolved.find(({ from, healed, limit }) => healed - from > (view.bounds[limit] ?? Infinity))
+  const missed = overdue && findings.broken.find(({ missedLimit }) => missedLimit && overlap(missedLimit, overdue))
+  // A scenario that ends early heals at once, and passes no check anyway.
+  const cutShort = view.end?.error === undefined ? unresolved.slice(0, 1) : []
+  return {
+    ...findings,
+    tolerated: [...(findings.tolerated ?? []), brief.length > 0 && briefFault],
+    broken: findings.broken.map(one => (overdue && one === missed ? neverRecovered(view, one, overdue) : one)),
+    missing: [...findings.missing, ...cutShort.map(healedTooEarly)],
+  }
+}
+
+/** A request that hangs is recorded only when it times out, so silence since the last fault may be an outage. */
+function unanswered(view: ScenarioView, readings: { t: number }[]): Omit<ClientOutage, 'seenBy' | 'limit'>[] {
+  const { faults, last } = evidenceOf(view)
+  const from = faults.at(-1)?.t ?? -Infinity
+  const isSilent = (readings.at(-1)?.t ?? Infinity) < from && last - from < 2 * usualGapMs.kept
+  return isSilent ? [{ from, to: last, errorMs: 0, isOpen: true }] : []
+}
+
+interface HealedOutage extends ClientOutage {
+  fault: FaultTimeline
+  /** when the fault's heal began */
+  healed: number
+}
+
+function endedByHeals(view: ScenarioView, outages: ClientOutage[]): HealedOutage[] {
+  return lastingFaultsOf(view)
+    .filter(fault => !fault.cutShort && ended(fault) < Infinity)
+    .flatMap(fault => outages.map(outage => ({ ...outage, fault, healed: healBegan(fault) })))
+    .filter(one => beganBeforeHeal(one) && lastedUntilHeal(view, one))
+    .filter(({ from, healed }) => couldHaveServed(view, { from, to: healed }))
+}
+
+/** A fault that is healed at once, such as a restart, is one action. The heal of a killed service starts it, though. */
+function beganBeforeHeal({ from, healed, fault: { fault, phases } }: HealedOutage): boolean {
+  const { proven = Infinity } = phases
+  return Math.max(from, proven) + settlesMs < healed || (fault === 'kill-service' && from < proven + settlesMs)
+}
+
+/** An assertion may see the service return, and the heal begin, between two attempts of a probe. */
+function lastedUntilHeal(view: ScenarioView, { to, errorMs, healed }: HealedOutage): boolean {
+  const inDoubt = (t: number): boolean => to - errorMs <= t && t <= healed
+  return to >= healed && !evidenceOf(view).steps.some(({ t, outcome }) => outcome === 'pass' && inDoubt(t))
+}
+
+function overlap(one: TimeWindow, other: TimeWindow): boolean {
+  return one.from < other.to && other.from < one.to
+}
+
+function neverRecovered(view: ScenarioView, missed: Finding, { limit }: HealedOutage): Finding {
+  const { expected = '', observed = '' } = missed.parts ?? {}
+  const advice = isStated(view, limit) ? '' : ` (set \`limits.${limitName(limit)}\` to wait a shorter or longer time)`
+  const explained = `${observed}; the cluster did not recover by itself before Haywire healed the fault${advice}`
+  return { ...missed, ...violation(expected, explained, ...missed.at) }
+}
+
+function healedTooEarly({ seenBy, from, fault, healed }: HealedOutage): Finding {
+  return finding(
+    `it is unknown whether the cluster recovers by itself: ${seenBy} had been failing for ` +
+      `${sayMs(Math.max(0, healed - from))} when Haywire healed ${named(fault)} ${atTime(healed)}. Keep the fault ` +
+      'until clients are served, or state that the outage is expected (`service: may-stop` or `plannedOutage`)',
+    from,
+    healed,
+  )
+}

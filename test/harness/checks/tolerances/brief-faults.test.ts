@@ -1,0 +1,57 @@
+// An outage that lasts until the heal passes only if the cluster lacked the nodes or the time to end it.
+import { expect, test } from 'vitest'
+import type { ScenarioView } from '../../../../harness/check.ts'
+import type { Effect } from '../../../../harness/history/history.ts'
+import { storedId } from '../../../../harness/history/stored-ids.ts'
+import { judgeScenario } from '../../../../harness/systems/checks.ts'
+import { viewOf } from '../served.ts'
+import { begun, outcome } from './outcome.ts'
+
+const checks = [storedId('check', 'outage-within-limit'), storedId('check', 'write-stall-within-limit')]
+const kill = { fault: 'kill-service' }
+
+/** Clients fail from the fault until `lag` seconds after its heal. */
+function down(effect: Effect, seconds: number, { fault = 'other', nodes = ['n1'], every = 1, lag = 1 } = {}) {
+  const to = 10 + seconds
+  const view = viewOf({
+    scenario: storedId('scenario', 'any/primary-services-killed'),
+    faults: nodes.map(node => ({ effect, node, from: 10, to })),
+    requests: [{ from: 10, to: to + lag, every, error: 'ECONNREFUSED' }],
+    writes: [{ from: 10, to: to + lag, every, refused: true }],
+    until: to + 20,
+  })
+  return { ...view, events: view.events.map(event => (event.type === 'fault' ? { ...event, fault } : event)) }
+}
+
+function overlapping(view: ScenarioView) {
+  return begun(view, { ...view.begin, faultsMayOverlap: true })
+}
+
+function withoutFailover(view: ScenarioView) {
+  view.run!.target.notApplicable = { [storedId('check', 'primary-takes-over')]: 'An operator promotes the standby' }
+  return view
+}
+
+test.for<[string, ScenarioView, string[]]>([
+  ['a freeze of 29 s', down('frozen', 29), ['pass', 'brief-fault']],
+  ['a freeze of 30 s', down('frozen', 30), ['unknown']],
+  ['a short power loss', down('off', 10), ['unknown']],
+  ['a short power loss among overlapping faults', overlapping(down('off', 10)), ['pass', 'brief-fault']],
+  ['a long one', overlapping(down('off', 31)), ['unknown']],
+  ['a killed service that is started at once', down('hurt', 2, kill), ['unknown']],
+  ['a killed service that the cluster restarts', down('hurt', 40, { ...kill, lag: -1 }), ['pass']],
+  ['a killed service that keeps getting requests', down('hurt', 40, { ...kill, every: 3 }), ['unknown']],
+  ['services that are killed on a majority', down('hurt', 40, { ...kill, nodes: ['n1', 'n2'] }), ['unknown']],
+  ['services that hang on a majority', down('hurt', 40, { nodes: ['n1', 'n2'] }), ['pass']],
+  ['a cluster without automatic failover', withoutFailover(down('hurt', 40, kill)), ['pass']],
+])('%s', ([, view, expected]) => {
+  expect(judgeScenario(view, checks).map(outcome)).toEqual([expected, expected])
+})
+
+test.for([
+  [40, 'unknown', 'state that the outage is expected (`service: may-stop` or `plannedOutage`)'],
+  [610, 'fail', 'did not recover by itself before Haywire healed the fault (set `limits.outage` to wait'],
+] as const)('after %i s without a limit, the result is %s and says what to do', ([seconds, verdict, advice]) => {
+  const [outage] = judgeScenario(down('hurt', seconds, kill), checks)
+  expect(outage).toMatchObject({ verdict, why: expect.stringContaining(advice) })
+})

@@ -1,0 +1,54 @@
+// A fault lasts until the cluster has ended the outage by itself, and has been watched from the failover on.
+import { expect, test } from 'vitest'
+import { plainCase, plainTiming, type Case } from './case.ts'
+import { simulate } from './simulate.ts'
+
+const [powerLoss, killed] = ['any/primary-power-loss', 'any/primary-services-killed']
+const limits = { recoveryWatch: 5000 }
+
+/** With the time for which each fault was kept after its failover, rounded to 10 s. */
+async function run(scenarios: string[], { failoverMs = 10_000, ...changes }: Partial<Case> & { failoverMs?: number }) {
+  const timing = { ...plainTiming, failoverMs }
+  const { events, results } = await simulate(plainCase('', { scenarios, timing, limits, ...changes }))
+  const faults = events.filter(event => event.type === 'fault')
+  const watched = faults
+    .filter(({ phase, effect }) => phase === 'requested' && effect !== 'unharmed')
+    .map(({ id, t }) => faults.find(one => one.id === id && one.phase === 'healed')!.t - t - failoverMs)
+    .map(ms => Math.round(Math.abs(ms) / 10_000) * 10)
+  return { watched, results }
+}
+
+test.for<[string, string[], Parameters<typeof run>[1], number[]]>([
+  // The model's probe takes 20 s for the requests that show normal service.
+  ['in full once for each kind', [powerLoss, 'plans/power-loss', 'any/kernel-crash'], {}, [30, 20, 30]],
+  ['in full once without any hold', ['any/repeated-power-loss'], { topology: 'pair' }, [30, 0]],
+  ['always in full with --strict', [powerLoss, 'plans/power-loss'], { strict: true }, [30, 30]],
+  [
+    'always in full beside a minority',
+    ['any/primary-partitioned', 'plans/partition'],
+    { failoverMs: 45_000 },
+    [30, 30],
+  ],
+  ['after a failover of 5 minutes', [killed], { failoverMs: 300_000 }, [30]],
+])('the degraded cluster is watched %s', async ([, scenarios, changes, expected]) => {
+  const { watched, results } = await run(scenarios, changes)
+  expect(watched).toEqual(expected)
+  expect(results.filter(({ verdict }) => verdict !== 'pass')).toEqual([])
+})
+
+test.for<[string, string, Partial<Case>]>([
+  [
+    'outage-within-limit',
+    killed,
+    { limits: { outage: 60_000 }, defect: { kind: 'never-fails-over', phase: 'failing-over', afterMs: 0 } },
+  ],
+  [
+    'standbys-follow-the-primary',
+    powerLoss,
+    { limits: { convergence: 50_000 }, defect: { kind: 'standby-follows-nobody', phase: 'degraded', afterMs: 0 } },
+  ],
+])('a fault is kept until %s has failed', async ([check, scenario, changes]) => {
+  const { watched, results } = await run([scenario], changes)
+  expect(watched).toEqual([60])
+  expect(results[0]?.checks).toContainEqual(expect.objectContaining({ name: check, outcome: 'fail' }))
+})
