@@ -1,6 +1,7 @@
 // Runs one scenario through its stages: steady, fault, observe, heal, settle, judge. Whatever happens, all faults are
 // healed, the evidence is fetched and the checks are judged.
 import { scenariosOf, type ScenarioView } from '../../harness/check.ts'
+import { writeLimitName } from '../../harness/checks/analysis/client-outages.ts'
 import type { NamedVerdict } from '../../harness/checks/judge.ts'
 import { hostOverloadIn } from '../../harness/checks/tolerances/overloaded-host.ts'
 import { endOfHistory, readHistory, type LimitValues } from '../../harness/history/history.ts'
@@ -175,13 +176,14 @@ async function heal(running: Running): Promise<Healed> {
 }
 
 async function settle(healed: Healed): Promise<void> {
-  const { scenario, session, story, clients, limits, problems, unhealed, isDecided } = healed
+  const { scenario, session, story, clients, live, limits, problems, unhealed, fetching, isDecided } = healed
   if (unhealed.length > 0 || scenario.destroys === 'for good' || isDecided) return
   story.stage('settle')
   await problems.attempt('settle', () => watchRecovery(healed))
   if (problems.hasEndedEarly) return
   // The clients are still running: stopping them at the last heal would cut a write stall short of its limit.
-  const waiting = { stallMs: limits.writeStallMs, signal: session.interrupted }
+  const waiting = { stallMs: limits[writeLimitName(live.read())], signal: session.interrupted }
+  using _ = fetching.stopClock()
   await problems.attempt('writing', () => clients.acknowledgedAgain(waiting))
 }
 
