@@ -111,7 +111,11 @@ describe('service-clock-is-right', () => {
       [clock(1, 0, primary), clock(169, 9000, primary), clock(171, 0, primary)],
       ['pass', 'clock-sync-after-boot'],
     ],
-    ['a node that is never seen right after its boot', [clock(1, 0, primary), clock(60, 9000, primary)], ['unknown']],
+    [
+      'a node that is never seen right after its boot',
+      [clock(1, 0, primary), clock(60, 9000, primary)],
+      ['unknown', 'clock-sync-after-boot'],
+    ],
     ['a node 121 s after its boot', [clock(1, 0, primary), clock(171, 9000, primary)], ['fail']],
     ['a node that did not boot', [clock(1, 0, secondary), clock(55, 9000, secondary)], ['fail']],
     ['no date after the fault', [clock(1, 0)], ['unknown']],
