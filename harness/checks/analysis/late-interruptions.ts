@@ -21,38 +21,45 @@ export function isLongAfterFailover(view: ScenarioView, stream: Stream, t: numbe
   const { name, from: failedOver, episode } = phaseAt(view, t)
   if (name !== 'failed-over' || !episode || t <= failedOver + noticeMs) return false
   const faulted = faultedNodesIn(view, { from: t, to: t })
-  if (faulted.some(node => node === stream.node) || isReacting(view, stream, t, faulted)) return false
+  if (faulted.some(node => node === stream.node)) return false
   if (hasYetToFollow(view, stream, { from: failedOver, to: t - stableMs }, faulted)) return false
+  const isNear = ({ from, to }: TimeWindow): boolean => from - settlesMs <= t && t <= to + noticeMs
+  if (faultsAndPromotions(view, stream).some(isNear)) return false
+  if (stream.node !== undefined && isServedElsewhere(view, stream, t, faulted)) return true
   const hasRoleMoved = primariesAt(view, t).some(node => !primariesAt(view, episode.requested).includes(node))
-  if (stream.node !== undefined) return hasRoleMoved || isServedElsewhere(view, stream, t, faulted)
-  // These clients may have been using the faulted node until now.
-  return hasRoleMoved && stream.kind !== 'kept' && !stream.picksNodes
+  const mayUseFaultedNode = stream.node === undefined && (stream.kind === 'kept' || stream.picksNodes)
+  return hasRoleMoved && !mayUseFaultedNode && !reactionsOf(view, faulted).some(isNear)
 }
 
-/** Whether a fault, a heal, another node's role or a faulted node's health changed at about this time. */
-function isReacting(view: ScenarioView, stream: Stream, t: number, faulted: string[]): boolean {
+/** When a fault began or ended, and when another node than the stream's became primary. */
+function faultsAndPromotions(view: ScenarioView, stream: Stream): TimeWindow[] {
+  const faults = faultsAndFencingsOf(view).flatMap(fault => [
+    { from: fault.began, to: fault.phases.proven ?? ended(fault) },
+    { from: healBegan(fault), to: returnedAt(fault) },
+  ])
+  const roles = [...healthOf(view).primaries].flatMap(([node, own]) => (node === stream.node ? [] : changesIn(own)))
+  return [...faults, ...roles.filter(({ state }) => state === 'good')]
+}
+
+/** When the role or the health of one of these nodes changed. */
+function reactionsOf(view: ScenarioView, faulted: string[]): TimeWindow[] {
   const { nodes, primaries } = healthOf(view)
-  const changes = [
-    ...faultsAndFencingsOf(view).flatMap(fault => [
-      { from: fault.began, to: fault.phases.proven ?? ended(fault) },
-      { from: healBegan(fault), to: returnedAt(fault) },
-    ]),
-    ...[...primaries].flatMap(([node, roles]) => (node === stream.node ? [] : changesIn(roles))),
+  return faulted.flatMap(node => [
+    ...changesIn(primaries.get(node) ?? []),
     // When Haywire finds a node unreachable depends on its own timeouts, not on the cluster.
-    ...faulted.flatMap(node => changesIn(nodes.get(node)?.filter(({ timedOut }) => !timedOut) ?? [])),
-  ]
-  return changes.some(({ from, to }) => from - settlesMs <= t && t <= to + noticeMs)
+    ...changesIn(nodes.get(node)?.filter(({ timedOut }) => !timedOut) ?? []),
+  ])
 }
 
 /** The times between two confirmed states that differ. The last sample before a long gap says nothing about its end. */
-function changesIn(samples: Sample[]): TimeWindow[] {
+function changesIn(samples: Sample[]): (TimeWindow & Pick<Sample, 'state'>)[] {
   const runs = [...runsOf(samples, 'good'), ...runsOf(samples, 'bad')]
     .filter(run => run.samples.length > 1)
     .sort((a, b) => a.from - b.from)
   return runs.flatMap(({ from, samples: [{ state }] }, index) => {
     const previous = runs[index - 1]
     if (!previous || previous.samples[0].state === state) return []
-    return { from: from - previous.to > noticeMs ? from : previous.to, to: from }
+    return { from: from - previous.to > noticeMs ? from : previous.to, to: from, state }
   })
 }
 

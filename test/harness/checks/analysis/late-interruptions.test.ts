@@ -20,6 +20,7 @@ const n1From30 = (change: object) =>
 const givesUp = n1From30({ value: { holds: false, whole: false } })
 const unreachable = n1From30({ value: undefined, error: 'unreachable' })
 const refuses = (from: number, node?: string) => [{ from, to: from + 5, node, error: 'refused' }]
+const atVip = { eachNode: undefined, requests: refuses(40) }
 
 test.each<[string, string, Served]>([
   ['a standby restarts within 15 s of the takeover', 'pass', { requests: refuses(29, 'n3'), more: takeover }],
@@ -27,15 +28,12 @@ test.each<[string, string, Served]>([
   ['it restarts later to follow the new primary', 'pass', { requests: refuses(40, 'n3'), more: followsAt(45) }],
   ['it restarts long after it has followed', 'fail', { requests: refuses(40, 'n3'), more: followsAt(20) }],
   ['it restarts as the role moves again', 'pass', { requests: refuses(40, 'n3'), more: failback }],
-  ['it restarts as the faulted node gives up', 'pass', { requests: refuses(40, 'n3'), more: givesUp }],
-  ['it restarts as Haywire gives up on that node', 'fail', { requests: refuses(40, 'n3'), more: unreachable }],
+  ['it restarts as the faulted node gives up', 'fail', { requests: refuses(40, 'n3'), more: givesUp }],
+  ['a VIP fails as the faulted node gives up', 'pass', { ...atVip, more: givesUp }],
+  ['it fails as Haywire finds that node unreachable', 'fail', { ...atVip, more: unreachable }],
   ['no role moves, and all nodes notice the loss late', 'pass', { requests: refuses(40) }],
   ['no role moves, and one node refuses late', 'fail', { requests: refuses(40, 'n3') }],
-  [
-    'a VIP moves without a gap, and fails later',
-    'fail',
-    { eachNode: undefined, requests: refuses(40), more: takeover },
-  ],
+  ['a VIP moves without a gap, and fails later', 'fail', { ...atVip, more: takeover }],
 ])('%s: %s', (_, verdict, served) => {
   expect(verdictOn('no-read-refused-in-service', { eachNode: true, ...served }).verdict).toBe(verdict)
 })
