@@ -5,6 +5,9 @@ import { baselines, casesOf, kinds, mistakesIn } from './generated/cases.ts'
 import { generousLimits, withLimits } from './generated/settings.ts'
 import { judged, numRuns } from './recording.ts'
 
+/** The model cluster also varies a defect's node, phase and length, and the nightly tier judges all of these cases. */
+const casesOfEachKind = process.env.HAYWIRE_MUTATION_RUNS ? numRuns : 1
+
 const all = Array.from(kinds, ([name, mutations]) => ({ name, mutations, expected: mutations[0]!.expected }))
 
 test.each(baselines)('$name passes', ({ history }) => {
@@ -14,7 +17,7 @@ test.each(baselines)('$name passes', ({ history }) => {
 // The time grows with the number of cases.
 describe('a recording', { timeout: 0 }, () => {
   test.each(all)('$expected with $name', ({ mutations }) => {
-    const mistakes = casesOf(mutations).take(numRuns).map(mistakesIn).toArray()
+    const mistakes = casesOf(mutations).take(casesOfEachKind).map(mistakesIn).toArray()
     expect(mistakes.length, 'cases that fit a recording').toBeGreaterThan(0)
     expect(mistakes.flat()).toEqual([])
   })
