@@ -35,7 +35,7 @@ export class Tally {
 
   lines(): string[] {
     return [
-      `Seeds: ${this.seeds} (${this.#count('skipped')} skipped). Runs, with repeats under stricter terms: ${this.#runs}`,
+      `Seeds: ${this.seeds} (${this.#count('skipped')} skipped). Runs, including stricter repeats: ${this.#runs}`,
       `Wrong verdicts: ${this.wrong}`,
       `Inconclusive without a defect: ${this.#share('inconclusive', this.#correct)}`,
       `Inconclusive with a defect: ${this.#share('inconclusive', this.#defective)}`,

@@ -13,7 +13,10 @@ import { runCommandIn, type Exit } from './commands.ts'
 import { replace } from './replace.ts'
 import type { World } from './world.ts'
 
-/** What one look at the running scenario costs for each of its events. The runner looks less often as that grows. */
+/**
+ * What one look at the running scenario costs for each of its events. The runner looks less often as that grows. The
+ * figure is high on purpose: it stands for a slow host with more probes, and keeps long waits cheap.
+ */
 const lookMsPerEvent = 0.04
 
 export function modelHost(world: World, seed: number): Disposable {
