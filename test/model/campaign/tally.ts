@@ -40,6 +40,7 @@ export class Tally {
       `Inconclusive without a defect: ${this.#share('inconclusive', this.#correct)}`,
       `Inconclusive with a defect: ${this.#share('inconclusive', this.#defective)}`,
       `Defects that did not occur: ${this.#share('defect-did-not-occur', this.#defective)}`,
+      `Defects that Haywire does not claim to find: ${this.#share('not-claimed', this.#defective)}`,
       `Runs a minute on one core: ${Math.round((60_000 * this.#runs) / this.#cpuMs)}`,
       `Peak memory of a process: ${Math.round(this.#memoryMb)} MB`,
     ]

@@ -21,6 +21,8 @@ export function phaseOf(membership: Membership): Phase {
   if (nodes.every(({ harms }) => harms.length === 0))
     return isServing && nodes.every(node => node.hasJoined && node.restartsAt === undefined) ? 'recovered' : 'rejoining'
   if (isServing) return 'degraded'
-  const hasStopped = membership.candidates.length === 0 && !nodes.some(node => membership.isPrimary(node))
+  // The time without quorum ends when the heal that restores it begins (docs/guides/quorum-and-fencing.md).
+  const hasStopped =
+    membership.candidates.length === 0 && !nodes.some(node => node.isBooting || membership.isPrimary(node))
   return hasStopped ? 'no-quorum' : 'failing-over'
 }

@@ -9,6 +9,8 @@ export interface Opportunity {
   episode: Episode
   node: ModelNode
   from: number
+  /** The primary had a fault, and kept its role. */
+  isLeaderHarmed: boolean
   /** How long the symptom showed while Haywire's clients ran. Undefined if it never began. */
   shownMs?: number
 }
@@ -48,8 +50,9 @@ export class PlantedDefect {
     const subjects = defects[kind].on(membership, episode)
     if (this.#current?.episode === episode && subjects.includes(this.#current.node)) return this.#current
     const node = subjects[choice % subjects.length]
-    if (!node || this.opportunities.at(-1)?.episode === episode) return undefined
-    const opportunity = { episode, node, from: membership.now }
+    const last = this.opportunities.at(-1)
+    if (!node || (last?.episode === episode && last.shownMs !== undefined)) return undefined
+    const opportunity = { episode, node, from: membership.now, isLeaderHarmed: episode.harmed.has(membership.leader) }
     this.opportunities.push(opportunity)
     return opportunity
   }

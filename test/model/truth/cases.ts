@@ -82,7 +82,7 @@ function correctCase(drawn: Choices, fits: (scenario: string, topology: Topology
   const demotionMs = Math.min(failoverMs / 2, hasLimits ? Infinity : 20_000)
   const slackMs = 3000 + 8 * noise.statusMs
   const limits = {
-    outage: failoverMs + slackMs,
+    outage: failoverMs + slackMs + (hasTrait(scenario, 'cold-start') ? bootMs : 0),
     demotion: demotionMs + slackMs,
     convergence: bootMs + Math.max(rejoinMs, noise.restartsToRejoin ? 8000 : 0) + slackMs,
   }
@@ -130,7 +130,7 @@ function defectIn(
   const isInOneTurn = turn !== undefined && given.scenarios.some(id => hasTrait(id, 'repeats'))
   const defect = { kind, phase, node, afterMs: 0, ...(isInOneTurn && { turn }) }
   if (shape === 'stuck') return defect
-  const [neededMs, firstMs] = [confirmationMs(kind, given), earliestMs(kind, given)]
+  const [neededMs, firstMs] = [confirmationMs(kind, given), earliestMs(defect, given)]
   const length = extraMs < Infinity && shape !== 'event' && shape !== 'share' && { lengthMs: neededMs + extraMs }
   if (shape === 'outage' || shape === 'convergence') return { ...defect, ...length }
   const roomMs = Math.max(0, fullWatchMs - firstMs - Math.max(neededMs, 5000))

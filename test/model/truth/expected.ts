@@ -34,6 +34,7 @@ function promisedWatchMs(
 ): number {
   // Haywire's repair is not the cluster's recovery.
   if (promises[kind].shape === 'outage') return Infinity
+  if (phase === 'no-quorum') return fullWatchMs
   if (phase === 'degraded') {
     const isFirstOfKind = episodes.find(({ firstHarm }) => firstHarm === episode.firstHarm) === episode
     return hasTrait(scenarios[episode.scenario] ?? '', 'hold') && (strict || isFirstOfKind) ? fullWatchMs : -1

@@ -1,6 +1,6 @@
 // Where the manual promises to find each defect, how long it must show for that, and which checks may report it.
 import type { Case } from '../case.ts'
-import type { DefectKind } from '../cluster/defects.ts'
+import type { Defect, DefectKind } from '../cluster/defects.ts'
 import type { Phase } from '../cluster/episode.ts'
 import type { Topology } from '../cluster/topology.ts'
 import type { Trait } from './scenarios.ts'
@@ -118,9 +118,11 @@ export function confirmationMs(kind: DefectKind, given: Case): number {
 }
 
 /** Before this time in its phase, a defect cannot be told from a slower failover or recovery. */
-export function earliestMs(kind: DefectKind, given: Case): number {
+export function earliestMs({ kind, phase }: Pick<Defect, 'kind' | 'phase'>, given: Case): number {
   if (['loses-a-write', 'corrupts-a-write', 'second-primary', 'fails-back'].includes(kind)) return 0
   if (promises[kind].shape === 'share') return 0
-  // The tolerance `restart-to-rejoin` lasts for 15 s. Otherwise, a state counts once it has been seen for 5 s.
-  return (kind === 'relapse' ? 15_000 : 5000) + 2 * samplePeriodMs(given)
+  // A node may restart within 15 s of its return (docs/concepts.md) or of the failover (docs/clusters/endpoints.md).
+  const mayBeRestart = kind === 'relapse' || (kind === 'bystander-stops-serving' && phase === 'degraded')
+  // Otherwise, a state counts once it has been seen for 5 s.
+  return (mayBeRestart ? 16_000 : 5000) + 2 * samplePeriodMs(given)
 }

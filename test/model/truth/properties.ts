@@ -9,23 +9,35 @@ import { simulate, type Simulated } from '../simulate.ts'
 import { cases, drawing } from './cases.ts'
 import { truthOf } from './expected.ts'
 import { promises } from './promises.ts'
+import { whyUnclaimed } from './unclaimed.ts'
 
 export interface Finding {
-  outcome: 'right' | 'wrong' | 'inconclusive' | 'skipped' | 'defect-did-not-occur'
+  outcome: 'right' | 'wrong' | 'inconclusive' | 'skipped' | 'defect-did-not-occur' | 'not-claimed'
   why: string
-  /** 2 if a failure was repeated under stricter terms */
+  /** more than 1 if a failure was repeated under stricter terms */
   runs: number
 }
 
 type Conclusion = Omit<Finding, 'runs'>
 
-/** By default, a quarter of the failures are repeated. */
-export async function examine(given: Case, { repeatsFailure = given.seed % 4 === 1 } = {}): Promise<Finding> {
+const stricter = {
+  strict: (given: Case): Case => ({ ...given, strict: true }),
+  'tighter-limits'(given: Case): Case {
+    const { outage = 600_000, convergence = 600_000 } = given.limits
+    return { ...given, limits: { ...given.limits, outage: outage - 1000, convergence: convergence - 1000 } }
+  },
+}
+
+type Terms = keyof typeof stricter
+
+/** A run that fails is repeated under each of the stricter `terms`. */
+export async function examine(given: Case, terms: Terms[] = usualTerms(given)): Promise<Finding> {
   const run = await simulate(given)
-  const first = leftovers(run) ?? interruption(given, run) ?? comparedWithTruth(given, run)
-  if (first.outcome !== 'right' || run.verdict !== 'fail' || !repeatsFailure) return { ...first, runs: 1 }
-  const again = await simulate(stricter(given))
-  return { ...(passed(again) ? wrong(`it passes under stricter terms, but ${said(run)}`) : first), runs: 2 }
+  let conclusion = leftovers(run) ?? interruption(given, run) ?? comparedWithTruth(given, run)
+  const repeats = conclusion.outcome === 'right' && run.verdict === 'fail' ? terms : []
+  for (const name of repeats)
+    if (passed(await simulate(stricter[name](given)))) conclusion = wrong(`pass with ${name}, otherwise ${said(run)}`)
+  return { ...conclusion, runs: 1 + repeats.length }
 }
 
 /** Describes the simplest variant of the seed's case that still gets a wrong verdict. */
@@ -43,6 +55,12 @@ export async function shrink(seed: number): Promise<string> {
     if (smallest === undefined) throw error
     return `Seed ${seed}: ${smallest}\nRerun: npm run model -- --seed ${seed}`
   }
+}
+
+/** Only a quarter of the failures are repeated, to leave time for more cases. */
+function usualTerms({ seed, strict }: Case): Terms[] {
+  if (seed % 8 < 6) return []
+  return seed % 8 === 6 && !strict ? ['strict'] : ['tighter-limits']
 }
 
 function leftovers({ cluster, leftByRunner, verdict }: Simulated): Conclusion | undefined {
@@ -64,18 +82,13 @@ function comparedWithTruth(given: Case, run: Simulated): Conclusion {
   if (!passed(run) && run.verdict === 'inconclusive') return { outcome: 'inconclusive', why }
   if (!defect || truth === 'correct')
     return passed(run) ? { outcome: defect ? 'defect-did-not-occur' : 'right', why } : wrong(why)
+  const unclaimed = passed(run) && whyUnclaimed(defect, given, run)
+  if (unclaimed) return { outcome: 'not-claimed', why: `${why}; ${unclaimed}` }
   const fits = checksWith('fail', run).some(({ name }) => promises[defect.kind].checks.includes(name))
   return run.verdict === 'fail' && fits ? { outcome: 'right', why } : wrong(why)
 }
 
-/** Adds `--strict`, or tightens the limits. */
-function stricter(given: Case): Case {
-  if (!given.strict && given.seed % 8 < 4) return { ...given, strict: true }
-  const { outage = 600_000, convergence = 600_000 } = given.limits
-  return { ...given, limits: { ...given.limits, outage: outage - 1000, convergence: convergence - 1000 } }
-}
-
-/** `--strict` makes a run inconclusive for any check that the model has no commands for. That must hide no pass. */
+/** `--strict` makes a run inconclusive if a limit is missing. That must not hide a scenario's pass. */
 function passed({ verdict, results }: Simulated): boolean {
   return verdict !== 'fail' && results.every(result => result.verdict === 'pass' || result.verdict === 'skipped')
 }

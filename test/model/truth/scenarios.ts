@@ -9,9 +9,19 @@ import { topologies, type Topology } from '../cluster/topology.ts'
  * - `bystander`: of three nodes with data, one standby has no fault.
  * - `stays`: clients must notice nothing.
  * - `hold`: the degraded cluster is watched for the full hold.
+ * - `cold-start`: all nodes lose power, so the outage includes their boot.
  * - `repeats`: there is more than one fault and recovery.
  */
-export type Trait = 'failover' | 'return' | 'partition' | 'minority' | 'bystander' | 'stays' | 'hold' | 'repeats'
+export type Trait =
+  | 'failover'
+  | 'return'
+  | 'partition'
+  | 'minority'
+  | 'bystander'
+  | 'stays'
+  | 'hold'
+  | 'cold-start'
+  | 'repeats'
 
 interface Outline {
   traits: Trait[]
@@ -30,7 +40,7 @@ const outlines: Record<string, Outline> = {
   'any/bond-lost': { traits: ['partition', 'bystander'] },
   'any/boot-while-partitioned': { traits: [...failover, 'partition'], on: withQuorum },
   'any/clock-jump': { traits: ['hold', 'bystander', 'repeats'] },
-  'any/cluster-power-loss': { traits: ['return'] },
+  'any/cluster-power-loss': { traits: ['return', 'cold-start'] },
   'any/custom-faults': { traits: ['hold', 'bystander'] },
   'any/disk-full': { traits: failover },
   'any/disk-latency': { traits: ['hold', 'bystander'] },
@@ -68,7 +78,7 @@ const outlines: Record<string, Outline> = {
   'plans/power-loss': { traits: [...failover, 'hold'] },
   'plans/partition': { traits: [...failover, 'partition', 'hold'] },
   'plans/maintenance': { traits: [...failover, 'repeats'], on: withStandby },
-  'plans/planned-outage': { traits: ['return'] },
+  'plans/planned-outage': { traits: ['return', 'cold-start'] },
 }
 
 export const scenarioIds = Object.keys(outlines)

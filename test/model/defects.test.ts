@@ -1,0 +1,29 @@
+// Each defect of the model fails by a check that is about it, and stricter terms do not make it pass.
+import { expect, test } from 'vitest'
+import { plainCase } from './case.ts'
+import { defects } from './cluster/defects.ts'
+import { knownCases } from './truth/known-cases.ts'
+import { examine } from './truth/properties.ts'
+import { examineFirst } from './truth/sample.ts'
+
+const fails = { outcome: 'right', why: expect.stringContaining('): fail (') }
+
+test.each(Object.keys(defects))('the defect %s fails', async kind => {
+  // Without limits, Haywire waits ten minutes for a cluster that is stuck.
+  expect(await examineFirst(({ defect, limits }) => defect?.kind === kind && 'outage' in limits)).toMatchObject(fails)
+})
+
+test.each(Object.entries(knownCases))('the run fails if %s', async (_, given) => {
+  expect(await examine(given, [])).toMatchObject(fails)
+})
+
+test.each(['second-outage', 'second-primary'] as const)(
+  'neither --strict nor tighter limits let a %s pass',
+  async kind => {
+    const given = plainCase('any/primary-isolated', {
+      limits: { outage: 30_000, convergence: 30_000 },
+      defect: { kind, phase: 'degraded', afterMs: 15_000, lengthMs: 8000 },
+    })
+    expect(await examine(given, ['strict', 'tighter-limits'])).toMatchObject({ ...fails, runs: 3 })
+  },
+)
