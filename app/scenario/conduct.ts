@@ -14,7 +14,14 @@ import { Timing } from '../catalogue/timing.ts'
 import { announce } from './announce.ts'
 import { Baseline } from './baseline.ts'
 import { equip, type Equipment } from './equipment.ts'
-import { becomesSteady, noteAbsentLogs, readInPeace, resultIfNotStarted, setUpClients } from './may-begin.ts'
+import {
+  becomesSteady,
+  interruptedEarly,
+  noteAbsentLogs,
+  readInPeace,
+  resultIfNotStarted,
+  setUpClients,
+} from './may-begin.ts'
 import { scenarioResultOf } from './outcome.ts'
 import { connectOwnSteps, type OwnSteps } from './own-steps.ts'
 import { Packets } from './packets.ts'
@@ -40,7 +47,10 @@ export async function conduct(
   const refused = await resultIfNotStarted(scenario, session)
   if (refused) return refused
   await using cleanup = new AsyncDisposableStack()
-  const begun = await begin(await equip({ scenario, session, timing, cleanup }))
+  const begun = await begin(await equip({ scenario, session, timing, cleanup })).catch((error: unknown) => {
+    if (!session.interrupted.aborted) throw error
+    return interruptedEarly(scenario)
+  })
   if ('verdict' in begun) return begun
   const running = await startObserving(begun)
   endOnFailure(running)

@@ -38,7 +38,7 @@ export async function resultIfNotStarted(
         'it needs a person, and nobody attends (run it in a terminal, or with --dashboard)',
       ),
     )
-  if (interrupted.aborted) return notBegun(scenario, 'interrupted', 'interrupted before it began')
+  if (interrupted.aborted) return interruptedEarly(scenario)
   if (stoppedBy) return { ...notBegun(scenario, 'unfit', stoppedBy.why), ...stoppedBy }
   const state = journal.read()
   const { made: left, leases } = state
@@ -78,7 +78,7 @@ export async function becomesSteady(
   // A cluster that is still forming cannot answer. If it stays unhealthy, a precondition may name the cause.
   const unmet = (await system.unmetPreconditions?.(access, browser, signal)) ?? []
   if (unmet.length === 0) return unhealthy
-  if (interrupted.aborted) return unhealthy ?? notBegun(scenario, 'interrupted', 'interrupted before it began')
+  if (interrupted.aborted) return unhealthy ?? interruptedEarly(scenario)
   const why = [...unmet, ...(unhealthy ? [unhealthy.why] : [])].join('\n')
   session.stoppedBy = { why, clusterInDoubt: true, ...(unhealthy?.spoiled && { spoiled: unhealthy.spoiled }) }
   return { ...notBegun(scenario, 'unfit', why), ...session.stoppedBy }
@@ -188,6 +188,10 @@ async function resultIfUntrusted(
   session.calibrated ??= await session.system.calibrate?.(session.access, signal)
   const why = session.calibrated?.problems.join('\n')
   return why ? { ...notBegun(scenario, 'unfit', why), clusterInDoubt: true } : undefined
+}
+
+export function interruptedEarly(scenario: Scenario): ScenarioResult {
+  return notBegun(scenario, 'interrupted', 'interrupted before it began')
 }
 
 function notBegun(scenario: Scenario, verdict: ScenarioResult['verdict'], why: string): ScenarioResult {
