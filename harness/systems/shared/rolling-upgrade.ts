@@ -61,7 +61,9 @@ export class OwnUpgrades implements Upgrades {
     story.stage('fault')
     const lease = await cluster.inject(another, { for: oneNode })
     story.stage('observe')
-    await this.#driver.expectServed(cluster.nodes)
+    // In an active-active cluster each node that is named must serve, but this one has until it must be healthy.
+    const isSpared = 'activeActive' in cluster.target && cluster.target.activeActive && cluster.dataNodes.length > 1
+    await this.#driver.expectServed(cluster.nodes.filter(({ name }) => !isSpared || name !== node.name))
     await lease.heal()
     await this.#driver.expectHealthy()
     const { former } = lease.fault.parameters as typeof another.parameters
