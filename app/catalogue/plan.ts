@@ -131,7 +131,7 @@ function lineOf({
     case 'heal':
       return `  ${does.padEnd(8)}on ${node}: ${title}`
     case 'hold':
-      return `  hold    ${timed('for', forMs)}${until ? ' from the failover on, and until clients are served' : ''}`
+      return `  hold    ${timed('for', forMs)}${until ? ' after any failover (less if repeated), and until clients are served' : ''}`
     case 'watch':
       return `  do      ${title}${timed(', until it has been healthy for', forMs)}`
   }

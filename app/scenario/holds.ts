@@ -14,7 +14,7 @@ import type { Target } from '../../harness/target/target.ts'
 import { either, stopClocks } from '../../harness/time/deadline.ts'
 import { longestMs, milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
-import { fullHoldMs, hasOneRole, HeldFaults } from '../catalogue/waits.ts'
+import { fullHoldMs, hasOneRole, HeldFaults, takesNodeAway } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
 import {
   areStandbysDue,
@@ -27,6 +27,7 @@ import {
   isPartlyServed,
   isUnnoticed,
   sinceReactionMs,
+  sinceServedMs,
   unresolvedOutages,
   wasServed,
 } from './reaction.ts'
@@ -105,17 +106,20 @@ export class Holds {
     const view = live.read()
     if (!leavesTimeToCluster(view, intent, target)) return
     await this.#untilServed(signal)
-    if (intent !== 'failover' && !isUnsettled(view) && (await this.#confirmFailover(signal))) {
-      const lengthMs = fullHoldMs(target)
-      if (intent !== 'brief' && !this.#isRepeat(lengthMs)) await this.#watch(lengthMs, () => false, signal)
-    }
+    await this.#confirmFailover(signal)
+    const lengthMs = fullHoldMs(target)
+    const needsWatch = intent === undefined && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
+    if (needsWatch) await this.#watch(lengthMs, () => false, signal)
     await this.#until(later => !areStandbysDue(later) && !awaitsService(later), signal)
   }
 
-  /** Whether another node has replaced a lost primary. An assertion may see that before the probes do. */
-  async #confirmFailover(signal: AbortSignal): Promise<boolean> {
+  /** An assertion may see the other nodes serve before the probes do. */
+  async #confirmFailover(signal: AbortSignal): Promise<void> {
     const view = this.#parts.live.read()
-    return canFailOver(view) && this.#until(hasFailedOver, signal, wasServed(view) ? confirmationMs : settlesMs)
+    const isExpected =
+      sinceServedMs(view) < confirmationMs && harmsInForce(view).some(({ effect }) => takesNodeAway(effect))
+    if (isExpected || canFailOver(view))
+      await this.#until(hasFailedOver, signal, isExpected ? confirmationMs : settlesMs)
   }
 
   #isRepeat(lengthMs: number): boolean {

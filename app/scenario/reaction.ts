@@ -12,6 +12,7 @@ import { confirmedBad } from '../../harness/checks/analysis/samples.ts'
 import { isServedNormally } from '../../harness/checks/analysis/served.ts'
 import { isUnresolved, type ClientOutage, type OutageCheck } from '../../harness/checks/analysis/unresolved-outages.ts'
 import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
+import type { StepEvent } from '../../harness/history/history.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
 import { checksOf } from '../../harness/systems/checks.ts'
 import { directionCheck } from '../../harness/systems/generic/replication/direction.ts'
@@ -27,16 +28,22 @@ export function harmsInForce(view: ScenarioView): (FaultTimeline & Harm)[] {
     .map(fault => ({ ...fault, hitsPrimary: primariesAt(view, fault.began).includes(fault.node) }))
 }
 
-/** The checks of the assertions that have passed since the last fault event. */
-export function assertedSinceFault(view: ScenarioView): string[] {
+/** The assertions that have passed since the last fault event. */
+export function assertedSinceFault(view: ScenarioView): StepEvent[] {
   const { faults, steps } = evidenceOf(view)
   const since = faults.at(-1)?.t ?? Infinity
-  return steps.flatMap(({ t, outcome, check = [] }) => (outcome === 'pass' && t > since ? check : []))
+  return steps.filter(({ t, outcome }) => outcome === 'pass' && t > since)
 }
 
 /** Whether the scenario has waited for service during the faults in force, and has got it. */
 export function wasServed(view: ScenarioView): boolean {
-  return assertedSinceFault(view).includes(storedId('check', 'outage-within-limit'))
+  return sinceServedMs(view) < Infinity
+}
+
+/** How long ago it first got it; Infinity if it has not. */
+export function sinceServedMs(view: ScenarioView): number {
+  const served = assertedSinceFault(view).find(({ check }) => check === storedId('check', 'outage-within-limit'))
+  return evidenceOf(view).last - (served?.t ?? -Infinity)
 }
 
 /** Whether the primary is lost, and the other nodes are enough to replace it. */

@@ -27,7 +27,7 @@ export interface PreviewStep {
   timeoutMs?: number
   /** when a fault is undone at the latest */
   deadlineMs?: number
-  /** a hold ends early once the failover is complete */
+  /** a hold waits for service, and counts from the failover */
   until?: 'failover'
 }
 
