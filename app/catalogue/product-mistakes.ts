@@ -109,8 +109,8 @@ function misleading({ options, body }: ProductDefinition): string[] {
         .filter(id => listed.includes(stored(id)))
         .map(id => `"${id}" is in both \`checks\` and \`${option}\`. Remove one.`),
     ]),
-    ...plain(exempt)
-      .filter((id, index, all) => all.indexOf(id) < index)
+    ...exempt
+      .filter((id, index) => [...without, ...exempt.slice(0, index)].map(stored).includes(stored(id)))
       .map(id => `"${id}" has two exemptions. Keep one.`),
     ...([...without, ...exempt, ...Object.keys(waived)].includes(everyFaultProvenAndHealed.name)
       ? [`${everyFaultProvenAndHealed.name} always applies, because an unproven fault tests nothing.`]

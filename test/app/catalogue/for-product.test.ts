@@ -132,6 +132,13 @@ test.each([
     "system: 'ssm', checks: [{ name: 'mine', judge() {} }], without: ['mine']",
     '"mine" is in both `checks` and `without`. Remove one.',
   ],
+  ...[
+    "without: ['consistent-status'], exemptions: [",
+    "exemptions: [{ checks: ['consistent-status'], during: 'preparation', why: 'slow' }, ",
+  ].map(first => [
+    `system: 'ssm', ${first}{ checks: ['consistent-status'], during: 'fault', why: 'slow' }]`,
+    '"consistent-status" has two exemptions. Keep one.',
+  ]),
   ...["without: ['every-fault-proven-and-healed']", "waived: { 'every-fault-proven-and-healed': 'slow' }"].map(
     option => [
       `system: 'ssm', ${option}`,
