@@ -1,0 +1,50 @@
+// A correct cluster passes every generic scenario and test plan, and an interrupted run leaves nothing on it.
+import { globSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { plainCase, plainTiming } from './case.ts'
+import { examine } from './truth/properties.ts'
+import { examineFirst } from './truth/sample.ts'
+import { hasTrait, scenarioIds } from './truth/scenarios.ts'
+
+const passes = { outcome: 'right', why: 'a correct cluster: pass', runs: 1 }
+
+test('cases are drawn from every generic scenario and every plan', () => {
+  const files = [
+    ...globSync('any/*.ts', { cwd: join(import.meta.dirname, '../../scenarios') }),
+    ...globSync('plans/*.yaml', { cwd: import.meta.dirname }),
+  ]
+  expect(scenarioIds.toSorted()).toEqual(files.map(file => file.replace(/\.\w+$/, '')).sort())
+})
+
+test.each(scenarioIds)('a correct cluster passes %s', async id => {
+  const finding = await examineFirst(
+    ({ scenarios, defect, interruptAtMs, timing, topology }) =>
+      scenarios.includes(id) &&
+      !defect &&
+      interruptAtMs === undefined &&
+      timing.rejoinMs < 10_000 &&
+      !(topology === 'pair' && hasTrait(id, 'partition')),
+  )
+  expect(finding).toEqual(passes)
+})
+
+test('a partition is inconclusive if the primary rightly keeps its role', async () => {
+  expect(await examine(plainCase('any/primary-partitioned', { topology: 'pair' }))).toMatchObject({
+    outcome: 'inconclusive',
+    why: expect.stringContaining('(demotion-before-takeover: '),
+  })
+})
+
+test('a failover of five minutes passes if no limit is set', async () => {
+  const timing = { ...plainTiming, failoverMs: 300_000 }
+  expect(await examine(plainCase('any/primary-services-killed', { timing }))).toEqual(passes)
+})
+
+test.each([0, 3000, 6000, 9000, 12_000, 20_000, 30_000, 40_000])(
+  'a run that is interrupted soon after %i ms heals everything',
+  async ms => {
+    const finding = await examineFirst(({ interruptAtMs = -1 }) => interruptAtMs >= ms && interruptAtMs < ms + 3000)
+    expect(finding).toEqual({ outcome: 'right', why: 'interrupted and healed', runs: 1 })
+  },
+)
