@@ -1,5 +1,5 @@
 // Replication runs from the current primary to every standby: before the first fault, once the cluster has failed over,
-// and after each heal.
+// and after each heal. impaired-primary.ts has the rule for a fault that causes no failover.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { ended, healBegan, isUnsettled } from '../../../checks/analysis/faults.ts'
@@ -17,6 +17,7 @@ import { upstreamsOf } from '../checks/readings.ts'
 import { usualNoticeMs } from '../limits.ts'
 import { expectedGapMs } from '../sampler/pace.ts'
 import { directionCheck, sayDirection, upstreamProbe, wrongIn } from './direction.ts'
+import { judgeWhileImpaired, standbyReconnects } from './impaired-primary.ts'
 import { amongSurvivors, observationsIn, samplesIn, type Observation } from './observations.ts'
 import { always } from '../../../checks/rules.ts'
 
@@ -37,10 +38,10 @@ export const standbysFollowThePrimary: Check = {
   judges: always,
   required: 'always',
   statement:
-    'Before the first fault and after each failover or recovery, every standby replicates from the current primary, ' +
-    'and the primary from nobody.',
+    'Before the first fault, while the primary is only impaired, and after each failover or recovery, ' +
+    'every standby replicates from the current primary, and the primary from nobody.',
   bounds: ['convergenceMs'],
-  tolerances: [restartToRejoin, noTimeToFollow],
+  tolerances: [restartToRejoin, noTimeToFollow, standbyReconnects],
   needs: ['upstream'],
   optIn: 'upstream',
   applies: () => false,
@@ -69,12 +70,14 @@ export const standbysFollowThePrimary: Check = {
     const right = [baseline, ...heals].flatMap(
       window => observationsIn(view, window).findLast(one => !wrongIn(one)) ?? [],
     )
-    const broken = judged.flatMap(one => one.broken)
+    const impaired = judgeWhileImpaired(view)
+    const broken = [impaired, ...judged].flatMap(one => one.broken)
     return conclude({
       broken: broken.length > 0 ? broken : failedOver.flatMap(phase => lostUpstreams(view, phase, sinceFailover)),
       tolerated: [
         judged.some(({ hasRestarted }) => hasRestarted) && restartToRejoin,
         failovers.some(({ isDue, missing }) => !isDue && missing.length > 0) && noTimeToFollow,
+        impaired.hasReconnected && standbyReconnects,
       ],
       missing: [
         ...upstreamsOf(view).odd,

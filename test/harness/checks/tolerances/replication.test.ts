@@ -33,6 +33,17 @@ test.each([
   expect(applied(judged('standbys-follow-the-primary', {}, ...during, ...around))).toEqual(expected)
 })
 
+test.each([
+  ['one standby for 14 s', 'disk-latency', 34, { b: 'a' }, ['pass', 'standby-reconnects']],
+  ['one standby for 18 s', 'disk-latency', 38, { b: 'a' }, ['fail']],
+  ['both standbys', 'disk-latency', 50, {}, ['pass']],
+  ['one standby', 'impair-links', 50, { b: 'a' }, ['pass']],
+])('the primary loses %s during %s', (_, fault, back, upstreams, expected) => {
+  const all = { b: 'a', c: 'a' }
+  const states = [state(0, 20, 'a', all), state(20, back, 'a', upstreams), state(back, 100, 'a', all)]
+  expect(applied(judged('standbys-follow-the-primary', {}, hit(10, 50, 'a', fault), ...states))).toEqual(expected)
+})
+
 describe('limits.dataLoss', () => {
   const roles = [primary(0, 11, 'a'), primary(15, 100, 'b')]
   const failover = [...roles, hit(10, 40, 'a')]

@@ -1,0 +1,71 @@
+// A primary that is impaired, but keeps its role and one standby, gives no other standby a reason to stop replicating.
+import type { ScenarioView } from '../../../check.ts'
+import { evidenceOf } from '../../../checks/analysis/evidence.ts'
+import { ended, sinceFault, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { faultsAndFencingsOf } from '../../../checks/analysis/fencings.ts'
+import { violation, type Finding } from '../../../checks/analysis/findings.ts'
+import { noticeMs } from '../../../checks/analysis/health.ts'
+import { phaseAt } from '../../../checks/analysis/phases.ts'
+import { primariesAt } from '../../../checks/analysis/primaries-at.ts'
+import { confirmedBad, sampleOf, type Complaint, type SampleRun } from '../../../checks/analysis/samples.ts'
+import { fromTo } from '../../../checks/analysis/say.ts'
+import { displayId } from '../../../history/stored-ids.ts'
+import { sayMs } from '../../../time/duration.ts'
+import type { Tolerance } from '../../../tolerance.ts'
+import { wrongAt } from './direction.ts'
+import { observationsIn, type Observation } from './observations.ts'
+
+export const standbyReconnects: Tolerance = {
+  name: 'standby-reconnects',
+  allows: `a standby that does not replicate for up to ${sayMs(noticeMs)} while the primary is impaired`,
+  reason: 'A slow primary, or a jump of its clock, can make a replication connection time out.',
+}
+
+/** These leave the node's processes running, and its peers able to connect. */
+const impairments = [
+  'bond-link-down',
+  'break-dns',
+  'clock-jump',
+  'disk-latency',
+  'disk-traffic',
+  'limit-memory',
+  'throttle-cpu',
+]
+
+export function judgeWhileImpaired(view: ScenarioView): { broken: Finding[]; hasReconnected: boolean } {
+  const gaps = faultsAndFencingsOf(view)
+    .filter(({ fault }) => impairments.includes(displayId('fault', fault)))
+    .filter(({ node, began }) => primariesAt(view, began).includes(node))
+    .flatMap(fault => gapsDuring(view, fault))
+  const broken = gaps
+    .filter(({ from, to }) => to - from > noticeMs)
+    .map(({ from, to, samples: [{ why }] }) =>
+      violation(
+        'every standby to keep following an impaired primary',
+        `${why}, although another standby follows it (${fromTo(from, to)}, ${sinceFault(view, from)})`,
+        from,
+        to,
+      ),
+    )
+  return { broken, hasReconnected: gaps.length > broken.length }
+}
+
+/** Until the heal, another fault or a change of primary. Standbys that are still rejoining are left out. */
+function gapsDuring(view: ScenarioView, fault: FaultTimeline): SampleRun[] {
+  const others = faultsAndFencingsOf(view).filter(other => other !== fault && ended(other) > fault.began)
+  const to = Math.min(ended(fault), evidenceOf(view).last, ...others.map(({ began }) => began))
+  const seen = observationsIn(view, { from: fault.began, to })
+  // Standbys may let go of the old primary before it steps down.
+  const handover = (seen.find(({ primary }) => primary !== fault.node)?.t ?? Infinity) - noticeMs
+  const term = seen.filter(({ t }) => t < handover)
+  return [...(term[0]?.upstreams.keys() ?? [])]
+    .filter(node => ['healthy', 'recovered'].includes(phaseAt(view, fault.began, node).name))
+    .flatMap(node => confirmedBad(term.map(round => sampleOf(round, complaintAbout(node, round)))))
+}
+
+/** If no standby follows the primary, the fault may be the cause. */
+function complaintAbout(node: string, round: Observation): Complaint {
+  const isFollowed = [...round.upstreams].some(([other, own]) => other !== round.primary && !wrongAt(other, own, round))
+  const upstream = round.upstreams.get(node)
+  return isFollowed && upstream ? wrongAt(node, upstream, round) : undefined
+}
