@@ -39,7 +39,11 @@ export const effectByName = new Map<string, Effect>([
   ['disk-read-only', 'restarted'],
 ])
 
-export const faultsOf = memoized((view): FaultTimeline[] => {
+/** The leases that did something to the cluster. */
+export const faultsOf = memoized(view => leasesOf(view).filter((lease, _, all) => !onlyRecordsVersion(lease, all)))
+
+/** Everything that Haywire has to prove and heal. */
+export const leasesOf = memoized((view): FaultTimeline[] => {
   const faults = new Map<string, FaultTimeline>()
   for (const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore } of evidenceOf(view).faults) {
     const story = faults.get(id) ?? { id, fault, node, effect: effectByName.get(fault) ?? 'hurt', began: t, phases: {} }
@@ -63,6 +67,16 @@ export const faultsOf = memoized((view): FaultTimeline[] => {
   return all.flatMap(fault => [fault, ...onDependents(view, fault)])
 })
 
+/** Such a lease spans a whole rolling upgrade. It acts only at its heal, if the node has not been rolled back by then. */
+function onlyRecordsVersion(lease: FaultTimeline, all: FaultTimeline[]): boolean {
+  if (lease.fault !== storedId('fault', 'restore-version')) return false
+  const [, rollback] = all.filter(
+    ({ node, effect, began }) =>
+      node === lease.node && effect === 'upgraded' && lease.began <= began && began <= ended(lease),
+  )
+  return rollback !== undefined || ended(lease) === Infinity
+}
+
 /** A fault on a device degrades each node that needs the device. All other nodes must not notice it. */
 function onDependents(view: ScenarioView, fault: FaultTimeline): FaultTimeline[] {
   const { dependents } = evidenceOf(view).faults.find(({ id }) => id === fault.id) ?? {}
@@ -83,6 +97,10 @@ export function unheard({ effect }: FaultTimeline): boolean {
 
 export function isKill({ fault }: FaultTimeline): boolean {
   return fault === 'kill-service' || fault === 'kill-process'
+}
+
+export function isKillOrHang(fault: FaultTimeline): boolean {
+  return isKill(fault) || fault.fault === 'pause-process'
 }
 
 export function named({ fault, node, through }: Pick<FaultTimeline, 'fault' | 'node' | 'through'>): string {

@@ -2,7 +2,7 @@
 import type { Check, ScenarioView } from '../../check.ts'
 import type { FaultPhase } from '../../history/history.ts'
 import { evidenceOf } from '../analysis/evidence.ts'
-import { faultsOf, named, type FaultTimeline } from '../analysis/faults.ts'
+import { leasesOf, named, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, violation } from '../analysis/findings.ts'
 import { atTime } from '../analysis/say.ts'
 import { always } from '../rules.ts'
@@ -19,7 +19,7 @@ export const everyFaultProvenAndHealed: Check = {
   bounds: [],
   applies: view => evidenceOf(view).faults.length > 0,
   judge(view) {
-    const faults = faultsOf(view).filter(({ through }) => through === undefined)
+    const faults = leasesOf(view).filter(({ through }) => through === undefined)
     const all = faults.length === 1 ? 'the fault was' : `all ${faults.length} faults were`
     const proofs = faults.map(fault => `${named(fault)} (${said(fault, 'proven')}, ${said(fault, 'proven-healed')})`)
     return conclude({
