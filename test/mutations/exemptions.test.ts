@@ -53,7 +53,7 @@ test.for([
   expect(notPassed(defects.find(one => one.name === defect).mutate(recording, 0.5))).toHaveProperty(check, 'fail')
 })
 
-describe('after a hung service', () => {
+describe('with the exemptions of a degraded cluster', () => {
   const { history, recovered } = recordedAs('any/primary-services-hung', 'generic/patroni-power-loss')
   const [{ failedOver, healed }] = timelineOf(scenariosOf(history)[0]).episodes
   const refusing = span =>
@@ -75,4 +75,19 @@ describe('after a hung service', () => {
     const unhealthy = replacing(history, late, sample => withValue(sample, { whole: false }))
     expect(notPassed(unhealthy)).toHaveProperty('no-sporadic-write-errors', 'unknown')
   })
+})
+
+// In this recording, the role has moved at 13 s, when the former primary is healthy again. The heal comes at 38 s.
+test.for([
+  ['pause-process', 29, 'fail'],
+  ['kill-service', 29, 'fail'],
+  ['kill-service', 22, 'pass'],
+  ['impair-links', 29, 'pass'],
+])('after the failover from %s, writes that are refused from %i s on %s', ([fault, seconds, verdict]) => {
+  const { history } = recordedAs('any/primary-services-hung', 'generic/redis-partition')
+  const span = { from: seconds * 1000, to: (seconds + 5) * 1000 }
+  const writes = succeeded(history, 'write').filter(write => within(span, write))
+  const faults = history.filter(({ type }) => type === 'fault')
+  const edited = replacing(withFailedWrites(history, writes, 'fail'), faults, event => ({ ...event, fault }))
+  expect(notPassed(edited)['no-sporadic-write-errors'] ?? 'pass').toBe(verdict)
 })

@@ -4,7 +4,7 @@ import { sayShare, type Share } from '../../presentation.ts'
 import { isBadLuck, isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { backendsOf } from '../tolerances/lost-backend.ts'
 import { settlesMs } from '../tolerances/outages.ts'
-import { ended, faultsOf, healBegan, isKill } from './faults.ts'
+import { ended, faultsOf, healBegan, isKillOrHang } from './faults.ts'
 import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
 import { tooLate, violation, type Finding } from './findings.ts'
 import { fromTo, type AppliedLimit } from './say.ts'
@@ -50,7 +50,7 @@ export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[
 export function partialOutagesOf(view: ScenarioView, stream: Stream): Disturbance[] {
   const mayDegrade = view.begin?.promises?.includes(storedId('check', 'no-sporadic-read-errors')) === false
   // A dead or hung service is not degraded: it answers nothing, and clients have to be sent elsewhere.
-  const counted = faultsOf(view).filter(fault => !mayDegrade || isKill(fault) || fault.fault === 'pause-process')
+  const counted = faultsOf(view).filter(fault => !mayDegrade || isKillOrHang(fault))
   if (counted.length === 0) return []
   return disturbancesOf(view, stream).filter(one => one.isPartial && counted.some(({ began }) => began === one.faultAt))
 }

@@ -5,12 +5,13 @@ import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { faultedNodesIn, isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { faultedNode, linkFlaps, lost, lostPacket, oneInterruption, packetMs } from '../tolerances/outages.ts'
-import { disturbancesOf, isInFlaps, shareOf } from './disturbances.ts'
+import { disturbancesOf, isInFlaps, shareOf, type Disturbance } from './disturbances.ts'
 import { nodesOf } from './evidence.ts'
-import { sinceFault } from './faults.ts'
+import { faultsOf, isKillOrHang, sinceFault } from './faults.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { latencyOf } from './latency.ts'
 import { phaseAt, timelineOf, windowsOf } from './phases.ts'
+import { whileServiceIsReplaced } from './replaced-services.ts'
 import { fromTo } from './say.ts'
 import { againstBaseline, deadBackendShare, exceeds } from './shares.ts'
 import { during } from './sorted.ts'
@@ -24,8 +25,14 @@ export interface ServiceFindings {
   tolerated: (Tolerance | false)[]
 }
 
-export function judgeService(view: ScenarioView, streams: Stream[]): ServiceFindings {
-  const all = streams.flatMap(stream => [...failuresOf(view, stream), latencyOf(view, stream)])
+export function judgeService(view: ScenarioView, streamsOf: (view: ScenarioView) => Stream[]): ServiceFindings {
+  const whole = view.exempt?.whole
+  const all = [
+    ...streamsOf(view).flatMap(stream => [...failuresOf(view, stream), latencyOf(view, stream)]),
+    ...(whole && faultsOf(whole).some(isKillOrHang)
+      ? streamsOf(whole).flatMap(one => despiteExemption(whole, one))
+      : []),
+  ]
   return {
     broken: all.flatMap(({ broken = [] }) => broken),
     missing: all.flatMap(({ missing = [] }) => missing),
@@ -44,11 +51,30 @@ export function sayPhases(view: ScenarioView, streams: Stream[]): string {
     .join('; ')
 }
 
-function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
+/** A stream's failures before the first fault, the outages that are expected, and all other disturbances. */
+function classified(
+  view: ScenarioView,
+  stream: Stream,
+): { early: FailureRun[]; outages: Disturbance[]; unexpected: Disturbance[] } {
   const disturbances = disturbancesOf(view, stream)
   const outages = [...outagesOfTransitions(view, disturbances), ...whileRequestsFailed(view, stream, disturbances)]
   const early = disturbances.flatMap(({ faultAt, runs }) => (faultAt === -Infinity ? runs : []))
-  const later = disturbances.flatMap(one => (one.faultAt === -Infinity || outages.includes(one) ? [] : one.runs))
+  return { early, outages, unexpected: disturbances.filter(one => one.faultAt > -Infinity && !outages.includes(one)) }
+}
+
+/** After the takeover from a killed or hung service, the same rules apply as after the loss of its node. */
+function despiteExemption(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
+  const { early, unexpected } = classified(view, stream)
+  return whileServiceIsReplaced(view, stream.node).flatMap(window => {
+    const isInside = ({ from }: TimeWindow): boolean => window.from <= from && from < window.to
+    const runs = unexpected.flatMap(one => one.runs).filter(isInside)
+    return compared(view, stream, runs, during(window, stream.attempts).length, early)
+  })
+}
+
+function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
+  const { early, outages, unexpected } = classified(view, stream)
+  const later = unexpected.flatMap(({ runs }) => runs)
   const served = (windows: TimeWindow[]): number =>
     windows.flatMap(one => without(one, outages)).reduce((sum, one) => sum + during(one, stream.attempts).length, 0)
   const [degraded, recovered] = [

@@ -34,7 +34,10 @@ export function noSporadicReadErrors({
     judge(view) {
       if (faultsOf(view).length === 0) return unknown('no fault was injected')
       const probes = probeStreams(view, endpoints)
-      const { broken, missing, tolerated } = judgeService(view, [...probes, ...registerStreams(view, endpoints, 'get')])
+      const { broken, missing, tolerated } = judgeService(view, part => [
+        ...probeStreams(part, endpoints),
+        ...registerStreams(part, endpoints, 'get'),
+      ])
       const requests = probes.filter(({ kind }) => kind === 'http' || kind === 'request')
       return conclude({
         broken,

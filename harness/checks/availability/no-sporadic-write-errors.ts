@@ -2,6 +2,7 @@
 import { unknown, type Check } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
+import { memoized } from '../analysis/evidence.ts'
 import { conclude, finding } from '../analysis/findings.ts'
 import { judgeService, sayPhases } from '../analysis/in-service.ts'
 import { slowerAfterFailover } from '../analysis/latency.ts'
@@ -20,6 +21,9 @@ export interface WritersFacts {
 }
 
 export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }: WritersFacts): Check {
+  const recordsOf = memoized(view =>
+    allWrites.map(writes => writeStream(view, endpoints, writes)).filter(({ attempts }) => attempts.length > 0),
+  )
   return {
     name: storedId('check', 'no-sporadic-write-errors'),
     title: 'No failed writes outside an outage',
@@ -33,13 +37,11 @@ export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }
     // It needs a steady load: a single attempt says nothing about service.
     applies: view => limitOf(view, 'loadPerSecond') !== undefined && attemptsOf(view, allWrites[0]).length > 0,
     judge(view) {
-      const records = allWrites
-        .map(writes => writeStream(view, endpoints, writes))
-        .filter(({ attempts }) => attempts.length > 0)
+      const records = recordsOf(view)
       if (records.length === 0) return unknown('no write was attempted')
       if (records.every(({ attempts }) => attempts.every(hasFailed))) return unknown('no write was acknowledged')
       return conclude({
-        ...judgeService(view, [...records, ...registerStreams(view, endpoints, 'set')]),
+        ...judgeService(view, part => [...recordsOf(part), ...registerStreams(part, endpoints, 'set')]),
         seen: () => finding(`failed writes and median response time: ${sayPhases(view, records)}`),
       })
     },

@@ -35,6 +35,15 @@ export const knownCases: Record<string, Case> = {
     timing: slowRejoin,
     defect: { kind: 'bystander-stops-replicating', phase: 'rejoining', afterMs: 10_000, lengthMs: 50_000 },
   }),
+  'a node relapses between two steps of a rolling upgrade': plainCase('any/upgrade', {
+    defect: { kind: 'relapse', phase: 'recovered', node: 2, turn: 0, afterMs: 18_000, lengthMs: 5000 },
+  }),
+  'a standby follows nobody while the primary has a slow disk': plainCase('any/disk-latency', {
+    defect: { kind: 'standby-follows-nobody', phase: 'degraded', afterMs: 0 },
+  }),
+  'the successor of a hung service stops serving before the heal': plainCase('any/primary-services-hung', {
+    defect: { kind: 'second-outage', phase: 'degraded', afterMs: 8000, lengthMs: 6000 },
+  }),
   'a standby refuses clients long after the failover': plainCase('any/late-rejoin', {
     endpoints: 'per-node',
     defect: { kind: 'bystander-stops-serving', phase: 'degraded', afterMs: 20_000, lengthMs: 15_000 },
