@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../harness/check.ts'
 import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf, isUnsettled } from '../../harness/checks/analysis/faults.ts'
-import { isStated } from '../../harness/checks/analysis/say.ts'
+import { isStated } from '../../harness/checks/analysis/format.ts'
 import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
 import type { Lease } from '../../harness/leases/lease.ts'
 import { message } from '../../harness/message.ts'

@@ -2,7 +2,7 @@
 import type { Check, ScenarioView } from '../../harness/check.ts'
 import { couldHaveServed, lastingFaultsOf } from '../../harness/checks/analysis/ability-to-serve.ts'
 import { evidenceOf, lacks, memoized } from '../../harness/checks/analysis/evidence.ts'
-import { ended, unheard, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
+import { ended, isPartition, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
 import { operationsOf } from '../../harness/checks/analysis/ledger.ts'
 import { isDown } from '../../harness/checks/analysis/losses.ts'
 import { minoritiesOf } from '../../harness/checks/analysis/minorities.ts'
@@ -71,7 +71,7 @@ export function isUnnoticed(view: ScenarioView): boolean {
   const isPrimary = ({ node }: { node: string }): boolean => node === primary
   const mustStepDown =
     !lacks(view, 'majority') && minoritiesOf(view).some(({ to, nodes }) => to === Infinity && nodes.some(isPrimary))
-  return mustStepDown || (episode.faults.filter(unheard).some(isPrimary) && !hasComplained(view, episode))
+  return mustStepDown || (episode.faults.filter(isPartition).some(isPrimary) && !hasComplained(view, episode))
 }
 
 /** The outages that the cluster could end and has not. One that `isOverdue` has missed its limit. */

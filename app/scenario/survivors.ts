@@ -5,13 +5,13 @@ import {
   ended,
   faultsOf,
   isUnsettled,
-  named,
+  describeFault,
   struckAt,
   type FaultTimeline,
 } from '../../harness/checks/analysis/faults.ts'
 import { faultsSurvivedAt, isDown, isLoss } from '../../harness/checks/analysis/losses.ts'
 import { phaseAt } from '../../harness/checks/analysis/phases.ts'
-import { limitOf } from '../../harness/checks/analysis/say.ts'
+import { limitOf } from '../../harness/checks/analysis/format.ts'
 import { unlistedProbe } from '../../harness/checks/data/lists-are-current.ts'
 import { survivorProbe } from '../../harness/checks/availability/survivors-answer.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
@@ -56,7 +56,8 @@ export function afterFailover(view: ScenarioView, system: Pick<System, 'checks'>
 /** Names the faults during which the table was never read, if there are any. Overlapping faults count together. */
 export function unreadFaults(view: ScenarioView): string | undefined {
   const harms = faultsOf(view).filter(({ effect }) => effect !== 'unharmed')
-  const faultsAt = (t: number): string => [...new Set(faultsSurvivedAt(view, t).map(named))].sort().join(' and ')
+  const faultsAt = (t: number): string =>
+    [...new Set(faultsSurvivedAt(view, t).map(describeFault))].sort().join(' and ')
   const read = readingsOf(view, { probe: survivorProbe }, value => value).readings.map(({ t }) => faultsAt(t))
   // A fault that another one joins is only a step towards their overlap.
   const latest = harms.flatMap(fault => harms.findLast(({ began }) => began < ended(fault)) ?? [])

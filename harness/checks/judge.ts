@@ -3,7 +3,7 @@ import { unknown, worst, type Check, type ScenarioView, type Verdict } from '../
 import type { Outcome } from '../history/history.ts'
 import { evidenceOf, lacks } from './analysis/evidence.ts'
 import { explainedBy, explainedByHost, overloadedHost } from './tolerances/overloaded-host.ts'
-import { atTime } from './analysis/say.ts'
+import { atTime } from './analysis/format.ts'
 import { namesInSteps, stepsVerdict } from './analysis/steps.ts'
 import { roundsOf } from './analysis/rounds.ts'
 import { viewOutside } from './analysis/exemptions.ts'
@@ -128,9 +128,9 @@ function doubted(view: ScenarioView, verdict: Verdict): Verdict {
       undecided: 'ended early',
       told: verdict.why,
     }
-  const [odd] = evidenceOf(view).odd
-  return odd
-    ? unknown(`the history has invalid lines: ${odd.why}; by the other lines, ${verdict.why}`, ...odd.at)
+  const [invalid] = evidenceOf(view).odd
+  return invalid
+    ? unknown(`the history has invalid lines: ${invalid.why}; by the other lines, ${verdict.why}`, ...invalid.at)
     : verdict
 }
 

@@ -1,7 +1,7 @@
 // The released tolerance for a faulted node's own endpoint, with the functions that say when it applies.
 import type { ScenarioView } from '../check.ts'
 import type { Tolerance } from '../tolerance.ts'
-import type { EndpointAnalysis, Interruption } from '../checks/analysis/availability.ts'
+import type { EndpointAnalysis, ProbeInterruption } from '../checks/analysis/availability.ts'
 import { evidenceOf } from '../checks/analysis/evidence.ts'
 import { ended, type FaultTimeline } from '../checks/analysis/faults.ts'
 import { faultsAndFencingsOf } from '../checks/analysis/fencings.ts'
@@ -18,7 +18,7 @@ export const othersServe: Tolerance = {
 export function isOfFaultedNodeOnly(
   view: ScenarioView,
   endpoints: EndpointAnalysis,
-  interruption: Interruption,
+  interruption: ProbeInterruption,
   limitMs: number,
 ): boolean {
   const { after, before, open } = interruption
@@ -34,7 +34,7 @@ export function isOfFaultedNodeOnly(
 }
 
 /** The faults on the endpoint's node whose recovery contains the interruption: it ended with a healthy cluster. */
-export function faultsBeforeRejoining(view: ScenarioView, { surface, failed }: Interruption): FaultTimeline[] {
+export function faultsBeforeRejoining(view: ScenarioView, { surface, failed }: ProbeInterruption): FaultTimeline[] {
   if (!failed) return []
   const healthy = timesSeenHealthy(view)
   // The first attempt may have been in flight when the fault began.

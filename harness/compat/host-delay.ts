@@ -1,6 +1,6 @@
 // The test host's delay, as released.
 import type { ScenarioView } from '../check.ts'
-import { aroundMs, crowdLastsMs, sampledLate, waits } from '../checks/tolerances/overloaded-host.ts'
+import { aroundMs, cpuWaitLastsMs, sampledLate, waits } from '../checks/tolerances/overloaded-host.ts'
 
 /** The host's largest delay around these moments, in ms: a late probe or a wait for a CPU. */
 export function delayOfHost(view: ScenarioView, moments: readonly number[]): number {
@@ -12,6 +12,6 @@ export function delayBetween(view: ScenarioView, from: number, to: number): numb
   const samples = [...sampledLate(view).seen, ...waits(view.events)]
   return Math.max(
     0,
-    ...samples.filter(({ t }) => t >= from - aroundMs && t <= to + crowdLastsMs).map(({ lateMs }) => lateMs),
+    ...samples.filter(({ t }) => t >= from - aroundMs && t <= to + cpuWaitLastsMs).map(({ lateMs }) => lateMs),
   )
 }

@@ -31,10 +31,14 @@ export function slowed(view: ScenarioView, endpoints: availability.EndpointAnaly
 export function unasked(
   view: ScenarioView,
   endpoints: availability.EndpointAnalysis,
-  so: Parameters<typeof availability.unasked>[2],
-  spoke: (surface: availability.Surface) => boolean = () => true,
+  so: Parameters<typeof availability.unsampledProbes>[2],
+  spoke: (surface: availability.EndpointProbe) => boolean = () => true,
 ): Finding[] {
-  return availability.unasked(view, { ...endpoints, surfacesOf: () => endpoints.surfacesOf(view).filter(spoke) }, so)
+  return availability.unsampledProbes(
+    view,
+    { ...endpoints, surfacesOf: () => endpoints.surfacesOf(view).filter(spoke) },
+    so,
+  )
 }
 
 export function readOnNode(source: Source, place: Place, access: Access, signal: AbortSignal): Promise<Output> {

@@ -6,10 +6,10 @@ import type { FaultTimeline } from '../checks/analysis/faults.ts'
 import type { Finding } from '../checks/analysis/findings.ts'
 import { skewMs } from '../checks/analysis/joint-faults.ts'
 import { attemptsOf, type Operation } from '../checks/analysis/ledger.ts'
-import { heldBy, recordsOf, spansOf, type RoleSamples, type Span } from '../checks/analysis/roles.ts'
-import type { Interruption } from '../checks/analysis/interruptions.ts'
-import { usualGapMs, type Surface } from '../checks/analysis/surfaces.ts'
-import { missingFrom, recordGapMs } from '../checks/analysis/watch.ts'
+import { roleSamplesOf, recordsOf, spansOf, type RoleSamples, type Span } from '../checks/analysis/roles.ts'
+import type { ProbeInterruption } from '../checks/analysis/interruptions.ts'
+import { usualGapMs, type EndpointProbe } from '../checks/analysis/endpoint-probes.ts'
+import { missingFrom, recordGapMs } from '../checks/analysis/windows.ts'
 import { vip } from '../systems/ssm/checks/endpoints.ts'
 import { gapMs } from '../systems/ssm/checks/readings.ts'
 import { accounts } from '../systems/ssm/workload/writes.ts'
@@ -55,7 +55,7 @@ export function servingServers(view: ScenarioView): { held: RoleSamples; missing
     ...readingsOf(view, { probe: 'own-tcp', node }, readConnected),
   }))
   return {
-    held: heldBy(
+    held: roleSamplesOf(
       new Map(
         // A refusal or a timeout counts as not serving.
         endpoints.map(({ node, readings }) => [
@@ -82,18 +82,18 @@ export function firstFlightsOf(view: ScenarioView): {
 }
 
 export function activeSpans(flights: Map<string, ProbeReading<Flight>[]>): Span[] {
-  return spansOf(heldBy(flights, holds))
+  return spansOf(roleSamplesOf(flights, holds))
 }
 
 export function vipSpans(flights: Map<string, ProbeReading<Flight>[]>): Span[] {
-  return spansOf(heldBy(flights, flight => flight.vip))
+  return spansOf(roleSamplesOf(flights, flight => flight.vip))
 }
 
-export const surfacesOf = (view: ScenarioView): Surface[] => vip.surfacesOf(view)
-export const silencesOf = (view: ScenarioView): Interruption[] => vip.silencesOf(view)
+export const surfacesOf = (view: ScenarioView): EndpointProbe[] => vip.surfacesOf(view)
+export const silencesOf = (view: ScenarioView): ProbeInterruption[] => vip.silencesOf(view)
 export const createsOf = (view: ScenarioView): Operation[] => attemptsOf(view, accounts)
 
-export function faultBehind(faults: FaultTimeline[], { before, failed }: Interruption): FaultTimeline | undefined {
+export function faultBehind(faults: FaultTimeline[], { before, failed }: ProbeInterruption): FaultTimeline | undefined {
   const from = failed?.first ?? before
   return faults.findLast(fault => fault.began <= from + skewMs)
 }

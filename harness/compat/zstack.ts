@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../check.ts'
 import { isRecord, memoized, type ProbeReading } from '../checks/analysis/evidence.ts'
 import type { Finding } from '../checks/analysis/findings.ts'
-import { heldBy, recordsOf, type RoleSamples } from '../checks/analysis/roles.ts'
+import { roleSamplesOf, recordsOf, type RoleSamples } from '../checks/analysis/roles.ts'
 import type { Host } from '../systems/zstack/access/hosts.ts'
 
 export const stateWords: Record<Host['state'], RegExp> = {
@@ -43,8 +43,8 @@ export function copyHolders(view: ScenarioView): { held: RoleSamples; missing: F
   const again = [...records].filter(([, samples]) => samples.some(({ value }) => value && value.copies > 1))
   return {
     held: new Map([
-      ...heldBy(records, ({ copies }) => copies > 0),
-      ...[...heldBy(new Map(again), ({ copies }) => copies > 1)].map(
+      ...roleSamplesOf(records, ({ copies }) => copies > 0),
+      ...[...roleSamplesOf(new Map(again), ({ copies }) => copies > 1)].map(
         ([node, samples]) => [`a second copy on ${node}`, samples] as const,
       ),
     ]),

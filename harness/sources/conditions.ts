@@ -1,5 +1,5 @@
 // Applies the conditions of a source to its output: `expect`, `absent`, `extract`, `number` and `primary`.
-import { listed } from '../checks/analysis/say.ts'
+import { listed } from '../checks/analysis/format.ts'
 import { message } from '../message.ts'
 import type { Purpose } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'

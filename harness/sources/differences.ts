@@ -1,5 +1,5 @@
 // Says how the copies of a value differ.
-import { listed } from '../checks/analysis/say.ts'
+import { listed } from '../checks/analysis/format.ts'
 import { changesBetween } from './synced-lines.ts'
 import { quotedAgainst } from './text.ts'
 

@@ -1,5 +1,5 @@
 // Finds the lines of an output that decide a check, for the evidence and for the words of the report.
-import { listed } from '../checks/analysis/say.ts'
+import { listed } from '../checks/analysis/format.ts'
 import type { Note } from '../scenario/steps/notes.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'

@@ -8,9 +8,9 @@ import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 import { dataNodesIn, lacks, nodesOf } from './evidence.ts'
 import { ended, faultsOf, isKill, isUnsettled, type FaultTimeline } from './faults.ts'
 import { phaseAt, timelineOf } from './phases.ts'
-import { isStated } from './say.ts'
+import { isStated } from './format.ts'
 import { hasMajorityWithout } from './votes.ts'
-import type { TimeWindow } from './watch.ts'
+import type { TimeWindow } from './windows.ts'
 
 /** Once such a fault is proven, it no longer keeps its node from serving. */
 const passingEffects: Effect[] = ['unharmed', 'blips', 'upgraded']

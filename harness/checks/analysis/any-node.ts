@@ -1,6 +1,6 @@
 // Treats the endpoints of all nodes as one service, which is down only while no node serves.
 import type { ObservedInterruption } from './observed-outages.ts'
-import { mergeWindows, type TimeWindow } from './watch.ts'
+import { mergeWindows, type TimeWindow } from './windows.ts'
 
 export interface NodeService {
   interruptions: ObservedInterruption[]
@@ -13,9 +13,9 @@ export function whileNoNodeServed(nodes: NodeService[]): ObservedInterruption[] 
   const all = nodes.flatMap(({ interruptions }) => interruptions)
   const down = nodes.map(({ interruptions, away }) => mergeWindows([...interruptions, ...away]))
   const common = down.reduce(overlaps, [{ from: -Infinity, to: Infinity }])
-  return common.flatMap(stretch => {
-    const parts = all.filter(part => part.from < stretch.to && part.to > stretch.from)
-    return mergeWindows(overlaps([stretch], parts)).map(({ from, to }) => {
+  return common.flatMap(period => {
+    const parts = all.filter(part => part.from < period.to && part.to > period.from)
+    return mergeWindows(overlaps([period], parts)).map(({ from, to }) => {
       const within = parts.filter(part => part.from < to && part.to > from)
       const countedFrom = within.find(part => part.countedFrom !== undefined && part.from >= from)?.countedFrom
       // A presenter's pauses do not count towards an interruption.

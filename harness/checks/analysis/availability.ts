@@ -4,41 +4,41 @@ import type { Tolerance } from '../../tolerance.ts'
 import { whileNoNodeServed } from './any-node.ts'
 import { evidenceOf, memoized, readingsOf } from './evidence.ts'
 import { inMinority, withItsNode, type ExclusionWindow } from '../tolerances/exclusion-windows.ts'
-import { named, type FaultTimeline } from './faults.ts'
+import { describeFault, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import { readConnected } from './answers.ts'
 import { faultsBehind, jointAmong } from './joint-faults.ts'
 import { blockedPings, lateDuringAudits, noMajority, presenterPause } from '../tolerances/outages.ts'
 import { longestOfEach, observedOutagesOf, type Observer } from './observed-outages.ts'
-import { isSlowedByAudits, interruptionsBy, withoutPauses, type Interruption } from './interruptions.ts'
+import { isSlowedByAudits, probeInterruptionsOf, withoutPauses, type ProbeInterruption } from './interruptions.ts'
 import {
   firstFault,
   pingProbes,
   pings,
-  probesAt,
-  surfacesAt,
+  probeNamesAt,
+  endpointProbesOf,
   usualGapMs,
   type EndpointFacts,
-  type Surface,
-} from './surfaces.ts'
-import type { TimeWindow } from './watch.ts'
-import { fromTo } from './say.ts'
+  type EndpointProbe,
+} from './endpoint-probes.ts'
+import type { TimeWindow } from './windows.ts'
+import { fromTo } from './format.ts'
 import { sayMs } from '../../time/duration.ts'
 import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
 
 export { takesEndpointAway } from '../tolerances/exclusion-windows.ts'
 export { skewMs } from './joint-faults.ts'
-export { promptMs, type Interruption } from './interruptions.ts'
-export type { EndpointFacts, Surface } from './surfaces.ts'
+export { promptMs, type ProbeInterruption } from './interruptions.ts'
+export type { EndpointFacts, EndpointProbe } from './endpoint-probes.ts'
 
 /** The analysis of a system's endpoints that all its checks share. */
 export interface EndpointAnalysis {
   doorsIn(view: ScenarioView): EndpointFacts[]
-  surfacesOf(view: ScenarioView): Surface[]
-  /** Every interruption on any surface: failed attempts, and gaps between samples that exceed the surface's `gapMs`. */
-  silencesOf(view: ScenarioView): Interruption[]
-  /** These surfaces, each with the interruptions in which its attempts failed. */
-  observersOf(view: ScenarioView, surfaces: Surface[]): Observer[]
+  surfacesOf(view: ScenarioView): EndpointProbe[]
+  /** Every interruption of any probe: failed attempts, and gaps between samples that exceed the probe's `gapMs`. */
+  silencesOf(view: ScenarioView): ProbeInterruption[]
+  /** These probes, each with the interruptions in which its attempts failed. */
+  observersOf(view: ScenarioView, probes: EndpointProbe[]): Observer[]
   /** What clients see: each floating endpoint, and the endpoints of single nodes taken together. */
   servicesOf(view: ScenarioView): Observer[]
   /** The tolerances that kept a failed attempt out of `silencesOf`. */
@@ -63,20 +63,22 @@ export function analyzeEndpoints(
   closed?: Closed,
   { nodesNeedEachOther = false, usersClients = false } = {},
 ): EndpointAnalysis {
-  const doorsIn = memoized(facts)
-  const surfacesOf = memoized((view): Surface[] => doorsIn(view).flatMap(endpoint => surfacesAt(view, endpoint)))
-  const exclusionsOf = (view: ScenarioView, surface: Surface): ExclusionWindow[] => [
+  const endpointsIn = memoized(facts)
+  const probesOf = memoized((view): EndpointProbe[] =>
+    endpointsIn(view).flatMap(endpoint => endpointProbesOf(view, endpoint)),
+  )
+  const exclusionsOf = (view: ScenarioView, probe: EndpointProbe): ExclusionWindow[] => [
     ...closedPeriods(view, { closed }),
-    ...withItsNode(view, surface),
-    ...(nodesNeedEachOther ? inMinority(view, surface) : []),
+    ...withItsNode(view, probe),
+    ...(nodesNeedEachOther ? inMinority(view, probe) : []),
   ]
-  const judged = memoized((view): { silences: Interruption[]; tolerated: Tolerance[] } => {
-    const tolerated = new Set(arePingsBlocked(view, doorsIn(view), surfacesOf(view)) ? [blockedPings] : [])
-    const interruptions = surfacesOf(view).flatMap(surface => {
-      const exclusions = exclusionsOf(view, surface)
+  const judged = memoized((view): { interruptions: ProbeInterruption[]; tolerated: Tolerance[] } => {
+    const tolerated = new Set(arePingsBlocked(view, endpointsIn(view), probesOf(view)) ? [blockedPings] : [])
+    const interruptions = probesOf(view).flatMap(probe => {
+      const exclusions = exclusionsOf(view, probe)
       for (const { from, to, tolerance } of exclusions)
-        if (surface.readings.some(({ t, end, value }) => !value?.ok && end >= from && t <= to)) tolerated.add(tolerance)
-      return interruptionsBy(view, surface, exclusions).flatMap((interruption): Interruption[] => {
+        if (probe.readings.some(({ t, end, value }) => !value?.ok && end >= from && t <= to)) tolerated.add(tolerance)
+      return probeInterruptionsOf(view, probe, exclusions).flatMap((interruption): ProbeInterruption[] => {
         if (isSlowedByAudits(view, interruption)) {
           tolerated.add(lateDuringAudits)
           return []
@@ -87,31 +89,31 @@ export function analyzeEndpoints(
         return [countedFrom === undefined ? counted : { ...counted, countedFrom }]
       })
     })
-    return { silences: interruptions, tolerated: [...tolerated] }
+    return { interruptions, tolerated: [...tolerated] }
   })
-  const observerOf = (view: ScenarioView, surface: Surface): Observer => ({
-    name: surface.id,
-    readings: surface.readings,
-    interruptions: judged(view).silences.flatMap(({ surface: of, failed, before, ms, errorMs, countedFrom }) =>
-      of === surface && failed
+  const observerOf = (view: ScenarioView, probe: EndpointProbe): Observer => ({
+    name: probe.id,
+    readings: probe.readings,
+    interruptions: judged(view).interruptions.flatMap(({ surface: of, failed, before, ms, errorMs, countedFrom }) =>
+      of === probe && failed
         ? { from: failed.first, to: before, ms, errorMs, ...(countedFrom && { countedFrom }) }
         : [],
     ),
   })
   const servicesOf = memoized((view): Observer[] =>
-    [...Map.groupBy(surfacesOf(view), withoutNode)].flatMap(([name, surfaces]) => {
-      const affects = surfaces[0]?.kind === 'kept' ? ('kept connections' as const) : ('reads' as const)
-      const observers = surfaces.map(one => ({ ...observerOf(view, one), affects, away: exclusionsOf(view, one) }))
-      if (surfaces.every(({ door: endpoint }) => endpoint.node === undefined)) return observers
+    [...Map.groupBy(probesOf(view), withoutNode)].flatMap(([name, probes]) => {
+      const affects = probes[0]?.kind === 'kept' ? ('kept connections' as const) : ('reads' as const)
+      const observers = probes.map(one => ({ ...observerOf(view, one), affects, away: exclusionsOf(view, one) }))
+      if (probes.every(({ door: endpoint }) => endpoint.node === undefined)) return observers
       const readings = observers.flatMap(observer => observer.readings).sort((a, b) => a.t - b.t)
       return { name, affects, readings, interruptions: whileNoNodeServed(observers) }
     }),
   )
   return {
-    doorsIn,
-    surfacesOf,
-    silencesOf: view => judged(view).silences,
-    observersOf: (view, surfaces) => surfaces.map(surface => observerOf(view, surface)),
+    doorsIn: endpointsIn,
+    surfacesOf: probesOf,
+    silencesOf: view => judged(view).interruptions,
+    observersOf: (view, probes) => probes.map(probe => observerOf(view, probe)),
     servicesOf,
     toleratedIn: view => judged(view).tolerated,
     closed,
@@ -128,34 +130,36 @@ export function closedPeriods(view: ScenarioView, { closed }: Pick<EndpointAnaly
   ]
 }
 
-/** Pings were sent, and `surfacesAt` has left them out. */
-function arePingsBlocked(view: ScenarioView, endpoints: EndpointFacts[], surfaces: Surface[]): boolean {
+/** Pings were sent, and `endpointProbesOf` has left them out. */
+function arePingsBlocked(view: ScenarioView, endpoints: EndpointFacts[], probes: EndpointProbe[]): boolean {
   return endpoints
     .flatMap(({ name, pinged }) => (pinged ? pingProbes.map(kind => `${name}-${kind}`) : []))
-    .some(probe => evidenceOf(view).samples.has(probe) && !surfaces.some(surface => surface.probe === probe))
+    .some(probe => evidenceOf(view).samples.has(probe) && !probes.some(endpointProbe => endpointProbe.probe === probe))
 }
 
-function withoutNode({ id, door: { node } }: Surface): string {
+function withoutNode({ id, door: { node } }: EndpointProbe): string {
   return node === undefined ? id : id.replace(` of ${node}`, ' of any node')
 }
 
 /** Whether any endpoint has samples. */
-export function anybodyAsked(view: ScenarioView, { doorsIn }: EndpointAnalysis): boolean {
-  return doorsIn(view).some(endpoint => probesAt(endpoint).some(probe => evidenceOf(view).samples.has(probe)))
+export function hasEndpointSamples(view: ScenarioView, { doorsIn: endpointsIn }: EndpointAnalysis): boolean {
+  return endpointsIn(view).some(endpoint => probeNamesAt(endpoint).some(probe => evidenceOf(view).samples.has(probe)))
 }
 
-/** One finding for each probe without samples. `so` states the consequence. */
-export function unasked(
+/** One finding for each probe without samples. `consequence` says what may have been missed. */
+export function unsampledProbes(
   view: ScenarioView,
   endpoints: EndpointAnalysis,
-  so: (endpoint: EndpointFacts) => string,
+  consequence: (endpoint: EndpointFacts) => string,
 ): Finding[] {
-  const surfaces = endpoints.surfacesOf(view).filter(({ readings }) => readings.length > 0)
+  const probes = endpoints.surfacesOf(view).filter(({ readings }) => readings.length > 0)
   return endpoints.doorsIn(view).flatMap(endpoint =>
-    probesAt(endpoint)
-      .filter(probe => !surfaces.some(surface => surface.door === endpoint && surface.probe === probe))
+    probeNamesAt(endpoint)
+      .filter(probe => !probes.some(endpointProbe => endpointProbe.door === endpoint && endpointProbe.probe === probe))
       .map(probe =>
-        finding(`there are no ${probe} samples${endpoint.node ? ` of ${endpoint.node}` : ''}, so ${so(endpoint)}`),
+        finding(
+          `there are no ${probe} samples${endpoint.node ? ` of ${endpoint.node}` : ''}, so ${consequence(endpoint)}`,
+        ),
       ),
   )
 }
@@ -175,7 +179,7 @@ export function pingsMissing(view: ScenarioView, endpoints: EndpointAnalysis): F
     )
     .flatMap(endpoint =>
       pingProbes
-        .filter(kind => !endpoints.surfacesOf(view).some(surface => surface.probe === `${endpoint.name}-${kind}`))
+        .filter(kind => !endpoints.surfacesOf(view).some(({ probe }) => probe === `${endpoint.name}-${kind}`))
         .map(kind =>
           finding(
             `no answers to ${pings[kind](endpoint.called)} were seen before the first fault, ` +
@@ -185,24 +189,31 @@ export function pingsMissing(view: ScenarioView, endpoints: EndpointAnalysis): F
     )
 }
 
-/** For each fault, the longest proven outage on any surface; 0 with its error if there was none. */
+/** For each fault, the longest proven outage of any probe; 0 with its error if there was none. */
 export function outages(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
   return longestOfEach(outagesByObserver(view, endpoints))
 }
 
-/** For each fault and each surface, the longest outage; 0 with its error if there was none. */
+/** For each fault and each probe, the longest outage; 0 with its error if there was none. */
 export function outagesByObserver(view: ScenarioView, endpoints: EndpointAnalysis): Outage[] {
   return observedOutagesOf(view, endpoints.observersOf(view, endpoints.surfacesOf(view)))
 }
 
-export function sayOutageOf(faults: FaultTimeline[], { failed, before }: Interruption): string {
+export function describeOutageOf(faults: FaultTimeline[], { failed, before }: ProbeInterruption): string {
   const fault = faultsBehind(jointAmong(faults), failed?.first ?? before)?.main
-  return fault ? `after ${named(fault)}` : 'before any fault'
+  return fault ? `after ${describeFault(fault)}` : 'before any fault'
 }
 
 /** `the TCP probe of vip got no answer for 8 s ± 10 ms, from 10 s to 18 s` */
-export function sayInterruption({ surface, failed, after, before, ms, errorMs }: Interruption): string {
-  const wrong = surface.readings.some(({ t, value }) => value?.ok === false && value.status && after < t && t < before)
+export function describeInterruption({
+  surface: probe,
+  failed,
+  after,
+  before,
+  ms,
+  errorMs,
+}: ProbeInterruption): string {
+  const wrong = probe.readings.some(({ t, value }) => value?.ok === false && value.status && after < t && t < before)
   const seen = failed ? `got no ${wrong ? 'good ' : ''}answer for ${sayMs(ms)} ± ${sayMs(errorMs)},` : 'has no samples'
-  return `${surface.name} ${seen} ${fromTo(failed?.first ?? after, before)}`
+  return `${probe.name} ${seen} ${fromTo(failed?.first ?? after, before)}`
 }

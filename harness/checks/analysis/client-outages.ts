@@ -2,11 +2,11 @@
 import type { Measures, Outage, ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { closedPeriods, type EndpointAnalysis } from './availability.ts'
-import { partialOutagesOf, shareOf } from './disturbances.ts'
+import { partialOutagesOf, shareOf } from './interruption-groups.ts'
 import { probeStreams, writeStream, type Stream } from './streams.ts'
 import { during } from './sorted.ts'
 import { mayLoseBackend } from '../tolerances/lost-backend.ts'
-import { isStated } from './say.ts'
+import { isStated } from './format.ts'
 import { longestOfEach, observedOutagesOf, type ObservedInterruption, type Observer } from './observed-outages.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from './write-stalls.ts'
 import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
@@ -33,14 +33,14 @@ export function clientOutages(view: ScenarioView, endpoints: EndpointAnalysis, w
 /** The streams that had a partial outage, as observers of it. */
 export function partialObservers(view: ScenarioView, streams: Stream[]): Observer[] {
   return streams.flatMap(stream => {
-    const interruptions = partialOutagesOf(view, stream).map(({ from, to, faultAt, runs }) => ({
+    const interruptions = partialOutagesOf(view, stream).map(({ from, to, faultAt, interruptions: parts }) => ({
       from,
       to,
       latestStart: Math.max(from, faultAt),
       ms: to - from,
       share: shareOf(during({ from, to }, stream.attempts)),
       // The share may have been abnormal until the next failure was due.
-      errorMs: (to - (runs[0]?.to ?? from)) / runs.length,
+      errorMs: (to - (parts[0]?.to ?? from)) / parts.length,
     }))
     return interruptions.length > 0
       ? { name: stream.surface?.id ?? stream.name, readings: stream.attempts, interruptions }

@@ -14,11 +14,11 @@ export function deliberateChanges(
 ): Changes {
   const drifted = changesIn(baseline, before, allowed)
   return changesIn(baseline, after, allowed)
-    .filter(({ face }) => before.some(one => one.facts && idOf(one) === idOf(face)))
-    .filter(({ face, fact }) => !drifted.some(one => one.fact === fact && idOf(one.face) === idOf(face)))
-    .map(({ face, fact, was, is }) => ({
-      reading: face.reading,
-      ...(isPerNode(face, fact) && { node: face.node }),
+    .filter(({ face: snapshot }) => before.some(one => one.facts && idOf(one) === idOf(snapshot)))
+    .filter(({ face: snapshot, fact }) => !drifted.some(one => one.fact === fact && idOf(one.face) === idOf(snapshot)))
+    .map(({ face: snapshot, fact, was, is }) => ({
+      reading: snapshot.reading,
+      ...(isPerNode(snapshot, fact) && { node: snapshot.node }),
       fact,
       from: was,
       to: is,

@@ -5,7 +5,7 @@ import { evidenceOf, type ProbeReading } from './evidence.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { clockSkew } from './node-state.ts'
 import { answersIn, resolutionOf } from './roles.ts'
-import { atTime, fromTo, isStated, limitOf, type AppliedLimit } from './say.ts'
+import { atTime, fromTo, isStated, limitOf, type AppliedLimit } from './format.ts'
 
 /** Something that only a node with a majority may do, sample by sample, and the fault that forbids it. */
 export interface Activity {

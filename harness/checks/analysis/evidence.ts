@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import type { FaultEvent, OpEvent, PowerEvent, RunEvent, SampleEvent, StepEvent } from '../../history/history.ts'
 import { finding, type Finding } from './findings.ts'
-import { atTime } from './say.ts'
+import { atTime } from './format.ts'
 
 export interface SortedEvents {
   samples: ReadonlyMap<string, SampleEvent[]>
@@ -62,7 +62,7 @@ export function readingsOf<T>(
   usualTookMs = 0,
 ): Readings<T> {
   const readings: ProbeReading<T>[] = []
-  const odd: Finding[] = []
+  const invalid: Finding[] = []
   for (const sample of evidenceOf(view).samples.get(probe) ?? []) {
     if ((node !== undefined && sample.node !== node) || (from !== undefined && sample.from !== from)) continue
     const end = sample.t + (isLength(sample.tookMs) ? sample.tookMs : usualTookMs)
@@ -71,7 +71,7 @@ export function readingsOf<T>(
     else {
       const value = read(sample.value)
       if (value === undefined) {
-        odd.push(
+        invalid.push(
           finding(`${sourceName(sample)} ${atTime(sample.t)} has the invalid value ${short(sample.value)}`, sample.t),
         )
         continue
@@ -80,7 +80,7 @@ export function readingsOf<T>(
     }
     readings.push(reading)
   }
-  return { readings, odd: summed(odd) }
+  return { readings, odd: summed(invalid) }
 }
 
 /** The nodes or locations for which a probe has samples. */
@@ -140,10 +140,10 @@ function sort(view: ScenarioView): SortedEvents {
     powers: [] as PowerEvent[],
     steps: [] as StepEvent[],
   }
-  const odd: Finding[] = []
+  const invalid: Finding[] = []
   for (const event of view.events) {
     const problem = problemOf(event as unknown as Record<string, unknown>)
-    if (problem) odd.push(finding(`the ${event.type} event ${atTime(event.t)} ${problem}`, event.t))
+    if (problem) invalid.push(finding(`the ${event.type} event ${atTime(event.t)} ${problem}`, event.t))
     else if (event.type === 'sample') {
       const list = samples.get(event.probe)
       if (list) list.push(event)
@@ -153,7 +153,7 @@ function sort(view: ScenarioView): SortedEvents {
     else if (event.type === 'power') evidence.powers.push(event)
     else if (event.type === 'step') evidence.steps.push(event)
   }
-  return { samples, ...evidence, odd: summed(odd), first: view.events[0]?.t ?? 0, last: view.events.at(-1)?.t ?? 0 }
+  return { samples, ...evidence, odd: summed(invalid), first: view.events[0]?.t ?? 0, last: view.events.at(-1)?.t ?? 0 }
 }
 
 const opPhases = ['invoke', 'ok', 'fail', 'info']
@@ -197,25 +197,25 @@ function problemOf(event: Record<string, unknown>): string | undefined {
 }
 
 function notText(field: string, value: unknown): string | undefined {
-  return typeof value === 'string' ? undefined : invalid(field, value)
+  return typeof value === 'string' ? undefined : describeInvalid(field, value)
 }
 
 function notNumber(field: string, value: unknown): string | undefined {
-  return typeof value === 'number' ? undefined : invalid(field, value)
+  return typeof value === 'number' ? undefined : describeInvalid(field, value)
 }
 
 function notAmong(field: string, value: unknown, allowed: unknown[]): string | undefined {
-  return allowed.includes(value) ? undefined : invalid(field, value)
+  return allowed.includes(value) ? undefined : describeInvalid(field, value)
 }
 
-function invalid(field: string, value: unknown): string {
+function describeInvalid(field: string, value: unknown): string {
   return value === undefined ? `has no ${field}` : `has the invalid ${field} ${short(value)}`
 }
 
-function summed(odd: Finding[]): Finding[] {
-  const [first] = odd
-  if (!first || odd.length === 1) return odd
-  return [finding(`${first.why} (and ${odd.length - 1} more like it)`, ...first.at)]
+function summed(invalid: Finding[]): Finding[] {
+  const [first] = invalid
+  if (!first || invalid.length === 1) return invalid
+  return [finding(`${first.why} (and ${invalid.length - 1} more like it)`, ...first.at)]
 }
 
 function sourceName({ probe, node, from }: SampleEvent): string {

@@ -6,7 +6,7 @@ import { defaultTimeoutMs } from '../../scenario/scenario.ts'
 import { evidenceOf, memoized } from './evidence.ts'
 import { stableMs } from './health.ts'
 import { phasesOf, timelineOf } from './phases.ts'
-import { mergeWindows, type TimeWindow } from './watch.ts'
+import { mergeWindows, type TimeWindow } from './windows.ts'
 
 /** The history without the samples and requests of a phase. Undefined if that phase lasted to the end. */
 export const viewOutside: Record<ExemptPhase, (view: ScenarioView) => ScenarioView | undefined> = {

@@ -1,32 +1,34 @@
-// Decides which disturbance is the outage of a fault or of its heal. Clients must be served at all other times.
+// Decides which interruptions are the outage of a fault or its heal. Clients must be served at all other times.
 import type { ScenarioView } from '../../check.ts'
 import { noOutage } from '../../scenario/scenario.ts'
 import { faultedNodesIn } from '../tolerances/faulted-node.ts'
 import { onLostBackend } from '../tolerances/lost-backend.ts'
 import { packetMs, settlesMs } from '../tolerances/outages.ts'
-import { disturbancesOf, isNormalIn, type Disturbance } from './disturbances.ts'
+import { interruptionGroupsOf, isNormalIn, type InterruptionGroup } from './interruption-groups.ts'
 import { ended, faultsOf } from './faults.ts'
 import { gapLimitOf } from './no-outage.ts'
 import { noticeMs, stableMs } from './health.ts'
 import { isLongAfterFailover } from './late-interruptions.ts'
 import { healthOf, phaseAt } from './phases.ts'
-import { limitOf } from './say.ts'
+import { limitOf } from './format.ts'
 import type { Sample } from './samples.ts'
-import { isGap, isRefused, isTotal, probeStreams, type FailureRun, type Stream } from './streams.ts'
+import { outlastsPacketLoss, isRefused, isTotal, probeStreams, type Interruption, type Stream } from './streams.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { closedPeriods } from './availability.ts'
 
-/** Of one stream's disturbances, the longest that each fault and each heal can have caused. */
-export function outagesOfTransitions(view: ScenarioView, disturbances: Disturbance[]): Disturbance[] {
+/** Of one stream's groups of interruptions, the longest that each fault and each heal can have caused. */
+export function outagesOfTransitions(view: ScenarioView, groups: InterruptionGroup[]): InterruptionGroup[] {
   // A heal is recorded when it has finished, so its interruption may begin earlier.
   const heals = faultsOf(view).map(fault => Math.max(fault.began, ended(fault) - settlesMs))
   const byTransition = Map.groupBy(
-    disturbances.filter(one => mayBeOutage(view, one)),
+    groups.filter(one => mayBeOutage(view, one)),
     ({ from, faultAt }) => Math.max(faultAt, ...heals.filter(t => t <= from)),
   )
   // A lost packet needs no transition to explain it, so it comes last.
-  const longestMs = ({ runs, isPartial }: Disturbance): number =>
-    isPartial || runs.some(isRefused) || runs.some(isGap) ? Math.max(...runs.map(({ from, to }) => to - from)) : 0
+  const longestMs = ({ interruptions, isPartial }: InterruptionGroup): number =>
+    isPartial || interruptions.some(isRefused) || interruptions.some(outlastsPacketLoss)
+      ? Math.max(...interruptions.map(({ from, to }) => to - from))
+      : 0
   return [...byTransition.values()].flatMap(own => own.sort((a, b) => longestMs(b) - longestMs(a)).slice(0, 1))
 }
 
@@ -34,14 +36,18 @@ export function outagesOfTransitions(view: ScenarioView, disturbances: Disturban
  * The failed connections to a shared endpoint that lie within the outage of its requests. A demoted primary restarts,
  * and then accepts connections without serving them, until the endpoint moves.
  */
-export function whileRequestsFailed(view: ScenarioView, stream: Stream, disturbances: Disturbance[]): Disturbance[] {
-  if (stream.kind !== 'tcp' || stream.node !== undefined || disturbances.length < 2) return []
+export function whileRequestsFailed(
+  view: ScenarioView,
+  stream: Stream,
+  groups: InterruptionGroup[],
+): InterruptionGroup[] {
+  if (stream.kind !== 'tcp' || stream.node !== undefined || groups.length < 2) return []
   const outages = probeStreams(view, stream.endpoints)
     .filter(({ kind, node }) => node === undefined && (kind === 'http' || kind === 'request'))
-    .filter(({ surface }) => surface?.door === stream.surface?.door || surface?.door.request === 'command')
-    .flatMap(requests => outagesOfTransitions(view, disturbancesOf(view, requests)))
-    .flatMap(({ runs }) => runs.filter(isGap))
-  return disturbances.filter(({ from, to }) =>
+    .filter(({ surface: probe }) => probe?.door === stream.surface?.door || probe?.door.request === 'command')
+    .flatMap(requests => outagesOfTransitions(view, interruptionGroupsOf(view, requests)))
+    .flatMap(({ interruptions }) => interruptions.filter(outlastsPacketLoss))
+  return groups.filter(({ from, to }) =>
     outages.some(outage => from >= outage.from - settlesMs && to <= outage.to + settlesMs),
   )
 }
@@ -65,13 +71,13 @@ function asksSurvivor(view: ScenarioView, stream: Stream, healed: number): boole
   return hadFailedOver && stream.node !== undefined && !isReturning(view, stream, healed)
 }
 
-function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
-  const { stream, from, faultAt, runs, provenMs, isPartial } = disturbance
-  const isSilence = !isPartial && runs.every(({ refusals }) => refusals.length === 0)
+function mayBeOutage(view: ScenarioView, group: InterruptionGroup): boolean {
+  const { stream, from, faultAt, interruptions, provenMs, isPartial } = group
+  const hasOnlyTimeouts = !isPartial && interruptions.every(({ refusals }) => refusals.length === 0)
   const healed = healedAt(view, stream, faultAt)
-  if (faultAt === -Infinity || (!isSilence && mustNotNotice(view, disturbance))) return false
-  if (isPartial && (!endsByItself(disturbance, healed) || outlastsRecovery(view, disturbance))) return false
-  if (isAfterTakeover(view, disturbance, healed) || isLongAfterFailover(view, stream, from)) return false
+  if (faultAt === -Infinity || (!hasOnlyTimeouts && mustNotNotice(view, group))) return false
+  if (isPartial && (!endsByItself(group, healed) || outlastsRecovery(view, group))) return false
+  if (isAfterTakeover(view, group, healed) || isLongAfterFailover(view, stream, from)) return false
   if (from <= healed + settlesMs) return true
   const limitMs = gapLimitOf(view, 'recoveryGapMs')?.limit ?? noOutage.limit
   if (!stream.surface && phaseAt(view, from).name !== 'recovered')
@@ -79,33 +85,44 @@ function mayBeOutage(view: ScenarioView, disturbance: Disturbance): boolean {
   // A returning node may drop its clients as it rejoins, too briefly for its status to show it.
   const rejoins = stream.endpoints.nodesNeedEachOther && isReturning(view, stream, healed) && from < healed + noticeMs
   // A limit that is meant for lost packets does not allow a refusal.
-  return provenMs <= limitMs && (isSilence || rejoins || limitMs > noOutage.limit)
+  return provenMs <= limitMs && (hasOnlyTimeouts || rejoins || limitMs > noOutage.limit)
 }
 
 /** A standby may restart to follow the new primary, but the new primary has no reason to stop serving. */
-function isAfterTakeover(view: ScenarioView, { stream, faultAt, runs }: Disturbance, healed: number): boolean {
-  const asked = [...healthOf(view).primaries].filter(([node]) => stream.kind === 'records' || node === stream.node)
+function isAfterTakeover(
+  view: ScenarioView,
+  { stream, faultAt, interruptions }: InterruptionGroup,
+  healed: number,
+): boolean {
+  const candidates = [...healthOf(view).primaries].filter(([node]) => stream.kind === 'records' || node === stream.node)
   const roleAt = (roles: Sample[], t: number): string | undefined => roles.findLast(({ end }) => end <= t)?.state
-  const refusesAnew = (run: FailureRun): boolean =>
-    run === runs[0] && isRefused(run) && !stream.picksNodes && run.from > phaseAt(view, run.from).from + settlesMs
-  return runs
-    .filter(run => (isTotal(run) && run.provenMs > noOutage.limit) || (stream.kind === 'records' && refusesAnew(run)))
+  const startsRefusing = (interruption: Interruption): boolean =>
+    interruption === interruptions[0] &&
+    isRefused(interruption) &&
+    !stream.picksNodes &&
+    interruption.from > phaseAt(view, interruption.from).from + settlesMs
+  return interruptions
+    .filter(
+      one => (isTotal(one) && one.provenMs > noOutage.limit) || (stream.kind === 'records' && startsRefusing(one)),
+    )
     .filter(({ from }) => from < healed - settlesMs)
     .filter(({ from }) => phaseAt(view, from).name === 'failed-over')
-    .some(({ from }) => asked.some(([, roles]) => roleAt(roles, faultAt) === 'bad' && roleAt(roles, from) === 'good'))
+    .some(({ from }) =>
+      candidates.some(([, roles]) => roleAt(roles, faultAt) === 'bad' && roleAt(roles, from) === 'good'),
+    )
 }
 
 /** Once the recovery is stable, nothing may fail more than before, whatever the outage limit. */
-function outlastsRecovery(view: ScenarioView, { runs }: Disturbance): boolean {
-  return runs.some(({ from }) => {
+function outlastsRecovery(view: ScenarioView, { interruptions }: InterruptionGroup): boolean {
+  return interruptions.some(({ from }) => {
     const phase = phaseAt(view, from)
     return phase.name === 'recovered' && from > phase.from + stableMs
   })
 }
 
 /** A partial failure that lasts until the heal, or to the end, is a failover that never finished. */
-function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolean {
-  const hadTime = (runs[0]?.to ?? to) + settlesMs < healed
+function endsByItself({ stream, interruptions, to }: InterruptionGroup, healed: number): boolean {
+  const hadTime = (interruptions[0]?.to ?? to) + settlesMs < healed
   // A hold waits for the writes and the shared endpoints, so other streams may get too few attempts before the heal.
   const isAwaited = stream.kind !== 'registers' && stream.node === undefined
   if (hadTime && to + settlesMs >= healed) return false
@@ -113,12 +130,12 @@ function endsByItself({ stream, runs, to }: Disturbance, healed: number): boolea
 }
 
 /** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */
-function mustNotNotice(view: ScenarioView, { stream, runs }: Disturbance): boolean {
-  const { surface, node } = stream
+function mustNotNotice(view: ScenarioView, { stream, interruptions }: InterruptionGroup): boolean {
+  const { surface: probe, node } = stream
   // If disruptions are mixed, only the view of one round can tell.
-  if (!surface || view.begin?.disruptions?.length) return false
+  if (!probe || view.begin?.disruptions?.length) return false
   if ((limitOf(view, 'outageMs')?.limit ?? 0) <= packetMs) return true
-  if (new Set(runs).isSubsetOf(new Set(onLostBackend(view, stream)))) return false
+  if (new Set(interruptions).isSubsetOf(new Set(onLostBackend(view, stream)))) return false
   const guaranteed = view.begin?.promises?.includes(storedId('check', 'no-read-outage')) === true && node === undefined
   return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
 }

@@ -46,22 +46,29 @@ export const faultsOf = memoized(view => leasesOf(view).filter((lease, _, all) =
 export const leasesOf = memoized((view): FaultTimeline[] => {
   const faults = new Map<string, FaultTimeline>()
   for (const { id, fault, node, phase, t, effect, drops, detail, tookMs, notBefore } of evidenceOf(view).faults) {
-    const story = faults.get(id) ?? { id, fault, node, effect: effectByName.get(fault) ?? 'hurt', began: t, phases: {} }
-    if (effect !== undefined && effects.includes(effect)) story.effect = effect
+    const timeline = faults.get(id) ?? {
+      id,
+      fault,
+      node,
+      effect: effectByName.get(fault) ?? 'hurt',
+      began: t,
+      phases: {},
+    }
+    if (effect !== undefined && effects.includes(effect)) timeline.effect = effect
     const dropped = phase === 'requested' ? (drops ?? droppedInOldHistory(fault, detail)) : undefined
-    if (dropped) story.drops = dropped
+    if (dropped) timeline.drops = dropped
     const healMs = phase === 'healed' ? (tookMs ?? healMsInOldHistory(detail)) : 0
-    if (healMs > 0) story.healing ??= t - healMs
+    if (healMs > 0) timeline.healing ??= t - healMs
     if (typeof notBefore === 'number' && notBefore < t)
-      Object.assign(story, { began: Math.max(story.began, notBefore), byHand: true })
-    story.phases[phase] ??= t
-    faults.set(id, story)
+      Object.assign(timeline, { began: Math.max(timeline.began, notBefore), byHand: true })
+    timeline.phases[phase] ??= t
+    faults.set(id, timeline)
   }
   const all = [...faults.values()].sort((a, b) => a.began - b.began)
   for (const { t, action, after, endedFaults } of evidenceOf(view).powers) {
     const on = action === 'back' ? after : t
     for (const fault of all.filter(({ id }) => Array.isArray(endedFaults) && endedFaults.includes(id)))
-      if (on < ended(fault) && !isHeldByPeers(fault, all, on))
+      if (on < ended(fault) && !isBlockedByPeers(fault, all, on))
         Object.assign(fault, { cutShort: true, phases: { ...fault.phases, healed: on } })
   }
   return all.flatMap(fault => [fault, ...onDependents(view, fault)])
@@ -85,13 +92,13 @@ function onDependents(view: ScenarioView, fault: FaultTimeline): FaultTimeline[]
 }
 
 /** A partition outlasts the reboot of its node if each peer drops that node's packets too. */
-function isHeldByPeers({ node, drops }: FaultTimeline, faults: FaultTimeline[], t: number): boolean {
+function isBlockedByPeers({ node, drops }: FaultTimeline, faults: FaultTimeline[], t: number): boolean {
   const dropping = faults.filter(other => other.drops?.peers?.includes(node) && other.began <= t && t < ended(other))
   return drops?.peers?.every(peer => dropping.some(other => other.node === peer)) ?? false
 }
 
 /** Whether the fault partitions a running node from its peers. */
-export function unheard({ effect }: FaultTimeline): boolean {
+export function isPartition({ effect }: FaultTimeline): boolean {
   return effect === 'cut-off' || effect === 'cut-apart'
 }
 
@@ -103,7 +110,7 @@ export function isKillOrHang(fault: FaultTimeline): boolean {
   return isKill(fault) || fault.fault === 'pause-process'
 }
 
-export function named({ fault, node, through }: Pick<FaultTimeline, 'fault' | 'node' | 'through'>): string {
+export function describeFault({ fault, node, through }: Pick<FaultTimeline, 'fault' | 'node' | 'through'>): string {
   // Ids cannot change, and this one means nothing to a reader. Its node is a peer of the partitioned one.
   return fault === storedId('fault', 'drop-from-peer') ? 'the partition' : `${fault} on ${through ?? node}`
 }
@@ -148,7 +155,7 @@ export function wasHit(
 export function sinceFault(view: ScenarioView, t: number): string {
   const last = evidenceOf(view).faults.findLast(event => event.t <= t)
   if (!last) return 'before any fault'
-  return `${sayMs(t - last.t)} after ${named(last)} was ${last.phase.replace('-', ' ')} at ${sayMs(last.t)}`
+  return `${sayMs(t - last.t)} after ${describeFault(last)} was ${last.phase.replace('-', ' ')} at ${sayMs(last.t)}`
 }
 
 /** Whether the next fault may come before the cluster has recovered. Old histories show it by omitting a check. */

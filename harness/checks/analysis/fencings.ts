@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { lateFencingMs } from '../../leases/limits.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, lacks, memoized, nodesOf } from './evidence.ts'
-import { ended, faultsOf, unheard, type FaultTimeline } from './faults.ts'
+import { ended, faultsOf, isPartition, type FaultTimeline } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import type { Span } from './roles.ts'
 import { hasShrunkQuorum } from './shrinking-quorum.ts'
@@ -65,7 +65,7 @@ export const faultsAndFencingsOf = memoized((view): FaultTimeline[] =>
   ),
 )
 
-export function sayFencing({ node, action, after, by, crashed, lostPod }: Fencing): string {
+export function describeFencing({ node, action, after, by, crashed, lostPod }: Fencing): string {
   const how = lostPod ? 'its pod was removed' : 'its container exited'
   const what = crashed ? `crashed: ${how}` : action === 'off' ? 'was powered off' : 'rebooted'
   const [from, to] = [sayMs(after), sayMs(by)]
@@ -73,17 +73,17 @@ export function sayFencing({ node, action, after, by, crashed, lostPod }: Fencin
 }
 
 /** Why no node took over, if the partitioned primary won the race to fence and kept its role. */
-export function sayPeerFenced(view: ScenarioView, spans: Span[]): Finding[] {
+export function describePeerFenced(view: ScenarioView, spans: Span[]): Finding[] {
   return fencingsOf(view).flatMap(fencing => {
     const { cause, node, back } = fencing
     const primary = spans.find(span => span.node !== node && span.node === cause?.node && span.last.t > back)
-    return primary ? finding(`${primary.node} stayed primary, and ${sayFencing(fencing)}`, fencing.by) : []
+    return primary ? finding(`${primary.node} stayed primary, and ${describeFencing(fencing)}`, fencing.by) : []
   })
 }
 
 /** The nodes that a network fault keeps from its own node; empty for other faults. */
 export function peersCutBy(view: ScenarioView, fault: FaultTimeline): string[] {
-  const isOnNetwork = fault.drops !== undefined || unheard(fault) || fault.effect === 'blips'
+  const isOnNetwork = fault.drops !== undefined || isPartition(fault) || fault.effect === 'blips'
   return isOnNetwork ? (fault.drops?.peers ?? nodesOf(view).filter(node => node !== fault.node)) : []
 }
 
@@ -104,7 +104,7 @@ function causeOf(view: ScenarioView, down: Pick<Fencing, 'node' | 'after' | 'by'
   const faults = faultsBefore(view, down)
   const needsQuorum = count > 2 || !lacks(view, 'majority')
   const losses = faults.filter(
-    fault => needsQuorum && (unheard(fault) || fault.effect === 'off' || fault.effect === 'frozen'),
+    fault => needsQuorum && (isPartition(fault) || fault.effect === 'off' || fault.effect === 'frozen'),
   )
   return (
     faults.findLast(({ node, effect }) => node === down.node && effect !== 'redundancy-lost') ??

@@ -2,7 +2,7 @@
 import { lackedBy } from '../../workload/late-writes.ts'
 import { finding, type Finding } from './findings.ts'
 import type { Ledger } from './ledger.ts'
-import { atTime } from './say.ts'
+import { atTime } from './format.ts'
 
 export interface FinalRead {
   surface: string
@@ -16,18 +16,18 @@ export function finalReads(
   wanted: string[],
 ): { surfaces: FinalRead[]; missing: Finding[] } {
   const all = [...new Set([...wanted, ...reads.flatMap(({ node }) => node ?? [])])]
-  const surfaces: FinalRead[] = []
+  const readBacks: FinalRead[] = []
   const missing: Finding[] = []
-  for (const surface of all) {
-    const own = reads.filter(({ node }) => node === surface)
+  for (const reader of all) {
+    const own = reads.filter(({ node }) => node === reader)
     const read = own.findLast(({ invoked }) => invoked >= lastAcknowledged)
     const early = own.at(-1)
-    const failed = unread.findLast(({ node }) => node === surface)
-    if (read) surfaces.push({ surface, read })
+    const failed = unread.findLast(({ node }) => node === reader)
+    if (read) readBacks.push({ surface: reader, read })
     else if (failed)
       missing.push(
         finding(
-          `the ${thing}s could not be read back through ${surface} ${atTime(failed.invoked)}: ` +
+          `the ${thing}s could not be read back through ${reader} ${atTime(failed.invoked)}: ` +
             `${failed.error ?? 'no answer'}`,
           failed.invoked,
         ),
@@ -35,14 +35,14 @@ export function finalReads(
     else if (early)
       missing.push(
         finding(
-          `the ${thing}s were read back through ${surface} ${atTime(early.invoked)}, ` +
+          `the ${thing}s were read back through ${reader} ${atTime(early.invoked)}, ` +
             `before the last was acknowledged ${atTime(lastAcknowledged)}`,
           early.invoked,
         ),
       )
-    else missing.push(finding(`the ${thing}s were never read back through ${surface}`))
+    else missing.push(finding(`the ${thing}s were never read back through ${reader}`))
   }
-  return { surfaces, missing }
+  return { surfaces: readBacks, missing }
 }
 
 /**
@@ -52,19 +52,19 @@ export function finalReads(
 export function lateWrites(
   { made, reads }: Ledger,
   thing: string,
-  surfaces: FinalRead[],
-): { isLate: (surface: string, name: string) => boolean; missing: Finding[] } {
+  readBacks: FinalRead[],
+): { isLate: (reader: string, name: string) => boolean; missing: Finding[] } {
   const unanswered = new Set(
     made.values().flatMap(({ name, acknowledged, refused }) => (acknowledged.length > 0 || refused ? [] : [name])),
   )
-  const late = new Map(surfaces.map(({ surface, read }) => [surface, lackedBy(read, reads, unanswered).late]))
+  const late = new Map(readBacks.map(({ surface: reader, read }) => [reader, lackedBy(read, reads, unanswered).late]))
   return {
-    isLate: (surface, name) => late.get(surface)?.has(name) === true,
-    missing: surfaces.flatMap(({ surface, read }) => {
-      const [first] = late.get(surface) ?? []
+    isLate: (reader, name) => late.get(reader)?.has(name) === true,
+    missing: readBacks.flatMap(({ surface: reader, read }) => {
+      const [first] = late.get(reader) ?? []
       if (first === undefined) return []
       return finding(
-        `the ${thing} ${first} got no clear answer and may have been stored after the read-back through ${surface} ` +
+        `the ${thing} ${first} got no clear answer and may have been stored after the read-back through ${reader} ` +
           `${atTime(read.completed)}, so the copies cannot be compared`,
         read.completed,
       )

@@ -3,9 +3,9 @@ import type { ScenarioView } from '../../check.ts'
 import type { ProbeReading } from './evidence.ts'
 import type { Finding } from './findings.ts'
 import { withPartialFailure } from './partial-health.ts'
-import { classify, confirmedBad, roundsOf, runsOf, sampleOf, takenIn, type Complaint, type Sample } from './samples.ts'
-import { firstFault } from './surfaces.ts'
-import { without, type TimeWindow } from './watch.ts'
+import { classify, confirmedBad, roundsOf, runsOf, sampleOf, takenIn, type Problem, type Sample } from './samples.ts'
+import { firstFault } from './endpoint-probes.ts'
+import { without, type TimeWindow } from './windows.ts'
 
 /** What "healthy" means for a system. Phases are derived from it, so it must not use them. */
 export interface HealthFacts<T> {
@@ -13,9 +13,9 @@ export interface HealthFacts<T> {
   probe: string
   limitMs: number
   /** What one node's value shows to be wrong. A node that refused the probe or was unreachable has no value. */
-  wrongOn?(node: string, value: T | undefined, nodes: number): Complaint
+  wrongOn?(node: string, value: T | undefined, nodes: number): Problem
   /** What the values of all nodes together show to be wrong. */
-  wrong?(latest: [node: string, value: T | undefined][]): Complaint
+  wrong?(latest: [node: string, value: T | undefined][]): Problem
   /** Whether the value shows that its node is primary; undefined if the cluster has no such role. */
   isPrimary?(value: T, node: string): boolean | null | undefined
   /** `gapMs` replaces `limitMs` if the probe's rate differs between runs. */
@@ -81,12 +81,12 @@ export function healthBy<T>(facts: HealthFacts<T>, view: ScenarioView): Health {
   const nodes = new Map<string, Sample[]>()
   const primaries = new Map<string, Sample[]>()
   for (const [node, own] of readings) {
-    const complaintOf = (reading: ProbeReading<T>): Complaint =>
+    const problemOf = (reading: ProbeReading<T>): Problem =>
       isLost(reading) ? null : facts.wrongOn?.(node, reading.value, readings.size)
     nodes.set(
       node,
       // A connection to the node that times out is recorded as `unreachable`.
-      own.map(reading => ({ ...sampleOf(reading, complaintOf(reading)), timedOut: reading.error === 'unreachable' })),
+      own.map(reading => ({ ...sampleOf(reading, problemOf(reading)), timedOut: reading.error === 'unreachable' })),
     )
     const roles = classify(own, value => {
       const isPrimary = facts.isPrimary?.(value, node)
@@ -133,7 +133,7 @@ export function recoveryIn(health: Health, window: Transition): number | undefin
     Math.max(part.from, ...[...health.nodes.values()].map(own => takenIn(part, own).find(isGood)?.t ?? Infinity))
   const seen = allSeenIn(window)
   const starts = without({ from: seen, to: window.to }, trouble).filter(
-    calm => calm.to === window.to || allSeenIn(calm) < Infinity,
+    period => period.to === window.to || allSeenIn(period) < Infinity,
   )
   const { restart, failback } = stepsOfRejoining(health, window, starts[0]?.from ?? Infinity)
   const stable = starts.findIndex(({ from, to }, index) => {
@@ -176,12 +176,12 @@ function together<T>(readings: Map<string, ProbeReading<T>[]>, facts: HealthFact
     sampleOf(round, facts.wrong?.(round.answers.map(({ node, value }) => [node, value]))),
   )
   const latest = new Map<string, T | undefined>()
-  const righted = answered
+  const corrected = answered
     .flat()
     .sort((a, b) => a.t - b.t)
     .map(answer => sampleOf(answer, facts.wrong?.([...latest.set(answer.node, answer.value)])))
     .filter((sample, index, all) => isGood(sample) && all[index - 1]?.state === 'bad')
-  return [...rounds, ...righted].sort((a, b) => a.t - b.t)
+  return [...rounds, ...corrected].sort((a, b) => a.t - b.t)
 }
 
 /** An endpoint is down if it fails for this long. The checks of clients judge single failed requests. */

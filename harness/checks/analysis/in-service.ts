@@ -5,19 +5,19 @@ import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { faultedNodesIn, isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { faultedNode, linkFlaps, lost, lostPacket, oneInterruption, packetMs } from '../tolerances/outages.ts'
-import { disturbancesOf, isInFlaps, shareOf, type Disturbance } from './disturbances.ts'
+import { interruptionGroupsOf, isInFlaps, shareOf, type InterruptionGroup } from './interruption-groups.ts'
 import { nodesOf } from './evidence.ts'
 import { faultsOf, isKillOrHang, sinceFault } from './faults.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { latencyOf } from './latency.ts'
 import { phaseAt, timelineOf, windowsOf } from './phases.ts'
 import { whileServiceIsReplaced } from './replaced-services.ts'
-import { fromTo } from './say.ts'
+import { fromTo } from './format.ts'
 import { againstBaseline, deadBackendShare, exceeds } from './shares.ts'
 import { during } from './sorted.ts'
-import { isGap, isRefused, isTotal, medianMs, type FailureRun, type Stream } from './streams.ts'
+import { outlastsPacketLoss, isRefused, isTotal, medianMs, type Interruption, type Stream } from './streams.ts'
 import { outagesOfTransitions, whileRequestsFailed } from './expected-outages.ts'
-import { without, type TimeWindow } from './watch.ts'
+import { without, type TimeWindow } from './windows.ts'
 
 export interface ServiceFindings {
   broken: Finding[]
@@ -41,7 +41,7 @@ export function judgeService(view: ScenarioView, streamsOf: (view: ScenarioView)
 }
 
 /** The failed attempts and the median response time in each phase: `healthy 0 of 20, 4 ms; faulted 9 of 9 (100 %)`. */
-export function sayPhases(view: ScenarioView, streams: Stream[]): string {
+export function describePhases(view: ScenarioView, streams: Stream[]): string {
   return [...Map.groupBy(timelineOf(view).phases, ({ name }) => name)]
     .flatMap(([name, phases]) => {
       const attempts = phases.flatMap(phase => streams.flatMap(stream => during(phase, stream.attempts)))
@@ -55,11 +55,11 @@ export function sayPhases(view: ScenarioView, streams: Stream[]): string {
 function classified(
   view: ScenarioView,
   stream: Stream,
-): { early: FailureRun[]; outages: Disturbance[]; unexpected: Disturbance[] } {
-  const disturbances = disturbancesOf(view, stream)
-  const outages = [...outagesOfTransitions(view, disturbances), ...whileRequestsFailed(view, stream, disturbances)]
-  const early = disturbances.flatMap(({ faultAt, runs }) => (faultAt === -Infinity ? runs : []))
-  return { early, outages, unexpected: disturbances.filter(one => one.faultAt > -Infinity && !outages.includes(one)) }
+): { early: Interruption[]; outages: InterruptionGroup[]; unexpected: InterruptionGroup[] } {
+  const groups = interruptionGroupsOf(view, stream)
+  const outages = [...outagesOfTransitions(view, groups), ...whileRequestsFailed(view, stream, groups)]
+  const early = groups.flatMap(({ faultAt, interruptions }) => (faultAt === -Infinity ? interruptions : []))
+  return { early, outages, unexpected: groups.filter(one => one.faultAt > -Infinity && !outages.includes(one)) }
 }
 
 /** After the takeover from a killed or hung service, the same rules apply as after the loss of its node. */
@@ -67,14 +67,14 @@ function despiteExemption(view: ScenarioView, stream: Stream): Partial<ServiceFi
   const { early, unexpected } = classified(view, stream)
   return whileServiceIsReplaced(view, stream.node).flatMap(window => {
     const isInside = ({ from }: TimeWindow): boolean => window.from <= from && from < window.to
-    const runs = unexpected.flatMap(one => one.runs).filter(isInside)
-    return compared(view, stream, runs, during(window, stream.attempts).length, early)
+    const interruptions = unexpected.flatMap(one => one.interruptions).filter(isInside)
+    return compared(view, stream, interruptions, during(window, stream.attempts).length, early)
   })
 }
 
 function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
   const { early, outages, unexpected } = classified(view, stream)
-  const later = unexpected.flatMap(({ runs }) => runs)
+  const later = unexpected.flatMap(({ interruptions }) => interruptions)
   const served = (windows: TimeWindow[]): number =>
     windows.flatMap(one => without(one, outages)).reduce((sum, one) => sum + during(one, stream.attempts).length, 0)
   const [degraded, recovered] = [
@@ -83,65 +83,68 @@ function failuresOf(view: ScenarioView, stream: Stream): Partial<ServiceFindings
   ]
   const byPhase = Map.groupBy(later, ({ from }) => phaseAt(view, from).name === 'recovered')
   const unended = outages.find(
-    ({ runs }) => runs.at(-1)?.attempts.at(-1)?.t === stream.attempts.at(-1)?.t && runs.some(isGap),
+    ({ interruptions }) =>
+      interruptions.at(-1)?.attempts.at(-1)?.t === stream.attempts.at(-1)?.t && interruptions.some(outlastsPacketLoss),
   )
   // The checks of the outage and the write stall report pings and records that never come back.
-  const isUnseen =
+  const lacksLaterSuccess =
     stream.kind !== 'ping' && stream.kind !== 'records' && (unended ?? (stream.surface && degraded + recovered === 0))
   return [
     beforeFaults(view, stream, early),
-    ...[...byPhase].flatMap(([isOver, runs]) => compared(view, stream, runs, isOver ? recovered : degraded, early)),
+    ...[...byPhase].flatMap(([isOver, interruptions]) =>
+      compared(view, stream, interruptions, isOver ? recovered : degraded, early),
+    ),
     {
       broken: stream.picksNodes ? beyondFaultedNodes(view, stream) : [],
-      missing: isUnseen ? [finding(`${stream.name} was not seen to succeed after the faults`)] : [],
+      missing: lacksLaterSuccess ? [finding(`${stream.name} was not seen to succeed after the faults`)] : [],
       tolerated: [
         outages.length > 0 && oneInterruption,
-        stream.failures.some(run => isInFlaps(view, run)) && linkFlaps,
-        stream.failures.some(run => isOnFaultedNode(view, stream, run)) && faultedNode,
+        stream.failures.some(one => isInFlaps(view, one)) && linkFlaps,
+        stream.failures.some(one => isOnFaultedNode(view, stream, one)) && faultedNode,
       ],
     },
   ]
 }
 
 /** A healthy product refuses none of the requests that Haywire's own clients send. */
-function beforeFaults(view: ScenarioView, stream: Stream, runs: FailureRun[]): Partial<ServiceFindings> {
+function beforeFaults(view: ScenarioView, stream: Stream, interruptions: Interruption[]): Partial<ServiceFindings> {
   const share = shareOf(stream.baseline)
-  const refused = stream.endpoints.usersClients ? [] : runs.filter(isRefused)
+  const refused = stream.endpoints.usersClients ? [] : interruptions.filter(isRefused)
   if (refused.length > 0) return { broken: [failure(view, stream, refused, share)] }
-  if (hasDeadBackend(stream, runs)) {
+  if (hasDeadBackend(stream, interruptions)) {
     const observed = `${stream.name} failed in ${sayShare(share)} attempts before any fault`
-    return { broken: [violation('a healthy endpoint to serve every client', observed, runs[0]?.from ?? 0)] }
+    return { broken: [violation('a healthy endpoint to serve every client', observed, interruptions[0]?.from ?? 0)] }
   }
-  const gap = runs.find(isGap)
-  if (!gap) return {}
-  const why = `${stream.name} failed ${fromTo(gap.from, gap.to)}, before any fault, so there is no steady baseline`
-  return { missing: [finding(why, gap.from, gap.to)] }
+  const first = interruptions.find(outlastsPacketLoss)
+  if (!first) return {}
+  const why = `${stream.name} failed ${fromTo(first.from, first.to)}, before any fault, so there is no steady baseline`
+  return { missing: [finding(why, first.from, first.to)] }
 }
 
 /** Such a share must not become the norm that later failures are compared with. A command may be unreliable itself. */
-function hasDeadBackend({ node, surface, baseline }: Stream, runs: FailureRun[]): boolean {
-  if (node !== undefined || !surface || surface.kind === 'ping' || surface.door.request === 'command') return false
-  return runs.length > lost.always && shareOf(baseline).failed > deadBackendShare * baseline.length
+function hasDeadBackend({ node, surface: probe, baseline }: Stream, interruptions: Interruption[]): boolean {
+  if (node !== undefined || !probe || probe.kind === 'ping' || probe.door.request === 'command') return false
+  return interruptions.length > lost.always && shareOf(baseline).failed > deadBackendShare * baseline.length
 }
 
 /** Refusals and unanswered attempts are compared separately, so that a lossy network excuses no error. */
 function compared(
   view: ScenarioView,
   stream: Stream,
-  runs: FailureRun[],
+  interruptions: Interruption[],
   attempts: number,
-  early: FailureRun[],
+  early: Interruption[],
 ): Partial<ServiceFindings>[] {
-  return [...Map.groupBy(runs, isRefused)].map(([refused, own]) => {
-    const before = early.filter(run => isRefused(run) === refused)
+  return [...Map.groupBy(interruptions, isRefused)].map(([refused, own]) => {
+    const before = early.filter(one => isRefused(one) === refused)
     const share = { failed: countOf(own), attempts: Math.max(attempts, countOf(own)) }
     const isNoise = refused
       ? share.failed === 1 && (stream.kind === 'registers' || stream.surface?.door.request === 'command')
-      : !own.some(isGap) && own.length <= Math.max(lost.always, lost.share * attempts)
+      : !own.some(outlastsPacketLoss) && own.length <= Math.max(lost.always, lost.share * attempts)
     if (isNoise) return { tolerated: [lostPacket] }
-    const isNewGap = own.some(before.length > 1 ? isTotal : isGap) && !before.some(isGap)
+    const isNewOutage = own.some(before.length > 1 ? isTotal : outlastsPacketLoss) && !before.some(outlastsPacketLoss)
     const usual = { failed: countOf(before), attempts: stream.baseline.length }
-    const result = isNewGap ? 'worse' : againstBaseline(share, usual)
+    const result = isNewOutage ? 'worse' : againstBaseline(share, usual)
     const found = failure(view, stream, own, share)
     if (result === 'worse') return { broken: [found] }
     const why = `the baseline is too short to tell whether this is usual: ${found.parts?.observed}`
@@ -152,15 +155,17 @@ function compared(
 /** Clients spread their attempts unevenly, so the faulted nodes may always account for half of them. */
 function beyondFaultedNodes(view: ScenarioView, stream: Stream): Finding[] {
   return windowsOf(view, ['failed-over', 'rejoining']).flatMap(({ from, to }) => {
-    const runs = stream.failures.filter(run => run.from >= from && run.from <= to && isOnFaultedNode(view, stream, run))
-    const share = { failed: countOf(runs), attempts: during({ from, to }, stream.attempts).length }
+    const interruptions = stream.failures.filter(
+      one => one.from >= from && one.from <= to && isOnFaultedNode(view, stream, one),
+    )
+    const share = { failed: countOf(interruptions), attempts: during({ from, to }, stream.attempts).length }
     const faulted = faultedNodesIn(view, { from, to: from }).length / nodesOf(view).length
-    return exceeds(share, Math.max(0.5, faulted)) ? failure(view, stream, runs, share) : []
+    return exceeds(share, Math.max(0.5, faulted)) ? failure(view, stream, interruptions, share) : []
   })
 }
 
-function failure(view: ScenarioView, stream: Stream, runs: FailureRun[], share: Share): Finding {
-  const { from, to, refusals, attempts } = (runs.find(isGap) ?? runs[0]) as FailureRun
+function failure(view: ScenarioView, stream: Stream, interruptions: Interruption[], share: Share): Finding {
+  const { from, to, refusals, attempts } = (interruptions.find(outlastsPacketLoss) ?? interruptions[0]) as Interruption
   const found = violation(
     'clients to be served outside an outage',
     `${stream.name} failed in ${sayShare(share)} attempts, ` +
@@ -169,9 +174,13 @@ function failure(view: ScenarioView, stream: Stream, runs: FailureRun[], share: 
     from,
     to,
   )
-  if (runs.some(isRefused)) return found
-  const byMs = Math.max(1, runs.reduce((sum, run) => sum + run.to - run.from, 0) - packetMs)
-  return tooLate({ byMs, from: runs[0]?.from ?? from, to: runs.at(-1)?.attempts.at(-1)?.end ?? to }, found)
+  if (interruptions.some(isRefused)) return found
+  const byMs = Math.max(1, interruptions.reduce((sum, one) => sum + one.to - one.from, 0) - packetMs)
+  return tooLate(
+    { byMs, from: interruptions[0]?.from ?? from, to: interruptions.at(-1)?.attempts.at(-1)?.end ?? to },
+    found,
+  )
 }
 
-const countOf = (runs: FailureRun[]): number => runs.reduce((sum, { attempts }) => sum + attempts.length, 0)
+const countOf = (interruptions: Interruption[]): number =>
+  interruptions.reduce((sum, { attempts }) => sum + attempts.length, 0)

@@ -3,12 +3,12 @@ import type { ScenarioView } from '../../check.ts'
 import { repeats } from '../../workload/repeats.ts'
 import { evidenceOf, memoized, type ProbeReading } from './evidence.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
-import type { Surface } from './surfaces.ts'
-import { mergeWindows, watchOf, type TimeWindow } from './watch.ts'
+import type { EndpointProbe } from './endpoint-probes.ts'
+import { mergeWindows, observationWindowOf, type TimeWindow } from './windows.ts'
 
-/** A period without a good answer, between two good answers or the ends of the watch. */
-export interface Interruption {
-  surface: Surface
+/** A period without a good answer, between two good answers or the ends of the observation window. */
+export interface ProbeInterruption {
+  surface: EndpointProbe
   /** the last good answer before, and the first after */
   after: number
   before: number
@@ -21,7 +21,7 @@ export interface Interruption {
   provenMs: number
   /** upper limit */
   mostMs: number
-  /** it had not ended when the watch ended, so its length is unknown */
+  /** it had not ended when the observation window ended, so its length is unknown */
   open?: true
   /** every attempt was answered, but later than `promptMs` */
   answered?: true
@@ -37,11 +37,11 @@ export const promptMs = 900
 /** Operations that belong to the final audit: failed writes are retried after everything has been read back. */
 const auditOperations: string[] = [repeats.write, repeats.read]
 
-/** When the watch has ended and clients have sent their last request. */
+/** When the observation window has ended and clients have sent their last request. */
 const auditsBegin = memoized((view): number =>
   evidenceOf(view).ops.reduce(
     (last, { t, phase, f }) => (phase === 'invoke' && !auditOperations.includes(f) ? Math.max(last, t) : last),
-    watchOf(view).to,
+    observationWindowOf(view).to,
   ),
 )
 
@@ -49,11 +49,11 @@ const auditsBegin = memoized((view): number =>
  * At the end Haywire fetches records and logs and searches all nodes for leaked state, which slows answers. Missing
  * answers still count.
  */
-export function isSlowedByAudits(view: ScenarioView, { answered, failed }: Interruption): boolean {
+export function isSlowedByAudits(view: ScenarioView, { answered, failed }: ProbeInterruption): boolean {
   return answered === true && failed !== undefined && failed.first > auditsBegin(view)
 }
 
-export function withoutPauses(view: ScenarioView, interruption: Interruption): Interruption {
+export function withoutPauses(view: ScenarioView, interruption: ProbeInterruption): ProbeInterruption {
   const paused = pausedMs(view, { from: interruption.failed?.first ?? interruption.after, to: interruption.before })
   if (paused === 0) return interruption
   const less = (ms: number): number => Math.max(0, ms - paused)
@@ -61,11 +61,15 @@ export function withoutPauses(view: ScenarioView, interruption: Interruption): I
   return { ...interruption, ms: less(ms), provenMs: less(provenMs), mostMs: less(mostMs) }
 }
 
-export function interruptionsBy(view: ScenarioView, surface: Surface, tolerated: TimeWindow[]): Interruption[] {
-  const watch = watchOf(view)
-  const interruptions: Interruption[] = []
-  const points = pointsOf(surface.readings, tolerated)
-  let after = Math.min(watch.from, points[0]?.t ?? watch.to)
+export function probeInterruptionsOf(
+  view: ScenarioView,
+  probe: EndpointProbe,
+  tolerated: TimeWindow[],
+): ProbeInterruption[] {
+  const observation = observationWindowOf(view)
+  const interruptions: ProbeInterruption[] = []
+  const points = pointsOf(probe.readings, tolerated)
+  let after = Math.min(observation.from, points[0]?.t ?? observation.to)
   let failed: { first: number; last: number; runFrom: number; provenMs: number; answered: boolean } | undefined
   const close = (before: number, open?: true): void => {
     const mostMs = before - after
@@ -73,7 +77,7 @@ export function interruptionsBy(view: ScenarioView, surface: Surface, tolerated:
       const { first, last, answered } = failed
       const provenMs = Math.max(failed.provenMs, last - failed.runFrom)
       interruptions.push({
-        surface,
+        surface: probe,
         after,
         before,
         failed: { first, last },
@@ -84,25 +88,34 @@ export function interruptionsBy(view: ScenarioView, surface: Surface, tolerated:
         ...(open ? { open } : {}),
         ...(answered ? { answered } : {}),
       })
-    } else if (mostMs > surface.gapMs)
-      interruptions.push({ surface, after, before, failed: undefined, ms: 0, errorMs: mostMs, provenMs: 0, mostMs })
+    } else if (mostMs > probe.gapMs)
+      interruptions.push({
+        surface: probe,
+        after,
+        before,
+        failed: undefined,
+        ms: 0,
+        errorMs: mostMs,
+        provenMs: 0,
+        mostMs,
+      })
     failed = undefined
     after = before
   }
-  for (const { t, ok, anew, late } of points) {
-    if (anew) after = t
+  for (const { t, ok, resets, late } of points) {
+    if (resets) after = t
     else if (ok) close(t)
     else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
     else {
       // The endpoint may have answered during a gap in the samples, so the proven run starts again.
-      if (t - failed.last > surface.gapMs)
+      if (t - failed.last > probe.gapMs)
         failed = { ...failed, provenMs: Math.max(failed.provenMs, failed.last - failed.runFrom), runFrom: t }
       failed.last = t
       failed.answered &&= late === true
     }
   }
-  const asked = points.at(-1)?.t ?? after
-  if (failed || watch.to > asked) close(Math.max(watch.to, asked), true)
+  const lastAttempt = points.at(-1)?.t ?? after
+  if (failed || observation.to > lastAttempt) close(Math.max(observation.to, lastAttempt), true)
   return interruptions
 }
 
@@ -112,7 +125,7 @@ interface Point {
   /** it was answered, but late */
   late?: true
   /** earlier points do not count */
-  anew?: true
+  resets?: true
 }
 
 /**
@@ -124,7 +137,7 @@ function pointsOf(readings: ProbeReading<{ ok: boolean }>[], tolerated: TimeWind
   let disordered = tolerated.length > 0
   const points: Point[] = mergeWindows(tolerated).flatMap(({ from, to }) => [
     { t: from, ok: true },
-    { t: to, ok: true, anew: true as const },
+    { t: to, ok: true, resets: true as const },
   ])
   for (const { t, end, value } of readings) {
     if (tolerated.some(({ from, to }) => end >= from && t <= to)) continue

@@ -4,7 +4,7 @@ import type { HistoryReader } from '../../history/reader.ts'
 import { evidenceOf, lacks } from './evidence.ts'
 import type { Finding } from './findings.ts'
 import type { RoleHistory } from './primaries.ts'
-import { watchOf } from './watch.ts'
+import { observationWindowOf } from './windows.ts'
 
 export interface Interval {
   previous: ScenarioView
@@ -32,7 +32,7 @@ export function intervalAfter(
   { previous, next }: Pick<Interval, 'previous' | 'next'>,
 ): Interval | undefined {
   if (!previous.end) return undefined
-  const from = watchOf(previous).to
+  const from = observationWindowOf(previous).to
   const over = Math.max(from, previous.end.t)
   const act = history.outline.find(
     event => event.t > over && (event.type === 'fault' || (event.type === 'step' && event.phase === 'begin')),

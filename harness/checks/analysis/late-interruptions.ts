@@ -11,7 +11,7 @@ import { primariesAt } from './primaries-at.ts'
 import { runsOf, type Sample } from './samples.ts'
 import { during } from './sorted.ts'
 import { hasFailed, probeStreams, type Stream } from './streams.ts'
-import type { TimeWindow } from './watch.ts'
+import type { TimeWindow } from './windows.ts'
 
 /**
  * Whether failures that begin at `t` come during a fault, but after the cluster has dealt with it. If the primary

@@ -6,11 +6,11 @@ import type { Tolerance } from '../../tolerance.ts'
 import { promptMs } from './availability.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { timelineOf, windowsOf } from './phases.ts'
-import { fromTo } from './say.ts'
+import { fromTo } from './format.ts'
 import { againstBaseline, normalAfter } from './shares.ts'
 import { during } from './sorted.ts'
 import { hasFailed, medianMs, type Attempt, type Stream } from './streams.ts'
-import { watchOf, type TimeWindow } from './watch.ts'
+import { observationWindowOf, type TimeWindow } from './windows.ts'
 import { stalledMsIn } from '../tolerances/overloaded-host.ts'
 import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 
@@ -46,23 +46,23 @@ interface Period {
 }
 
 export function latencyOf(view: ScenarioView, stream: Stream): Latency {
-  const { name, kind, surface, attempts, baseline } = stream
+  const { name, kind, surface: probe, attempts, baseline } = stream
   if (kind === 'tcp' || kind === 'ping' || kind === 'kept') return {}
-  // After the watch, Haywire reads back and deletes records at full speed, which slows answers.
-  const watch = watchOf(view)
+  // After the observation window, Haywire reads back and deletes records at full speed, which slows answers.
+  const observation = observationWindowOf(view)
   const answersIn = ({ from, to }: TimeWindow): Attempt[] =>
-    during({ from, to: Math.min(to, watch.to) }, attempts).filter(
+    during({ from, to: Math.min(to, observation.to) }, attempts).filter(
       one => !hasFailed(one) && !overlapsPlannedOutage(view, { from: one.t, to: one.end }),
     )
   const beforeMs = medianMs(baseline) || 0
   const lateMs = Math.max(promptMs, slower.factor * beforeMs)
-  const recoveredMs = surface ? Math.max(slower.leastMs, slower.factor * beforeMs) : lateMs
-  const recovered = windowsOf(view, ['recovered']).map(({ from, to }) => ({ from, to: Math.min(to, watch.to) }))
+  const recoveredMs = probe ? Math.max(slower.leastMs, slower.factor * beforeMs) : lateMs
+  const recovered = windowsOf(view, ['recovered']).map(({ from, to }) => ({ from, to: Math.min(to, observation.to) }))
   const usual = baseline.filter(one => !hasFailed(one))
   const comparedIn = ({ answers, limitMs }: Period): string =>
     againstBaseline(slowShareOf(answers, limitMs), slowShareOf(usual, limitMs))
   const partlySlow = recovered
-    .flatMap(window => slowStretches(answersIn(window), lateMs, normalAfter))
+    .flatMap(window => slowPeriods(answersIn(window), lateMs, normalAfter))
     .filter(answers => keepsSlowingDown(answers, lateMs))
     .map(answers => ({ answers, limitMs: lateMs, allowedShare: recurring.share }))
   const periods: Period[] = [
@@ -71,8 +71,8 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
       limitMs: recoveredMs,
       allowedShare: 0.5,
     })),
-    ...(surface ? [watch] : [...recovered, ...servedWithoutFaultedNode(view, stream)])
-      .flatMap(window => slowStretches(answersIn(window), lateMs, 1))
+    ...(probe ? [observation] : [...recovered, ...servedWithoutFaultedNode(view, stream)])
+      .flatMap(window => slowPeriods(answersIn(window), lateMs, 1))
       .map(answers => ({ answers, limitMs: lateMs, allowedShare: 0.5 })),
     ...partlySlow.filter(period => comparedIn(period) !== 'normal'),
   ].filter(({ answers }) => answers.length >= fewest)
@@ -90,7 +90,7 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
   const share = isPartial ? ` in ${sayShare(slowShareOf(answers, limitMs))} attempts` : ''
   const took = `took ${sayMs(medianMs(slow))}${share} ${fromTo(from, to)}`
   // A client's first writes are its slowest, so even one of them sets no limit that is too low.
-  if (usual.length < (surface ? fewest : 1) || (isPartial && comparedIn(period) === 'unclear'))
+  if (usual.length < (probe ? fewest : 1) || (isPartial && comparedIn(period) === 'unclear'))
     return { missing: [finding(`${name} ${took}, but has too few answers before the first fault to compare`, from)] }
   const expected = `${name} to be about as fast as before the first fault, ${sayMs(beforeMs)}`
   const found = violation(expected, `it ${took}`, from, to)
@@ -116,16 +116,16 @@ function servedWithoutFaultedNode(view: ScenarioView, { picksNodes, node }: Stre
   )
 }
 
-/** The lasting stretches from one slow answer to another. `endsAfter` fast answers in a row end a stretch. */
-function slowStretches(answers: Attempt[], limitMs: number, endsAfter: number): Attempt[][] {
-  const stretches: { first: number; last: number }[] = []
+/** The lasting periods from one slow answer to another. `endsAfter` fast answers in a row end a period. */
+function slowPeriods(answers: Attempt[], limitMs: number, endsAfter: number): Attempt[][] {
+  const periods: { first: number; last: number }[] = []
   for (const [index, { t, end }] of answers.entries()) {
     if (end - t <= limitMs) continue
-    const open = stretches.at(-1)
+    const open = periods.at(-1)
     if (open && index - open.last <= endsAfter) open.last = index
-    else stretches.push({ first: index, last: index })
+    else periods.push({ first: index, last: index })
   }
-  return stretches
+  return periods
     .map(({ first, last }) => answers.slice(first, last + 1))
     .filter(own => (own.at(-1)?.t ?? 0) - (own[0]?.t ?? 0) > slower.forMs)
 }

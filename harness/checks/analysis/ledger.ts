@@ -4,7 +4,7 @@ import type { OpEvent } from '../../history/history.ts'
 import type { Writes } from '../../presentation.ts'
 import { evidenceOf, memoized } from './evidence.ts'
 import { finding, type Finding } from './findings.ts'
-import { atTime } from './say.ts'
+import { atTime } from './format.ts'
 
 export interface Operation {
   f: string
@@ -114,13 +114,13 @@ function attemptsAmong(operations: Operation[], create: string): Operation[] {
 
 export function ledgerOf(view: ScenarioView, { create: operation, read: readBack, thing }: Writes): Ledger {
   const operations = allOperationsOf(view)
-  const odd: Finding[] = []
+  const invalid: Finding[] = []
   const made = new Map<string, LedgerEntry>()
   const attempts = operations.filter(({ f }) => f === operation)
   for (const create of attempts) {
     const name = nameOf(create.value)
     if (name === undefined) {
-      odd.push(finding(`the ${operation} ${atTime(create.invoked)} names no ${thing}`, create.invoked))
+      invalid.push(finding(`the ${operation} ${atTime(create.invoked)} names no ${thing}`, create.invoked))
       continue
     }
     const one = made.get(name) ?? { name, acknowledged: [], refused: true }
@@ -137,7 +137,7 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
     else if (Array.isArray(read.value) && read.value.every(name => nameOf(name) !== undefined))
       reads.push({ ...read, names: read.value.map(name => nameOf(name) as string) })
     else
-      odd.push(
+      invalid.push(
         finding(
           `the read-back through ${read.node ?? 'an unnamed reader'} ${atTime(read.completed)} is not a list of names`,
           read.completed,
@@ -148,20 +148,20 @@ export function ledgerOf(view: ScenarioView, { create: operation, read: readBack
     (last, { outcome, completed }) => (outcome === 'ok' ? Math.max(last, completed) : last),
     -Infinity,
   )
-  return { made, lastAcknowledged, reads, unread, odd }
+  return { made, lastAcknowledged, reads, unread, odd: invalid }
 }
 
 /** The periods in which clients kept trying to write, ignoring pauses that their pace explains. */
 export function loadOf(creates: Operation[], until: number): { from: number; to: number }[] {
-  const stretches: { from: number; to: number }[] = []
+  const periods: { from: number; to: number }[] = []
   const longestMs = Math.max(pauseMs, 3 * paceOf(creates))
   for (const { invoked, completed } of creates.filter(one => !one.relayFailed).sort((a, b) => a.invoked - b.invoked)) {
-    const last = stretches.at(-1)
+    const last = periods.at(-1)
     const to = Math.min(completed, until)
     if (last && invoked - last.to <= longestMs) last.to = Math.max(last.to, to)
-    else stretches.push({ from: invoked, to: Math.max(invoked, to) })
+    else periods.push({ from: invoked, to: Math.max(invoked, to) })
   }
-  return stretches
+  return periods
 }
 
 /** The median time between the starts of two writes, in ms, but no more than `pauseMs`. */

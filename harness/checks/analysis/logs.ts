@@ -42,15 +42,21 @@ export function parseLogs(value: unknown): Logs | undefined {
       areNumbers(log.from, log.to, log.dropped, log.lines ?? 0, log.usualPerSecond ?? 0) &&
       (log.error === undefined || typeof log.error === 'string'),
   )
-  const told = value.told.filter(
+  const entries = value.told.filter(
     (line: unknown): line is Logs['told'][number] =>
       isRecord(line) &&
       [line.log, line.program, line.text].every(text => typeof text === 'string') &&
       areNumbers(line.t, line.priority, line.times) &&
       (line.last === undefined || areNumbers(line.last)),
   )
-  if (logs.length === 0 || logs.length < value.logs.length || told.length < value.told.length) return undefined
-  return { since: value.since as number, startedAt: value.startedAt as number, logs, told, more: value.more as number }
+  if (logs.length === 0 || logs.length < value.logs.length || entries.length < value.told.length) return undefined
+  return {
+    since: value.since as number,
+    startedAt: value.startedAt as number,
+    logs,
+    told: entries,
+    more: value.more as number,
+  }
 }
 
 /** Undefined if the scenario's begin event has no lists, or one of their patterns is invalid. */

@@ -1,12 +1,12 @@
 // Which nodes had no majority, and when: all nodes if the faults left none, or one that was partitioned.
 import type { ScenarioView } from '../../check.ts'
 import { nodesOf } from './evidence.ts'
-import { ended, faultsOf, healBegan, unheard, type FaultTimeline } from './faults.ts'
+import { ended, faultsOf, healBegan, isPartition, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { withoutMajority } from './majority.ts'
 import { clockSkew } from './node-state.ts'
 import { answersIn, wasPrimary, type RoleSamples } from './roles.ts'
-import type { TimeWindow } from './watch.ts'
+import type { TimeWindow } from './windows.ts'
 import { keepsMajority } from './votes.ts'
 
 export interface Minority extends TimeWindow {
@@ -32,18 +32,18 @@ export function minoritiesOf(view: ScenarioView): Minority[] {
     )
     return { node, until: Math.min(...halts.map(provenAt)) }
   }
-  const everywhere = withoutMajority(view).map(stretch => ({
-    ...stretch,
-    proven: Math.max(...stretch.faults.filter(({ began }) => began <= stretch.from).map(provenAt)),
-    healing: Math.min(...stretch.faults.filter(fault => ended(fault) >= stretch.to).map(healBegan)),
-    booted: bootedAt(view, stretch),
-    nodes: nodes.map(node => running(node, stretch)),
+  const everywhere = withoutMajority(view).map(period => ({
+    ...period,
+    proven: Math.max(...period.faults.filter(({ began }) => began <= period.from).map(provenAt)),
+    healing: Math.min(...period.faults.filter(fault => ended(fault) >= period.to).map(healBegan)),
+    booted: bootedAt(view, period),
+    nodes: nodes.map(node => running(node, period)),
     isAlone: true,
   }))
   const partitioned = faultsOf(view)
     .filter(fault => nodes.includes(fault.node) && leavesNoMajority(view, fault))
     .map(fault => ({ fault, from: provenAt(fault), to: ended(fault) }))
-    .filter(({ from, to }) => !everywhere.some(stretch => stretch.from <= from && stretch.to >= to))
+    .filter(({ from, to }) => !everywhere.some(period => period.from <= from && period.to >= to))
     .map(({ fault, from, to }) => ({
       from,
       to,
@@ -64,20 +64,20 @@ export function minoritiesOf(view: ScenarioView): Minority[] {
 export function steppedDownAt(
   view: ScenarioView,
   { proven, nodes }: Minority,
-  held: RoleSamples,
+  roles: RoleSamples,
   name?: string,
 ): number {
   const named = nodes.filter(({ node }) => node === name)
   const times = (named.length > 0 ? named : nodes).map(({ node, until }) => {
-    const answers = answersIn(held.get(node)).filter(({ end }) => end > proven)
-    if (wasPrimary(held, node, proven) === false && answers[0]?.value === false) return proven
+    const answers = answersIn(roles.get(node)).filter(({ end }) => end > proven)
+    if (wasPrimary(roles, node, proven) === false && answers[0]?.value === false) return proven
     return Math.min(until, (answers.find(({ value }) => !value)?.end ?? Infinity) + clockSkew(view))
   })
   return Math.max(proven, ...times)
 }
 
 function leavesNoMajority(view: ScenarioView, fault: FaultTimeline): boolean {
-  return unheard(fault) && fault.drops?.ports === undefined && !keepsMajority(view, fault)
+  return isPartition(fault) && fault.drops?.ports === undefined && !keepsMajority(view, fault)
 }
 
 function provenAt({ phases, began }: FaultTimeline): number {

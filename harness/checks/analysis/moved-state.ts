@@ -68,16 +68,16 @@ interface PlacedRoute {
  * gateway. At another site both may differ. Old histories do not say which network a device is on.
  */
 function takesSamePath(was: PlacedRoute, is: PlacedRoute): boolean {
-  const word = (key: string, { route }: PlacedRoute): string => new RegExp(` ${key} (\\S+)`).exec(route)?.[1] ?? ''
+  const valueOf = (key: string, { route }: PlacedRoute): string => new RegExp(` ${key} (\\S+)`).exec(route)?.[1] ?? ''
   const [earlier, later] = [devicesOf(was.on), devicesOf(is.on)]
   // A floating address is on both nodes' lists, whichever network it is on.
   const arrived = [...later.values()].flat()
-  const subnets = earlier.get(word('dev', was))?.filter(one => one.includes('/') && !arrived.includes(one)) ?? []
+  const subnets = earlier.get(valueOf('dev', was))?.filter(one => one.includes('/') && !arrived.includes(one)) ?? []
   const isOnNetwork = (address: string): boolean =>
     !linesOf(was.on, 'addresses').includes(address) &&
     subnets.some(subnet => isInSubnet(address.replace(/\/.*/, ''), subnet))
   const devices = [...later].flatMap(([device, addresses]) => (addresses.some(isOnNetwork) ? device : []))
-  return devices.length === 0 || (devices.includes(word('dev', is)) && word('via', is) === word('via', was))
+  return devices.length === 0 || (devices.includes(valueOf('dev', is)) && valueOf('via', is) === valueOf('via', was))
 }
 
 function devicesOf(state: RecordedNodeState | undefined): Map<string, string[]> {

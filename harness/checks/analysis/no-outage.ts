@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { noOutage } from '../../scenario/scenario.ts'
-import { limitOf, isStated, type AppliedLimit } from './say.ts'
+import { limitOf, isStated, type AppliedLimit } from './format.ts'
 import { limitName } from '../../target/limit-names.ts'
 
 /**

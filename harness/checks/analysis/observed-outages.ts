@@ -5,7 +5,7 @@ import { settlesMs } from '../tolerances/outages.ts'
 import { ended, healBegan } from './faults.ts'
 import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
 import { countWhile } from './sorted.ts'
-import type { TimeWindow } from './watch.ts'
+import type { TimeWindow } from './windows.ts'
 
 /** A probe or workload, with the periods in which its attempts failed. */
 export interface Observer extends Pick<Outage, 'affects' | 'connectionsOnly'> {
@@ -40,14 +40,15 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
         ...(observer.affects && { affects: observer.affects }),
         ...(observer.connectionsOnly && { connectionsOnly: observer.connectionsOnly }),
       }
-      const interruptions = byFault.get(faults)?.toSorted(provingMost) ?? []
+      const interruptions = byFault.get(faults)?.toSorted(byProvenLength) ?? []
       const [worst] = interruptions
-      if (!worst) return { ...head, ms: 0, errorMs: round(coarseness(observer, faults, view)), from: began, to: began }
+      if (!worst)
+        return { ...head, ms: 0, errorMs: round(widestSampleGap(observer, faults, view)), from: began, to: began }
       const { ms, errorMs, from, to, countedFrom, share } = worst
       // An outage that is counted from the return of a majority began with the fault.
       const beforeHeal = interruptions.find(one => one.from <= ended(main) || one.countedFrom !== undefined)
       // A kill is healed at once, and its outage ends when the cluster has restarted the service.
-      const wasHeld = Math.max(from, main.phases.proven ?? Infinity) + settlesMs < healBegan(main)
+      const isLastingFault = Math.max(from, main.phases.proven ?? Infinity) + settlesMs < healBegan(main)
       return {
         ...head,
         ms: round(ms),
@@ -56,7 +57,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
         to,
         ...(countedFrom ? { countedFrom } : {}),
         ...(share && { share }),
-        ...(wasHeld && !countedFrom && to >= healBegan(main) && { endedByHeal: true as const }),
+        ...(isLastingFault && !countedFrom && to >= healBegan(main) && { endedByHeal: true as const }),
         ...(beforeHeal !== worst && { beforeHealMs: round(beforeHeal?.ms ?? 0) }),
       }
     }),
@@ -67,7 +68,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
 export function longestOfEach(all: Outage[]): Outage[] {
   return [...Map.groupBy(all, ({ id }) => id).values()].map(ofFault => {
     const seen = ofFault.filter(({ ms }) => ms > 0)
-    const longest = (seen.length > 0 ? seen : ofFault).toSorted(provingMost)[0] as Outage
+    const longest = (seen.length > 0 ? seen : ofFault).toSorted(byProvenLength)[0] as Outage
     if (longest.beforeHealMs === undefined) return longest
     return { ...longest, beforeHealMs: Math.max(...ofFault.map(({ ms, beforeHealMs = ms }) => beforeHealMs)) }
   })
@@ -81,11 +82,11 @@ function causeOf(
   return faultsBehind(joint, latestStart) ?? joint.find(({ began }) => began < to)
 }
 
-function provingMost(a: { ms: number; errorMs: number }, b: { ms: number; errorMs: number }): number {
+function byProvenLength(a: { ms: number; errorMs: number }, b: { ms: number; errorMs: number }): number {
   return b.ms - b.errorMs - (a.ms - a.errorMs) || a.errorMs - b.errorMs
 }
 
-function coarseness({ readings }: Observer, { began }: JointFault, view: ScenarioView): number {
+function widestSampleGap({ readings }: Observer, { began }: JointFault, view: ScenarioView): number {
   const until = jointFaultsOf(view).find(next => next.began > began)?.began ?? evidenceOf(view).last
   let previous: number | undefined
   let widest = 0

@@ -8,7 +8,7 @@ import { during } from './sorted.ts'
 /** Lost packets do not come this often in close succession. */
 const fewestRuns = 10
 
-/** Marks every sample of such a stretch as bad, unless the endpoint failed about as often before `faultAt`. */
+/** Marks every sample of such a period as bad, unless the endpoint failed about as often before `faultAt`. */
 export function withPartialFailure(samples: Sample[], faultAt: number): Sample[] {
   const marked = new Map<Sample, Sample>()
   for (const runs of chainsIn(samples).filter(({ length }) => length >= fewestRuns)) {

@@ -8,7 +8,7 @@ import { jointAmong } from './joint-faults.ts'
 import { withoutMajority } from './majority.ts'
 import { firstStable, takenIn, type Sample } from './samples.ts'
 import { during } from './sorted.ts'
-import { mergeWindows, without, type TimeWindow } from './watch.ts'
+import { mergeWindows, without, type TimeWindow } from './windows.ts'
 
 /**
  * - `healthy`: no fault has hit it yet
@@ -181,7 +181,7 @@ function recoveredIn(view: ScenarioView, window: Transition): number {
     from: fault.began,
     to: health.nodes.size > 0 ? ended(fault) : Math.max(ended(fault), fault.phases['proven-healed'] ?? Infinity),
   }))
-  return Math.min(...without(window, harmed).map(calm => recoveryIn(health, { ...window, ...calm }) ?? Infinity))
+  return Math.min(...without(window, harmed).map(period => recoveryIn(health, { ...window, ...period }) ?? Infinity))
 }
 
 const harmsOf = memoized(view => faultsAndFencingsOf(view).filter(({ effect }) => effect !== 'unharmed'))
@@ -189,17 +189,17 @@ const harmsOf = memoized(view => faultsAndFencingsOf(view).filter(({ effect }) =
 /** When the cluster had dealt with the faults in force. That lasts until the next one is requested. */
 const failoversOf = memoized((view): TimeWindow[] => {
   const faults = faultsAndFencingsOf(view)
-  const turns = [...new Set(harmsOf(view).flatMap(fault => [fault.began, ended(fault)]))].sort((a, b) => a - b)
+  const changes = [...new Set(harmsOf(view).flatMap(fault => [fault.began, ended(fault)]))].sort((a, b) => a - b)
   const needsQuorum = nodesOf(view).length > 2 && !lacks(view, 'majority')
-  const found = turns.flatMap((turn, index) => {
-    const inForce = faults.filter(fault => fault.began <= turn && turn < ended(fault))
+  const found = changes.flatMap((change, index) => {
+    const inForce = faults.filter(fault => fault.began <= change && change < ended(fault))
     const harmed = inForce.flatMap(({ node, effect }) => (effect === 'unharmed' ? [] : node))
     if (harmed.length === 0) return []
-    if (needsQuorum && withoutMajority(view).some(({ from, to }) => from <= turn && turn < to)) return []
-    const to = Math.min(turns[index + 1] ?? Infinity, evidenceOf(view).last)
-    const proven = Math.max(turn, ...inForce.map(({ phases }) => phases.proven ?? Infinity))
+    if (needsQuorum && withoutMajority(view).some(({ from, to }) => from <= change && change < to)) return []
+    const to = Math.min(changes[index + 1] ?? Infinity, evidenceOf(view).last)
+    const proven = Math.max(change, ...inForce.map(({ phases }) => phases.proven ?? Infinity))
     const from = failedOverIn(view, { from: proven, to }, harmed)
-    return from < to ? [{ from, to: harmsOf(view).find(({ began }) => began > turn)?.began ?? Infinity }] : []
+    return from < to ? [{ from, to: harmsOf(view).find(({ began }) => began > change)?.began ?? Infinity }] : []
   })
   return mergeWindows(found)
 })

@@ -11,10 +11,10 @@ import {
   targetNodes,
   type ProbeReading,
 } from './evidence.ts'
-import { ended, faultsOf, healBegan, named, unheard } from './faults.ts'
+import { ended, faultsOf, healBegan, describeFault, isPartition } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
-import { answersIn, heldBy, recordsOf, resolutionOf, spansOf, type RoleSamples, type Span } from './roles.ts'
-import { fromTo } from './say.ts'
+import { answersIn, roleSamplesOf, recordsOf, resolutionOf, spansOf, type RoleSamples, type Span } from './roles.ts'
+import { fromTo } from './format.ts'
 import { takenIn } from './samples.ts'
 import { countWhile } from './sorted.ts'
 import {
@@ -23,10 +23,10 @@ import {
   notRunning,
   outOfReach,
   recordGapMs,
-  watchOf,
+  observationWindowOf,
   without,
   type TimeWindow,
-} from './watch.ts'
+} from './windows.ts'
 
 export interface RoleHistory {
   held: RoleSamples
@@ -40,13 +40,13 @@ export interface RoleHistory {
 }
 
 /** Whether a probe's value says that the node is primary; null if it cannot tell, undefined if the value is invalid. */
-type Says = (value: Record<string, unknown>, node: string) => unknown
+type RoleReader = (value: Record<string, unknown>, node: string) => unknown
 
 export interface PrimaryProbe {
   probe: string
   /** the longest allowed gap between a node's answers */
   gapMs: number
-  says: Says
+  says: RoleReader
   /** a failed sample means "not primary", because a node that does not answer this probe serves no client */
   silenceSaysNo?: true
 }
@@ -57,22 +57,22 @@ export interface PrimaryProbe {
  */
 export function primariesBy({
   recorded,
-  asked,
+  asked: polled,
 }: {
-  recorded: Says
+  recorded: RoleReader
   asked: PrimaryProbe
 }): (view: ScenarioView) => RoleHistory {
   return memoized(view => {
-    if (lacks(view, 'recorder')) return primariesByProbe(view, asked)
-    const { records, ...coverage } = recordsOf(view, value => said(value, '', recorded))
-    const own = heldBy(records, value => value)
-    const held = mapNodes(own, (record, node) => {
-      const claims = takenIn(watchOf(view), samplesOf(view, node, asked).samples).filter(
+    if (lacks(view, 'recorder')) return primariesByProbe(view, polled)
+    const { records, ...coverage } = recordsOf(view, value => roleIn(value, '', recorded))
+    const own = roleSamplesOf(records, value => value)
+    const roles = mapNodes(own, (record, node) => {
+      const claims = takenIn(observationWindowOf(view), samplesOf(view, node, polled).samples).filter(
         poll => poll.value && around(poll, record).length === 0 && !isFrozen(view, node, poll),
       )
       return inOrder(record, claims)
     })
-    return { held, ...coverage, missing: coverage.missing.length > 0 ? coverage.missing : withoutPrimary(own) }
+    return { held: roles, ...coverage, missing: coverage.missing.length > 0 ? coverage.missing : withoutPrimary(own) }
   })
 }
 
@@ -90,20 +90,20 @@ export function primariesByBoth(view: ScenarioView, probes: Record<'recorded' | 
     const answers = answersIn(record.samples)
     // A recorder that misses the primary runs the command wrongly, so its "no" means nothing.
     const isBlind = !hasClaim(answers) && (answers.length === 0 || !seesPrimary || hasClaim(polls.samples))
-    const odd = [...record.odd, ...polls.odd]
-    if (isBlind && polls.samples.length > 0) return { ...polls, odd }
+    const invalid = [...record.odd, ...polls.odd]
+    if (isBlind && polls.samples.length > 0) return { ...polls, odd: invalid }
     const added = polls.samples.filter(poll =>
       poll.value
         ? !hasClaim(around(poll, answers))
         : around(poll, answers, poll.value === undefined ? record.gapMs : recordGapMs).length === 0,
     )
-    return { ...record, odd, samples: inOrder(record.samples, added) }
+    return { ...record, odd: invalid, samples: inOrder(record.samples, added) }
   })
   return historyOf(view, merged)
 }
 
 /** Reads `holds`, or uses `earlier` for records of older versions, which lack that field. */
-export function holdsOr(earlier: Says): Says {
+export function holdsOr(earlier: RoleReader): RoleReader {
   return (value, node) => ('holds' in value ? value.holds : earlier(value, node))
 }
 
@@ -113,7 +113,7 @@ interface NodeSamples extends PrimaryProbe {
 }
 
 function samplesOf(view: ScenarioView, node: string, source: PrimaryProbe): NodeSamples {
-  const { readings, odd } = readingsOf(view, { probe: source.probe, node }, value => said(value, node, source.says))
+  const { readings, odd } = readingsOf(view, { probe: source.probe, node }, value => roleIn(value, node, source.says))
   const samples = readings.map(({ value = source.silenceSaysNo ? false : null, ...sample }) =>
     value === null ? sample : { ...sample, value },
   )
@@ -122,32 +122,41 @@ function samplesOf(view: ScenarioView, node: string, source: PrimaryProbe): Node
 
 function historyOf(view: ScenarioView, nodes: Map<string, NodeSamples>): RoleHistory {
   const limitMs = Math.max(recordGapMs, ...[...nodes.values()].map(({ gapMs }) => gapMs))
-  const held = withoutFlickers(
+  const roles = withoutFlickers(
     mapNodes(nodes, ({ samples }) => samples),
     limitMs,
   )
   const missing: Finding[] = []
   const tolerated: Tolerance[] = []
-  for (const [node, { probe, gapMs, samples, odd }] of nodes) {
-    const told = answersIn(samples)
-    const coverage = sampleCoverageOf(view, `sample of the role of ${node}`, told, {
+  for (const [node, { probe, gapMs, samples, odd: invalid }] of nodes) {
+    const answers = answersIn(samples)
+    const coverage = sampleCoverageOf(view, `sample of the role of ${node}`, answers, {
       limitMs: gapMs,
-      excused: [...(probe === 'flight' ? notRunning : outOfReach)(view, node, told), ...hurt(view, node, told)],
+      excused: [
+        ...(probe === 'flight' ? notRunning : outOfReach)(view, node, answers),
+        ...whileImpaired(view, node, answers),
+      ],
     })
-    missing.push(...odd, ...coverage.missing)
+    missing.push(...invalid, ...coverage.missing)
     tolerated.push(...coverage.tolerated)
   }
-  if (held.size < 2 && targetNodes(view).length !== 1)
+  if (roles.size < 2 && targetNodes(view).length !== 1)
     missing.push(finding('samples of at least two nodes are needed, but the history does not name the nodes'))
-  const spans = spansOf(held, limitMs)
-  const unseen = [...nodes].flatMap(([node, own]) => unseenIn(view, node, own, spans))
-  return { held, limitMs, missing: missing.length > 0 ? missing : withoutPrimary(held), unseen, tolerated }
+  const spans = spansOf(roles, limitMs)
+  const unobserved = [...nodes].flatMap(([node, own]) => unobservedIn(view, node, own, spans))
+  return {
+    held: roles,
+    limitMs,
+    missing: missing.length > 0 ? missing : withoutPrimary(roles),
+    unseen: unobserved,
+    tolerated,
+  }
 }
 
 /** Drops a lone "not primary" between two claims, unless another node took the role then. */
-function withoutFlickers(held: RoleSamples, limitMs: number): RoleSamples {
-  const spans = spansOf(held, limitMs)
-  return mapNodes(held, (samples, node) => {
+function withoutFlickers(roles: RoleSamples, limitMs: number): RoleSamples {
+  const spans = spansOf(roles, limitMs)
+  return mapNodes(roles, (samples, node) => {
     const flickers = new Set(
       answersIn(samples).filter(({ value }, index, answers) => {
         const [before, after] = [answers[index - 1], answers[index + 1]]
@@ -159,26 +168,31 @@ function withoutFlickers(held: RoleSamples, limitMs: number): RoleSamples {
   })
 }
 
-function withoutPrimary(held: RoleSamples): Finding[] {
-  return [...held.values()].some(hasClaim)
+function withoutPrimary(roles: RoleSamples): Finding[] {
+  return [...roles.values()].some(hasClaim)
     ? []
     : [finding('no node was ever recorded as primary, so a second primary would have been missed too')]
 }
 
-function unseenIn(view: ScenarioView, node: string, { probe, gapMs, samples }: NodeSamples, spans: Span[]): Finding[] {
+function unobservedIn(
+  view: ScenarioView,
+  node: string,
+  { probe, gapMs, samples }: NodeSamples,
+  spans: Span[],
+): Finding[] {
   const remedy =
     probe === 'flight'
       ? 'The command that reports its role must answer without the other nodes'
       : 'Only a sampler on the node can see that. It needs a shell and Python there, ' +
         'and on an appliance `capabilities: { recorder: true }`'
-  const partitions = faultsOf(view).filter(fault => fault.node === node && unheard(fault))
+  const partitions = faultsOf(view).filter(fault => fault.node === node && isPartition(fault))
   return partitions.flatMap(fault => {
-    // The silence of a node that Haywire cannot reach says nothing.
+    // A failed sample proves nothing if Haywire cannot reach the node.
     const answers = answersIn(samples).filter(
       ({ error }) => fault.effect !== 'cut-off' || !error || error === 'refused',
     )
     const partition = { from: fault.phases.proven ?? fault.began, to: Math.min(ended(fault), evidenceOf(view).last) }
-    return without(partition, [...notRunning(view, node, answers), ...hurt(view, node, answers)])
+    return without(partition, [...notRunning(view, node, answers), ...whileImpaired(view, node, answers)])
       .flatMap(part => {
         const seen = takenIn({ ...part, to: Math.min(part.to, healBegan(fault)) }, answers)
         return seen.length > 0
@@ -188,7 +202,7 @@ function unseenIn(view: ScenarioView, node: string, { probe, gapMs, samples }: N
       .filter(({ from, to }) => spans.some(other => other.node !== node && other.first.end < to && other.last.t > from))
       .map(({ from, to }) =>
         finding(
-          `nothing shows whether ${node} was primary ${fromTo(from, to)}, during ${named(fault)}. ${remedy}`,
+          `nothing shows whether ${node} was primary ${fromTo(from, to)}, during ${describeFault(fault)}. ${remedy}`,
           from,
           to,
         ),
@@ -226,18 +240,18 @@ const restartMs = 10_000
 /**
  * A broken service may keep a node from reporting until it restarts. A node that never reports again is not tolerated.
  */
-function hurt(view: ScenarioView, node: string, told: ProbeReading<boolean>[]): TimeWindow[] {
+function whileImpaired(view: ScenarioView, node: string, answers: ProbeReading<boolean>[]): TimeWindow[] {
   return faultsOf(view)
     .filter(fault => fault.node === node && ['hurt', 'stopped', 'upgraded'].includes(fault.effect))
     .flatMap(fault => {
       const healed = ended(fault)
-      const again = healed === Infinity ? healed : told.find(({ t }) => t >= healed)?.t
+      const again = healed === Infinity ? healed : answers.find(({ t }) => t >= healed)?.t
       const back = Math.max(healed, fault.phases['proven-healed'] ?? healed) + restartMs
       return again === undefined ? [] : [{ from: fault.began, to: Math.min(again, back) }]
     })
 }
 
-function said(value: unknown, node: string, says: Says): boolean | null | undefined {
-  const answer = isRecord(value) ? says(value, node) : undefined
+function roleIn(value: unknown, node: string, readRole: RoleReader): boolean | null | undefined {
+  const answer = isRecord(value) ? readRole(value, node) : undefined
   return typeof answer === 'boolean' || answer === null ? answer : undefined
 }

@@ -5,7 +5,7 @@ import { evidenceOf } from './evidence.ts'
 import { ended, faultsOf } from './faults.ts'
 import { finding, type Finding } from './findings.ts'
 import { stableMs } from './health.ts'
-import { limitOf } from './say.ts'
+import { limitOf } from './format.ts'
 
 /** The id of the step that watches the cluster after its last recovery. */
 export function finalWatchStep(scenario: string): string {
@@ -21,10 +21,11 @@ export function watchedTooBriefly(view: ScenarioView): Finding[] {
   const healed = Math.max(...faultsOf(view).map(ended))
   if (!length || !view.end || view.end.error !== undefined || !Number.isFinite(healed)) return []
   const id = finalWatchStep(view.end.scenario)
-  const watch = evidenceOf(view).steps.find(({ step, phase }) => step === id && phase === 'end')
-  if (watch && watch.t - healed >= Math.min(length.limit, watch.repeated ? stableMs : Infinity)) return []
-  const instead = watch
-    ? `the watch ended ${sayMs(Math.max(0, watch.t - healed))} after the last heal`
+  const observation = evidenceOf(view).steps.find(({ step, phase }) => step === id && phase === 'end')
+  if (observation && observation.t - healed >= Math.min(length.limit, observation.repeated ? stableMs : Infinity))
+    return []
+  const instead = observation
+    ? `the watch ended ${sayMs(Math.max(0, observation.t - healed))} after the last heal`
     : 'it was not watched'
   return [finding(`the recovered cluster had to be watched for ${length.said}, but ${instead}`, healed)]
 }

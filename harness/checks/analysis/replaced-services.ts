@@ -6,7 +6,7 @@ import { noticeMs } from './health.ts'
 import { healthOf, timelineOf } from './phases.ts'
 import { primariesAt } from './primaries-at.ts'
 import { runsOf, takenIn, type Sample } from './samples.ts'
-import { without, type TimeWindow } from './watch.ts'
+import { without, type TimeWindow } from './windows.ts'
 
 /** From each such takeover until the heal. None of them concerns requests to the faulted node itself. */
 export function whileServiceIsReplaced(view: ScenarioView, askedNode: string | undefined): TimeWindow[] {

@@ -3,8 +3,8 @@ import type { ScenarioView } from '../../check.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { nodesOf, readingsOf, targetNodes, type ProbeReading } from './evidence.ts'
 import type { Finding } from './findings.ts'
-import { listed } from './say.ts'
-import { sampleCoverageOf, notRunning, recordGapMs } from './watch.ts'
+import { listed } from './format.ts'
+import { sampleCoverageOf, notRunning, recordGapMs } from './windows.ts'
 
 /** How long a flight sample may have taken if it does not say: one period of the recorder. */
 const recordPeriodMs = 100
@@ -44,12 +44,12 @@ export function recordsOf<T>(view: ScenarioView, read: (value: unknown) => T | u
   const missing: Finding[] = []
   const tolerated: Tolerance[] = []
   for (const node of nodesOf(view)) {
-    const { readings, odd } = readingsOf(view, { probe: 'flight', node }, read, recordPeriodMs)
+    const { readings, odd: invalid } = readingsOf(view, { probe: 'flight', node }, read, recordPeriodMs)
     const seen = readings.filter(reading => reading.value !== undefined)
     records.set(node, seen)
     const excused = notRunning(view, node, seen)
     const coverage = sampleCoverageOf(view, `flight record of ${node}`, seen, { limitMs: recordGapMs, excused })
-    missing.push(...odd, ...coverage.missing)
+    missing.push(...invalid, ...coverage.missing)
     tolerated.push(...coverage.tolerated)
   }
   // Only the run event can say that a cluster has one node. Otherwise the other nodes are just unknown.
@@ -63,14 +63,17 @@ export function recordsOf<T>(view: ScenarioView, read: (value: unknown) => T | u
   return { records, missing, tolerated }
 }
 
-/** `holds` returns null if a value does not show the role. */
-export function heldBy<T>(samples: Map<string, ProbeReading<T>[]>, holds: (value: T) => boolean | null): RoleSamples {
+/** `showsPrimary` returns null if a value does not show the role. */
+export function roleSamplesOf<T>(
+  samples: Map<string, ProbeReading<T>[]>,
+  showsPrimary: (value: T) => boolean | null,
+): RoleSamples {
   return new Map(
     [...samples].map(([node, readings]) => [
       node,
       readings.map(({ value, ...sample }) => {
-        const held = value === undefined ? null : holds(value)
-        return held === null ? sample : { ...sample, value: held }
+        const roles = value === undefined ? null : showsPrimary(value)
+        return roles === null ? sample : { ...sample, value: roles }
       }),
     ]),
   )
@@ -81,23 +84,23 @@ export function answersIn<T>(samples: ProbeReading<T>[] = []): ProbeReading<T>[]
   return samples.filter(({ value }) => value !== undefined)
 }
 
-/** A time that spans several of these samples, so that a longer silence is more than one lost sample. */
+/** A time that spans several of these samples, so that a longer gap is more than one lost sample. */
 export function resolutionOf(samples: ProbeReading<unknown>[] = []): number {
   const periods = samples.slice(1).map(({ t }, index) => t - (samples[index]?.t ?? t))
   return Math.max(recordGapMs, 3 * (periods.sort((a, b) => a - b)[periods.length >> 1] ?? 0))
 }
 
 /** The node's last answer before a time; undefined if it gave none. */
-export function wasPrimary(held: RoleSamples, node: string, t: number): boolean | undefined {
-  return held.get(node)?.findLast(({ end, value }) => end <= t && value !== undefined)?.value
+export function wasPrimary(roles: RoleSamples, node: string, t: number): boolean | undefined {
+  return roles.get(node)?.findLast(({ end, value }) => end <= t && value !== undefined)?.value
 }
 
 /**
  * Each node's spans as primary. A gap longer than `limitMs` ends a span. A failed sample ends it only if it comes more
  * than `recordGapMs` after the last good one.
  */
-export function spansOf(held: RoleSamples, limitMs: number = recordGapMs): Span[] {
-  return [...held].flatMap(([node, readings]) => {
+export function spansOf(roles: RoleSamples, limitMs: number = recordGapMs): Span[] {
+  return [...roles].flatMap(([node, readings]) => {
     const spans: Span[] = []
     let open: Span | undefined
     let previous: ProbeReading<boolean> | undefined
@@ -136,13 +139,13 @@ export interface Overlap {
 }
 
 /** Finds samples in which one node was primary that lie entirely within a span of another node. */
-export function overlapsOf(held: RoleSamples, limitMs: number | undefined, skewMs: number): Overlap[] {
-  const spans = spansOf(held, limitMs)
-  const terms = [...held].flatMap(([node, readings]) => termsIn(readings).map(holding => ({ node, holding })))
-  return terms.flatMap(({ node, holding }) => {
+export function overlapsOf(roles: RoleSamples, limitMs: number | undefined, skewMs: number): Overlap[] {
+  const spans = spansOf(roles, limitMs)
+  const terms = [...roles].flatMap(([node, readings]) => termsIn(readings).map(term => ({ node, holding: term })))
+  return terms.flatMap(({ node, holding: term }) => {
     return spans.flatMap(span => {
       if (span.node === node) return []
-      const inside = holding.filter(({ t, end }) => t >= span.first.end + skewMs && end <= span.last.t - skewMs)
+      const inside = term.filter(({ t, end }) => t >= span.first.end + skewMs && end <= span.last.t - skewMs)
       const [first] = inside
       return first ? [{ a: span.node, b: node, from: first.t, to: (inside.at(-1) ?? first).end }] : []
     })

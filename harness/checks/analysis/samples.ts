@@ -2,7 +2,7 @@
 // confirmation. All lists here are of one source, in order of time.
 import type { ProbeReading } from './evidence.ts'
 import { during } from './sorted.ts'
-import { gapsIn, type TimeWindow } from './watch.ts'
+import { gapsIn, type TimeWindow } from './windows.ts'
 
 export interface Sample {
   t: number
@@ -21,16 +21,16 @@ export interface SampleRun extends TimeWindow {
 }
 
 /** What is wrong with a sample: undefined if nothing is, and null if the sample cannot tell. */
-export type Complaint = string | undefined | null
+export type Problem = string | undefined | null
 
-export function sampleOf({ t, end }: Pick<Sample, 't' | 'end'>, why: Complaint): Sample {
+export function sampleOf({ t, end }: Pick<Sample, 't' | 'end'>, why: Problem): Sample {
   return typeof why === 'string' ? { t, end, state: 'bad', why } : { t, end, state: why === null ? 'missing' : 'good' }
 }
 
 /** A reading without a value is missing. */
 export function classify<T>(
   readings: readonly ProbeReading<T>[],
-  wrong: (value: T, reading: ProbeReading<T>) => Complaint,
+  wrong: (value: T, reading: ProbeReading<T>) => Problem,
 ): Sample[] {
   return readings.map(reading => sampleOf(reading, reading.value === undefined ? null : wrong(reading.value, reading)))
 }
@@ -40,7 +40,7 @@ export function takenIn<T extends Pick<Sample, 't' | 'end'>>(window: TimeWindow,
   return during(window, samples).filter(({ end }) => end <= window.to)
 }
 
-/** One round whenever every source has answered anew, so that no answer confirms itself. */
+/** One round whenever every source has answered again, so that no answer confirms itself. */
 export function roundsOf<T extends Pick<Sample, 't' | 'end'>>(
   sources: readonly (readonly T[])[],
 ): { t: number; end: number; answers: T[] }[] {

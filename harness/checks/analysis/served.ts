@@ -2,13 +2,13 @@
 import type { ScenarioView } from '../../check.ts'
 import { commandOperation } from '../../history/console-commands.ts'
 import { settlesMs } from '../tolerances/outages.ts'
-import { shareOf } from './disturbances.ts'
+import { shareOf } from './interruption-groups.ts'
 import { evidenceOf } from './evidence.ts'
 import { operationsOf } from './ledger.ts'
 import { healthOf } from './phases.ts'
 import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
 import { hasFailed, type Attempt } from './streams.ts'
-import { firstFault } from './surfaces.ts'
+import { firstFault } from './endpoint-probes.ts'
 
 /** Enough successes for a median, and how recent the last one must be for a fault to hit a cluster under load. */
 const baseline = { successes: 5, freshMs: 1000 }

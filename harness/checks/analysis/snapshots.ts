@@ -102,11 +102,11 @@ export function differencesIn(before: StateSnapshot[], after: StateSnapshot[], a
       const shown = (snapshot: StateSnapshot | undefined): string => snapshot?.facts?.[fact] ?? ''
       const value = (snapshot: StateSnapshot | undefined): string => passing(shown(snapshot))
       const wereAlike = others.every(snapshot => value(seenBefore(snapshot)) === value(seenBefore(first)))
-      const odd = others.find(
+      const differing = others.find(
         snapshot => value(snapshot) !== value(first) || !inOneOrder(shown(first), shown(snapshot)),
       )
-      return alike && wereAlike && odd && !known.has(`${first.reading} ${fact}`)
-        ? [{ face: first, fact, was: shown(first), is: shown(odd), other: odd.node ?? '' }]
+      return alike && wereAlike && differing && !known.has(`${first.reading} ${fact}`)
+        ? [{ face: first, fact, was: shown(first), is: shown(differing), other: differing.node ?? '' }]
         : []
     })
   })
@@ -119,21 +119,23 @@ export function changesIn(before: StateSnapshot[], later: StateSnapshot[], allow
     const earlier = before.find(one => idOf(one) === idOf(snapshot))?.facts
     if (!earlier || !snapshot.facts) return []
     return pairs(earlier, snapshot.facts).flatMap(({ fact, was, is }) => {
-      const said = tolerated(snapshot, fact, allowed)
-      return said.free || said.passing(was) === said.passing(is) ? [] : [{ face: snapshot, fact, was, is }]
+      const allowance = tolerated(snapshot, fact, allowed)
+      return allowance.free || allowance.passing(was) === allowance.passing(is)
+        ? []
+        : [{ face: snapshot, fact, was, is }]
     })
   })
 }
 
 /** A contradiction that the healthy cluster did not show, and a clock that has moved. */
-function errorsIn(face: StateSnapshot, earlier: StateSnapshot | undefined): Difference[] {
-  const { contradiction, clock } = face
+function errorsIn(snapshot: StateSnapshot, earlier: StateSnapshot | undefined): Difference[] {
+  const { contradiction, clock } = snapshot
   if (earlier?.facts && earlier.contradiction === undefined && contradiction !== undefined)
-    return [{ face, fact: 'consistency', was: '', is: contradiction }]
+    return [{ face: snapshot, fact: 'consistency', was: '', is: contradiction }]
   if (!earlier?.clock || !clock || offMs([earlier.clock], clock) <= skewMs) return []
-  const say = ({ aheadMs }: ClockOffset): string =>
+  const describeOffset = ({ aheadMs }: ClockOffset): string =>
     `${sayMs(Math.round(Math.abs(aheadMs) / 1000) * 1000)} ${aheadMs < 0 ? 'behind' : 'ahead of'} the test host`
-  return [{ face, fact: 'clock', was: say(earlier.clock), is: say(clock) }]
+  return [{ face: snapshot, fact: 'clock', was: describeOffset(earlier.clock), is: describeOffset(clock) }]
 }
 
 /** Ignores lines that only one list has: test data may still be replicating. */
@@ -143,14 +145,14 @@ function inOneOrder(one: string, other: string): boolean {
 }
 
 /** Formats a difference like a diff: removed lines with `-`, added lines with `+`. */
-export function asReview({ face: snapshot, fact, was, is, other }: Difference): string {
+export function formatDiff({ face: snapshot, fact, was, is, other }: Difference): string {
   const lines = (value = ''): string[] => (value === '' ? [] : value.split('\n'))
-  const [gone, come] = [without(lines(was), lines(is)), without(lines(is), lines(was))]
+  const [removed, added] = [without(lines(was), lines(is)), without(lines(is), lines(was))]
   const head = `${[...(snapshot.node === undefined ? [] : [snapshot.node]), snapshot.called].join(', ')}, ${fact}:`
   const marks = other === undefined ? ['-', '+'] : [`- ${snapshot.node}:`, `+ ${other}:`]
-  return gone.length + come.length === 0
+  return removed.length + added.length === 0
     ? `${head} the same lines in a different order${other === undefined ? '' : ` on ${other}`}`
-    : [head, ...gone.map(line => `${marks[0]} ${line}`), ...come.map(line => `${marks[1]} ${line}`)].join('\n')
+    : [head, ...removed.map(line => `${marks[0]} ${line}`), ...added.map(line => `${marks[1]} ${line}`)].join('\n')
 }
 
 function without(lines: string[], others: string[]): string[] {

@@ -6,7 +6,7 @@ import { message } from '../../message.ts'
 import { evidenceOf } from './evidence.ts'
 import { conclude, finding, type Finding } from './findings.ts'
 import { explainedBy, explainedByHost, lateWithHost, overloadedHost } from '../tolerances/overloaded-host.ts'
-import { atTime } from './say.ts'
+import { atTime } from './format.ts'
 import { sayMeasured } from '../../history/timing.ts'
 
 /** A check whose verdict is the worst result of the scenario's assertions that name it. */
@@ -34,12 +34,12 @@ export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefi
   const failed = ends.filter(({ outcome }) => outcome === 'fail')
   const judged = failed.map(step => ({ step, busy: explanationOf(view, step) }))
   const missing = [
-    ...judged.flatMap(({ step, busy }) => (busy ? [explainedBy(busy, said(step))] : [])),
-    ...ends.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'fail').map(said),
+    ...judged.flatMap(({ step, busy }) => (busy ? [explainedBy(busy, findingOf(step))] : [])),
+    ...ends.filter(({ outcome }) => outcome !== 'pass' && outcome !== 'fail').map(findingOf),
     ...unfinished.map(({ title, t }) => finding(`${title}: started ${atTime(t)} and never finished`, t)),
   ]
   return conclude({
-    broken: judged.flatMap(({ step, busy }) => (busy ? [] : [said(step)])),
+    broken: judged.flatMap(({ step, busy }) => (busy ? [] : [findingOf(step)])),
     missing,
     tolerated: [judged.some(({ busy }) => busy) && overloadedHost],
     seen: () =>
@@ -55,12 +55,12 @@ export function stepsVerdict(view: ScenarioView, name: string): Verdict | undefi
  * An overloaded host can explain a timeout, if its delay was as long as the wait, and a poll that observed nothing. It
  * never explains a wrong observation.
  */
-function explanationOf(view: ScenarioView, { t, within, unseen, timing }: StepEvent): Finding | undefined {
+function explanationOf(view: ScenarioView, { t, within, unseen: unobserved, timing }: StepEvent): Finding | undefined {
   if (timing?.heldAfterMs !== undefined) {
     const { heldAfterMs, limitMs } = timing
     return explainedByHost(view, [{ byMs: heldAfterMs - limitMs, from: t - heldAfterMs, to: t }])
   }
-  if (unseen === true) return lateWithHost(view, [t])
+  if (unobserved === true) return lateWithHost(view, [t])
   if (within === undefined) return undefined
   const waitedMs = milliseconds(within)
   return explainedByHost(view, [{ byMs: waitedMs, from: t - waitedMs, to: t }])
@@ -87,7 +87,7 @@ function asserted(view: ScenarioView, name: string): StepEvent[] {
   return evidenceOf(view).steps.filter(({ check, unwatched }) => check === name && unwatched === undefined)
 }
 
-function said(step: StepEvent): Finding {
+function findingOf(step: StepEvent): Finding {
   const { title, expected = nothing, observed = nothing, seenLast, within, for: length, timing, t } = step
   if (timing)
     return finding(`${title}: expected ${expected}. ${sayMeasured(timing)}; ${seenLast ?? observed} (${atTime(t)})`, t)

@@ -3,13 +3,19 @@ import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { registerOps } from '../../workload/register-ops.ts'
 import { packetMs } from '../tolerances/outages.ts'
-import { closedPeriods, promptMs, type EndpointAnalysis, type Interruption, type Surface } from './availability.ts'
+import {
+  closedPeriods,
+  promptMs,
+  type EndpointAnalysis,
+  type ProbeInterruption,
+  type EndpointProbe,
+} from './availability.ts'
 import { evidenceOf, nodesOf } from './evidence.ts'
 import { attemptsOf } from './ledger.ts'
 import { isRefusal } from './refusals.ts'
 import { during } from './sorted.ts'
-import { firstFault, isShared } from './surfaces.ts'
-import type { TimeWindow } from './watch.ts'
+import { firstFault, isShared } from './endpoint-probes.ts'
+import type { TimeWindow } from './windows.ts'
 
 export interface Attempt {
   t: number
@@ -20,51 +26,55 @@ export interface Attempt {
   unsent?: boolean
 }
 
-/** Consecutive failed attempts, from the start of the first to the next success. */
-export interface FailureRun extends TimeWindow {
+/**
+ * Consecutive failed attempts, from the start of the first to the next success. One failed request is the shortest.
+ * docs/internals/architecture.md lists the types that are named after it.
+ */
+export interface Interruption extends TimeWindow {
   attempts: Attempt[]
   /** those that failed promptly; the others waited in vain, whatever their client calls that */
   refusals: Attempt[]
   /** the lower end of its length */
   provenMs: number
-  interruption?: Interruption
+  /** its measurement, if the stream is a probe's */
+  interruption?: ProbeInterruption
 }
 
 /** One kind of operation at one place. */
 export interface Stream {
   /** `the HTTP probe of vip`, `writing records` */
   name: string
-  kind: Surface['kind'] | 'records' | 'registers'
+  kind: EndpointProbe['kind'] | 'records' | 'registers'
   /** the node that it always asks */
   node: string | undefined
   /** its client has no VIP or load balancer to go through */
   picksNodes: boolean
   endpoints: EndpointAnalysis
-  surface?: Surface
+  surface?: EndpointProbe
   /** in order of their start */
   attempts: Attempt[]
   /** those that ended before the first fault */
   baseline: Attempt[]
-  failures: FailureRun[]
+  failures: Interruption[]
 }
 
 /** With one dead node of three, this many failures in a row happen by chance once in 60,000 tries. */
 export const totalAfter = 10
 
-export const isTotal = (run: FailureRun): boolean => run.attempts.length >= totalAfter && isGap(run)
+export const isTotal = (one: Interruption): boolean => one.attempts.length >= totalAfter && outlastsPacketLoss(one)
 
-export const isGap = ({ provenMs }: FailureRun): boolean => provenMs > packetMs
+export const outlastsPacketLoss = ({ provenMs }: Interruption): boolean => provenMs > packetMs
 
-export const isRefused = ({ refusals }: FailureRun): boolean => refusals.length > 0
+export const isRefused = ({ refusals }: Interruption): boolean => refusals.length > 0
 
 export const hasFailed = ({ error }: Attempt): boolean => error !== undefined
 
-const streamOfSurface = new WeakMap<Surface, Stream>()
+const streamOfProbe = new WeakMap<EndpointProbe, Stream>()
 
 export function probeStreams(view: ScenarioView, endpoints: EndpointAnalysis): Stream[] {
-  return endpoints.surfacesOf(view).map(surface => {
-    const stream = streamOfSurface.get(surface) ?? probeStream(view, endpoints, surface)
-    streamOfSurface.set(surface, stream)
+  return endpoints.surfacesOf(view).map(probe => {
+    const stream = streamOfProbe.get(probe) ?? probeStream(view, endpoints, probe)
+    streamOfProbe.set(probe, stream)
     return stream
   })
 }
@@ -100,21 +110,21 @@ export function medianMs(attempts: Attempt[]): number {
 }
 
 /** Late answers are a matter of latency, unless nothing else was answered meanwhile: then the service hung. */
-function probeStream(view: ScenarioView, endpoints: EndpointAnalysis, surface: Surface): Stream {
-  const attempts = surface.readings.map(requestOf)
-  const failures = endpoints.silencesOf(view).flatMap((interruption): FailureRun[] => {
+function probeStream(view: ScenarioView, endpoints: EndpointAnalysis, probe: EndpointProbe): Stream {
+  const attempts = probe.readings.map(requestOf)
+  const failures = endpoints.silencesOf(view).flatMap((interruption): Interruption[] => {
     const { failed, before, answered, provenMs } = interruption
-    if (interruption.surface !== surface || !failed || (answered && provenMs <= packetMs)) return []
-    const own = during({ from: failed.first, to: failed.last }, surface.readings)
+    if (interruption.surface !== probe || !failed || (answered && provenMs <= packetMs)) return []
+    const own = during({ from: failed.first, to: failed.last }, probe.readings)
     const refusals = own.filter(one => isRefusal(one) && one.end - one.t <= promptMs).map(requestOf)
     return [{ from: failed.first, to: before, attempts: own.map(requestOf), refusals, provenMs, interruption }]
   })
-  const { name, kind, door: endpoint } = surface
+  const { name, kind, door: endpoint } = probe
   const baseline = baselineOf(view, attempts)
-  return { name, kind, node: endpoint.node, picksNodes: false, endpoints, surface, attempts, baseline, failures }
+  return { name, kind, node: endpoint.node, picksNodes: false, endpoints, surface: probe, attempts, baseline, failures }
 }
 
-function requestOf({ t, end, value, error }: Surface['readings'][number]): Attempt {
+function requestOf({ t, end, value, error }: EndpointProbe['readings'][number]): Attempt {
   if (value?.ok) return { t, end }
   return { t, end, error: error ?? (value?.status === undefined ? 'not connected' : `http ${value.status}`) }
 }
@@ -133,17 +143,17 @@ function clientStream(view: ScenarioView, head: Omit<Stream, 'picksNodes' | 'bas
   const baseline = baselineOf(view, attempts)
   const waitedMs = promptMs + (medianMs(baseline) || 0)
   const closed = closedPeriods(view, endpoints)
-  const failures: FailureRun[] = []
-  let run: FailureRun | undefined
+  const failures: Interruption[] = []
+  let current: Interruption | undefined
   for (const attempt of attempts) {
     const { t, end, error } = attempt
-    if (run) run.to = t
-    if (error === undefined || closed.some(({ from, to }) => end >= from && t <= to)) run = undefined
+    if (current) current.to = t
+    if (error === undefined || closed.some(({ from, to }) => end >= from && t <= to)) current = undefined
     else if (!attempt.unsent) {
-      if (!run) failures.push((run = { from: t, to: t, attempts: [], refusals: [], provenMs: 0 }))
-      run.attempts.push(attempt)
-      run.provenMs = t - run.from
-      if (end - t <= waitedMs && !error.endsWith('timeout')) run.refusals.push(attempt)
+      if (!current) failures.push((current = { from: t, to: t, attempts: [], refusals: [], provenMs: 0 }))
+      current.attempts.push(attempt)
+      current.provenMs = t - current.from
+      if (end - t <= waitedMs && !error.endsWith('timeout')) current.refusals.push(attempt)
     }
   }
   const hasNoVip = !endpoints.doorsIn(view).some(isShared)

@@ -1,6 +1,6 @@
 // Finds the fault behind each change of the primary. A change without one is a failback or a needless failover.
 import type { ScenarioView } from '../../check.ts'
-import { ended, healBegan, returnedAt, unheard, type FaultTimeline } from './faults.ts'
+import { ended, healBegan, returnedAt, isPartition, type FaultTimeline } from './faults.ts'
 import { faultsAndFencingsOf } from './fencings.ts'
 import { noticeMs, stableMs } from './health.ts'
 import { phaseAt } from './phases.ts'
@@ -17,16 +17,16 @@ export interface ExplainedTakeover extends Takeover {
 /** A role that moves more often than this in one failover is flapping. */
 const mostElections = 3
 
-export function takeoversOf(view: ScenarioView, { held, limitMs }: RoleHistory): ExplainedTakeover[] {
+export function takeoversOf(view: ScenarioView, { held: roles, limitMs }: RoleHistory): ExplainedTakeover[] {
   // A claim that goes on after a gap, as after a freeze, takes nothing from a primary that stays.
-  const spans = spansOf(held, limitMs).filter(
+  const spans = spansOf(roles, limitMs).filter(
     ({ first, last, notYet }, _, all) =>
       notYet?.value !== true || !all.some(other => other.first.t < first.t && other.last.t > last.end),
   )
   const explained: ExplainedTakeover[] = []
   for (const takeover of takeoversIn(spans)) {
     const previous = explained.at(-1)
-    const fault = faultBehind(view, held, takeover, previous?.to.first.t ?? -Infinity)
+    const fault = faultBehind(view, roles, takeover, previous?.to.first.t ?? -Infinity)
     explained.push(
       !fault && previous && isSameFailover(view, previous, takeover)
         ? { ...takeover, fault: previous.fault, election: previous.election + 1 }
@@ -37,18 +37,18 @@ export function takeoversOf(view: ScenarioView, { held, limitMs }: RoleHistory):
 }
 
 /** Elections that a node forced as it returned from a fault, and that the healthy primary won again. */
-export function forcedElectionsOf(view: ScenarioView, { held, limitMs }: RoleHistory): Takeover[] {
-  const spans = spansOf(held, limitMs).sort((a, b) => a.first.t - b.first.t)
+export function forcedElectionsOf(view: ScenarioView, { held: roles, limitMs }: RoleHistory): Takeover[] {
+  const spans = spansOf(roles, limitMs).sort((a, b) => a.first.t - b.first.t)
   const faults = faultsAndFencingsOf(view)
   return spans.flatMap((to, index) => {
     const from = spans[index - 1]
     if (from?.node !== to.node) return []
     const election = { from, to, until: Infinity }
     // A lone sample may be a flicker of the status command.
-    const [lost, confirmed] = during({ from: from.last.t, to: to.first.t }, held.get(to.node) ?? []).filter(
+    const [lost, confirmed] = during({ from: from.last.t, to: to.first.t }, roles.get(to.node) ?? []).filter(
       ({ value }) => value === false,
     )
-    if (!lost || !confirmed || faultBehind(view, held, election, from.first.t)) return []
+    if (!lost || !confirmed || faultBehind(view, roles, election, from.first.t)) return []
     const hasForced = (fault: FaultTimeline): boolean => {
       const healed = healBegan(fault)
       if (healed <= from.first.t || lost.t < healed || lost.t > returnedAt(fault) + noticeMs) return false
@@ -64,7 +64,7 @@ export function forcedElectionsOf(view: ScenarioView, { held, limitMs }: RoleHis
 /** A fault that hit the old primary during its term, and from which it had not recovered when it lost the role. */
 function faultBehind(
   view: ScenarioView,
-  held: RoleSamples,
+  roles: RoleSamples,
   { from, to }: Takeover,
   termBegan: number,
 ): FaultTimeline | undefined {
@@ -75,7 +75,7 @@ function faultBehind(
       fault.began <= to.first.end &&
       ended(fault) >= termBegan &&
       Math.min(from.last.t, to.first.t) <= stableAfter(view, fault) &&
-      !isRestored(held, from, fault),
+      !isRestored(roles, from, fault),
   )
 }
 
@@ -83,7 +83,9 @@ function faultBehind(
 function isPartOfPartition(view: ScenarioView, rule: FaultTimeline): boolean {
   return (
     rule.effect === 'unharmed' &&
-    faultsAndFencingsOf(view).some(other => unheard(other) && other.began < ended(rule) && rule.began < ended(other))
+    faultsAndFencingsOf(view).some(
+      other => isPartition(other) && other.began < ended(rule) && rule.began < ended(other),
+    )
   )
 }
 
@@ -95,8 +97,8 @@ function stableAfter(view: ScenarioView, { began, node, effect }: FaultTimeline)
 }
 
 /** Whether the node lost the role to the fault, got it back, and kept it. That is a recovery even before the heal. */
-function isRestored(held: RoleSamples, { node, notYet, first, last }: Span, { began }: FaultTimeline): boolean {
-  const wasLost = wasPrimary(held, node, began) === true && notYet?.value === false && notYet.t > began
+function isRestored(roles: RoleSamples, { node, notYet, first, last }: Span, { began }: FaultTimeline): boolean {
+  const wasLost = wasPrimary(roles, node, began) === true && notYet?.value === false && notYet.t > began
   return wasLost && last.t - first.end > noticeMs
 }
 

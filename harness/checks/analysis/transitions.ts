@@ -7,8 +7,8 @@ import { sinceFault } from './faults.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { recoveryIn, stableMs, type Health, type Transition } from './health.ts'
 import { confirmedBad, takenIn, uncovered, type SampleRun } from './samples.ts'
-import { atTime, fromTo, limitOf, type AppliedLimit } from './say.ts'
-import { watchOf, type TimeWindow } from './watch.ts'
+import { atTime, fromTo, limitOf, type AppliedLimit } from './format.ts'
+import { observationWindowOf, type TimeWindow } from './windows.ts'
 
 export interface TransitionRule {
   /** the state: `a healthy cluster` */
@@ -49,7 +49,7 @@ export function judgeTransition(
   const lastBad = untilReached[0]?.samples.at(-1)
   const after = (t: number): string => `${sayMs(t - from)} after ${since} ${atTime(from)}`
 
-  const broken = reached === undefined ? [] : sayRelapse(view, expected, reached, relapses)
+  const broken = reached === undefined ? [] : describeRelapse(view, expected, reached, relapses)
   const late = mostCertain(
     view,
     untilReached.filter(run => run.to - from > limit.limit),
@@ -75,13 +75,13 @@ export function judgeTransition(
       finding(`${firstSeen}, and the samples do not show whether it met the limit of ${limit.said}`, reached),
     )
   const watchMs = to === evidenceOf(view).last ? limitOf(view, 'recoveryWatchMs')?.limit : undefined
-  if (watchMs && lastBad && watchOf(view).to - lastBad.t < Math.min(stableMs, watchMs))
+  if (watchMs && lastBad && observationWindowOf(view).to - lastBad.t < Math.min(stableMs, watchMs))
     missing.push(finding(`${firstSeen}, too late in the watch to tell whether it lasts`, reached))
   const hasRestarted = recoveryIn(health, { ...window, restartsBy: -Infinity }) !== reached
   return { broken, missing, tookMs: reached - from, hasRestarted }
 }
 
-function sayRelapse(view: ScenarioView, expected: string, reached: number, relapses: SampleRun[]): Finding[] {
+function describeRelapse(view: ScenarioView, expected: string, reached: number, relapses: SampleRun[]): Finding[] {
   const first = mostCertain(view, relapses)
   if (!first) return []
   const { from, to, samples } = first
@@ -103,14 +103,14 @@ function timeoutsByHost(view: ScenarioView, { from, to, samples }: SampleRun): M
   return samples.every(({ timedOut }) => timedOut) && explainedByHost(view, [missed]) ? missed : undefined
 }
 
-/** No samples are due after the watch. */
+/** No samples are due after the observation window. */
 function gapsOf(
   view: ScenarioView,
   { nodes }: Health,
   window: TimeWindow,
   { probe, gapMs }: TransitionRule,
 ): Finding[] {
-  const due = { from: window.from, to: Math.min(window.to, watchOf(view).to) }
+  const due = { from: window.from, to: Math.min(window.to, observationWindowOf(view).to) }
   return [...nodes].flatMap(([node, samples]) =>
     uncovered(samples, due, gapMs)
       .filter(({ from, to }) => to - from > gapMs)

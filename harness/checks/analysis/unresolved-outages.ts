@@ -7,14 +7,14 @@ import { sayMs } from '../../time/duration.ts'
 import { briefFault, settlesMs } from '../tolerances/outages.ts'
 import { couldHaveServed, lastingFaultsOf, wasBrief } from './ability-to-serve.ts'
 import type { EndpointAnalysis } from './availability.ts'
-import { isNormalIn, partialOutagesOf } from './disturbances.ts'
+import { isNormalIn, partialOutagesOf } from './interruption-groups.ts'
 import { evidenceOf } from './evidence.ts'
-import { ended, healBegan, named, type FaultTimeline } from './faults.ts'
+import { ended, healBegan, describeFault, type FaultTimeline } from './faults.ts'
 import { finding, violation, type Finding, type Findings } from './findings.ts'
-import { atTime, isStated } from './say.ts'
+import { atTime, isStated } from './format.ts'
 import { probeStreams, type Stream } from './streams.ts'
-import { usualGapMs } from './surfaces.ts'
-import type { TimeWindow } from './watch.ts'
+import { usualGapMs } from './endpoint-probes.ts'
+import type { TimeWindow } from './windows.ts'
 import { longestPauseMs, outagesAmong, type Stalls } from './write-stalls.ts'
 
 /** A time in which all clients of one kind, or a share of them, were not served. */
@@ -62,9 +62,11 @@ export function writeOutagesOf(stalls: Stalls, head: Pick<ClientOutage, 'seenBy'
 
 /** A partial outage ends only when attempts have succeeded for a while. */
 export function partialOutagesIn(view: ScenarioView, stream: Stream, limit: string): ClientOutage[] {
-  return partialOutagesOf(view, stream).map(({ from, to, runs }) => {
+  return partialOutagesOf(view, stream).map(({ from, to, interruptions }) => {
     // A timeout is recorded later than the successes that began after it.
-    const lagMs = runs.flatMap(({ attempts }) => attempts).reduce((most, { t, end }) => Math.max(most, end - t), 0)
+    const lagMs = interruptions
+      .flatMap(({ attempts }) => attempts)
+      .reduce((most, { t, end }) => Math.max(most, end - t), 0)
     const isOpen = !isNormalIn(stream, { from: to, to: evidenceOf(view).last - lagMs })
     return { from, to: to + settlesMs, seenBy: stream.name, limit, errorMs: 0, isOpen }
   })
@@ -92,7 +94,7 @@ export function withUnresolved(view: ScenarioView, outages: ClientOutage[], find
   }
 }
 
-/** A request that hangs is recorded only when it times out, so silence since the last fault may be an outage. */
+/** A request that hangs is recorded only when it times out, so no sample since the last fault may be an outage. */
 function unanswered(view: ScenarioView, readings: { t: number }[]): Omit<ClientOutage, 'seenBy' | 'limit'>[] {
   const { faults, last } = evidenceOf(view)
   const from = faults.at(-1)?.t ?? -Infinity
@@ -140,8 +142,9 @@ function neverRecovered(view: ScenarioView, missed: Finding, { limit }: HealedOu
 function healedTooEarly({ seenBy, from, fault, healed }: HealedOutage): Finding {
   return finding(
     `it is unknown whether the cluster recovers by itself: ${seenBy} had been failing for ` +
-      `${sayMs(Math.max(0, healed - from))} when Haywire healed ${named(fault)} ${atTime(healed)}. Keep the fault ` +
-      'until clients are served, or state that the outage is expected (`service: may-stop` or `plannedOutage`)',
+      `${sayMs(Math.max(0, healed - from))} when Haywire healed ${describeFault(fault)} ${atTime(healed)}. ` +
+      'Keep the fault until clients are served, or state that the outage is expected ' +
+      '(`service: may-stop` or `plannedOutage`)',
     from,
     healed,
   )

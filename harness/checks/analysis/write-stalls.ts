@@ -4,7 +4,7 @@ import type { Writes } from '../../presentation.ts'
 import { evidenceOf } from './evidence.ts'
 import { attemptsOf, loadOf } from './ledger.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
-import { without, type TimeWindow } from './watch.ts'
+import { without, type TimeWindow } from './windows.ts'
 
 /** The time between two acknowledgements, or between one and an end of the load. */
 export interface Stall extends TimeWindow {
@@ -29,7 +29,7 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
   const attempts = attemptsOf(view, writes)
   const acknowledged = attempts.flatMap(({ outcome, completed }) => (outcome === 'ok' ? completed : [])).sort(ascending)
   const load = loadOf(attempts, evidenceOf(view).last)
-  const gaps = load.flatMap(stretch => gapsBetween(stretch, acknowledged))
+  const gaps = load.flatMap(period => gapsBetween(period, acknowledged))
   const stalls = gaps
     .flatMap(gap => without(gap, closed))
     .map(stall => ({

@@ -4,8 +4,8 @@ import { sayMs } from '../../time/duration.ts'
 import type { ProbeReading } from '../analysis/evidence.ts'
 import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
-import { limitOf, fromTo, listed, missingLimit } from '../analysis/say.ts'
-import { mergeWindows, type TimeWindow } from '../analysis/watch.ts'
+import { limitOf, fromTo, listed, missingLimit } from '../analysis/format.ts'
+import { mergeWindows, type TimeWindow } from '../analysis/windows.ts'
 
 export interface ConsoleFacts {
   statement: string
@@ -26,28 +26,28 @@ export function consoleAnswersInTime({ statement, consoles }: ConsoleFacts): Che
     judge(view) {
       const limit = limitOf(view, 'consoleMs')
       if (!limit) return unknown(missingLimit('consoleMs'))
-      const asked = consoles(view).map(({ surface, readings, excused }) => ({
+      const sampled = consoles(view).map(({ surface, readings, excused }) => ({
         surface,
-        looks: readings.filter(({ t, end }) => !mergeWindows(excused).some(({ from, to }) => end >= from && t <= to)),
+        samples: readings.filter(({ t, end }) => !mergeWindows(excused).some(({ from, to }) => end >= from && t <= to)),
       }))
-      const slow = asked.flatMap(({ surface, looks: samples }) =>
+      const slow = sampled.flatMap(({ surface, samples }) =>
         samples.filter(({ t, end }) => end - t > limit.limit).map(sample => ({ surface, ...sample })),
       )
-      const silent = asked.filter(({ looks: samples }) => samples.length === 0).map(({ surface }) => surface)
+      const unsampled = sampled.filter(({ samples }) => samples.length === 0).map(({ surface }) => surface)
       return conclude({
-        broken: slow.map(({ surface, t, end }) =>
+        broken: slow.map(({ surface: source, t, end }) =>
           tooLate(
             { byMs: end - t - limit.limit, from: t, to: end },
             violation(
               `an answer within ${limit.said}`,
-              `${surface} took ${sayMs(end - t)}, ${fromTo(t, end)} (${sinceFault(view, t)})`,
+              `${source} took ${sayMs(end - t)}, ${fromTo(t, end)} (${sinceFault(view, t)})`,
               t,
             ),
           ),
         ),
-        missing: silent.length > 0 ? [finding(`there are no samples of ${listed(silent)}`)] : [],
+        missing: unsampled.length > 0 ? [finding(`there are no samples of ${listed(unsampled)}`)] : [],
         seen: () => {
-          const timesMs = asked.flatMap(({ looks: samples }) => samples.map(({ t, end }) => end - t))
+          const timesMs = sampled.flatMap(({ samples }) => samples.map(({ t, end }) => end - t))
           return finding(`every answer came within ${sayMs(Math.max(...timesMs))}`)
         },
       })

@@ -7,7 +7,7 @@ import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { ledgerOf, operationsOf, type Operation } from '../analysis/ledger.ts'
 import { waitOf } from '../analysis/refusals.ts'
-import { atTime } from '../analysis/say.ts'
+import { atTime } from '../analysis/format.ts'
 import { always } from '../rules.ts'
 
 const storedWithoutAnswer: Tolerance = {
@@ -48,7 +48,7 @@ export function failedWritesWorkWhenRepeated(writes: Writes): Check {
         else if (t === Infinity || (outcome !== 'ok' && repeat.relayFailed) || (mayBeStored && read && !stored))
           missing.push(finding(`the result of retrying ${String(value)} is unknown`, repeat.invoked))
         else {
-          const found = violation(`every retried ${thing} to be stored`, sayRepeat(view, repeat, first), t)
+          const found = violation(`every retried ${thing} to be stored`, describeRepeat(view, repeat, first), t)
           broken.push(repeat.error === 'timeout' ? tooLate(waitOf(repeat), found) : found)
         }
       }
@@ -89,7 +89,7 @@ function missingEvidence(view: ScenarioView, writes: Writes, failed: Operation[]
   return isUnknown ? [finding(`${failed.length} writes failed, and none was retried`)] : []
 }
 
-function sayRepeat(view: ScenarioView, repeat: Operation, first: Operation | undefined): string {
+function describeRepeat(view: ScenarioView, repeat: Operation, first: Operation | undefined): string {
   const before = first
     ? ` failed ${atTime(first.invoked)} (${sinceFault(view, first.invoked)}), and its retry`
     : ': the retry'

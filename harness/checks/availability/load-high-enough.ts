@@ -2,12 +2,12 @@
 import { unknown, type Check } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
-import { ended, faultsOf, isUnsettled, named } from '../analysis/faults.ts'
+import { ended, faultsOf, isUnsettled, describeFault } from '../analysis/faults.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
-import { hostUnseen, lateHost } from '../tolerances/overloaded-host.ts'
+import { missingHostSamples, lateHost } from '../tolerances/overloaded-host.ts'
 import { attemptsOf } from '../analysis/ledger.ts'
-import { limitOf, missingLimit, one } from '../analysis/say.ts'
-import { without, type TimeWindow } from '../analysis/watch.ts'
+import { limitOf, missingLimit, withArticle } from '../analysis/format.ts'
+import { without, type TimeWindow } from '../analysis/windows.ts'
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
 
@@ -44,11 +44,11 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
           -Infinity,
         ),
       }
-      const disturbed = [
+      const unsteady = [
         ...faults.map(fault => ({ from: fault.began, to: fault.phases['proven-healed'] ?? ended(fault) })),
         ...endpoints.silencesOf(view).map(({ after, before }) => ({ from: after, to: before })),
       ]
-      const steady = without(load, disturbed)
+      const steady = without(load, unsteady)
       const lengthMs = steady.reduce((sum, { from, to }) => sum + to - from, 0)
       const count = acknowledged.filter(t => steady.some(({ from, to }) => t >= from && t <= to)).length
       const rate = lengthMs > 0 ? count / (lengthMs / 1000) : 0
@@ -56,7 +56,7 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
         `${rate.toFixed(1)} ${thing}s were acknowledged per second without a fault ` +
         `(${count} in ${sayMs(lengthMs)})`
       const missing: Finding[] = []
-      if (attempts.length === 0) missing.push(finding(`no client tried to ${writes.create} ${one(thing)}`))
+      if (attempts.length === 0) missing.push(finding(`no client tried to ${writes.create} ${withArticle(thing)}`))
       else if (lengthMs < steadyMs)
         missing.push(
           finding(
@@ -84,7 +84,7 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
         if (attempts.length > 0 && lastOver <= justBefore && !isRecovering && !wasAcknowledged(justBefore)) {
           missing.push(
             finding(
-              `no ${thing} was acknowledged in the ${sayMs(steadyMs)} before ${named(fault)}, ` +
+              `no ${thing} was acknowledged in the ${sayMs(steadyMs)} before ${describeFault(fault)}, ` +
                 'so it did not hit a cluster under load',
               fault.began,
             ),
@@ -94,7 +94,7 @@ export function loadHighEnough({ statement, writes, doors: endpoints }: LoadFact
       const late = lateHost(view)
       return conclude({
         broken: [],
-        missing: [...missing, ...hostUnseen(view), ...(late ? [late] : [])],
+        missing: [...missing, ...missingHostSamples(view), ...(late ? [late] : [])],
         seen: () => finding(`${observed}; minimum ${limit.said}`),
       })
     },

@@ -6,8 +6,8 @@ import type { Tolerance } from '../../tolerance.ts'
 import { isRecord } from '../analysis/evidence.ts'
 import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
-import { operationsOn, revisitedOf, type Revisited } from '../analysis/held.ts'
-import { atTime } from '../analysis/say.ts'
+import { operationsOn, revisitedSessionsOf, type RevisitedSession } from '../analysis/sessions.ts'
+import { atTime } from '../analysis/format.ts'
 import { always } from '../rules.ts'
 
 const expiredLogin: Tolerance = {
@@ -41,7 +41,7 @@ export const loginSurvives: Check = {
 }
 
 function judgeLogin(view: ScenarioView, { mayEnd }: { mayEnd: boolean }): Verdict {
-  const { pairs, missing } = revisitedOf(view, loginName, () => 'the login')
+  const { pairs, missing } = revisitedSessionsOf(view, loginName, () => 'the login')
   const broken: Finding[] = []
   const seen: string[] = []
   let expired = false
@@ -67,7 +67,7 @@ function judgeLogin(view: ScenarioView, { mayEnd }: { mayEnd: boolean }): Verdic
   })
 }
 
-function hasExpired({ taken, revisited }: Revisited): boolean {
+function hasExpired({ taken, revisited }: RevisitedSession): boolean {
   const lastsMs = isRecord(taken.value) ? taken.value.lastsMs : undefined
   return typeof lastsMs === 'number' && revisited.completed - taken.invoked >= lastsMs
 }

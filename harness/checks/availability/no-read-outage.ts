@@ -3,14 +3,14 @@ import { unknown, type Check, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { readingsOf, type ProbeReading } from '../analysis/evidence.ts'
 import {
-  anybodyAsked,
+  hasEndpointSamples,
   pingsMissing,
-  sayOutageOf,
+  describeOutageOf,
   takesEndpointAway,
-  unasked,
-  sayInterruption,
+  unsampledProbes,
+  describeInterruption,
   type EndpointAnalysis,
-  type Surface,
+  type EndpointProbe,
 } from '../analysis/availability.ts'
 import { faultsOf } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
@@ -19,8 +19,8 @@ import { probeStreams } from '../analysis/streams.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
 import { outageTolerances } from '../tolerances/outages.ts'
 import { lateUnlessRefused } from '../analysis/refusals.ts'
-import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
-import { watchOf } from '../analysis/watch.ts'
+import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
+import { observationWindowOf } from '../analysis/windows.ts'
 import { primaryStays } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
@@ -55,25 +55,25 @@ export function noReadOutage({
       'and every page loads.',
     bounds: ['readGapMs'],
     tolerances: [lostBackend, ...outageTolerances],
-    applies: view => limitOf(view, 'readGapMs') !== undefined && anybodyAsked(view, endpoints),
+    applies: view => limitOf(view, 'readGapMs') !== undefined && hasEndpointSamples(view, endpoints),
     judge(view) {
       const limit = gapLimitOf(view, 'readGapMs')
       if (!limit) return unknown(missingLimit('readGapMs'))
       const faults = faultsOf(view)
       const gone = (node: string | undefined): boolean =>
         faults.some(fault => fault.node === node && takesEndpointAway(fault))
-      const surfaces = endpoints.surfacesOf(view).filter(surface => !gone(surface.door.node))
+      const probes = endpoints.surfacesOf(view).filter(probe => !gone(probe.door.node))
       const misrouted = new Set(
-        probeStreams(view, endpoints).flatMap(stream => onLostBackend(view, stream).map(run => run.interruption)),
+        probeStreams(view, endpoints).flatMap(stream => onLostBackend(view, stream).map(one => one.interruption)),
       )
       const interruptions = endpoints
         .silencesOf(view)
-        .filter(one => surfaces.includes(one.surface) && !misrouted.has(one))
+        .filter(one => probes.includes(one.surface) && !misrouted.has(one))
       const pages = page ? readingsOf(view, { probe: page.probe }, page.read) : { readings: [], odd: [] }
       return conclude({
         tolerated: [...endpoints.toleratedIn(view), misrouted.size > 0 && lostBackend],
         broken: [
-          ...pagesMissed(view, surfaces, pages.readings, limit.limit).map(({ t, end, error }) => {
+          ...pagesMissed(view, probes, pages.readings, limit.limit).map(({ t, end, error }) => {
             const missed = violation(
               'every page to load',
               `${page?.called} failed ${fromTo(t, end)}, although ${endpoint} kept answering: ${error}`,
@@ -90,7 +90,7 @@ export function noReadOutage({
                 interruption.ms - limit.limit,
                 violation(
                   `no gap longer than ${limit.said}`,
-                  `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}`,
+                  `${describeInterruption(interruption)}, ${describeOutageOf(faults, interruption)}`,
                   interruption.failed?.first ?? interruption.after,
                   interruption.before,
                 ),
@@ -99,14 +99,14 @@ export function noReadOutage({
         ],
         missing: [
           ...(faults.length === 0 ? [finding('no fault was injected')] : []),
-          ...unasked(view, endpoints, () => 'a gap may have been missed'),
-          ...(surfaces.length === 0 && endpoints.surfacesOf(view).length > 0
+          ...unsampledProbes(view, endpoints, () => 'a gap may have been missed'),
+          ...(probes.length === 0 && endpoints.surfacesOf(view).length > 0
             ? [finding('every endpoint belongs to a faulted node, so none could be checked')]
             : []),
           ...(page && pages.readings.length === 0
             ? [finding(`there are no ${page.probe} samples, so no page was checked`)]
             : []),
-          ...[pages, ...surfaces].flatMap(({ odd }) => odd),
+          ...[pages, ...probes].flatMap(({ odd }) => odd),
           ...pingsMissing(view, endpoints),
           ...interruptions
             .filter(({ ms, mostMs }) => ms <= limit.limit && mostMs > limit.limit)
@@ -123,13 +123,13 @@ export function noReadOutage({
         seen: () => {
           if (misrouted.size > 0)
             return finding(`a share of the requests went to the lost node; no other gap exceeded ${limit.said}`)
-          const attempts = surfaces.reduce((sum, { readings }) => sum + readings.length, 0)
+          const attempts = probes.reduce((sum, { readings }) => sum + readings.length, 0)
           const worst = interruptions.toSorted((a, b) => b.ms - a.ms)[0]
           return finding(
             worst
               ? `the longest gap was ${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)}, seen by ${worst.surface.name}; ` +
                   `limit ${limit.said}`
-              : `all ${attempts} attempts by ${surfaces.map(({ name }) => name).join(', ')} were answered; ` +
+              : `all ${attempts} attempts by ${probes.map(({ name }) => name).join(', ')} were answered; ` +
                   `limit ${limit.said}`,
           )
         },
@@ -144,13 +144,13 @@ export function noReadOutage({
  */
 function pagesMissed(
   view: ScenarioView,
-  surfaces: Surface[],
+  probes: EndpointProbe[],
   pages: ProbeReading<unknown>[],
   limitMs: number,
 ): ProbeReading<unknown>[] {
-  const { from, to } = watchOf(view)
+  const { from, to } = observationWindowOf(view)
   return pages.filter(({ t, end, error, node }) => {
-    const answers = surfaces
+    const answers = probes
       .filter(({ kind, door: endpoint }) => kind === 'http' && endpoint.node === node)
       .flatMap(({ readings }) => readings)
     const around = [

@@ -4,23 +4,23 @@ import { sayMs } from '../../time/duration.ts'
 import type { Writes } from '../../presentation.ts'
 import { noOutage } from '../../scenario/scenario.ts'
 import {
-  anybodyAsked,
+  hasEndpointSamples,
   closedPeriods,
   skewMs,
-  unasked,
-  sayInterruption,
+  unsampledProbes,
+  describeInterruption,
   type EndpointAnalysis,
 } from '../analysis/availability.ts'
-import { partialOutagesOf, sayDisturbance } from '../analysis/disturbances.ts'
+import { partialOutagesOf, describeGroup } from '../analysis/interruption-groups.ts'
 import { ended, faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
 import { gapLimitOf } from '../analysis/no-outage.ts'
 import { phaseAt } from '../analysis/phases.ts'
 import { watchedTooBriefly } from '../analysis/recovery.ts'
-import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
+import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
 import { probeStreams, writeStream, type Stream } from '../analysis/streams.ts'
 import { healedAt, isReturning } from '../analysis/expected-outages.ts'
-import type { TimeWindow } from '../analysis/watch.ts'
+import type { TimeWindow } from '../analysis/windows.ts'
 import { longestPauseMs, outagesAmong, stallsOf } from '../analysis/write-stalls.ts'
 import { isOnFaultedNode, whileOthersServe } from '../tolerances/faulted-node.ts'
 import { faultedNode, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
@@ -48,46 +48,57 @@ export function noRecoveryOutage({
       'the recovery interrupts no client for longer than the limit.',
     bounds: ['recoveryGapMs', 'recoveryWatchMs'],
     tolerances: [oneInterruption, ...outageTolerances],
-    applies: view => limitOf(view, 'recoveryGapMs') !== undefined && anybodyAsked(view, endpoints),
+    applies: view => limitOf(view, 'recoveryGapMs') !== undefined && hasEndpointSamples(view, endpoints),
     judge(view) {
       const limit = gapLimitOf(view, 'recoveryGapMs')
       if (!limit) return unknown(missingLimit('recoveryGapMs'))
       const heals = faultsOf(view).filter(fault => ended(fault) < Infinity).length
       const all = [
-        ...probeStreams(view, endpoints).flatMap(stream => afterHeals(view, stream, gapsOf(view, stream), limit.limit)),
+        ...probeStreams(view, endpoints).flatMap(stream =>
+          afterHeals(view, stream, interruptedReads(view, stream), limit.limit),
+        ),
         // A write takes several round trips, so a limit that is meant for a single one is too short for it.
         ...(writes ? stalledWrites(view, endpoints, writes, Math.max(limit.limit, noOutage.limit)) : []),
       ]
-      const gaps = all.filter(({ onFaultedNode }) => !onFaultedNode)
-      const say = ({ said, from }: Gap): string => `${said()} (${sinceFault(view, from)})`
+      const interruptions = all.filter(({ onFaultedNode }) => !onFaultedNode)
+      const describeWithCause = ({ describe, from }: RecoveryInterruption): string =>
+        `${describe()} (${sinceFault(view, from)})`
       return conclude({
         tolerated: [
           ...endpoints.toleratedIn(view),
           all.some(({ onFaultedNode, provenMs }) => onFaultedNode && provenMs > limit.limit) && faultedNode,
-          gaps.some(({ provenMs, limitMs }) => provenMs > limit.limit && provenMs <= limitMs) && oneInterruption,
+          interruptions.some(({ provenMs, limitMs }) => provenMs > limit.limit && provenMs <= limitMs) &&
+            oneInterruption,
         ],
-        broken: gaps
+        broken: interruptions
           .filter(({ provenMs, limitMs }) => provenMs > limitMs)
-          .map(gap => {
-            const { from, to, provenMs, limitMs, isRefused } = gap
-            const found = violation(`no interruption longer than ${limit.said} after recovery`, say(gap), from, to)
+          .map(one => {
+            const { from, to, provenMs, limitMs, isRefused } = one
+            const found = violation(
+              `no interruption longer than ${limit.said} after recovery`,
+              describeWithCause(one),
+              from,
+              to,
+            )
             return isRefused ? found : tooLate({ byMs: provenMs - limitMs, from, to }, found)
           }),
         missing: [
           ...(heals === 0 ? [finding('no fault was healed, so nothing could recover')] : []),
           ...watchedTooBriefly(view),
-          ...unasked(view, endpoints, () => 'an interruption may have been missed'),
-          ...gaps
+          ...unsampledProbes(view, endpoints, () => 'an interruption may have been missed'),
+          ...interruptions
             .filter(({ mostMs, limitMs }) => mostMs > limitMs)
-            .map(gap => finding(`an interruption may have exceeded ${limit.said}: ${say(gap)}`, gap.from, gap.to)),
+            .map(one =>
+              finding(`an interruption may have exceeded ${limit.said}: ${describeWithCause(one)}`, one.from, one.to),
+            ),
         ],
         seen: () => {
-          const [longest] = gaps
-            .filter(({ isUnseen, limitMs }) => !isUnseen && limitMs === limit.limit)
+          const [longest] = interruptions
+            .filter(({ isUnsampled, limitMs }) => !isUnsampled && limitMs === limit.limit)
             .sort((a, b) => b.provenMs - a.provenMs)
           return finding(
             longest
-              ? `the longest interruption after a heal: ${say(longest)}; limit ${limit.said}`
+              ? `the longest interruption after a heal: ${describeWithCause(longest)}; limit ${limit.said}`
               : `nothing interrupted clients after ${heals === 1 ? 'the heal' : `the ${heals} heals`}`,
           )
         },
@@ -97,46 +108,52 @@ export function noRecoveryOutage({
 }
 
 /** A time without normal service, whose length is between `provenMs` and `mostMs`. */
-interface Gap extends TimeWindow {
+interface RecoveryInterruption extends TimeWindow {
   provenMs: number
   mostMs: number
   /** a fault that was requested by this time may be its cause */
   causedBy: number
-  said: () => string
+  describe: () => string
   isRefused?: boolean
   /** there are no samples */
-  isUnseen?: boolean
+  isUnsampled?: boolean
   onFaultedNode?: boolean
 }
 
-type LimitedGap = Gap & { limitMs: number }
+type LimitedInterruption = RecoveryInterruption & { limitMs: number }
 
-/** The gaps of one stream that began at a heal or later, each with its limit. */
-function afterHeals(view: ScenarioView, stream: Stream, total: Gap[], limitMs: number): LimitedGap[] {
-  const partial = partialOutagesOf(view, stream).map((one): Gap => ({
+/** The interruptions of one stream that began at a heal or later, each with its limit. */
+function afterHeals(
+  view: ScenarioView,
+  stream: Stream,
+  total: RecoveryInterruption[],
+  limitMs: number,
+): LimitedInterruption[] {
+  const partial = partialOutagesOf(view, stream).map((one): RecoveryInterruption => ({
     ...one,
     mostMs: one.to - one.from,
     causedBy: one.faultAt,
-    said: () => sayDisturbance(one),
+    describe: () => describeGroup(one),
   }))
-  return [...total, ...partial].flatMap(gap => {
-    const healed = healedAt(view, stream, gap.causedBy)
-    if (!Number.isFinite(healed) || gap.to <= healed || gap.from < healed - settlesMs) return []
-    const isAtHeal = ({ from }: Gap): boolean => from < healed + settlesMs
+  return [...total, ...partial].flatMap(interruption => {
+    const healed = healedAt(view, stream, interruption.causedBy)
+    if (!Number.isFinite(healed) || interruption.to <= healed || interruption.from < healed - settlesMs) return []
+    const isAtHeal = ({ from }: RecoveryInterruption): boolean => from < healed + settlesMs
     // The endpoint of a node that has to boot comes back later, which the outage limit covers.
     if (
       hadFailedOver(view, stream, healed) &&
       !isReturning(view, stream, healed) &&
       !total.some(one => spans(one, healed - settlesMs))
     )
-      return { ...gap, limitMs: isAtHeal(gap) ? Math.max(limitMs, noOutage.limit) : limitMs }
-    const isOwnOutage = isAtHeal(gap) || total.some(one => isAtHeal(one) && spans(one, gap.from, settlesMs))
-    return isOwnOutage ? [] : { ...gap, limitMs }
+      return { ...interruption, limitMs: isAtHeal(interruption) ? Math.max(limitMs, noOutage.limit) : limitMs }
+    const isOwnOutage =
+      isAtHeal(interruption) || total.some(one => isAtHeal(one) && spans(one, interruption.from, settlesMs))
+    return isOwnOutage ? [] : { ...interruption, limitMs }
   })
 }
 
-function spans({ from, to, isUnseen }: Gap, t: number, afterMs = 0): boolean {
-  return !isUnseen && from <= t && t < to + afterMs
+function spans({ from, to, isUnsampled }: RecoveryInterruption, t: number, afterMs = 0): boolean {
+  return !isUnsampled && from <= t && t < to + afterMs
 }
 
 /** A node that was only absent has nothing to hand over when it returns: the failover was its fault's one outage. */
@@ -150,30 +167,35 @@ function hadFailedOver(view: ScenarioView, { node }: Stream, healed: number): bo
   )
 }
 
-function gapsOf(view: ScenarioView, stream: Stream): Gap[] {
+function interruptedReads(view: ScenarioView, stream: Stream): RecoveryInterruption[] {
   const ofFaultedNode = whileOthersServe(view, stream, noOutage.limit)
-  const refused = new Set(stream.failures.flatMap(run => (run.refusals.length > 0 ? run.interruption : [])))
+  const refused = new Set(stream.failures.flatMap(one => (one.refusals.length > 0 ? one.interruption : [])))
   return stream.endpoints
     .silencesOf(view)
-    .filter(({ surface }) => surface === stream.surface)
+    .filter(({ surface: probe }) => probe === stream.surface)
     .map(one => ({
       from: one.countedFrom === undefined ? (one.failed?.first ?? one.after) : one.after,
       to: one.before,
       provenMs: one.provenMs,
       mostMs: one.mostMs,
       causedBy: (one.failed?.first ?? one.before) + skewMs,
-      said: () => sayInterruption(one),
+      describe: () => describeInterruption(one),
       isRefused: refused.has(one),
-      isUnseen: !one.failed,
+      isUnsampled: !one.failed,
       onFaultedNode: ofFaultedNode.includes(one),
     }))
 }
 
-function stalledWrites(view: ScenarioView, endpoints: EndpointAnalysis, writes: Writes, limitMs: number): LimitedGap[] {
+function stalledWrites(
+  view: ScenarioView,
+  endpoints: EndpointAnalysis,
+  writes: Writes,
+  limitMs: number,
+): LimitedInterruption[] {
   const stream = writeStream(view, endpoints, writes)
   const found = stallsOf(view, writes, closedPeriods(view, endpoints))
-  const gaps = outagesAmong(found).map(({ from, to, ms }): Gap => {
-    const runs = stream.failures.filter(run => run.from < to && run.to > from)
+  const interruptions = outagesAmong(found).map(({ from, to, ms }): RecoveryInterruption => {
+    const overlapping = stream.failures.filter(one => one.from < to && one.to > from)
     return {
       from,
       to,
@@ -181,9 +203,9 @@ function stalledWrites(view: ScenarioView, endpoints: EndpointAnalysis, writes: 
       mostMs: ms - found.usualMs,
       // The next fault may be what stopped the very next write.
       causedBy: from + longestPauseMs(found) + skewMs,
-      said: () => `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}`,
-      onFaultedNode: runs.length > 0 && runs.every(run => isOnFaultedNode(view, stream, run)),
+      describe: () => `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}`,
+      onFaultedNode: overlapping.length > 0 && overlapping.every(one => isOnFaultedNode(view, stream, one)),
     }
   })
-  return afterHeals(view, stream, gaps, limitMs)
+  return afterHeals(view, stream, interruptions, limitMs)
 }

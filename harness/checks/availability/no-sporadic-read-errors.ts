@@ -1,11 +1,11 @@
 // A fault may interrupt clients once when it begins and once when it ends. At all other times they are answered.
 import { unknown, type Check } from '../../check.ts'
-import { anybodyAsked, unasked, type EndpointAnalysis } from '../analysis/availability.ts'
+import { hasEndpointSamples, unsampledProbes, type EndpointAnalysis } from '../analysis/availability.ts'
 import { faultsOf } from '../analysis/faults.ts'
 import { conclude, finding } from '../analysis/findings.ts'
-import { judgeService, sayPhases } from '../analysis/in-service.ts'
+import { judgeService, describePhases } from '../analysis/in-service.ts'
 import { asFastAsBefore, slowerAfterFailover } from '../analysis/latency.ts'
-import { fromTo } from '../analysis/say.ts'
+import { fromTo } from '../analysis/format.ts'
 import { probeStreams, registerStreams } from '../analysis/streams.ts'
 import { linkFlaps, lostPacket, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 import { servesCleanly } from '../rules.ts'
@@ -30,7 +30,7 @@ export function noSporadicReadErrors({
       `At other times requests to ${endpoint} fail no more often than on the healthy cluster. ${asFastAsBefore}.`,
     bounds: ['outageMs', 'readGapMs', 'recoveryGapMs'],
     tolerances: [oneInterruption, linkFlaps, lostPacket, slowerAfterFailover, ...outageTolerances],
-    applies: view => faultsOf(view).length > 0 && anybodyAsked(view, endpoints),
+    applies: view => faultsOf(view).length > 0 && hasEndpointSamples(view, endpoints),
     judge(view) {
       if (faultsOf(view).length === 0) return unknown('no fault was injected')
       const probes = probeStreams(view, endpoints)
@@ -43,21 +43,21 @@ export function noSporadicReadErrors({
         broken,
         tolerated: [...tolerated, ...endpoints.toleratedIn(view)],
         missing: [
-          ...unasked(view, endpoints, () => 'failed reads may have been missed'),
+          ...unsampledProbes(view, endpoints, () => 'failed reads may have been missed'),
           ...missing,
           ...endpoints
             .silencesOf(view)
-            .filter(({ surface, failed, mostMs }) => surface.kind !== 'ping' && !failed && mostMs > settlesMs)
-            .map(({ surface, after, before }) =>
-              finding(`${surface.name} has no samples ${fromTo(after, before)}`, after, before),
+            .filter(({ surface: probe, failed, mostMs }) => probe.kind !== 'ping' && !failed && mostMs > settlesMs)
+            .map(({ surface: probe, after, before }) =>
+              finding(`${probe.name} has no samples ${fromTo(after, before)}`, after, before),
             ),
           ...endpoints.surfacesOf(view).flatMap(({ odd }) => odd),
         ],
         seen: () =>
           finding(
             requests.length > 0
-              ? `failed requests and median response time: ${sayPhases(view, requests)}`
-              : `failed connections and median response time: ${sayPhases(view, probes)}`,
+              ? `failed requests and median response time: ${describePhases(view, requests)}`
+              : `failed connections and median response time: ${describePhases(view, probes)}`,
           ),
       })
     },

@@ -4,10 +4,10 @@ import type { Writes } from '../../presentation.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
 import { memoized } from '../analysis/evidence.ts'
 import { conclude, finding } from '../analysis/findings.ts'
-import { judgeService, sayPhases } from '../analysis/in-service.ts'
+import { judgeService, describePhases } from '../analysis/in-service.ts'
 import { slowerAfterFailover } from '../analysis/latency.ts'
 import { attemptsOf } from '../analysis/ledger.ts'
-import { limitOf } from '../analysis/say.ts'
+import { limitOf } from '../analysis/format.ts'
 import { hasFailed, registerStreams, writeStream } from '../analysis/streams.ts'
 import { faultedNode, linkFlaps, lostPacket, oneInterruption } from '../tolerances/outages.ts'
 import { servesCleanly } from '../rules.ts'
@@ -42,7 +42,7 @@ export function noSporadicWriteErrors({ statement, allWrites, doors: endpoints }
       if (records.every(({ attempts }) => attempts.every(hasFailed))) return unknown('no write was acknowledged')
       return conclude({
         ...judgeService(view, part => [...recordsOf(part), ...registerStreams(part, endpoints, 'set')]),
-        seen: () => finding(`failed writes and median response time: ${sayPhases(view, records)}`),
+        seen: () => finding(`failed writes and median response time: ${describePhases(view, records)}`),
       })
     },
   }

@@ -6,7 +6,7 @@ import { faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { attemptsOf, operationsOf, type Operation } from '../analysis/ledger.ts'
 import { waitOf } from '../analysis/refusals.ts'
-import { limitOf, fromTo, one } from '../analysis/say.ts'
+import { limitOf, fromTo, withArticle } from '../analysis/format.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
 import { writeStream } from '../analysis/streams.ts'
 import { isOnFaultedNode } from '../tolerances/faulted-node.ts'
@@ -15,7 +15,7 @@ import { faultedNode } from '../tolerances/outages.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { primaryStays } from '../rules.ts'
-import { firstFault } from '../analysis/surfaces.ts'
+import { firstFault } from '../analysis/endpoint-probes.ts'
 
 const writesMayWait: Tolerance = {
   name: 'writes-may-wait',
@@ -38,30 +38,33 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
     applies: view => limitOf(view, 'readGapMs') !== undefined && attemptsOf(view, writes).length > 0,
     judge(view) {
       const stream = endpoints && writeStream(view, endpoints, writes)
-      const runs = stream?.failures.filter(run => isOnFaultedNode(view, stream, run)) ?? []
+      const interruptions = stream?.failures.filter(one => isOnFaultedNode(view, stream, one)) ?? []
       const misrouted = stream ? onLostBackend(view, stream) : []
-      const onLostNode = new Set([...runs, ...misrouted].flatMap(run => run.attempts.map(({ t }) => t)))
+      const onLostNode = new Set([...interruptions, ...misrouted].flatMap(one => one.attempts.map(({ t }) => t)))
       const attempts = attemptsOf(view, writes).filter(({ invoked }) => !onLostNode.has(invoked))
       const acknowledged = attempts.filter(({ outcome }) => outcome === 'ok')
-      const unseen = operationsOf(view).find(
+      const lostInRelay = operationsOf(view).find(
         ({ f, outcome, relayFailed, completed }) =>
           f === writes.create && relayFailed && outcome !== 'ok' && completed >= firstFault(view),
       )
       const unfinished = attempts.filter(({ completed }) => completed === Infinity)
       // A timeout while all writes wait is a stall, which another check limits. A timeout before a connection was made
       // is a lost packet or an overloaded host.
-      const gaveUp = attempts.filter(({ error }) => error === 'timeout')
+      const timedOut = attempts.filter(({ error }) => error === 'timeout')
       const refused = attempts.filter(
         ({ outcome, error, completed }) => outcome !== 'ok' && error !== 'timeout' && completed !== Infinity,
       )
-      const leftBehind = gaveUp.filter(
+      const leftBehind = timedOut.filter(
         attempt =>
           attempt.outcome === 'info' &&
           acknowledged.some(other => other.invoked > attempt.invoked && other.completed < attempt.completed),
       )
-      const said = ({ outcome, error = 'no reason given', invoked, completed }: Operation, how: string): Finding =>
+      const violationOf = (
+        { outcome, error = 'no reason given', invoked, completed }: Operation,
+        how: string,
+      ): Finding =>
         violation(
-          `every attempt to ${writes.create} ${one(writes.thing)} to be acknowledged`,
+          `every attempt to ${writes.create} ${withArticle(writes.thing)} to be acknowledged`,
           `one ${how} ${fromTo(invoked, completed)} (${sinceFault(view, completed)}), ` +
             `${outcome === 'fail' ? 'refused' : 'result unknown'}: ${error}`,
           invoked,
@@ -69,13 +72,15 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
         )
       return conclude({
         tolerated: [
-          gaveUp.length > leftBehind.length && writesMayWait,
-          runs.length > 0 && faultedNode,
+          timedOut.length > leftBehind.length && writesMayWait,
+          interruptions.length > 0 && faultedNode,
           misrouted.length > 0 && lostBackend,
         ],
         broken: [
-          ...refused.map(attempt => said(attempt, 'failed')),
-          ...leftBehind.map(attempt => tooLate(waitOf(attempt), said(attempt, 'timed out while later ones succeeded'))),
+          ...refused.map(attempt => violationOf(attempt, 'failed')),
+          ...leftBehind.map(attempt =>
+            tooLate(waitOf(attempt), violationOf(attempt, 'timed out while later ones succeeded')),
+          ),
         ],
         missing: [
           ...(acknowledged.length === 0
@@ -88,8 +93,8 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
               ]
             : []),
           ...(faultsOf(view).length === 0 ? [finding('no fault was injected')] : []),
-          ...(unseen
-            ? [finding('a write failed while the connection to the client pod was slow or broken', unseen.invoked)]
+          ...(lostInRelay
+            ? [finding('a write failed while the connection to the client pod was slow or broken', lostInRelay.invoked)]
             : []),
           ...unfinished.map(({ invoked }) =>
             finding(`the attempt ${fromTo(invoked, view.events.at(-1)?.t ?? invoked)} has no recorded result`, invoked),
@@ -99,7 +104,7 @@ export function noWriteFails(writes: Writes, endpoints?: EndpointAnalysis): Chec
           const slowest = acknowledged.reduce((most, { invoked, completed }) => Math.max(most, completed - invoked), 0)
           return finding(
             `none of ${attempts.length} attempts ` +
-              `failed${gaveUp.length > 0 ? `; ${gaveUp.length} timed out while all writes were stalled` : ''}; ` +
+              `failed${timedOut.length > 0 ? `; ${timedOut.length} timed out while all writes were stalled` : ''}; ` +
               (onLostNode.size > 0 ? `${onLostNode.size} more failed, and may have gone to the lost node; ` : '') +
               `the slowest was acknowledged after ${sayMs(slowest)}`,
           )

@@ -5,27 +5,27 @@ import { sayMs } from '../../time/duration.ts'
 import type { Writes } from '../../presentation.ts'
 import { noOutage } from '../../scenario/scenario.ts'
 import {
-  anybodyAsked,
+  hasEndpointSamples,
   outages,
   pingsMissing,
-  sayOutageOf,
-  unasked,
-  sayInterruption,
+  describeOutageOf,
+  unsampledProbes,
+  describeInterruption,
   type EndpointAnalysis,
-  type Interruption,
+  type ProbeInterruption,
 } from '../analysis/availability.ts'
 import { clientOutages, partialObservers } from '../analysis/client-outages.ts'
-import { faultsOf, named } from '../analysis/faults.ts'
+import { faultsOf, describeFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Findings } from '../analysis/findings.ts'
 import { longestOfEach, observedOutagesOf } from '../analysis/observed-outages.ts'
-import { partialOutagesBeyond } from '../analysis/disturbances.ts'
+import { partialOutagesBeyond } from '../analysis/interruption-groups.ts'
 import { probeStreams } from '../analysis/streams.ts'
 import { whileOthersServe } from '../tolerances/faulted-node.ts'
 import { briefFault, faultedNode, lostPacket, outageTolerances, packetMs } from '../tolerances/outages.ts'
 import { refusalIn } from '../analysis/refusals.ts'
-import { limitOf, fromTo, listed, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
+import { limitOf, fromTo, listed, missingLimit, describeAgainstLimit } from '../analysis/format.ts'
 import { readOutagesOf, withUnresolved, type OutageCheck } from '../analysis/unresolved-outages.ts'
-import { gapsIn } from '../analysis/watch.ts'
+import { gapsIn } from '../analysis/windows.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
@@ -57,7 +57,7 @@ export function outageWithinLimit({
     bounds: [limit],
     tolerances: [lostPacket, briefFault, ...outageTolerances],
     outagesIn,
-    applies: view => limitOf(view, limit) !== undefined && anybodyAsked(view, endpoints),
+    applies: view => limitOf(view, limit) !== undefined && hasEndpointSamples(view, endpoints),
     // Measure only once, even if a system has this check for several limits.
     ...(limit === 'outageMs' ? { measure: (view: ScenarioView) => clientOutages(view, endpoints, writes) } : {}),
     judge(view) {
@@ -83,9 +83,9 @@ export function outageWithinLimit({
       // A gap in the samples could hide an outage. Whether one may happen at all does not depend on the limit.
       const unchecked = interruptions
         .filter(({ mostMs }) => mostMs > noOutage.limit && mostMs <= appliedLimit.limit)
-        .flatMap(({ surface, after, before }) =>
-          gapsIn(surface.readings, { from: after, to: before }, Math.max(noOutage.limit, surface.gapMs)).map(gap => ({
-            surface,
+        .flatMap(({ surface: probe, after, before }) =>
+          gapsIn(probe.readings, { from: after, to: before }, Math.max(noOutage.limit, probe.gapMs)).map(gap => ({
+            surface: probe,
             ...gap,
           })),
         )
@@ -101,7 +101,8 @@ export function outageWithinLimit({
               { byMs: interruption.provenMs - appliedLimit.limit, from: interruption.after, to: interruption.before },
               violation(
                 `${interruption.surface.door.called} to answer again within ${appliedLimit.said}`,
-                `${sayInterruption(interruption)}, ${sayOutageOf(faults, interruption)}${sayWrongAnswer(interruption)}`,
+                `${describeInterruption(interruption)}, ${describeOutageOf(faults, interruption)}` +
+                  describeWrongAnswer(interruption),
                 interruption.failed?.first ?? interruption.after,
                 interruption.before,
               ),
@@ -110,16 +111,16 @@ export function outageWithinLimit({
           .concat(partial.broken),
         missing: [
           ...partial.missing,
-          ...unchecked.map(({ surface, from, to }) =>
-            finding(`${surface.name} has no samples for ${sayMs(to - from)}, ${fromTo(from, to)}`, from, to),
+          ...unchecked.map(({ surface: probe, from, to }) =>
+            finding(`${probe.name} has no samples for ${sayMs(to - from)}, ${fromTo(from, to)}`, from, to),
           ),
-          ...unasked(view, endpoints, ({ called }) => `the outage of ${called} is unknown`),
+          ...unsampledProbes(view, endpoints, ({ called }) => `the outage of ${called} is unknown`),
           ...endpoints.surfacesOf(view).flatMap(({ odd }) => odd),
           ...pingsMissing(view, endpoints),
           ...unended.map(interruption =>
             finding(
               `${interruption.surface.name} got no answer for the last ${sayMs(interruption.ms)}, ` +
-                `${fromTo(interruption.after, interruption.before)}, ${sayOutageOf(faults, interruption)}: ` +
+                `${fromTo(interruption.after, interruption.before)}, ${describeOutageOf(faults, interruption)}: ` +
                 'the outage had not ended',
               interruption.after,
               interruption.before,
@@ -128,7 +129,7 @@ export function outageWithinLimit({
           ...unclear.map(interruption =>
             finding(
               `it is unknown whether ${interruption.surface.door.called} answered within ${appliedLimit.said}: ` +
-                `${sayUnclear(interruption)}, ${sayOutageOf(faults, interruption)}`,
+                `${describeUnclear(interruption)}, ${describeOutageOf(faults, interruption)}`,
               interruption.after,
               interruption.before,
             ),
@@ -150,9 +151,9 @@ export function outageWithinLimit({
           return finding(
             `the longest outage was ${worst.endedByHeal ? 'at least ' : ''}` +
               `${sayMs(worst.ms)} ± ${sayMs(worst.errorMs)} ` +
-              `after ${worst.beforeHealMs === undefined ? '' : 'the heal of '}${named(worst)}, ` +
+              `after ${worst.beforeHealMs === undefined ? '' : 'the heal of '}${describeFault(worst)}, ` +
               `seen by ${sayObserver(worst.seenBy)}${worst.share ? ` in ${sayShare(worst.share)} attempts` : ''}; ` +
-              sayAgainstLimit(view, limit, worst.ms),
+              describeAgainstLimit(view, limit, worst.ms),
             worst.from,
             worst.to,
           )
@@ -163,13 +164,13 @@ export function outageWithinLimit({
   }
 }
 
-function sayUnclear({ surface, failed, ms, errorMs, mostMs, after, before }: Interruption): string {
+function describeUnclear({ surface: probe, failed, ms, errorMs, mostMs, after, before }: ProbeInterruption): string {
   const seen = failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)}` : `has no samples for ${sayMs(mostMs)}`
-  return `${surface.name} ${seen}, ${fromTo(after, before)}`
+  return `${probe.name} ${seen}, ${fromTo(after, before)}`
 }
 
 /** Names a wrong answer, because an endpoint that gives one is easy to mistake for a working one. */
-function sayWrongAnswer(interruption: Interruption): string {
+function describeWrongAnswer(interruption: ProbeInterruption): string {
   const { value, error } = refusalIn(interruption) ?? {}
   return value && error !== undefined ? ` (the answer was: ${error})` : ''
 }

@@ -4,8 +4,8 @@ import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
 import { sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
-import { limitOf, fromTo, missingLimit } from '../analysis/say.ts'
-import { without, type TimeWindow } from '../analysis/watch.ts'
+import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
+import { without, type TimeWindow } from '../analysis/windows.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { plannedOutage } from '../tolerances/outages.ts'
 import { overlapsPlannedOutage, plannedOutagesOf } from '../tolerances/planned-outages.ts'
@@ -21,7 +21,7 @@ export interface RunningFacts {
   answered(view: ScenarioView): { t: number; end: number; ok: boolean }[]
 }
 
-export function serviceResponds({ statement, what, door: endpoint, told, answered }: RunningFacts): Check {
+export function serviceResponds({ statement, what, door: endpoint, told: consolesOf, answered }: RunningFacts): Check {
   return {
     name: storedId('check', 'service-responds'),
     title: 'Running service responds',
@@ -35,26 +35,26 @@ export function serviceResponds({ statement, what, door: endpoint, told, answere
       const limit = limitOf(view, 'startMs')
       if (!limit) return unknown(missingLimit('startMs'))
       const attempts = answered(view).toSorted((a, b) => a.t - b.t)
-      const consoles = told(view)
-      const lies = consoles.flatMap(({ surface, readings, excused }) => {
-        const [worst] = emptyWords({ readings, excused }, attempts)
+      const consoles = consolesOf(view)
+      const falseClaims = consoles.flatMap(({ surface, readings, excused }) => {
+        const [worst] = runningWithoutAnswer({ readings, excused }, attempts)
           .flatMap(period => without(period, plannedOutagesOf(view)))
           .sort((a, b) => b.to - b.from - (a.to - a.from))
         return worst ? [{ surface, ...worst, ms: worst.to - worst.from }] : []
       })
-      const longest = Math.max(0, ...lies.map(({ ms }) => ms))
+      const longest = Math.max(0, ...falseClaims.map(({ ms }) => ms))
       return conclude({
         tolerated: [
           attempts.some(({ t, end, ok }) => !ok && overlapsPlannedOutage(view, { from: t, to: end })) && plannedOutage,
         ],
-        broken: lies
+        broken: falseClaims
           .filter(({ ms }) => ms > limit.limit)
-          .map(({ surface, from, to, ms }) =>
+          .map(({ surface: source, from, to, ms }) =>
             tooLate(
               { byMs: ms - limit.limit, from, to },
               violation(
                 `${endpoint} to answer within ${limit.said} while ${what} is shown as running`,
-                `${surface} showed that for ${sayMs(ms)} without an answer, ` +
+                `${source} showed that for ${sayMs(ms)} without an answer, ` +
                   `${fromTo(from, to)} (${sinceFault(view, from)})`,
                 from,
                 to,
@@ -75,7 +75,7 @@ export function serviceResponds({ statement, what, door: endpoint, told, answere
 }
 
 /** The periods in which a console kept showing the service as running while every attempt failed. */
-function emptyWords(
+function runningWithoutAnswer(
   { readings, excused }: { readings: ProbeReading<boolean>[]; excused: TimeWindow[] },
   attempts: { t: number; end: number; ok: boolean }[],
 ): { from: number; to: number }[] {
@@ -89,6 +89,6 @@ function emptyWords(
     since = value ? (since ?? t) : undefined
     if (since === undefined) return []
     const from = Math.max(since, attempts.findLast(({ ok, end }) => ok && end <= t)?.end ?? since)
-    return attempts.some(({ ok, t: asked, end }) => !ok && asked >= from && end <= t) ? [{ from, to: t }] : []
+    return attempts.some(({ ok, t: sent, end }) => !ok && sent >= from && end <= t) ? [{ from, to: t }] : []
   })
 }

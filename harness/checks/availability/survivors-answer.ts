@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, readingsOf } from '../analysis/evidence.ts'
 import {
-  asReview,
+  formatDiff,
   differencesIn,
   allowedDifferencesOf,
   snapshotIn,
@@ -13,10 +13,10 @@ import {
   unanswered,
   type StateSnapshot,
 } from '../analysis/snapshots.ts'
-import { ended, named, type FaultTimeline } from '../analysis/faults.ts'
+import { ended, describeFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { faultsSurvivedAt, isDown, lossesOf } from '../analysis/losses.ts'
-import { atTime, limitOf } from '../analysis/say.ts'
+import { atTime, limitOf } from '../analysis/format.ts'
 import type { ReactiveCheck } from '../judge.ts'
 import { changingFacts } from '../recovery/same-output-after-recovery.ts'
 import { hasSurvivors } from '../rules.ts'
@@ -47,7 +47,7 @@ export const survivorsAnswer: ReactiveCheck = {
   applies: wereRead,
   alsoIf: wereRead,
   judge(view) {
-    const { readings, odd } = readingsOf(view, { probe: survivorProbe }, snapshotIn)
+    const { readings, odd: invalid } = readingsOf(view, { probe: survivorProbe }, snapshotIn)
     const rounds = roundsOf(
       view,
       readings.flatMap(({ t, node, value }) => (value ? [{ ...value, t, node, at: 'during' as const }] : [])),
@@ -59,12 +59,12 @@ export const survivorsAnswer: ReactiveCheck = {
     return conclude({
       broken: rounds.flatMap(round => [...wrongIn(view, round), ...creditedIn(view, round)]),
       missing: [
-        ...odd,
+        ...invalid,
         ...readings.flatMap(({ t, error }) => (error === undefined ? [] : finding(error, t))),
         ...(due.length + rounds.length === 0 ? [finding('no node was lost')] : []),
         ...due
           .filter(loss => !rounds.some(({ faults }) => faults.includes(loss)))
-          .map(loss => finding(`the other nodes were not read during ${named(loss)}`, loss.began)),
+          .map(loss => finding(`the other nodes were not read during ${describeFault(loss)}`, loss.began)),
       ],
       seen: () => finding(`${all.length} pages and commands answered while a node was lost`, all[0]?.t ?? 0),
       tolerated: rounds.map(
@@ -86,7 +86,7 @@ function roundsOf(view: ScenarioView, snapshots: StateSnapshot[]): Round[] {
 }
 
 function wrongIn(view: ScenarioView, { faults, latest }: Round): Finding[] {
-  const during = `during ${faults.map(named).join(' and ')}`
+  const during = `during ${faults.map(describeFault).join(' and ')}`
   const differences = differencesIn(baselineAt(view, latest[0]?.t), latest, allowedDifferencesOf(view))
   return latest.flatMap(snapshot => {
     const { t, unread } = snapshot
@@ -98,11 +98,11 @@ function wrongIn(view: ScenarioView, { faults, latest }: Round): Finding[] {
     const changes = differences.filter(({ face }) => face === snapshot)
     if (changes.length === 0) return []
     const head = `expected ${placeOf(snapshot)} to show the same as before ${during}; changed facts: ${changes.length}`
-    return finding([head, ...changes.slice(0, 3).map(asReview)].join('\n'), t)
+    return finding([head, ...changes.slice(0, 3).map(formatDiff)].join('\n'), t)
   })
 }
 
-/** The time counts from the entry's first answer: a service that has just taken over must notice the loss anew. */
+/** The time counts from the entry's first answer: a service that has just taken over must notice the loss again. */
 function creditedIn(view: ScenarioView, { faults, attempts, latest }: Round): Finding[] {
   return latest.flatMap(last => {
     const limit = limitOf(view, last.noticeLimit ?? '')
@@ -115,7 +115,7 @@ function creditedIn(view: ScenarioView, { faults, attempts, latest }: Round): Fi
         { byMs: to - loss.began - limit.limit, from: loss.began, to },
         violation(
           `no work to be credited to ${loss.node} for longer than ${limit.said}`,
-          `${placeOf(last)} still did so ${sayMs(to - loss.began)} after ${named(loss)}`,
+          `${placeOf(last)} still did so ${sayMs(to - loss.began)} after ${describeFault(loss)}`,
           to,
         ),
       )

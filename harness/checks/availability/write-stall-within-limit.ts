@@ -3,19 +3,19 @@ import { unknown, type ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { message } from '../../message.ts'
 import type { EndpointAnalysis } from '../analysis/availability.ts'
-import { partialOutagesBeyond } from '../analysis/disturbances.ts'
+import { partialOutagesBeyond } from '../analysis/interruption-groups.ts'
 import { writeStream } from '../analysis/streams.ts'
 import { partialLimitName, writeLimitName } from '../analysis/client-outages.ts'
-import { ended, faultsOf, named, sinceFault, type FaultTimeline } from '../analysis/faults.ts'
+import { ended, faultsOf, describeFault, sinceFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding, type Findings } from '../analysis/findings.ts'
 import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
 import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause } from '../tolerances/outages.ts'
-import { atTime, limitOf, fromTo, missingLimit, sayAgainstLimit } from '../analysis/say.ts'
+import { atTime, limitOf, fromTo, missingLimit, describeAgainstLimit } from '../analysis/format.ts'
 import { partialOutagesIn, withUnresolved, writeOutagesOf, type OutageCheck } from '../analysis/unresolved-outages.ts'
-import { watchOf, type TimeWindow } from '../analysis/watch.ts'
+import { observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
 import { stallsOf } from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
@@ -142,7 +142,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
           const worst = stalls[0] ?? { from: 0, to: 0, ms: 0 }
           return finding(
             `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ` +
-              `${fromTo(worst.from, worst.to)}; ${sayAgainstLimit(view, limit, worst.ms)}`,
+              `${fromTo(worst.from, worst.to)}; ${describeAgainstLimit(view, limit, worst.ms)}`,
             worst.from,
             worst.to,
           )
@@ -155,9 +155,13 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
 
 /** If clients did not write throughout a fault, the length of its stall is unknown. */
 function unloaded(view: ScenarioView, fault: FaultTimeline, load: { from: number; to: number }[]): Finding[] {
-  const until = Math.min(fault.phases['proven-healed'] ?? ended(fault), watchOf(view).to)
+  const until = Math.min(fault.phases['proven-healed'] ?? ended(fault), observationWindowOf(view).to)
   if (load.some(({ from, to }) => from <= fault.began && to >= until - pauseMs)) return []
   return [
-    finding(`clients did not write throughout ${named(fault)}, ${fromTo(fault.began, until)}`, fault.began, until),
+    finding(
+      `clients did not write throughout ${describeFault(fault)}, ${fromTo(fault.began, until)}`,
+      fault.began,
+      until,
+    ),
   ]
 }

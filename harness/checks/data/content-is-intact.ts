@@ -5,7 +5,7 @@ import type { Tolerance } from '../../tolerance.ts'
 import { finalReads } from '../analysis/final-reads.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import { attemptsOf, ledgerOf, type Ledger } from '../analysis/ledger.ts'
-import { atTime, listed } from '../analysis/say.ts'
+import { atTime, listed } from '../analysis/format.ts'
 import { always } from '../rules.ts'
 
 export interface ContentFacts {
@@ -36,13 +36,13 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
     judge(view) {
       const ledger = ledgerOf(view, writes)
       const wanted = readers(view)
-      const { surfaces, missing } = finalReads(ledger, thing, wanted)
-      const results = surfaces
-        .filter(({ surface }) => wanted.includes(surface))
-        .map(({ surface, read }) => ({ surface, t: read.completed, ...compare(ledger, read) }))
+      const { surfaces: readBacks, missing } = finalReads(ledger, thing, wanted)
+      const results = readBacks
+        .filter(({ surface: reader }) => wanted.includes(reader))
+        .map(({ surface: reader, read }) => ({ reader, t: read.completed, ...compare(ledger, read) }))
       const broken: Finding[] = []
-      for (const { surface, t, compared, unread, damaged } of results) {
-        const where = `through ${surface} ${atTime(t)}`
+      for (const { reader, t, compared, unread, damaged } of results) {
+        const where = `through ${reader} ${atTime(t)}`
         const [first] = damaged
         if (first)
           broken.push(
@@ -52,7 +52,7 @@ export function contentIsIntact({ writes, readers, unlisted }: ContentFacts): Ch
         else if (unread > 0 && !unlisted)
           missing.push(finding(`the content of ${unread} ${thing}s was not read ${where}`, t))
       }
-      const counts = results.map(({ surface, compared }) => `${compared} through ${surface}`)
+      const counts = results.map(({ reader, compared }) => `${compared} through ${reader}`)
       return conclude({
         broken,
         missing: [...ledger.odd, ...missing],

@@ -1,5 +1,5 @@
 // While a node is lost, clients can list their records, and the list is not stale.
-import { isShared } from '../analysis/surfaces.ts'
+import { isShared } from '../analysis/endpoint-probes.ts'
 import type { Check, ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
@@ -8,7 +8,7 @@ import { evidenceOf, isRecord, memoized, readingsOf, type ProbeReading } from '.
 import { sinceFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import { faultsSurvivedAt, isDown, isLoss } from '../analysis/losses.ts'
-import { atTime } from '../analysis/say.ts'
+import { atTime } from '../analysis/format.ts'
 import { hasSurvivors } from '../rules.ts'
 import { nodesAt } from '../analysis/addresses.ts'
 import { namesOf } from '../../target/target.ts'
@@ -38,7 +38,7 @@ export const listsAreCurrent: Check = {
       : undefined
   },
   judge(view) {
-    const { readings: all, odd } = listsIn(view)
+    const { readings: all, odd: invalid } = listsIn(view)
     const readings = all.filter(list => lostNodeAskedBy(view, list) === undefined)
     const failed = readings.filter(({ value }) => value === undefined)
     // The client may have asked the isolated node, which is right to refuse. That list is missing evidence.
@@ -54,7 +54,7 @@ export const listsAreCurrent: Check = {
         ...lags.flatMap(({ list, agesMs }) => stale(view, list.t, agesMs)),
       ],
       missing: [
-        ...odd,
+        ...invalid,
         ...refused.map(({ t, error }) =>
           finding(`no list could be read during the partition ${atTime(t)}: ${error}`, t),
         ),

@@ -5,7 +5,7 @@ import { sinceFault } from '../analysis/faults.ts'
 import { finalReads, lateWrites } from '../analysis/final-reads.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import { allAttemptsOf, attemptsOf, ledgerOf, type LedgerEntry, type Operation } from '../analysis/ledger.ts'
-import { atTime, fromTo, isSetByTarget, limitOf } from '../analysis/say.ts'
+import { atTime, fromTo, isSetByTarget, limitOf } from '../analysis/format.ts'
 import { acceptedLoss, judgeLoss, type LossWindows } from '../tolerances/accepted-loss.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { sayMs } from '../../time/duration.ts'
@@ -15,7 +15,7 @@ import type { Tolerance } from '../../tolerance.ts'
 import { always } from '../rules.ts'
 
 /** A reason lists this many names, and counts the rest. */
-const spelled = 5
+const mostNamesShown = 5
 
 const unansweredWrite: Tolerance = {
   name: 'unanswered-write',
@@ -65,68 +65,76 @@ export function noDataLoss({
       const ledger = ledgerOf(view, writes)
       const tried = [...ledger.made.values()]
       const acknowledged = tried.filter(one => one.acknowledged.length > 0)
-      const { surfaces, missing } = finalReads(ledger, thing, readers(view))
-      const late = lateWrites(ledger, thing, surfaces)
+      const { surfaces: readBacks, missing } = finalReads(ledger, thing, readers(view))
+      const late = lateWrites(ledger, thing, readBacks)
       const twice = acknowledged.filter(one => one.acknowledged.length > 1)
       const last = (one: LedgerEntry): number => Math.max(...one.acknowledged.map(({ completed }) => completed))
-      const found = surfaces.map(({ surface, read }) => {
-        const there = new Map<string, number>()
-        for (const name of read.names) there.set(name, (there.get(name) ?? 0) + 1)
-        return { surface, by: `${surface} ${atTime(read.completed)}`, t: read.completed, there }
+      const found = readBacks.map(({ surface: reader, read }) => {
+        const stored = new Map<string, number>()
+        for (const name of read.names) stored.set(name, (stored.get(name) ?? 0) + 1)
+        return { reader, by: `${reader} ${atTime(read.completed)}`, t: read.completed, stored }
       })
       /** One finding for each set of wrong records, naming all read-backs that show that set. */
       const wrong = (
-        which: (there: Map<string, number>, surface: string) => LedgerEntry[],
-        say: (made: LedgerEntry[]) => string,
-        sayShort?: (made: LedgerEntry[]) => string,
+        which: (stored: Map<string, number>, reader: string) => LedgerEntry[],
+        describe: (entries: LedgerEntry[]) => string,
+        describeShort?: (entries: LedgerEntry[]) => string,
       ): Finding[] => {
         const groups = new Map<string, { made: LedgerEntry[]; by: string[]; at: number[] }>()
-        for (const { surface, by, t, there } of found) {
-          const made = which(there, surface)
-          if (made.length === 0) continue
-          const group = groups.get(names(made)) ?? { made, by: [], at: made.slice(0, spelled).map(last) }
+        for (const { reader, by, t, stored } of found) {
+          const entries = which(stored, reader)
+          if (entries.length === 0) continue
+          const group = groups.get(names(entries)) ?? {
+            made: entries,
+            by: [],
+            at: entries.slice(0, mostNamesShown).map(last),
+          }
           group.by.push(by)
           group.at.push(t)
-          groups.set(names(made), group)
+          groups.set(names(entries), group)
         }
-        return [...groups.values()].map(({ made, by, at }) => ({
-          ...finding(`${say(made)}; read back through ${by.join(', ')}`, ...at.filter(Number.isFinite)),
-          ...(sayShort && made.length > 1 && { short: `${sayShort(made)}; read back through ${by.join(', ')}` }),
+        return [...groups.values()].map(({ made: entries, by, at }) => ({
+          ...finding(`${describe(entries)}; read back through ${by.join(', ')}`, ...at.filter(Number.isFinite)),
+          ...(describeShort &&
+            entries.length > 1 && { short: `${describeShort(entries)}; read back through ${by.join(', ')}` }),
         }))
       }
       const lossOf = (one: LedgerEntry): string =>
         `${one.name} (acknowledged ${atTime(last(one))}${servers(one)}, ${sinceFault(view, last(one))})`
       const unclear = tried.filter(one => one.acknowledged.length === 0 && !one.refused)
-      const somewhere = unclear.filter(({ name }) => found.some(({ there }) => there.has(name)))
+      const somewhere = unclear.filter(({ name }) => found.some(({ stored }) => stored.has(name)))
       const loss = judgeLoss(view, lostEverywhere(acknowledged, found), lossWindows)
-      const windows = loss.said.map(said => `; ${said}`).join('')
-      const served = found.find(({ surface }) => surface === forClients)?.there
+      const windows = loss.said.map(sentence => `; ${sentence}`).join('')
+      const served = found.find(({ reader }) => reader === forClients)?.stored
       const broken: Finding[] = [
         ...wrong(
-          there => acknowledged.filter(({ name }) => !there.has(name) && !served?.has(name) && !loss.excused.has(name)),
+          stored =>
+            acknowledged.filter(({ name }) => !stored.has(name) && !served?.has(name) && !loss.excused.has(name)),
           lost =>
             `expected every acknowledged ${thing}; ${lost.length} of ${acknowledged.length} lost: ` +
-            `${lost.slice(0, spelled).map(lossOf).join(', ')}${rest(lost)}${windows}`,
-          lost => `${lost.length} of ${acknowledged.length} ${thing}s lost, ${sayWhen(view, lost.map(last))}${windows}`,
+            `${lost.slice(0, mostNamesShown).map(lossOf).join(', ')}${rest(lost)}${windows}`,
+          lost =>
+            `${lost.length} of ${acknowledged.length} ${thing}s lost, ${describeWhen(view, lost.map(last))}${windows}`,
         ),
         ...wrong(
-          there => acknowledged.filter(({ name }) => !there.has(name) && served?.has(name)),
+          stored => acknowledged.filter(({ name }) => !stored.has(name) && served?.has(name)),
           lacking =>
             `expected every acknowledged ${thing} in every copy; clients can read ${lacking.length} ` +
             `that are missing here: ${names(lacking)}`,
           lacking =>
-            `a node's copy lacks ${lacking.length} ${thing}s that clients can read, ${sayWhen(view, lacking.map(last))}`,
+            `a node's copy lacks ${lacking.length} ${thing}s that clients can read, ` +
+            describeWhen(view, lacking.map(last)),
         ),
         ...wrong(
-          there => (mayListTwice ? [] : tried.filter(({ name }) => (there.get(name) ?? 0) > 1)),
+          stored => (mayListTwice ? [] : tried.filter(({ name }) => (stored.get(name) ?? 0) > 1)),
           doubled => `expected each ${thing} once; found more than once: ${names(doubled)}`,
         ),
         ...wrong(
-          there => tried.filter(({ name, refused }) => refused && there.has(name)),
+          stored => tried.filter(({ name, refused }) => refused && stored.has(name)),
           refused => `expected no refused ${thing}; found anyway: ${names(refused)}`,
         ),
         ...wrong(
-          (there, surface) => somewhere.filter(({ name }) => !there.has(name) && !late.isLate(surface, name)),
+          (stored, reader) => somewhere.filter(({ name }) => !stored.has(name) && !late.isLate(reader, name)),
           lacking => `expected the same ${thing}s everywhere; stored elsewhere and missing here: ${names(lacking)}`,
         ),
       ]
@@ -135,7 +143,7 @@ export function noDataLoss({
           finding(
             `expected each ${thing} to be acknowledged once; acknowledged twice, so the first write was lost: ` +
               `${names(twice)}`,
-            ...twice.slice(0, spelled).map(last),
+            ...twice.slice(0, mostNamesShown).map(last),
           ),
         )
       if (broken.length === 0) broken.push(...(lossWindows ? laggingReplicas(view) : []))
@@ -149,13 +157,13 @@ export function noDataLoss({
         ],
         seen: () =>
           finding(
-            loss.said.map(said => `${said}; `).join('') +
+            loss.said.map(sentence => `${sentence}; `).join('') +
               `every ${loss.excused.size > 0 ? 'other ' : ''}acknowledged ${thing} ` +
               `is stored${mayListTwice ? '' : ' once'}, and no refused one is: ` +
               `${acknowledged.length} acknowledged, ${tried.filter(({ refused }) => refused).length} refused, ` +
               `${unclear.length} without a clear answer; ` +
-              `read back through ${surfaces.map(({ surface }) => surface).join(', ')}`,
-            ...surfaces.map(({ read }) => read.completed),
+              `read back through ${readBacks.map(({ surface }) => surface).join(', ')}`,
+            ...readBacks.map(({ read }) => read.completed),
           ),
       })
     },
@@ -177,9 +185,11 @@ function laggingReplicas(view: ScenarioView): Finding[] {
 }
 
 /** A record that one reader has and another lacks is not lost by a failover: the copies have diverged. */
-function lostEverywhere(acknowledged: LedgerEntry[], lists: { there: { has(name: string): boolean } }[]): Operation[] {
+function lostEverywhere(acknowledged: LedgerEntry[], lists: { stored: { has(name: string): boolean } }[]): Operation[] {
   if (lists.length === 0) return []
-  return acknowledged.filter(({ name }) => !lists.some(({ there }) => there.has(name))).flatMap(one => one.acknowledged)
+  return acknowledged
+    .filter(({ name }) => !lists.some(({ stored }) => stored.has(name)))
+    .flatMap(one => one.acknowledged)
 }
 
 /** A record counts as lost if any final read-back lacks it, unless clients can read it. */
@@ -190,16 +200,16 @@ function tallyOf(
   const attempts = allAttemptsOf(view, writes)
   if (attempts.length === 0) return []
   const ledger = ledgerOf(view, writes)
-  const { surfaces } = finalReads(ledger, writes.thing, readers(view))
-  const lists = surfaces.map(({ surface, read }) => ({ surface, there: new Set(read.names) }))
-  const served = lists.find(({ surface }) => surface === forClients)?.there
+  const { surfaces: readBacks } = finalReads(ledger, writes.thing, readers(view))
+  const lists = readBacks.map(({ surface: reader, read }) => ({ reader, stored: new Set(read.names) }))
+  const served = lists.find(({ reader }) => reader === forClients)?.stored
   const acknowledged = [...ledger.made.values()].filter(one => one.acknowledged.length > 0)
   const lost = acknowledged
     .map(({ name }) => name)
-    .filter(name => !served?.has(name) && lists.some(({ there }) => !there.has(name)))
+    .filter(name => !served?.has(name) && lists.some(({ stored }) => !stored.has(name)))
   const staleCopies = lists
-    .filter(({ there }) => acknowledged.some(({ name }) => served?.has(name) && !there.has(name)))
-    .map(({ surface }) => surface)
+    .filter(({ stored }) => acknowledged.some(({ name }) => served?.has(name) && !stored.has(name)))
+    .map(({ reader }) => reader)
   const everywhere = lostEverywhere(acknowledged, lists)
   const { figure } = judgeLoss(view, everywhere, lossWindows)
   const failedOver = windowsOf(view, ['failed-over'])
@@ -222,7 +232,7 @@ function tallyOf(
   ]
 }
 
-function sayWhen(view: ScenarioView, acknowledged: number[]): string {
+function describeWhen(view: ScenarioView, acknowledged: number[]): string {
   const [first = 0, ...later] = acknowledged.toSorted((a, b) => a - b)
   return `acknowledged ${fromTo(first, later.at(-1) ?? first)} (starting ${sinceFault(view, first)})`
 }
@@ -232,15 +242,15 @@ function servers({ acknowledged }: LedgerEntry): string {
   return by.length > 0 ? ` by ${by.join(' and ')}` : ''
 }
 
-function names(made: LedgerEntry[]): string {
+function names(entries: LedgerEntry[]): string {
   return (
-    made
-      .slice(0, spelled)
+    entries
+      .slice(0, mostNamesShown)
       .map(({ name }) => name)
-      .join(', ') + rest(made)
+      .join(', ') + rest(entries)
   )
 }
 
-function rest(made: LedgerEntry[]): string {
-  return made.length > spelled ? ` and ${made.length - spelled} more` : ''
+function rest(entries: LedgerEntry[]): string {
+  return entries.length > mostNamesShown ? ` and ${entries.length - mostNamesShown} more` : ''
 }

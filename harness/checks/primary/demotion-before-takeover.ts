@@ -4,21 +4,21 @@ import { sayMs } from '../../time/duration.ts'
 import { deposalsOf, deposedLeader } from '../tolerances/deposed-leader.ts'
 import { demotionLimit } from '../analysis/demotions.ts'
 import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
-import { ended, faultsOf, named, sinceFault, unheard, type FaultTimeline } from '../analysis/faults.ts'
-import { sayPeerFenced } from '../analysis/fencings.ts'
+import { ended, faultsOf, describeFault, sinceFault, isPartition, type FaultTimeline } from '../analysis/faults.ts'
+import { describePeerFenced } from '../analysis/fencings.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { attemptsOf, type Operation } from '../analysis/ledger.ts'
 import { clockSkew } from '../analysis/node-state.ts'
 import { answersIn, resolutionOf, spansOf, takeoversIn, type RoleSamples, type Takeover } from '../analysis/roles.ts'
-import { atTime, limitOf } from '../analysis/say.ts'
-import { notRunning, samplingTolerances } from '../analysis/watch.ts'
+import { atTime, limitOf } from '../analysis/format.ts'
+import { notRunning, samplingTolerances } from '../analysis/windows.ts'
 import type { Writes } from '../../presentation.ts'
 import { losesThePrimary } from '../../scenario/disruption.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { sayPossibleVoters } from '../../target/untested.ts'
 
-export interface LettingGoFacts {
+export interface DemotionFacts {
   statement: string
   holders(view: ScenarioView): RoleHistory
   /** what clients write to the primary */
@@ -35,8 +35,9 @@ export function demotionBeforeTakeover({
   writes,
   hurtIsDeaf,
   mayBeDeposed,
-}: LettingGoFacts): Check {
-  const deaf = (fault: FaultTimeline): boolean => unheard(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
+}: DemotionFacts): Check {
+  const isolates = (fault: FaultTimeline): boolean =>
+    isPartition(fault) || (hurtIsDeaf === true && fault.effect === 'hurt')
   return {
     name: storedId('check', 'demotion-before-takeover'),
     title: 'Old primary steps down first',
@@ -46,24 +47,24 @@ export function demotionBeforeTakeover({
     bounds: ['giveUpMs', 'takeOverMs', ...(mayBeDeposed ? ['stepDownMs'] : [])],
     tolerances: [...(mayBeDeposed ? [deposedLeader] : []), ...samplingTolerances],
     needs: ['recorder'],
-    applies: view => evidenceOf(view).samples.has('flight') && faultsOf(view).some(deaf),
+    applies: view => evidenceOf(view).samples.has('flight') && faultsOf(view).some(isolates),
     judge(view) {
       const primaries = primariesIn(view)
-      const { held, limitMs, missing, unseen = [], tolerated = [] } = primaries
-      const spans = spansOf(held, limitMs)
+      const { held: roles, limitMs, missing, unseen: unobserved = [], tolerated = [] } = primaries
+      const spans = spansOf(roles, limitMs)
       const takeovers = takeoversIn(spans)
-      const [stayed] = takeovers.length === 0 ? sayPeerFenced(view, spans) : []
+      const [stayed] = takeovers.length === 0 ? describePeerFenced(view, spans) : []
       const attempts = attemptsOf(view, writes)
       const deposals = mayBeDeposed ? deposalsOf(view, primaries, writes) : []
       const ordered = takeovers.map(takeover => {
-        const { last, acknowledged } = order(takeover, held, attempts)
+        const { last, acknowledged } = order(takeover, roles, attempts)
         const isDeposed = deposals.some(({ node, to }) => node === takeover.from.node && to === last.end)
         return { takeover, last, acknowledged, isDeposed }
       })
       const wrongBy = (skewMs: number): Finding[] =>
         ordered.flatMap(({ takeover, last, acknowledged, isDeposed }) => [
           ...(isDeposed ? [] : late(view, takeover, last, acknowledged, skewMs)),
-          ...againstTimers(view, takeover, held, { skewMs, deaf }),
+          ...againstTimers(view, takeover, roles, { skewMs, isolates }),
         ])
       const skewMs = clockSkew(view)
       return conclude({
@@ -74,7 +75,7 @@ export function demotionBeforeTakeover({
         ],
         missing: [
           ...wrongBy(0).map(({ why, at }) => finding(`${why}; but clocks may be off by ${sayMs(skewMs)}`, ...at)),
-          ...(unseen.length > 0 ? unseen : takeovers.flatMap(takeover => unproven(view, takeover, held))),
+          ...(unobserved.length > 0 ? unobserved : takeovers.flatMap(takeover => unproven(view, takeover, roles))),
           ...missing,
           ...(takeovers.length === 0 && !stayed
             ? [finding(`no node took over, so the order could not be checked${witnessAdvice(view)}`)]
@@ -84,7 +85,7 @@ export function demotionBeforeTakeover({
           stayed ??
           finding(
             ordered
-              .map(({ takeover, last, acknowledged }) => sayOrder(view, takeover, last.t, acknowledged))
+              .map(({ takeover, last, acknowledged }) => describeOrder(view, takeover, last.t, acknowledged))
               .join('; '),
             ...ordered.flatMap(({ takeover, last }) => [last.t, takeover.to.first.t]),
           ),
@@ -96,10 +97,10 @@ export function demotionBeforeTakeover({
 /** The old primary's last sample in that role before it next took over, and the new one's first acknowledged write. */
 function order(
   { from, to, until }: Takeover,
-  held: RoleSamples,
+  roles: RoleSamples,
   attempts: Operation[],
 ): { last: ProbeReading<unknown>; acknowledged: Operation | undefined } {
-  const last = lastHeld(held, from.node, until) ?? from.last
+  const last = lastPrimarySample(roles, from.node, until) ?? from.last
   const acknowledged = attempts
     .filter(
       ({ outcome, node, completed }) =>
@@ -110,12 +111,12 @@ function order(
 }
 
 /** A partitioned primary must be seen to stop, by the takeover and within the limit. Falling silent is not enough. */
-function unproven(view: ScenarioView, { from, to }: Takeover, held: RoleSamples): Finding[] {
+function unproven(view: ScenarioView, { from, to }: Takeover, roles: RoleSamples): Finding[] {
   const partition = faultsOf(view).findLast(
-    fault => fault.node === from.node && unheard(fault) && fault.began <= to.first.end && to.first.t < ended(fault),
+    fault => fault.node === from.node && isPartition(fault) && fault.began <= to.first.end && to.first.t < ended(fault),
   )
   if (!partition) return []
-  const answers = answersIn(held.get(from.node))
+  const answers = answersIn(roles.get(from.node))
   const stopped = Math.min(
     answers.find(({ t, value }) => t > from.last.t && !value)?.t ?? Infinity,
     ...notRunning(view, from.node, answers).flatMap(halt => (halt.to > from.last.end ? halt.from : [])),
@@ -170,23 +171,23 @@ function late(
 function againstTimers(
   view: ScenarioView,
   { from, to, until }: Takeover,
-  held: RoleSamples,
-  { skewMs, deaf }: { skewMs: number; deaf: (fault: FaultTimeline) => boolean },
+  roles: RoleSamples,
+  { skewMs, isolates }: { skewMs: number; isolates: (fault: FaultTimeline) => boolean },
 ): Finding[] {
   const fault = faultsOf(view).findLast(candidate => candidate.node === from.node && candidate.began <= to.first.t)
   // The other node has to wait only if this one went silent, and not if it learns that this one has gone.
-  if (!fault || !(deaf(fault) || fault.effect === 'off')) return []
+  if (!fault || !(isolates(fault) || fault.effect === 'off')) return []
   const findings: Finding[] = []
-  const giveUp = demotionLimit(view)
-  const last = lastHeld(held, from.node, Math.min(until, ended(fault)))
-  const heldMs = last && fault.phases.proven !== undefined ? last.t - fault.phases.proven - skewMs : 0
-  if (giveUp && last && heldMs > giveUp.limit)
+  const demotion = demotionLimit(view)
+  const last = lastPrimarySample(roles, from.node, Math.min(until, ended(fault)))
+  const stayedMs = last && fault.phases.proven !== undefined ? last.t - fault.phases.proven - skewMs : 0
+  if (demotion && last && stayedMs > demotion.limit)
     findings.push(
       tooLate(
-        { byMs: heldMs - giveUp.limit, from: fault.began, to: last.t },
+        { byMs: stayedMs - demotion.limit, from: fault.began, to: last.t },
         violation(
-          `${from.node} to step down within ${giveUp.said}`,
-          `it was still primary ${atTime(last.t)}, ${sayMs(heldMs)} after ${named(fault)} was proven`,
+          `${from.node} to step down within ${demotion.said}`,
+          `it was still primary ${atTime(last.t)}, ${sayMs(stayedMs)} after ${describeFault(fault)} was proven`,
           last.t,
         ),
       ),
@@ -202,7 +203,7 @@ function againstTimers(
         { byMs: takeOver.limit - waitedMs, from: fault.began, to: to.first.t },
         violation(
           `${to.node} to wait for ${takeOver.said}`,
-          `it took over ${atTime(to.first.t)}, ${sayMs(waitedMs)} after ${named(fault)} was requested`,
+          `it took over ${atTime(to.first.t)}, ${sayMs(waitedMs)} after ${describeFault(fault)} was requested`,
           to.first.t,
         ),
       ),
@@ -210,11 +211,11 @@ function againstTimers(
   return findings
 }
 
-function lastHeld(held: RoleSamples, node: string, before: number): ProbeReading<boolean> | undefined {
-  return held.get(node)?.findLast(({ t, value }) => t < before && value)
+function lastPrimarySample(roles: RoleSamples, node: string, before: number): ProbeReading<boolean> | undefined {
+  return roles.get(node)?.findLast(({ t, value }) => t < before && value)
 }
 
-function sayOrder(view: ScenarioView, { from, to }: Takeover, last: number, write: Operation | undefined): string {
+function describeOrder(view: ScenarioView, { from, to }: Takeover, last: number, write: Operation | undefined): string {
   return (
     `${from.node} was last primary ${atTime(last)} (${sinceFault(view, last)}); ` +
     `${to.node} took over ${relative(to.first.t - last)}` +

@@ -1,15 +1,15 @@
 // The primary role moves only because of a fault on the primary, and never because another node returned.
 import type { ScenarioView } from '../../check.ts'
 import { evidenceOf } from '../analysis/evidence.ts'
-import { faultsOf, named, sinceFault } from '../analysis/faults.ts'
+import { faultsOf, describeFault, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import type { Interval, PrimaryCheck } from '../analysis/intervals.ts'
 import { watchedTooBriefly } from '../analysis/recovery.ts'
 import { spansOf, type Span, type Takeover } from '../analysis/roles.ts'
-import { atTime } from '../analysis/say.ts'
+import { atTime } from '../analysis/format.ts'
 import { forcedElectionsOf, takeoversOf, type ExplainedTakeover } from '../analysis/takeovers.ts'
-import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/watch.ts'
+import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/windows.ts'
 import { always } from '../rules.ts'
 
 export interface FailbackFacts {
@@ -44,8 +44,8 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
     brokenIn: interval => movedIn(interval, facts),
     judge(view) {
       const roles = facts.holders(view)
-      const { held, limitMs, missing, tolerated } = roles
-      const spans = spansOf(held, limitMs)
+      const { held: roleSamples, limitMs, missing, tolerated } = roles
+      const spans = spansOf(roleSamples, limitMs)
       const faults = faultsOf(view)
       const takeovers = takeoversOf(view, roles)
       const idle = facts.idle?.(view) ?? []
@@ -66,7 +66,7 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
           finding(
             takeovers.length === 0
               ? `${spans[0]?.node ?? 'no node'} held ${what} all the time`
-              : `each change of the ${primary} followed a fault: ${takeovers.map(sayTakeover).join(', ')}`,
+              : `each change of the ${primary} followed a fault: ${takeovers.map(describeTakeover).join(', ')}`,
             ...takeovers.map(({ to }) => to.first.t),
           ),
       })
@@ -77,8 +77,8 @@ export function noAutomaticFailback(facts: FailbackFacts): PrimaryCheck {
 /** No fault is in effect between scenarios, so the node that was primary last has to stay primary. */
 function movedIn({ previous, next, to: until, views }: Interval, facts: FailbackFacts): Finding[] {
   const spansIn = (view: ScenarioView): Span[] => {
-    const { held, limitMs } = facts.holders(view)
-    return spansOf(held, limitMs)
+    const { held: roles, limitMs } = facts.holders(view)
+    return spansOf(roles, limitMs)
   }
   const [from, ...earlier] = spansIn(previous).sort((a, b) => b.last.t - a.last.t)
   if (!from) return []
@@ -99,8 +99,8 @@ function movedIn({ previous, next, to: until, views }: Interval, facts: Failback
 function judgesItselfFrom(view: ScenarioView, facts: FailbackFacts): number {
   const [fault] = faultsOf(view)
   if (!fault && view.begin?.promises?.includes(name)) return Infinity
-  const { held, limitMs } = facts.holders(view)
-  return Math.min(fault?.began ?? Infinity, ...spansOf(held, limitMs).map(({ first }) => first.end))
+  const { held: roles, limitMs } = facts.holders(view)
+  return Math.min(fault?.began ?? Infinity, ...spansOf(roles, limitMs).map(({ first }) => first.end))
 }
 
 /** Whether the window overlaps the time between the old primary's last sample and the new one's first. */
@@ -117,7 +117,7 @@ function unexplained(view: ScenarioView, { from, to }: Takeover, { stays, what }
   )
 }
 
-function sayTakeover({ from, to, fault }: ExplainedTakeover): string {
-  const cause = fault ? named(fault) : 'after a period in which no node could serve'
+function describeTakeover({ from, to, fault }: ExplainedTakeover): string {
+  const cause = fault ? describeFault(fault) : 'after a period in which no node could serve'
   return `${from.node} → ${to.node} ${atTime(to.first.t)} (${cause})`
 }

@@ -4,14 +4,14 @@ import { sayMs } from '../../time/duration.ts'
 import type { Writes } from '../../presentation.ts'
 import { demotionLimit, demotionOf, type Activity } from '../analysis/demotions.ts'
 import { evidenceOf, type ProbeReading } from '../analysis/evidence.ts'
-import { faultsOf, named } from '../analysis/faults.ts'
+import { faultsOf, describeFault } from '../analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../analysis/findings.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { allAttemptsOf } from '../analysis/ledger.ts'
 import { withoutMajority } from '../analysis/majority.ts'
 import { minoritiesOf, steppedDownAt, type Minority } from '../analysis/minorities.ts'
-import { fromTo, listed, sayAgainstLimit } from '../analysis/say.ts'
-import { samplingTolerances } from '../analysis/watch.ts'
+import { fromTo, listed, describeAgainstLimit } from '../analysis/format.ts'
+import { samplingTolerances } from '../analysis/windows.ts'
 import { losesNodes, losesQuorum } from '../../scenario/disruption.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
@@ -40,7 +40,7 @@ export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
     tolerances: samplingTolerances,
     applies: view => evidenceOf(view).samples.has('flight') && withoutMajority(view).length > 0,
     judge(view) {
-      const { held, missing, unseen = [], tolerated } = facts.holders(view)
+      const { held: roles, missing, unseen: unobserved = [], tolerated } = facts.holders(view)
       const minorities = minoritiesOf(view)
       const demotions = minorities
         .flatMap(minority => activitiesOf(view, minority, facts))
@@ -51,10 +51,10 @@ export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
       return conclude({
         broken: [
           ...demotions.flatMap(({ broken }) => broken ?? []),
-          ...minorities.flatMap(minority => (facts.writes ? acknowledged(view, minority, held, facts.writes) : [])),
+          ...minorities.flatMap(minority => (facts.writes ? acknowledged(view, minority, roles, facts.writes) : [])),
         ],
         missing: [
-          ...unseen,
+          ...unobserved,
           ...missing,
           ...demotions.flatMap(({ unclear }) => unclear ?? []),
           // A partition that is too short does not matter if another one showed that the primary steps down.
@@ -70,7 +70,8 @@ export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
           finding(
             `no node held ${what} without a majority, ${periods.join(', ')}` +
               (complete.length > 0
-                ? `, after a demotion of at most ${sayMs(longestMs)}; ${sayAgainstLimit(view, 'giveUpMs', longestMs)}`
+                ? `, after a demotion of at most ${sayMs(longestMs)}; ` +
+                  describeAgainstLimit(view, 'giveUpMs', longestMs)
                 : ''),
           ),
       })
@@ -80,7 +81,7 @@ export function noPrimaryWithoutQuorum(facts: MinorityFacts): Check {
 
 function activitiesOf(view: ScenarioView, minority: Minority, facts: MinorityFacts): Activity[] {
   const { proven, healing, faults, nodes } = minority
-  const expected = `no primary without a majority (${listed(faults.map(named))})`
+  const expected = `no primary without a majority (${listed(faults.map(describeFault))})`
   const fault = { expected, proven, healing, to: demotionLimit(view) ? minority.booted : minority.to }
   const answers = facts.answers?.(view, minority) ?? []
   return [
@@ -103,16 +104,16 @@ function bootedInto(view: ScenarioView, { faults, from, to }: Minority, node: st
 }
 
 /** Writes that the minority acknowledged although none of its nodes was primary any more. */
-function acknowledged(view: ScenarioView, minority: Minority, held: RoleHistory['held'], writes: Writes): Finding[] {
+function acknowledged(view: ScenarioView, minority: Minority, roles: RoleHistory['held'], writes: Writes): Finding[] {
   const { proven, healing, nodes, isAlone } = minority
   const [first, ...more] = allAttemptsOf(view, writes)
     .filter(({ outcome, invoked, completed }) => outcome === 'ok' && invoked > proven && completed < healing)
     .filter(({ node }) => isAlone || nodes.some(one => one.node === node))
-    .filter(({ node, invoked }) => invoked > steppedDownAt(view, minority, held, node))
+    .filter(({ node, invoked }) => invoked > steppedDownAt(view, minority, roles, node))
   if (!first) return []
   return [
     violation(
-      `no acknowledged write without a majority (${listed(minority.faults.map(named))})`,
+      `no acknowledged write without a majority (${listed(minority.faults.map(describeFault))})`,
       `${first.node ?? 'the minority'} acknowledged ${more.length + 1} ` +
         `${fromTo(first.completed, (more.at(-1) ?? first).completed)}, while it was not primary`,
       first.completed,

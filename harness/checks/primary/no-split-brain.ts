@@ -14,10 +14,10 @@ import { conclude, finding, violation, type Finding } from '../analysis/findings
 import type { RoleHistory } from '../analysis/primaries.ts'
 import type { PrimaryCheck } from '../analysis/intervals.ts'
 import { overlapsOf, spansOf, takeoversIn, type Overlap } from '../analysis/roles.ts'
-import { fromTo, listed } from '../analysis/say.ts'
+import { fromTo, listed } from '../analysis/format.ts'
 import { countBelow } from '../analysis/sorted.ts'
 import { thawedPrimary, thawsOfPrimaries, type Thaw } from '../tolerances/thaws.ts'
-import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/watch.ts'
+import { recordGapMs, samplingTolerances, type TimeWindow } from '../analysis/windows.ts'
 import { always } from '../rules.ts'
 
 export interface PrimaryFacts {
@@ -52,12 +52,12 @@ export interface Claimed extends RoleHistory {
 export interface PrimaryActivity {
   /** describes two nodes that alternate: `on the wire the VIP was claimed by both in turn` */
   what: string
-  deeds: Deed[]
+  deeds: PrimaryAction[]
   /** not tolerated even from a node that was just thawed */
   never?: true
 }
 
-export interface Deed {
+export interface PrimaryAction {
   t: number
   end: number
   who: string
@@ -96,7 +96,7 @@ export function noSplitBrain(facts: PrimaryFacts): PrimaryCheck {
         tolerated: [...excused.map(({ by }) => by), ...claims.flatMap(({ tolerated = [] }) => tolerated)],
         missing: [
           ...unclear,
-          ...claims.flatMap(({ unseen = [], missing }) => [...unseen, ...missing]),
+          ...claims.flatMap(({ unseen: unobserved = [], missing }) => [...unobserved, ...missing]),
           ...(witnesses.length === 0
             ? [finding(`there are no ${listed(expected, 'or')} samples to confirm the nodes' own records`)]
             : []),
@@ -106,7 +106,7 @@ export function noSplitBrain(facts: PrimaryFacts): PrimaryCheck {
           const polls = (evidenceOf(view).samples.get('flight') ?? []).filter(({ value }) => value !== undefined).length
           const sources = [...(polls > 0 ? [`${polls} flight records of ${listed(nodes)}`] : []), ...witnesses]
           return finding(
-            `never two ${primary}s${sayTolerated(excused)}; evidence: ` +
+            `never two ${primary}s${describeTolerated(excused)}; evidence: ` +
               `${listed([...sources, `every answer at ${endpoint}`])}`,
           )
         },
@@ -123,7 +123,7 @@ interface SplitBrain {
   excused: (Overlap & { by: Tolerance })[]
 }
 
-function sayTolerated(overlaps: SplitBrain['excused']): string {
+function describeTolerated(overlaps: SplitBrain['excused']): string {
   const [first] = overlaps
   if (!first) return ''
   const when = fromTo(Math.min(...overlaps.map(({ from }) => from)), Math.max(...overlaps.map(({ to }) => to)))
@@ -137,7 +137,7 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
   const doubt = (skewMs: number): string =>
     `the nodes' clocks may be off by ${sayMs(skewMs)}, which may hide a split brain`
   const judged = claims.map(claim => {
-    const { what, held, limitMs, skewMs = 0 } = claim
+    const { what, held: roles, limitMs, skewMs = 0 } = claim
     const allowed = [
       ...thaws.map(thaw => ({ ...thaw, by: thawedPrimary })),
       ...(facts.writes ? deposalsOf(view, claim, facts.writes) : []).map(time => ({ ...time, by: deposedLeader })),
@@ -148,22 +148,22 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
       facts.writes && deposalsOf(view, claim, facts.writes, briefOverlapMs).some(one => covers(one, overlap))
         ? overlapHint
         : ''
-    const certain = overlapsOf(held, limitMs, skewMs)
-    const possible = skewMs > 0 ? overlapsOf(held, limitMs, -skewMs) : []
+    const certain = overlapsOf(roles, limitMs, skewMs)
+    const possible = skewMs > 0 ? overlapsOf(roles, limitMs, -skewMs) : []
     return {
       excused: certain.flatMap(overlap => {
         const by = toleranceFor(overlap)
         return by ? [{ ...overlap, by }] : []
       }),
       broken: oncePerPair(certain.filter(overlap => !toleranceFor(overlap))).map(overlap =>
-        violation(expected, sayOverlap(view, overlap, what) + hintFor(overlap), overlap.from, overlap.to),
+        violation(expected, describeOverlap(view, overlap, what) + hintFor(overlap), overlap.from, overlap.to),
       ),
       unclear: oncePerPair(possible.filter(overlap => !toleranceFor(overlap, skewMs))).map(overlap =>
-        finding(`${doubt(skewMs)}; ${sayOverlap(view, overlap, `perhaps ${what}`)}`, overlap.from, overlap.to),
+        finding(`${doubt(skewMs)}; ${describeOverlap(view, overlap, `perhaps ${what}`)}`, overlap.from, overlap.to),
       ),
     }
   })
-  const handovers = handoversIn(claims[0])
+  const switchovers = switchoversIn(claims[0])
   return {
     claims,
     excused: judged.flatMap(({ excused }) => excused),
@@ -172,8 +172,8 @@ function splitBrainIn(view: ScenarioView, facts: PrimaryFacts): SplitBrain {
       ...judged.flatMap(({ broken }) => broken),
       ...facts
         .seen(view)
-        .flatMap(({ what, deeds, never }) =>
-          returns(view, deeds, { thaws: never ? [] : thaws, handovers }, expected, what),
+        .flatMap(({ what, deeds: actions, never }) =>
+          alternations(view, actions, { thaws: never ? [] : thaws, switchovers }, expected, what),
         ),
     ],
   }
@@ -184,12 +184,12 @@ function covers(allowed: TimeWindow & { node: string }, { a, b, from, to }: Over
 }
 
 /** Whether the role can have moved to another node and back between two times, according to the nodes' records. */
-type Handovers = (from: number, to: number) => boolean
+type Switchovers = (from: number, to: number) => boolean
 
-function handoversIn(claim: Claimed | undefined): Handovers {
+function switchoversIn(claim: Claimed | undefined): Switchovers {
   if (!claim || claim.missing.length > 0) return (from, to) => to - from > thereAndBackMs
-  const { held, limitMs = recordGapMs, skewMs = 0 } = claim
-  const times = takeoversIn(spansOf(held, limitMs)).map(({ to }) => to.first.t)
+  const { held: roles, limitMs = recordGapMs, skewMs = 0 } = claim
+  const times = takeoversIn(spansOf(roles, limitMs)).map(({ to }) => to.first.t)
   const slackMs = limitMs + skewMs
   return (from, to) =>
     to - from > thereAndBackMs && times.filter(t => t >= from - slackMs && t <= to + slackMs).length >= 2
@@ -200,37 +200,42 @@ function oncePerPair(overlaps: Overlap[]): Overlap[] {
   return overlaps.filter(({ a, b }, index) => !overlaps.slice(0, index).some(other => other.a === b && other.b === a))
 }
 
-function sayOverlap(view: ScenarioView, { a, b, from, to }: Overlap, what: string): string {
+function describeOverlap(view: ScenarioView, { a, b, from, to }: Overlap, what: string): string {
   return `${a} and ${b}: ${what} ${fromTo(from, to)} (${sinceFault(view, from)})`
 }
 
 /** Finds a node that acted between two actions of another node, although the role did not move there and back. */
-function returns(
+function alternations(
   view: ScenarioView,
-  deeds: Deed[],
-  { thaws, handovers }: { thaws: Thaw[]; handovers: Handovers },
+  actions: PrimaryAction[],
+  { thaws, switchovers }: { thaws: Thaw[]; switchovers: Switchovers },
   expected: string,
   what: string,
 ): Finding[] {
-  const found = new Map<string, { who: string; other: string; first: Deed; last: Deed; count: number }>()
-  const names = [...new Set(deeds.map(({ who }) => who))]
+  const found = new Map<
+    string,
+    { who: string; other: string; first: PrimaryAction; last: PrimaryAction; count: number }
+  >()
+  const names = [...new Set(actions.map(({ who }) => who))]
   for (const other of names) {
-    const others = deeds.filter(deed => deed.who === other)
+    const others = actions.filter(action => action.who === other)
     const ends = others.map(({ end }) => end).sort((a, b) => a - b)
     const starts = others.map(({ t }) => t).sort((a, b) => a - b)
-    for (const deed of deeds) {
+    for (const action of actions) {
       if (
-        deed.who === other ||
-        thaws.some(({ node, from, to }) => (node === deed.who || node === other) && deed.t >= from && deed.end <= to)
+        action.who === other ||
+        thaws.some(
+          ({ node, from, to }) => (node === action.who || node === other) && action.t >= from && action.end <= to,
+        )
       )
         continue
-      const before = ends[countBelow(ends, deed.t) - 1]
-      const after = starts[countBelow(starts, deed.end, true)]
-      if (before === undefined || after === undefined || handovers(before, after)) continue
-      const key = [deed.who, other].sort().join(' ')
+      const before = ends[countBelow(ends, action.t) - 1]
+      const after = starts[countBelow(starts, action.end, true)]
+      if (before === undefined || after === undefined || switchovers(before, after)) continue
+      const key = [action.who, other].sort().join(' ')
       const entry = found.get(key)
-      if (entry) Object.assign(entry, { last: deed, count: entry.count + 1 })
-      else found.set(key, { who: deed.who, other, first: deed, last: deed, count: 1 })
+      if (entry) Object.assign(entry, { last: action, count: entry.count + 1 })
+      else found.set(key, { who: action.who, other, first: action, last: action, count: 1 })
     }
   }
   return [...found.values()].map(({ who, other, first, last, count }) =>

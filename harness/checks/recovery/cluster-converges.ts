@@ -9,10 +9,10 @@ import { briefFailuresOf, healthBy, stableMs, type HealthFacts, type Witness } f
 import { afterHeal, timelineOf } from '../analysis/phases.ts'
 import { watchedTooBriefly } from '../analysis/recovery.ts'
 import type { Sample } from '../analysis/samples.ts'
-import { limitOf, margin, missingLimit } from '../analysis/say.ts'
+import { limitOf, margin, missingLimit } from '../analysis/format.ts'
 import { during } from '../analysis/sorted.ts'
 import { judgeTransition } from '../analysis/transitions.ts'
-import { watchOf, type TimeWindow } from '../analysis/watch.ts'
+import { observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
 import { briefEndpointFailure, restartToRejoin } from '../tolerances/rejoining.ts'
 import { always } from '../rules.ts'
 
@@ -69,7 +69,7 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
     judge(view) {
       const limit = limitOf(view, 'convergenceMs')
       if (!limit) return unknown(missingLimit('convergenceMs'))
-      const { nodes, others, odd } = facts.looks(view)
+      const { nodes, others, odd: invalid } = facts.looks(view)
       const recoveries = recoveriesOf(view)
       const due = recoveries.filter(({ isDue }) => isDue)
       const slowest = Math.max(0, ...due.flatMap(({ tookMs }) => tookMs ?? []))
@@ -84,13 +84,16 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
           others.flatMap(briefFailuresOf).some(isRecovered) && briefEndpointFailure,
         ],
         missing: [
-          ...odd,
+          ...invalid,
           ...watchedTooBriefly(view),
           ...(nodes.size < 2 && targetNodes(view).length !== 1
             ? [finding(`${facts.probe} samples of at least two nodes are needed`)]
             : []),
           ...(due.length === 0 ? [finding('no fault was healed, so there was no recovery to check')] : []),
-          ...due.flatMap(({ missing, window }) => [...others.flatMap(one => unheard(view, one, window)), ...missing]),
+          ...due.flatMap(({ missing, window }) => [
+            ...others.flatMap(one => missingWitness(view, one, window)),
+            ...missing,
+          ]),
         ],
         seen: () =>
           finding(
@@ -103,8 +106,8 @@ export function clusterConverges<T>(facts: ConvergenceFacts<T>): Check {
   }
 }
 
-function unheard(view: ScenarioView, { absent, places, limitMs }: Witness, { from, to }: TimeWindow): Finding[] {
-  const end = { from: Math.max(from, Math.min(to, watchOf(view).to) - limitMs), to }
-  const isHeard = places.some(readings => during(end, readings).some(({ value }) => value !== undefined))
-  return isHeard ? [] : [finding(`${absent} at the end of each fault-free period`)]
+function missingWitness(view: ScenarioView, { absent, places, limitMs }: Witness, { from, to }: TimeWindow): Finding[] {
+  const end = { from: Math.max(from, Math.min(to, observationWindowOf(view).to) - limitMs), to }
+  const hasAnswered = places.some(readings => during(end, readings).some(({ value }) => value !== undefined))
+  return hasAnswered ? [] : [finding(`${absent} at the end of each fault-free period`)]
 }

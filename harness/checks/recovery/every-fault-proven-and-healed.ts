@@ -2,9 +2,9 @@
 import type { Check, ScenarioView } from '../../check.ts'
 import type { FaultPhase } from '../../history/history.ts'
 import { evidenceOf } from '../analysis/evidence.ts'
-import { leasesOf, named, type FaultTimeline } from '../analysis/faults.ts'
+import { leasesOf, describeFault, type FaultTimeline } from '../analysis/faults.ts'
 import { conclude, finding, violation } from '../analysis/findings.ts'
-import { atTime } from '../analysis/say.ts'
+import { atTime } from '../analysis/format.ts'
 import { always } from '../rules.ts'
 
 const order: FaultPhase[] = ['requested', 'proven', 'healed', 'proven-healed']
@@ -21,14 +21,17 @@ export const everyFaultProvenAndHealed: Check = {
   judge(view) {
     const faults = leasesOf(view).filter(({ through }) => through === undefined)
     const all = faults.length === 1 ? 'the fault was' : `all ${faults.length} faults were`
-    const proofs = faults.map(fault => `${named(fault)} (${said(fault, 'proven')}, ${said(fault, 'proven-healed')})`)
+    const proofs = faults.map(
+      fault => `${describeFault(fault)} (${timeOf(fault, 'proven')}, ${timeOf(fault, 'proven-healed')})`,
+    )
     return conclude({
       broken: faults
         .filter(fault => unhealed(view, fault))
         .map(fault =>
           violation(
             'every fault to be healed before the scenario ended',
-            `${named(fault)} was not: requested ${said(fault, 'requested')}, proven ${said(fault, 'proven')}`,
+            `${describeFault(fault)} was not: ` +
+              `requested ${timeOf(fault, 'requested')}, proven ${timeOf(fault, 'proven')}`,
             fault.began,
           ),
         ),
@@ -37,8 +40,10 @@ export const everyFaultProvenAndHealed: Check = {
         ...faults
           .filter(fault => !unhealed(view, fault))
           .flatMap(fault => {
-            const gaps = gapsOf(fault).join(', ')
-            return gaps ? finding(`${named(fault)}, requested ${said(fault, 'requested')}: ${gaps}`, fault.began) : []
+            const gaps = problemsOf(fault).join(', ')
+            return gaps
+              ? finding(`${describeFault(fault)}, requested ${timeOf(fault, 'requested')}: ${gaps}`, fault.began)
+              : []
           }),
       ],
       seen: () =>
@@ -55,7 +60,7 @@ function unhealed(view: ScenarioView, { phases }: FaultTimeline): boolean {
   return view.end !== undefined && phases.healed === undefined && phases['proven-healed'] === undefined
 }
 
-function gapsOf({ phases }: FaultTimeline): string[] {
+function problemsOf({ phases }: FaultTimeline): string[] {
   const absent = order
     .filter(phase => phases[phase] === undefined)
     .map(phase => `it was never ${phase.replace('-', ' ')}`)
@@ -72,7 +77,7 @@ function gapsOf({ phases }: FaultTimeline): string[] {
   return [...absent, ...disordered]
 }
 
-function said({ phases }: FaultTimeline, phase: FaultPhase): string {
+function timeOf({ phases }: FaultTimeline, phase: FaultPhase): string {
   const t = phases[phase]
   return t === undefined ? 'never' : atTime(t)
 }

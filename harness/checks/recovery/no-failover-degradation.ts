@@ -6,11 +6,11 @@ import { outages, type EndpointAnalysis } from '../analysis/availability.ts'
 import { isRecord, nodesOf, readingsOf } from '../analysis/evidence.ts'
 import { faultsOf } from '../analysis/faults.ts'
 import { conclude, finding, tooLate, violation, type Finding } from '../analysis/findings.ts'
-import { limitOf } from '../analysis/say.ts'
+import { limitOf } from '../analysis/format.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
 /** With fewer rounds, a trend cannot be told from the nodes' alternating roles. */
-const fewestTurns = 6
+const fewestRounds = 6
 /** An outage counts as longer only if it exceeds the first ones by both. */
 const longer = { factor: 1.5, byMs: 2000 }
 /** The allowed growth over any of the first rounds, for logs, caches and sessions. */
@@ -48,12 +48,12 @@ export function noFailoverDegradation({ doors: endpoints }: { doors: EndpointAna
     bounds: ['diskGrowthMb'],
     tolerances: [failoverVariation, resourceVariation],
     needs: ['root-shell'],
-    applies: view => wearOf(view).length > 0,
+    applies: view => usageOf(view).length > 0,
     judge(view) {
       const slower = slowing(view, endpoints)
-      const nodes = wearOf(view)
+      const nodes = usageOf(view)
       const growthMb = limitOf(view, 'diskGrowthMb')?.limit ?? 0
-      const turns = Math.max(0, ...nodes.map(({ looks: samples }) => samples.length))
+      const rounds = Math.max(0, ...nodes.map(({ samples }) => samples.length))
       const grown = nodes.flatMap(node => growing(node, growthMb))
       return conclude({
         broken: [...slower, ...grown].flatMap(({ tooMuch }) => tooMuch ?? []),
@@ -63,17 +63,17 @@ export function noFailoverDegradation({ doors: endpoints }: { doors: EndpointAna
         ],
         missing: [
           ...nodes.flatMap(({ odd }) => odd),
-          ...(turns < fewestTurns
-            ? [finding(`there were ${turns} rounds; ${fewestTurns} are needed to see a trend`)]
+          ...(rounds < fewestRounds
+            ? [finding(`there were ${rounds} rounds; ${fewestRounds} are needed to see a trend`)]
             : []),
         ],
-        seen: () => finding(`nothing degraded in ${turns} rounds on ${nodes.length} nodes`),
+        seen: () => finding(`nothing degraded in ${rounds} rounds on ${nodes.length} nodes`),
       })
     },
   }
 }
 
-interface Wear {
+interface ResourceUsage {
   t: number
   memoryMb: number
   processes: number
@@ -88,15 +88,15 @@ interface Increase {
   tooMuch: Finding | undefined
 }
 
-function wearOf(view: ScenarioView): { node: string; looks: Wear[]; odd: Finding[] }[] {
+function usageOf(view: ScenarioView): { node: string; samples: ResourceUsage[]; odd: Finding[] }[] {
   return nodesOf(view).flatMap(node => {
-    const { readings, odd } = readingsOf(view, { probe: 'wear', node }, readWear)
+    const { readings, odd: invalid } = readingsOf(view, { probe: 'wear', node }, readUsage)
     const samples = readings.flatMap(({ t, value }) => (value ? [{ t, ...value }] : []))
-    return samples.length + odd.length > 0 ? [{ node, looks: samples, odd }] : []
+    return samples.length + invalid.length > 0 ? [{ node, samples, odd: invalid }] : []
   })
 }
 
-function readWear(value: unknown): Omit<Wear, 't'> | undefined {
+function readUsage(value: unknown): Omit<ResourceUsage, 't'> | undefined {
   if (!isRecord(value) || !isRecord(value.usedMb)) return undefined
   const { memoryMb, processes, usedMb } = value
   const temporaryFiles = typeof value.temporaryFiles === 'number' ? value.temporaryFiles : undefined
@@ -106,14 +106,14 @@ function readWear(value: unknown): Omit<Wear, 't'> | undefined {
 }
 
 /** The first third and the last third; undefined if there are too few to compare. */
-function ends<T>(turns: T[]): { first: T[]; last: T[] } | undefined {
-  const third = Math.floor(turns.length / 3)
-  return turns.length < fewestTurns ? undefined : { first: turns.slice(0, third), last: turns.slice(-third) }
+function ends<T>(rounds: T[]): { first: T[]; last: T[] } | undefined {
+  const third = Math.floor(rounds.length / 3)
+  return rounds.length < fewestRounds ? undefined : { first: rounds.slice(0, third), last: rounds.slice(-third) }
 }
 
 function slowing(view: ScenarioView, endpoints: EndpointAnalysis): Increase[] {
   const kinds = Map.groupBy(faultsOf(view), ({ fault }) => fault)
-  const measured = outages(view, endpoints).filter(({ fault }) => (kinds.get(fault)?.length ?? 0) >= fewestTurns)
+  const measured = outages(view, endpoints).filter(({ fault }) => (kinds.get(fault)?.length ?? 0) >= fewestRounds)
   const compared = ends(measured)
   if (!compared) return []
   const [before, now] = [
@@ -133,10 +133,14 @@ function slowing(view: ScenarioView, endpoints: EndpointAnalysis): Increase[] {
 }
 
 /** `growthMb`: what the whole scenario may write to a disk. */
-function growing({ node, looks: samples }: { node: string; looks: Wear[] }, growthMb: number): Increase[] {
+function growing({ node, samples }: { node: string; samples: ResourceUsage[] }, growthMb: number): Increase[] {
   const compared = ends(samples)
   if (!compared) return []
-  const grown = (what: string, amount: (sample: Wear) => number, allowed: (before: number) => number): Increase[] => {
+  const grown = (
+    what: string,
+    amount: (sample: ResourceUsage) => number,
+    allowed: (before: number) => number,
+  ): Increase[] => {
     const before = Math.max(...compared.first.map(amount))
     const now = Math.min(...compared.last.map(amount))
     if (now <= before) return []

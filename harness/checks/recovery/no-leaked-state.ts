@@ -6,8 +6,8 @@ import { conclude, finding, violation, type Finding } from '../analysis/findings
 import { lostServices } from '../analysis/lost-services.ts'
 import { linesOf, movedLines, surplus, type MovableField } from '../analysis/moved-state.ts'
 import { auditsOf, type Audit } from '../analysis/node-state.ts'
-import { atTime, limitOf, listed, type AppliedLimit } from '../analysis/say.ts'
-import { watchOf } from '../analysis/watch.ts'
+import { atTime, limitOf, listed, type AppliedLimit } from '../analysis/format.ts'
+import { observationWindowOf } from '../analysis/windows.ts'
 import { clockCorrection, clockSetAtBoot, clockToleranceFor, isClockUnclear } from '../tolerances/moved-clock.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -67,7 +67,7 @@ export function noLeakedState(facts: LeakedStateFacts): Check {
               : [],
           ),
           ...audits.flatMap(({ node, before }) =>
-            before && before.t > watchOf(view).from && healed > -Infinity
+            before && before.t > observationWindowOf(view).from && healed > -Infinity
               ? [
                   finding(
                     `the first snapshot of ${node} was taken ${atTime(before.t)}, after the first fault`,
@@ -82,7 +82,7 @@ export function noLeakedState(facts: LeakedStateFacts): Check {
         ),
         seen: () =>
           finding(
-            `no leaked state on ${listed(audits.map(sayCompared))}`,
+            `no leaked state on ${listed(audits.map(describeCompared))}`,
             ...audits.flatMap(({ after }) => after?.t ?? []),
           ),
       })
@@ -96,7 +96,7 @@ export function sameList(called: string): Section<string[]> {
 }
 
 /** A string, or `null`, that must stay the same. */
-function sameWord(called: string): Section<string> {
+function sameString(called: string): Section<string> {
   return {
     read: value => (typeof value === 'string' || value === null ? (value ?? 'none') : undefined),
     problem: (was, is) => (was === is ? undefined : `${called} was ${was} and is now ${is}`),
@@ -122,13 +122,13 @@ const ours: Section<string[]> = {
 const mostRulesShown = 5
 /** It is `null` without nft. Rules of legacy iptables are not compared. */
 const nft = ({ before, after }: Audit, hasMoved: (rule: string) => boolean): Section<string> => ({
-  read: sameWord('').read,
+  read: sameString('').read,
   problem(was, is) {
     if (was === is) return undefined
     const [earlier, later] = [linesOf(before, 'firewall'), linesOf(after, 'firewall')]
-    const [gone, come] = [surplus(earlier, later), surplus(later, earlier)]
+    const [removed, added] = [surplus(earlier, later), surplus(later, earlier)]
     // Old histories have only the fingerprints.
-    if (gone.length + come.length === 0)
+    if (removed.length + added.length === 0)
       return `the ${later.length > 0 ? 'order of the ' : ''}firewall rules changed from ${was} to ${is}`
     const shown = (rules: string[]): string[] => {
       const own = rules.filter(rule => !hasMoved(rule)).map(rule => `\`${rule}\``)
@@ -136,7 +136,7 @@ const nft = ({ before, after }: Audit, hasMoved: (rule: string) => boolean): Sec
         ? [...own.slice(0, mostRulesShown), `${own.length - mostRulesShown} more`]
         : own
     }
-    const changes = describeChanges('firewall rules', shown(gone), shown(come))
+    const changes = describeChanges('firewall rules', shown(removed), shown(added))
     return changes && `${changes}. If another program manages them, set \`ignoreFirewallRules\``
   },
 })
@@ -195,7 +195,7 @@ function compare(
       )
   }
   /** Old histories lack some fields. */
-  const told = (field: string): boolean => field in before.fields || field in after.fields
+  const isRecorded = (field: string): boolean => field in before.fields || field in after.fields
   compareSection('ours', ours)
   const moving = moves ? moves.addresses(view) : []
   const moved = (field: MovableField): ((line: string) => boolean) =>
@@ -212,23 +212,23 @@ function compare(
     // A route may name a floating address as its source. If routes are known to move, it must arrive on another node.
     const ownRoutes = (routes: string[]): string[] =>
       routes.filter(route => (rulesMove ? !hasMoved(route) : !moving.some(one => route.split(' ').includes(one))))
-    if (told('routes'))
+    if (isRecorded('routes'))
       compareSection('routes', { read: listOf, problem: (was, is) => changed('routes', ownRoutes(was), ownRoutes(is)) })
   }
   const growth = limitOf(view, 'diskGrowthMb')
-  if (growth && told('usedMb')) compareSection('usedMb', disks(growth))
+  if (growth && isRecorded('usedMb')) compareSection('usedMb', disks(growth))
   for (const [field, section] of Object.entries(sections)) compareSection(field, section)
   compareSection('enabledUnits', units)
   const lost = lostServices(auditsOf(view), audit)
   const problem = describeChanges('running services', lost, [])
   if (problem && (view.end?.error !== undefined || auditsOf(view).some(other => !other.before || !other.after)))
     missing.push(finding(`${node} no longer runs ${listed(lost)}, which may be moving to another node`, after.t))
-  else if (told('services')) compareSection('services', { read: listOf, problem: () => problem })
+  else if (isRecorded('services')) compareSection('services', { read: listOf, problem: () => problem })
   compareSection('files', sameList('files of the product'))
   if (isClockUnclear(view, audit) && !renewed.includes('clockOffsetMs'))
     missing.push(finding(`the clock of ${node} was read too slowly to tell if it moved`))
   else compareSection('clockOffsetMs', clock(view, audit))
-  compareSection('power', sameWord('power'))
+  compareSection('power', sameString('power'))
   compareSection('stoppedProcesses', sameList('stopped processes'))
   return { broken, missing }
 }
@@ -243,7 +243,7 @@ function renewedFields({ before, after }: Audit): string[] {
   ]
 }
 
-function sayCompared(audit: Audit): string {
+function describeCompared(audit: Audit): string {
   return renewedFields(audit).length > 0 ? `${audit.node} (apart from what is new with its pod)` : audit.node
 }
 
@@ -256,14 +256,17 @@ function missingSnapshots({ end }: ScenarioView, audit: Audit): Finding[] {
 }
 
 function changed(what: string, was: string[], is: string[]): string | undefined {
-  const gone = was.filter(item => !is.includes(item))
-  const come = is.filter(item => !was.includes(item))
-  return describeChanges(what, gone, come)
+  const removed = was.filter(item => !is.includes(item))
+  const added = is.filter(item => !was.includes(item))
+  return describeChanges(what, removed, added)
 }
 
-function describeChanges(what: string, gone: string[], come: string[]): string | undefined {
-  if (gone.length + come.length === 0) return undefined
-  const changes = [come.length > 0 && `added ${come.join(', ')}`, gone.length > 0 && `removed ${gone.join(', ')}`]
+function describeChanges(what: string, removed: string[], added: string[]): string | undefined {
+  if (removed.length + added.length === 0) return undefined
+  const changes = [
+    added.length > 0 && `added ${added.join(', ')}`,
+    removed.length > 0 && `removed ${removed.join(', ')}`,
+  ]
   return `${what}: ${changes.filter(Boolean).join(' and ')}`
 }
 

@@ -10,7 +10,7 @@ import { conclude, finding, type Finding } from '../analysis/findings.ts'
 import { explainedBy, explainedByHost, overloadedHost } from '../tolerances/overloaded-host.ts'
 import { floodsIn, logVolume } from '../analysis/log-floods.ts'
 import { listsOf, parseLogs, type Logs } from '../analysis/logs.ts'
-import { atTime, fromTo } from '../analysis/say.ts'
+import { atTime, fromTo } from '../analysis/format.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
@@ -58,8 +58,8 @@ export const noLogErrors: Check = {
       broken: judged.flatMap(({ broken }) => broken),
       missing: [
         ...nodes.flatMap(({ odd }) => odd),
-        ...nodes.flatMap(({ node, last, odd }) =>
-          last?.value || odd.length > 0
+        ...nodes.flatMap(({ node, last, odd: invalid }) =>
+          last?.value || invalid.length > 0
             ? []
             : [
                 last
@@ -86,10 +86,10 @@ export const noLogErrors: Check = {
 function judge(
   view: ScenarioView,
   node: string,
-  { since, startedAt, logs, told, more }: Logs,
+  { since, startedAt, logs, told: entries, more }: Logs,
   lists: LogLists,
 ): { broken: Finding[]; missing: Finding[]; tolerated: Tolerance[]; seen: string } {
-  const explained = told.map(line => {
+  const explained = entries.map(line => {
     const bad = fatalPatternIn(lists, line)
     return {
       line,
@@ -97,7 +97,7 @@ function judge(
       known: lists.expected.some(entry => (!bad || entry.excusesBadNews === true) && matches(entry, line)),
     }
   })
-  const anew = startedAt > since
+  const hasRebooted = startedAt > since
   const missing: Finding[] = more > 0 ? [finding(`${node}: ${more} more errors are not in the history`)] : []
   const floods = floodsIn(view, node, logs)
   const tolerated = floods.tolerated ? [logVolume] : []
@@ -105,10 +105,11 @@ function judge(
     if (error !== undefined) missing.push(finding(`${node}: ${log} could not be read: ${error}`, to))
     if (dropped > 0)
       missing.push(finding(`${node}: ${dropped} lines of ${log} were dropped because there were too many`, to))
-    if (from > since && (from - since <= soonMs || (anew && from - startedAt <= soonMs))) tolerated.push(lateStart)
+    if (from > since && (from - since <= soonMs || (hasRebooted && from - startedAt <= soonMs)))
+      tolerated.push(lateStart)
     if (from - since <= soonMs) return log
     // A log in memory is lost with the power. The reason mentions that, but it is not missing evidence.
-    if (!anew || from - startedAt > soonMs)
+    if (!hasRebooted || from - startedAt > soonMs)
       missing.push(finding(`${node}: the lines of ${log} ${fromTo(since, from)} are missing`, from))
     return `${log} from ${sayMs(from)} on`
   })
@@ -124,7 +125,7 @@ function judge(
     // A plain file names no program, and a line without a date has the time of the scenario's start.
     const who = line.program === line.log ? node : `${node}: ${line.program}`
     const when = Math.abs(line.t - since) < 1 ? times : ` ${atTime(line.t)}${times} (${sinceFault(view, line.t)})`
-    const told = finding(`${who} logged ${what} in ${line.log}${when}: ${inOneLine(line.text, bad?.pattern)}`, line.t)
+    const logged = finding(`${who} logged ${what} in ${line.log}${when}: ${inOneLine(line.text, bad?.pattern)}`, line.t)
     // A node that gets no CPU misses its own timeouts, and logs that at about the same time.
     const moments = [line.t, line.last ?? (line.times > 1 ? Infinity : line.t)]
     const busy =
@@ -134,17 +135,17 @@ function judge(
         moments.map(t => ({ byMs: 0, from: t - soonMs, to: t + soonMs })),
       )
     if (busy) {
-      missing.push(explainedBy(busy, told))
+      missing.push(explainedBy(busy, logged))
       tolerated.push(overloadedHost)
-    } else broken.push(told)
+    } else broken.push(logged)
   }
   // The last seconds of a log may not have reached the disk before the power loss.
-  const reboot = anew ? ` (rebooted ${atTime(startedAt)}, so its last lines before that may be missing)` : ''
+  const reboot = hasRebooted ? ` (rebooted ${atTime(startedAt)}, so its last lines before that may be missing)` : ''
   return {
     broken,
     missing,
     tolerated,
-    seen: `${node}: ${spans.join(', ')}${reboot}${told.length > 0 ? `; ${told.length} expected` : ''}`,
+    seen: `${node}: ${spans.join(', ')}${reboot}${entries.length > 0 ? `; ${entries.length} expected` : ''}`,
   }
 }
 

@@ -4,9 +4,9 @@ import { unknown, type Check } from '../../check.ts'
 import { message } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
-import { listed } from '../analysis/say.ts'
+import { listed } from '../analysis/format.ts'
 import {
-  asReview,
+  formatDiff,
   differencesIn,
   allowedDifferencesOf,
   snapshotsOf,
@@ -23,7 +23,7 @@ import { baselineAt } from '../analysis/deliberate-changes.ts'
 /** A reason spells out this many differences, and counts the rest. */
 const shown = 12
 /** The first line, which is all that a terminal shows, names this many facts. */
-const named = 3
+const mostFactsNamed = 3
 
 /** The scenario's begin event lists them with their reasons, as `mayDiffer`. */
 export const changingFacts: Tolerance = {
@@ -72,7 +72,7 @@ export const sameOutputAfterRecovery: Check = {
     const unread = readable.flatMap(snapshot => unreadAfter(snapshot, after))
     return conclude({
       broken: [
-        ...(differences.length > 0 ? [told(differences, facts)] : []),
+        ...(differences.length > 0 ? [violationOf(differences, facts)] : []),
         ...unread.filter(({ confirmed }) => confirmed),
       ],
       missing: unread,
@@ -88,15 +88,18 @@ export const sameOutputAfterRecovery: Check = {
   },
 }
 
-function told(differences: Difference[], facts: number): Finding {
+function violationOf(differences: Difference[], facts: number): Finding {
   const more = differences.length - shown
   const names = [...new Set(differences.map(({ fact }) => fact))]
-  const some = [...names.slice(0, named), ...(names.length > named ? [`${names.length - named} others`] : [])]
+  const some = [
+    ...names.slice(0, mostFactsNamed),
+    ...(names.length > mostFactsNamed ? [`${names.length - mostFactsNamed} others`] : []),
+  ]
   return finding(
     [
       `expected the same output as before the first fault; ${differences.length} of ${facts} facts differ: ` +
         `${listed(some)}`,
-      ...differences.slice(0, shown).map(asReview),
+      ...differences.slice(0, shown).map(formatDiff),
       ...(more > 0 ? [`and ${more} more`] : []),
     ].join('\n'),
     ...new Set(differences.slice(0, shown).map(({ face: snapshot }) => snapshot.t)),

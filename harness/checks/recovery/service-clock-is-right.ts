@@ -6,7 +6,7 @@ import { offMs, skewMs, type ClockOffset } from '../analysis/clocks.ts'
 import { evidenceOf, isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
 import { faultsOf, sinceFault } from '../analysis/faults.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
-import { atTime } from '../analysis/say.ts'
+import { atTime } from '../analysis/format.ts'
 import { hasSurvivors } from '../rules.ts'
 import {
   clockSkew,
@@ -55,7 +55,7 @@ export function serviceClockCheck(facts: ClockFacts): Check {
     unwatched: view =>
       clocksOf(view).clocks.length > 0 ? undefined : 'no endpoint sent an HTTP Date header before the first fault',
     judge(view) {
-      const { clocks, odd } = clocksOf(view)
+      const { clocks, odd: invalid } = clocksOf(view)
       const samples = clocks.flatMap(clock =>
         clock.after.map(sample => ({ clock, sample, ...assess(view, clock, sample, facts) })),
       )
@@ -67,7 +67,7 @@ export function serviceClockCheck(facts: ClockFacts): Check {
           return first ? [moved(view, clock, first.sample)] : []
         }),
         missing: [
-          ...odd,
+          ...invalid,
           ...(clocks.length === 0 ? [finding('no clock was read before the first fault')] : []),
           ...clocks.flatMap(({ called, after }) =>
             after.length === 0 ? [finding(`${called} sent no Date header ${since}`)] : [],

@@ -6,7 +6,7 @@ import type { ProbeReading } from '../analysis/evidence.ts'
 import { conclude, finding, violation } from '../analysis/findings.ts'
 import { operationsOf, type Operation } from '../analysis/ledger.ts'
 import { clockSkew } from '../analysis/node-state.ts'
-import { atTime, listed } from '../analysis/say.ts'
+import { atTime, listed } from '../analysis/format.ts'
 
 /** For each command: what should be true when it returns, and the samples that show whether it was. */
 export type Done = Record<string, { says: string; looks(view: ScenarioView, node: string): ProbeReading<boolean>[] }>
@@ -45,9 +45,9 @@ export function commandsReturnWhenDone({ statement, done, withinMs }: CommandFac
       return conclude({
         broken: seen
           .filter(({ first }) => first?.value === false)
-          .map(({ command, node, completed, says, first, soon }) =>
+          .map(({ command, node, completed, says: expected, first, soon }) =>
             violation(
-              `${command} to return only once ${says}`,
+              `${command} to return only once ${expected}`,
               `on ${node} it returned ${atTime(completed)}, ` +
                 `${soon ? `${sayMs(soon.t - completed)} too early` : 'but that never happened'}`,
               completed,

@@ -8,13 +8,13 @@ import { conclude, finding, tooLate, violation, type Finding } from '../analysis
 import { noticeMs, stableMs } from '../analysis/health.ts'
 import { timelineOf, type Phase } from '../analysis/phases.ts'
 import { runsOf, sampleOf, takenIn, type SampleRun } from '../analysis/samples.ts'
-import { limitOf, fromTo, missingLimit, type AppliedLimit } from '../analysis/say.ts'
-import { missingFrom, type TimeWindow } from '../analysis/watch.ts'
+import { limitOf, fromTo, missingLimit, type AppliedLimit } from '../analysis/format.ts'
+import { missingFrom, type TimeWindow } from '../analysis/windows.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
 /**
- * One surface's answers to one question. `says` is null if it responded without an answer, and undefined if it did not
+ * One source's answers to one question. `says` is null if it responded without an answer, and undefined if it did not
  * respond.
  */
 export interface View {
@@ -24,7 +24,7 @@ export interface View {
   limitMs: number
 }
 
-/** A question that several surfaces answer: `which server is active`. */
+/** A question that several sources answer: `which server is active`. */
 export interface ViewQuestion {
   what: string
   views: View[]
@@ -45,7 +45,7 @@ export interface ViewsFacts {
   changesAnyTime?: true
   applies(view: ScenarioView): boolean
   questions(view: ScenarioView): ViewQuestion[]
-  /** The gaps in the surfaces' samples. */
+  /** The gaps in the sources' samples. */
   missing(view: ScenarioView, limit: AppliedLimit): Finding[]
 }
 
@@ -89,26 +89,32 @@ export function consistentStatus({
 function apartAtTheEnd(view: ScenarioView, { what, views }: ViewQuestion, { limit }: AppliedLimit): Finding[] {
   const worst = disagreementsOf(view, views, limit).find(({ lastsSince, to }) => to - lastsSince >= stableMs)
   if (!worst) return []
-  return [finding(`it is unknown whether all views ever agree on ${what}: ${told(view, worst)}`, worst.from, worst.to)]
+  return [
+    finding(
+      `it is unknown whether all views ever agree on ${what}: ${describeDisagreement(view, worst)}`,
+      worst.from,
+      worst.to,
+    ),
+  ]
 }
 
 /** While one view gives the same answer to the end of a steady phase, another must not leave it and come back. */
 function relapses(view: ScenarioView, { what, views }: ViewQuestion): Finding[] {
   const phases = timelineOf(view).phases.filter(({ name }) => name === 'failed-over' || name === 'recovered')
-  const settled = views.flatMap(firm =>
-    stretchesOf(firm).flatMap(stretch =>
+  const settled = views.flatMap(reference =>
+    answerPeriodsOf(reference).flatMap(period =>
       phases
-        .filter(({ to }) => stretch.from < to && stretch.to + firm.limitMs >= to)
-        .map(phase => ({ firm, stretch, phase })),
+        .filter(({ to }) => period.from < to && period.to + reference.limitMs >= to)
+        .map(phase => ({ reference, period, phase })),
     ),
   )
-  return settled.flatMap(({ firm, stretch, phase }) =>
-    views.flatMap(fickle =>
-      departuresOf(fickle, stretch, phase).map(({ from, to, samples: [{ why: said = '' }] }) => {
-        const pair = { fickle: fickle.surface, firm: firm.surface, said, against: stretch.says }
+  return settled.flatMap(({ reference, period, phase }) =>
+    views.flatMap(dissenter =>
+      departuresOf(dissenter, period, phase).map(({ from, to, samples: [{ why: said = '' }] }) => {
+        const pair = { dissenter: dissenter.surface, reference: reference.surface, said, against: period.says }
         return violation(
           `all views to keep agreeing on ${what}`,
-          told(view, { ...pair, from, to, lengthMs: to - from }),
+          describeDisagreement(view, { ...pair, from, to, lengthMs: to - from }),
           from,
           to,
         )
@@ -118,10 +124,10 @@ function relapses(view: ScenarioView, { what, views }: ViewQuestion): Finding[] 
 }
 
 /** A view's first other answer since the fault may be a late echo of it, unless the heal is long past. */
-function departuresOf({ looks }: View, { says, from, to }: Stretch, phase: Phase): SampleRun[] {
+function departuresOf({ looks }: View, { says, from, to }: AnswerPeriod, phase: Phase): SampleRun[] {
   const { requested = phase.from, healed = Infinity } = phase.episode ?? {}
-  const samples = takenIn({ from: requested, to }, looks).map(look =>
-    sampleOf(look, look.says === says ? undefined : (look.says ?? null)),
+  const samples = takenIn({ from: requested, to }, looks).map(sample =>
+    sampleOf(sample, sample.says === says ? undefined : (sample.says ?? null)),
   )
   const agreed = runsOf(samples, 'good').filter(run => run.to >= Math.max(from, phase.from))
   return runsOf(samples, 'bad')
@@ -133,52 +139,52 @@ function departuresOf({ looks }: View, { says, from, to }: Stretch, phase: Phase
 
 /** Builds a view from readings. `limitMs` is the longest gap after which its last answer still holds. */
 export function viewOf<T>(
-  surface: string,
+  source: string,
   readings: ProbeReading<T>[],
   limitMs: number,
   says: (value: T) => string | null,
 ): View {
   return {
-    surface,
+    surface: source,
     limitMs,
     looks: readings.map(({ t, end, value }) => ({ t, end, says: value === undefined ? undefined : says(value) })),
   }
 }
 
-/** The gaps in the samples of a surface that should answer throughout. */
-export function unspoken(
+/** The gaps in the samples of a source that should answer throughout. */
+export function missingSamples(
   view: ScenarioView,
-  surface: string,
+  source: string,
   readings: ProbeReading<unknown>[],
   gapMs: number,
   tolerated: TimeWindow[] = [],
 ): Finding[] {
   return readings.some(({ value }) => value !== undefined)
-    ? missingFrom(view, `sample of ${surface}`, readings, gapMs, tolerated)
-    : [finding(`${surface} never answered`)]
+    ? missingFrom(view, `sample of ${source}`, readings, gapMs, tolerated)
+    : [finding(`${source} never answered`)]
 }
 
 /** The same view, without its answers outside these windows. */
-export function within(stretches: TimeWindow[], { looks: samples, ...view }: View): View {
+export function within(periods: TimeWindow[], { looks: samples, ...view }: View): View {
   return {
     ...view,
     looks: samples.map(sample =>
-      stretches.some(({ from, to }) => sample.t >= from && sample.end <= to) ? sample : { ...sample, says: null },
+      periods.some(({ from, to }) => sample.t >= from && sample.end <= to) ? sample : { ...sample, says: null },
     ),
   }
 }
 
-interface Stretch {
+interface AnswerPeriod {
   says: string
   /** certain from the end of the first sample to the start of the last */
   from: number
   to: number
-  /** the surface gave no other answer afterwards */
+  /** the source gave no other answer afterwards */
   isLast?: true
 }
 
 /**
- * Two surfaces disagree while one gives the same answer throughout and the other keeps contradicting it, with no break
+ * Two sources disagree while one gives the same answer throughout and the other keeps contradicting it, with no break
  * as long as the limit. A disagreement that had ended before the next fault does not continue after it, because a view
  * may lag again after each change.
  */
@@ -192,7 +198,7 @@ function disagreements(view: ScenarioView, what: string, views: View[], limit: A
     tooLate(
       { byMs: worst.lengthMs - limit.limit, from: worst.from, to: worst.to },
       finding(
-        `expected all views to agree on ${what} within ${limit.said}; ${told(view, worst)}${also}`,
+        `expected all views to agree on ${what} within ${limit.said}; ${describeDisagreement(view, worst)}${also}`,
         worst.from,
         worst.to,
       ),
@@ -210,57 +216,69 @@ interface Contradiction {
   lastsSince: number
 }
 
-type Disagreement = Contradiction & { pair: string; fickle: string; firm: string }
+type Disagreement = Contradiction & { pair: string; dissenter: string; reference: string }
 
-function told(
+function describeDisagreement(
   view: ScenarioView,
-  { fickle, firm, said, against, from, to, lengthMs }: Omit<Disagreement, 'pair' | 'lastsSince'>,
+  { dissenter, reference, said, against, from, to, lengthMs }: Omit<Disagreement, 'pair' | 'lastsSince'>,
 ): string {
   return (
-    `${fickle} said ${said} while ${firm} said ${against}, for ${sayMs(lengthMs)}, ` +
+    `${dissenter} said ${said} while ${reference} said ${against}, for ${sayMs(lengthMs)}, ` +
     `${fromTo(from, to)} (${sinceFault(view, from)})`
   )
 }
 
 /** Every contradiction between two views, the longest first. A break longer than `limitMs` ends one. */
 function disagreementsOf(view: ScenarioView, views: View[], limitMs: number): Disagreement[] {
-  const steady = views.map(stretchesOf)
+  const steady = views.map(answerPeriodsOf)
   const faults = faultsOf(view).map(({ began }) => began)
-  const found = views.flatMap((fickle, index) =>
-    views.flatMap((firm, other) => {
+  const found = views.flatMap((dissenter, index) =>
+    views.flatMap((reference, other) => {
       if (index === other) return []
-      const pair = { pair: [index, other].sort((a, b) => a - b).join(), fickle: fickle.surface, firm: firm.surface }
-      return contradictions(fickle, steady[other] as Stretch[], limitMs, faults).map(one => ({ ...pair, ...one }))
+      const pair = {
+        pair: [index, other].sort((a, b) => a - b).join(),
+        dissenter: dissenter.surface,
+        reference: reference.surface,
+      }
+      return contradictions(dissenter, steady[other] as AnswerPeriod[], limitMs, faults).map(one => ({
+        ...pair,
+        ...one,
+      }))
     }),
   )
   return found.sort((a, b) => b.lengthMs - a.lengthMs)
 }
 
-function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: number[]): Contradiction[] {
+function contradictions(
+  dissenter: View,
+  reference: AnswerPeriod[],
+  limitMs: number,
+  faults: number[],
+): Contradiction[] {
   let index = 0
   /** `over`: when the contradiction ended */
-  const chains: { said: string; stretch: Stretch; from: number; to: number; over: number; resumed: number }[] = []
-  for (const { t, end, says } of fickle.looks) {
+  const chains: { said: string; period: AnswerPeriod; from: number; to: number; over: number; resumed: number }[] = []
+  for (const { t, end, says } of dissenter.looks) {
     if (says === undefined) continue
     const chain = chains.at(-1)
-    while (firm[index] && (firm[index] as Stretch).to < end) index += 1
-    const stretch = firm[index]
+    while (reference[index] && (reference[index] as AnswerPeriod).to < end) index += 1
+    const period = reference[index]
     // The other view was not read again, so this sample does not end the contradiction.
-    if (!stretch && chain?.stretch.isLast && says === chain.said) continue
-    if (says === null || !stretch || stretch.from > t || stretch.says === says) {
+    if (!period && chain?.period.isLast && says === chain.said) continue
+    if (says === null || !period || period.from > t || period.says === says) {
       if (chain) chain.over = Math.min(chain.over, t)
       continue
     }
     const goesOn =
-      chain?.stretch === stretch &&
-      t - chain.to <= Math.max(limitMs, fickle.limitMs) &&
+      chain?.period === period &&
+      t - chain.to <= Math.max(limitMs, dissenter.limitMs) &&
       !faults.some(began => began > chain.over && began <= t)
     if (goesOn) Object.assign(chain, { to: t, over: Infinity, resumed: chain.over < Infinity ? end : chain.resumed })
-    else chains.push({ said: says, stretch, from: end, to: t, over: Infinity, resumed: end })
+    else chains.push({ said: says, period, from: end, to: t, over: Infinity, resumed: end })
   }
-  return chains.map(({ said, stretch, from, to, over, resumed }, position) => ({
+  return chains.map(({ said, period, from, to, over, resumed }, position) => ({
     said,
-    against: stretch.says,
+    against: period.says,
     from,
     to,
     lengthMs: to - from,
@@ -269,32 +287,34 @@ function contradictions(fickle: View, firm: Stretch[], limitMs: number, faults: 
 }
 
 /** The periods in which a view gave the same answer. A different answer ends one, and so does a gap over `limitMs`. */
-function stretchesOf({ looks: samples, limitMs }: View): Stretch[] {
-  const stretches: Stretch[] = []
-  let open: (Stretch & { asked: number }) | undefined
+function answerPeriodsOf({ looks: samples, limitMs }: View): AnswerPeriod[] {
+  const periods: AnswerPeriod[] = []
+  let open: (AnswerPeriod & { asked: number }) | undefined
   for (const { t, end, says } of samples) {
     if (says === undefined) continue
     if (open && open.says === says && t - open.asked <= limitMs) Object.assign(open, { to: t, asked: end })
     else {
       open = says === null ? undefined : { says, from: end, to: t, asked: end }
-      if (open) stretches.push(open)
+      if (open) periods.push(open)
     }
   }
   if (open) open.isLast = true
-  return stretches
+  return periods
 }
 
 /** Missing evidence if a page does not load for longer than `limitMs` although its endpoint (`the VIP`) answers. */
-export function silentPage(
+export function missingPageLoads(
   gui: ProbeReading<unknown>[],
   answers: ProbeReading<{ ok: boolean }>[],
-  { door: endpoint, watch, limitMs }: { door: string; watch: TimeWindow; limitMs: number },
+  { door: endpoint, watch: observation, limitMs }: { door: string; watch: TimeWindow; limitMs: number },
 ): Finding[] {
-  const spoken = gui.filter(({ value, t }) => value !== undefined && t > watch.from && t < watch.to).map(({ t }) => t)
-  return [...spoken, watch.to].flatMap((moment, index) => {
-    const spoke = spoken[index - 1] ?? watch.from
-    if (moment - spoke <= limitMs) return []
-    const from = answers.findLast(({ t, value }) => t > spoke && t < moment && value?.ok !== true)?.end ?? spoke
+  const loads = gui
+    .filter(({ value, t }) => value !== undefined && t > observation.from && t < observation.to)
+    .map(({ t }) => t)
+  return [...loads, observation.to].flatMap((moment, index) => {
+    const previous = loads[index - 1] ?? observation.from
+    if (moment - previous <= limitMs) return []
+    const from = answers.findLast(({ t, value }) => t > previous && t < moment && value?.ok !== true)?.end ?? previous
     if (moment - from <= limitMs || !answers.some(({ t }) => t > from && t < moment)) return []
     return [
       finding(

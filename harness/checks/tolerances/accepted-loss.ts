@@ -3,10 +3,10 @@ import type { ScenarioView } from '../../check.ts'
 import type { DataLoss } from '../../presentation.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { named, type FaultTimeline } from '../analysis/faults.ts'
+import { describeFault, type FaultTimeline } from '../analysis/faults.ts'
 import type { Finding } from '../analysis/findings.ts'
 import type { Operation } from '../analysis/ledger.ts'
-import { atTime, limitOf } from '../analysis/say.ts'
+import { atTime, limitOf } from '../analysis/format.ts'
 
 export const acceptedLoss: Tolerance = {
   name: 'accepted-data-loss',
@@ -51,7 +51,7 @@ export function judgeLoss(view: ScenarioView, lost: Operation[], lossWindows: Lo
     said: [
       ...windows.map(
         ({ fault, writes, ms }) =>
-          `${named(fault)} ${atTime(fault.began)} lost ${sayMs(ms)} of writes (${counted(writes)}), ` +
+          `${describeFault(fault)} ${atTime(fault.began)} lost ${sayMs(ms)} of writes (${counted(writes)}), ` +
           `limit ${limit.said}`,
       ),
       ...(isAllowed && unexplained.length > undecided.length

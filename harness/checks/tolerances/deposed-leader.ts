@@ -2,12 +2,12 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { ended, faultsOf, unheard } from '../analysis/faults.ts'
+import { ended, faultsOf, isPartition } from '../analysis/faults.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { allAttemptsOf } from '../analysis/ledger.ts'
 import { spansOf, takeoversIn, type Takeover } from '../analysis/roles.ts'
-import { limitOf } from '../analysis/say.ts'
-import type { TimeWindow } from '../analysis/watch.ts'
+import { limitOf } from '../analysis/format.ts'
+import type { TimeWindow } from '../analysis/windows.ts'
 
 export const deposedLeader: Tolerance = {
   name: 'deposed-leader',
@@ -23,12 +23,12 @@ export const deposedLeader: Tolerance = {
 /** The overlaps with its successor that `deposedLeader` allows, each with the node that was deposed. */
 export function deposalsOf(
   view: ScenarioView,
-  { held, limitMs }: RoleHistory,
+  { held: roles, limitMs }: RoleHistory,
   writes: Writes,
   stepDownMs = limitOf(view, 'stepDownMs')?.limit ?? 0,
 ): (TimeWindow & { node: string })[] {
   if (stepDownMs === 0) return []
-  const spans = spansOf(held, limitMs)
+  const spans = spansOf(roles, limitMs)
   return takeoversIn(spans).flatMap(takeover => {
     const { from: old, to: successor } = takeover
     const fault = faultsOf(view).findLast(
@@ -44,7 +44,7 @@ export function deposalsOf(
     const isOutlasted = spans.some(({ node, last }) => node !== old.node && last.t > old.last.end)
     // A node that took the role during its partition was never elected.
     const promotedItself =
-      fault && unheard(fault) && old.notYet?.value === false && old.notYet.t > (fault.phases.proven ?? Infinity)
+      fault && isPartition(fault) && old.notYet?.value === false && old.notYet.t > (fault.phases.proven ?? Infinity)
     const steppedDown = old.last.t - couldStepDown <= stepDownMs && isOutlasted && !promotedItself
     return fault && steppedDown && !acknowledged(view, writes, takeover, fault.phases.proven ?? fault.began)
       ? [{ node: old.node, from: successor.first.t, to: old.last.end }]

@@ -5,8 +5,8 @@ import type { Tolerance } from '../../tolerance.ts'
 import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
 import { faultsAndFencingsOf } from '../analysis/fencings.ts'
 import { faultedNode } from './outages.ts'
-import type { Surface } from '../analysis/surfaces.ts'
-import { powerCycleMs, type TimeWindow } from '../analysis/watch.ts'
+import type { EndpointProbe } from '../analysis/endpoint-probes.ts'
+import { powerCycleMs, type TimeWindow } from '../analysis/windows.ts'
 import { keepsMajority } from '../analysis/votes.ts'
 
 /** Whether the fault may take its node's endpoints down: the node is off, frozen, stopped, upgraded or unreachable. */
@@ -14,7 +14,7 @@ export function takesEndpointAway({ effect }: FaultTimeline): boolean {
   return ['off', 'frozen', 'stopped', 'upgraded', 'cut-off', 'restarted'].includes(effect)
 }
 
-/** A period in which a surface need not answer. */
+/** A period in which a probe need not answer. */
 export interface ExclusionWindow extends TimeWindow {
   tolerance: Tolerance
   /** what ends it: `node-1 was back` */
@@ -22,7 +22,7 @@ export interface ExclusionWindow extends TimeWindow {
 }
 
 /** When an endpoint is down because its node is. */
-export function withItsNode(view: ScenarioView, { door: { node }, readings }: Surface): ExclusionWindow[] {
+export function withItsNode(view: ScenarioView, { door: { node }, readings }: EndpointProbe): ExclusionWindow[] {
   return faultsAndFencingsOf(view)
     .filter(fault => fault.node === node && takesEndpointAway(fault))
     .map(fault => {
@@ -40,7 +40,7 @@ export function withItsNode(view: ScenarioView, { door: { node }, readings }: Su
 }
 
 /** When a partition leaves the endpoint's node with half of the votes or fewer. */
-export function inMinority(view: ScenarioView, { door: { node } }: Surface): ExclusionWindow[] {
+export function inMinority(view: ScenarioView, { door: { node } }: EndpointProbe): ExclusionWindow[] {
   return faultsOf(view)
     .filter(fault => fault.node === node && fault.effect === 'cut-apart')
     .filter(fault => !keepsMajority(view, fault))

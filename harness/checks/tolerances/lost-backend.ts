@@ -6,7 +6,7 @@ import { lacks } from '../analysis/evidence.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { exceeds } from '../analysis/shares.ts'
 import { during } from '../analysis/sorted.ts'
-import { probeStreams, type FailureRun, type Stream } from '../analysis/streams.ts'
+import { probeStreams, type Interruption, type Stream } from '../analysis/streams.ts'
 import { faultedNodesIn, isBadLuck } from './faulted-node.ts'
 
 export const lostBackend: Tolerance = {
@@ -18,9 +18,9 @@ export const lostBackend: Tolerance = {
 }
 
 /** Over how many members a Service spreads the stream's connections; 1 if none does. */
-export function backendsOf(view: ScenarioView, { node, surface, endpoints }: Stream): number {
+export function backendsOf(view: ScenarioView, { node, surface: probe, endpoints }: Stream): number {
   if (node !== undefined) return 1
-  if (surface && surface.door.request !== 'command') return surface.door.backends ?? 1
+  if (probe && probe.door.request !== 'command') return probe.door.backends ?? 1
   // Commands and the workload may use any shared endpoint, and need the primary if the others only replicate from it.
   const shared = endpoints.doorsIn(view).filter(one => one.node === undefined && one.request !== 'command')
   return shared.length > 0 && lacks(view, 'upstream') ? Math.min(...shared.map(({ backends = 1 }) => backends)) : 1
@@ -32,21 +32,24 @@ export function mayLoseBackend(view: ScenarioView, stream: Stream): boolean {
 }
 
 /** The failures that it may have sent to a faulted member. A kept connection stays with its member. */
-export function onLostBackend(view: ScenarioView, stream: Stream): FailureRun[] {
+export function onLostBackend(view: ScenarioView, stream: Stream): Interruption[] {
   if (!mayLoseBackend(view, stream)) return []
   const probes = probeStreams(view, stream.endpoints).filter(one => one.kind !== 'kept' && backendsOf(view, one) > 1)
   return windowsOf(view, ['faulted', 'failed-over', 'rejoining']).flatMap(window => {
-    const isInside = ({ from, attempts }: FailureRun): boolean =>
+    const isInside = ({ from, attempts }: Interruption): boolean =>
       from <= window.to && (attempts[0]?.end ?? from) >= window.from
-    const runs = stream.failures.filter(isInside)
-    const lost = Math.max(0, ...runs.map(run => faultedAt(view, Math.max(run.from, window.from))))
+    const interruptions = stream.failures.filter(isInside)
+    const lost = Math.max(0, ...interruptions.map(one => faultedAt(view, Math.max(one.from, window.from))))
     if (lost === 0) return []
-    if (stream.kind === 'kept') return runs
+    if (stream.kind === 'kept') return interruptions
     // A pool's failures come in a burst, so their share is taken over the whole time in which the Service failed.
     const all = [stream, ...probes].flatMap(({ failures }) => failures.filter(isInside))
     const span = { from: Math.min(...all.map(({ from }) => from)), to: Math.max(...all.map(({ to }) => to)) }
-    const share = { failed: runs.flatMap(run => run.attempts).length, attempts: during(span, stream.attempts).length }
-    return exceeds(share, lost / backendsOf(view, stream)) ? [] : runs.filter(run => isBadLuck(stream, run))
+    const share = {
+      failed: interruptions.flatMap(one => one.attempts).length,
+      attempts: during(span, stream.attempts).length,
+    }
+    return exceeds(share, lost / backendsOf(view, stream)) ? [] : interruptions.filter(one => isBadLuck(stream, one))
   })
 }
 

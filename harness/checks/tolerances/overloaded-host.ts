@@ -6,9 +6,9 @@ import { message, nested } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
-import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/say.ts'
+import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/format.ts'
 import { hostPeriodMs, stallsOf } from '../analysis/stalls.ts'
-import { watchOf, type TimeWindow } from '../analysis/watch.ts'
+import { observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
 
 /** The default if the history has no `hostLateMs`. */
 const usualLateMs = 500
@@ -36,22 +36,22 @@ export const lateHost = memoized((view): Finding | undefined => {
  * Anything that was on time still counts.
  */
 export const busyHost = memoized((view): Finding | undefined => {
-  const { from, to } = watchOf(view)
+  const { from, to } = observationWindowOf(view)
   const p95 = at95(waits(view.events).filter(({ t }) => t >= from && t <= to))
-  return lateHost(view) ?? (p95 && p95.lateMs > crowdLimit(view).limit ? crowded(view, p95) : undefined)
+  return lateHost(view) ?? (p95 && p95.lateMs > cpuWaitLimit(view).limit ? cpuOverload(view, p95) : undefined)
 })
 
 /** Set if the host was late or overloaded at each of these moments. Without any, it is the same as `busyHost`. */
 export function lateWithHost(view: ScenarioView, moments: readonly number[]): Finding | undefined {
   if (moments.length === 0) return busyHost(view)
-  const crowds = crowdedSamples(view)
+  const longWaits = cpuWaitSamples(view)
   const around = (moment: number): Lateness | undefined =>
-    crowds.find(({ t }) => moment >= t - crowdLastsMs && moment <= t + aroundMs)
+    longWaits.find(({ t }) => moment >= t - cpuWaitLastsMs && moment <= t + aroundMs)
   if (!moments.every(moment => stoodStill(view, moment) || around(moment))) return undefined
   if (lateHost(view)) return lateHost(view)
-  const crowd = moments.map(around).find(sample => sample !== undefined)
-  return crowd
-    ? crowded(view, crowd)
+  const longWait = moments.map(around).find(sample => sample !== undefined)
+  return longWait
+    ? cpuOverload(view, longWait)
     : finding(
         message('reason.host-stalled', 'the test host stalled: probes ran more than {limit} late', {
           limit: nested(lateLimit(view).said),
@@ -91,28 +91,28 @@ export function stalledMsIn(view: ScenarioView, { from, to }: TimeWindow): numbe
 const overloadsOf = memoized(view =>
   stallsOf(view).flatMap(({ from, to, probesMs, nodeMs, waitMs }) => {
     const late = probesMs > lateLimit(view).limit ? probesMs : 0
-    const starved = waitMs > crowdLimit(view).limit || nodeMs > hostPeriodMs / 2 ? nodeMs : 0
+    const starved = waitMs > cpuWaitLimit(view).limit || nodeMs > hostPeriodMs / 2 ? nodeMs : 0
     return late + starved > 0 ? [{ from, to, ms: Math.max(late, starved), ofProbes: late >= starved }] : []
   }),
 )
 
 /** A sample of the CPU wait covers the last 10 s, and what it delayed may go on for as long again. */
-export const crowdLastsMs = 20_000
+export const cpuWaitLastsMs = 20_000
 
-const crowdedSamples = memoized((view): Lateness[] =>
-  waits(view.events).filter(({ lateMs }) => lateMs > crowdLimit(view).limit),
+const cpuWaitSamples = memoized((view): Lateness[] =>
+  waits(view.events).filter(({ lateMs }) => lateMs > cpuWaitLimit(view).limit),
 )
 
-function crowded(view: ScenarioView, { t, lateMs }: Lateness): Finding {
+function cpuOverload(view: ScenarioView, { t, lateMs }: Lateness): Finding {
   return finding(
     `the test host was overloaded: a 50 ms task waited ${sayMs(lateMs)} for the CPU ${atTime(t)}; ` +
-      `limit ${crowdLimit(view).said}`,
+      `limit ${cpuWaitLimit(view).said}`,
     t,
   )
 }
 
 /** Old histories have no `hostCrowdedMs`; use `hostLateMs`. */
-function crowdLimit(view: ScenarioView): AppliedLimit {
+function cpuWaitLimit(view: ScenarioView): AppliedLimit {
   return limitOf(view, 'hostCrowdedMs') ?? lateLimit(view)
 }
 
@@ -178,11 +178,11 @@ export function hostTooLate(
 }
 
 /** The evidence that is missing to tell whether the host was overloaded. */
-export function hostUnseen(view: ScenarioView): Finding[] {
+export function missingHostSamples(view: ScenarioView): Finding[] {
   if (!limitOf(view, 'hostLateMs')) return []
-  const { odd, at95, from, to } = latenessOf(view)
+  const { odd: invalid, at95, from, to } = latenessOf(view)
   return [
-    ...odd,
+    ...invalid,
     ...(at95
       ? []
       : [finding(`there are no host samples ${fromTo(from, to)}, so the test host may have been overloaded`)]),
@@ -191,7 +191,7 @@ export function hostUnseen(view: ScenarioView): Finding[] {
 
 function latenessOf(view: ScenarioView): { odd: Finding[]; at95: Lateness | undefined; from: number; to: number } {
   const { seen, odd } = sampledLate(view)
-  const { from, to } = watchOf(view)
+  const { from, to } = observationWindowOf(view)
   return { odd, at95: at95(seen.filter(({ t }) => t >= from && t <= to)), from, to }
 }
 

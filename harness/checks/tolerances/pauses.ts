@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import type { PauseEvent } from '../../history/history.ts'
 import { memoized } from '../analysis/evidence.ts'
-import type { TimeWindow } from '../analysis/watch.ts'
+import type { TimeWindow } from '../analysis/windows.ts'
 
 /** Each pause, with the fault that was healed right after it, if any. */
 const pausesOf = memoized((view): (TimeWindow & Pick<PauseEvent, 'undoes'>)[] => {

@@ -4,7 +4,7 @@ import { storedId } from '../../history/stored-ids.ts'
 import { message } from '../../message.ts'
 import { evidenceOf, memoized } from '../analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
-import type { TimeWindow } from '../analysis/watch.ts'
+import type { TimeWindow } from '../analysis/windows.ts'
 import type { ExclusionWindow } from './exclusion-windows.ts'
 import { plannedOutage } from './outages.ts'
 

@@ -5,7 +5,7 @@ import { isRecord, readingsOf } from '../analysis/evidence.ts'
 import { faultsOf } from '../analysis/faults.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { spansOf, wasPrimary } from '../analysis/roles.ts'
-import { limitOf } from '../analysis/say.ts'
+import { limitOf } from '../analysis/format.ts'
 
 export const thawedPrimary: Tolerance = {
   name: 'thawed-primary',
@@ -21,13 +21,13 @@ export interface Thaw {
   to: number
 }
 
-/** The allowance is for giving up the role: a standby has none, and it ends if the node takes the role anew. */
-export function thawsOfPrimaries(view: ScenarioView, { held, limitMs }: RoleHistory): Thaw[] {
+/** The allowance is for giving up the role: a standby has none, and it ends if the node takes the role again. */
+export function thawsOfPrimaries(view: ScenarioView, { held: roles, limitMs }: RoleHistory): Thaw[] {
   return thawsOf(view).flatMap(({ node, from, to }) => {
-    const anew = spansOf(held, limitMs).find(
+    const reelected = spansOf(roles, limitMs).find(
       ({ notYet, ...span }) => span.node === node && notYet?.value === false && !notYet.error && notYet.t > from,
     )
-    return wasPrimary(held, node, from) ? { node, from, to: Math.min(to, anew?.first.t ?? Infinity) } : []
+    return wasPrimary(roles, node, from) ? { node, from, to: Math.min(to, reelected?.first.t ?? Infinity) } : []
   })
 }
 
@@ -43,10 +43,10 @@ export function thawsOf(view: ScenarioView): Thaw[] {
       const from = phases.proven ?? began
       // The node's first flight sample after the freeze shows when it resumed. A node that has none by the end of the
       // scenario, when records are fetched, is not tolerated.
-      const awake =
+      const resumed =
         readingsOf(view, { probe: 'flight', node }, value => (isRecord(value) ? value : undefined)).readings.find(
           ({ t, value }) => value !== undefined && t > from,
         )?.t ?? (view.end ? from : Infinity)
-      return { node, from, to: Math.min(phases.healed ?? Infinity, awake) + letGoMs }
+      return { node, from, to: Math.min(phases.healed ?? Infinity, resumed) + letGoMs }
     })
 }

@@ -11,10 +11,10 @@ import { noLeakedState, sameList } from '../../../harness/checks/recovery/no-lea
 import { outageWithinLimit } from '../../../harness/checks/availability/outage-within-limit.ts'
 import { analyzeEndpoints } from '../../../harness/checks/analysis/availability.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../harness/checks/analysis/evidence.ts'
-import { outOfReach } from '../../../harness/checks/analysis/watch.ts'
+import { outOfReach } from '../../../harness/checks/analysis/windows.ts'
 import { noReadOutage } from '../../../harness/checks/availability/no-read-outage.ts'
 import { noRecoveryOutage } from '../../../harness/checks/availability/no-recovery-outage.ts'
-import { unspoken, viewOf, consistentStatus } from '../../../harness/checks/status/consistent-status.ts'
+import { missingSamples, viewOf, consistentStatus } from '../../../harness/checks/status/consistent-status.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
 import { cutApart, peer, peerLost, tellPeers, type PeerStory } from './peers.ts'
 
@@ -54,7 +54,7 @@ const checks: Check[] = [
       })),
     missing: view =>
       surfaces(view).flatMap(({ name, surface, readings }) =>
-        unspoken(view, surface, readings, gapMs, outOfReach(view, name, readings)),
+        missingSamples(view, surface, readings, gapMs, outOfReach(view, name, readings)),
       ),
   }),
   clusterConverges({

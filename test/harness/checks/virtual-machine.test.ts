@@ -23,10 +23,10 @@ import { analyzeEndpoints, outages } from '../../../harness/checks/analysis/avai
 import { readAnswer } from '../../../harness/checks/analysis/answers.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../harness/checks/analysis/evidence.ts'
 import { withoutMajority } from '../../../harness/checks/analysis/majority.ts'
-import { heldBy, recordsOf } from '../../../harness/checks/analysis/roles.ts'
-import { outOfReach, recordGapMs } from '../../../harness/checks/analysis/watch.ts'
+import { roleSamplesOf, recordsOf } from '../../../harness/checks/analysis/roles.ts'
+import { outOfReach, recordGapMs } from '../../../harness/checks/analysis/windows.ts'
 import { noRecoveryOutage } from '../../../harness/checks/availability/no-recovery-outage.ts'
-import { unspoken, viewOf, consistentStatus } from '../../../harness/checks/status/consistent-status.ts'
+import { missingSamples, viewOf, consistentStatus } from '../../../harness/checks/status/consistent-status.ts'
 import { serviceResponds } from '../../../harness/checks/availability/service-responds.ts'
 import { writeStallWithinLimit } from '../../../harness/checks/availability/write-stall-within-limit.ts'
 import type { HistoryEvent } from '../../../harness/history/history.ts'
@@ -36,7 +36,7 @@ const copies = value => (isRecord(value) && typeof value.copies === 'number' ? v
 const status = value => (isRecord(value) && Array.isArray(value.runsOn) ? value : undefined)
 const running = view => {
   const { records, missing } = recordsOf(view, copies)
-  return { held: heldBy(records, count => count > 0), missing }
+  return { held: roleSamplesOf(records, count => count > 0), missing }
 }
 const answers = view => readingsOf(view, { probe: 'api-http' }, readAnswer)
 const consoles = view =>
@@ -99,7 +99,7 @@ const checks: Check[] = [
     ],
     missing: view =>
       consoles(view).flatMap(({ name, readings }) =>
-        unspoken(view, `the console of ${name}`, readings, consoleGapMs, outOfReach(view, name, readings)),
+        missingSamples(view, `the console of ${name}`, readings, consoleGapMs, outOfReach(view, name, readings)),
       ),
   }),
   demotionBeforeTakeover({ statement, holders: running, writes, hurtIsDeaf: true }),

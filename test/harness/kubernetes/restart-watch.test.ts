@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { faultsOf } from '../../../harness/checks/analysis/faults.ts'
-import { fencingsOf, sayFencing } from '../../../harness/checks/analysis/fencings.ts'
+import { fencingsOf, describeFencing } from '../../../harness/checks/analysis/fencings.ts'
 import type { Fault } from '../../../harness/fault.ts'
 import { deletePod, powerOff } from '../../../harness/faults/index.ts'
 import { readHistory } from '../../../harness/history/history.ts'
@@ -42,6 +42,6 @@ test.for<{ title: string; fault?: Fault; pods: Pod[]; crashes: string[]; cutShor
   await expect.poll(() => membersOf(target).podOf('db-0')).toMatchObject({ containerId: 'last' })
   await power.stop()
   const view = { ...viewOf({}), events: readHistory(join(parts.folder, 'history.jsonl')) }
-  expect(fencingsOf(view).map(one => sayFencing(one).replace(/ (?:between|at) .*/, ''))).toEqual(crashes)
+  expect(fencingsOf(view).map(one => describeFencing(one).replace(/ (?:between|at) .*/, ''))).toEqual(crashes)
   expect(faultsOf(view)[0]?.cutShort).toBe(cutShort)
 })

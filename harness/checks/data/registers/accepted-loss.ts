@@ -1,7 +1,7 @@
 // Finds the anomalies that remain if `limits.dataLoss` accepts the loss of some register writes.
 import type { ScenarioView } from '../../../check.ts'
 import type { Operation } from '../../analysis/ledger.ts'
-import { limitOf } from '../../analysis/say.ts'
+import { limitOf } from '../../analysis/format.ts'
 import { judgeLoss, type JudgedLoss, type LossWindows } from '../../tolerances/accepted-loss.ts'
 import { lostVersions, type Anomaly } from './anomalies.ts'
 import { registersOf, type RegisterOperation, type Version } from './operations.ts'

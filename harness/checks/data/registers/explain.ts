@@ -1,4 +1,4 @@
-// Words an anomaly as one sentence, followed by the few operations that prove it.
+// Describes an anomaly as one sentence, followed by the few operations that prove it.
 import type { ScenarioView } from '../../../check.ts'
 import { sinceFault } from '../../analysis/faults.ts'
 import type { Finding } from '../../analysis/findings.ts'
@@ -25,24 +25,24 @@ export function explained(view: ScenarioView, expected: string, anomalies: Anoma
   const others = new Set(anomalies.map(({ last }) => last).filter(last => last !== first.last))
   const places = [...new Set([...others].map(({ node }) => placeOf(node)))].sort().join(', ')
   const short =
-    `register ${read.key} returned ${sayValue(read.value)} at ${placeOf(read.node)}, ${conclusions[first.kind]}` +
+    `register ${read.key} returned ${describeValue(read.value)} at ${placeOf(read.node)}, ${conclusions[first.kind]}` +
     (others.size > 0 ? ` (and ${others.size} more, at ${places})` : '')
-  const lines = [...proof.map(sayOperation), ...notes]
+  const lines = [...proof.map(describeOperation), ...notes]
   const why = [`expected ${expected}; ${short}, ${sinceFault(view, read.invoked)}:`, ...lines].join('\n  ')
   return [{ why, short, details: lines, at: proof.map(({ invoked }) => invoked) }]
 }
 
 /** Times have every digit, because the order of two operations may depend on a fraction of a millisecond. */
-function sayOperation(operation: RegisterOperation): string {
+function describeOperation(operation: RegisterOperation): string {
   const { invoked, completed, outcome, node, value } = operation
   const seconds = (ms: number): string => saySeconds(ms, 4)
   const when = outcome === 'ok' ? `${seconds(invoked)} to ${seconds(completed)}` : `from ${seconds(invoked)}`
   const answer = { ok: 'acknowledged', fail: 'refused', info: 'no clear answer' }[outcome]
   return isWrite(operation)
-    ? `${when}: set ${sayValue(value)} at ${placeOf(node)}, ${answer}`
-    : `${when}: get at ${placeOf(node)} returned ${sayValue(value)}`
+    ? `${when}: set ${describeValue(value)} at ${placeOf(node)}, ${answer}`
+    : `${when}: get at ${placeOf(node)} returned ${describeValue(value)}`
 }
 
-function sayValue(value: string | null): string {
+function describeValue(value: string | null): string {
   return value === null ? 'no value' : JSON.stringify(value)
 }

@@ -4,7 +4,7 @@ import type { OpEvent } from '../../../history/history.ts'
 import { registerOps } from '../../../workload/register-ops.ts'
 import { evidenceOf, memoized } from '../../analysis/evidence.ts'
 import { finding, type Finding } from '../../analysis/findings.ts'
-import { atTime } from '../../analysis/say.ts'
+import { atTime } from '../../analysis/format.ts'
 
 export interface RegisterOperation {
   f: string
@@ -79,7 +79,7 @@ export function firstProof({ write, firstRead }: Version): RegisterOperation | u
 
 function forEachOperation(
   events: readonly OpEvent[],
-  odd: Finding[],
+  invalid: Finding[],
   visit: (operation: RegisterOperation) => void,
 ): void {
   let previous: OpEvent | undefined
@@ -90,7 +90,7 @@ function forEachOperation(
     previous = event
     const hasValue = typeof value === 'string' || (value === null && !isWrite(event))
     if (!hasValue || phase === 'invoke' || !(tookMs >= 0))
-      odd.push(finding(`the ${f} of register ${key} ${atTime(t)} has no valid result`, t))
+      invalid.push(finding(`the ${f} of register ${key} ${atTime(t)} has no valid result`, t))
     else {
       const completed = phase === 'ok' ? t + tookMs : Infinity
       visit({ f, key, node, invoked: t, completed, outcome: phase, value })
@@ -117,7 +117,7 @@ function emptyRegister(): Register {
   return { versions: new Map([[null, latest]]), latest }
 }
 
-function addEvidence(register: Register, operation: RegisterOperation, odd: Finding[]): void {
+function addEvidence(register: Register, operation: RegisterOperation, invalid: Finding[]): void {
   const { versions, latest } = register
   const { key, value, outcome, invoked, completed } = operation
   if (!versions || (!isWrite(operation) && outcome !== 'ok')) return
@@ -128,7 +128,7 @@ function addEvidence(register: Register, operation: RegisterOperation, odd: Find
   if (!isWrite(operation)) addRead(version, operation)
   else if (!version.write) version.write = operation
   else {
-    odd.push(finding(`register ${key} was set to the same value again ${atTime(invoked)}`, invoked))
+    invalid.push(finding(`register ${key} was set to the same value again ${atTime(invoked)}`, invoked))
     register.versions = undefined
   }
 }

@@ -12,12 +12,12 @@ import { sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
 import { phaseAt } from '../../../checks/analysis/phases.ts'
 import { recurringAmong } from '../../../checks/analysis/samples.ts'
-import { atTime, limitOf, fromTo, margin, missingLimit } from '../../../checks/analysis/say.ts'
+import { atTime, limitOf, fromTo, margin, missingLimit } from '../../../checks/analysis/format.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { isUntouched } from './untouched.ts'
 import { always } from '../../../checks/rules.ts'
-import { without } from '../../../checks/analysis/watch.ts'
+import { without } from '../../../checks/analysis/windows.ts'
 import { plannedOutage } from '../../../checks/tolerances/outages.ts'
 import { overlapsPlannedOutage, plannedOutagesOf } from '../../../checks/tolerances/planned-outages.ts'
 
@@ -52,7 +52,7 @@ interface Activity {
   readings: ProbeReading<{ served: boolean }>[]
 }
 
-interface Gap {
+interface SipInterruption {
   what: Attempt
   from: number
   to: number
@@ -96,27 +96,31 @@ function served({
       if (!appliedLimit) return unknown(missingLimit('endpointsMs'))
       const seen = activitiesOf(view).filter(({ probe }) => probes.includes(probe))
       const unserved = [
-        ...seen.flatMap(gapsOf),
+        ...seen.flatMap(interruptionsOf),
         ...(probes.includes('call') ? refusedPairs(view, appliedLimit.limit) : []),
       ]
-      const gaps = unserved.flatMap(gap =>
-        overlapsPlannedOutage(view, gap)
-          ? without(gap, plannedOutagesOf(view)).map(part => ({ ...gap, ...part }))
-          : gap,
+      const interruptions = unserved.flatMap(one =>
+        overlapsPlannedOutage(view, one)
+          ? without(one, plannedOutagesOf(view)).map(part => ({ ...one, ...part }))
+          : one,
       )
       const done = evidenceOf(view).faults.map(({ t }) => t)
-      const [longest] = gaps.toSorted((a, b) => b.to - b.from - (a.to - a.from))
-      const said = ({ what, from, to }: Gap): string =>
+      const [longest] = interruptions.toSorted((a, b) => b.to - b.from - (a.to - a.from))
+      const said = ({ what, from, to }: SipInterruption): string =>
         `${what.caller} could not ${what.action} ${fromTo(from, to)} (${sayMs(to - from)}; ${sinceFault(view, from)})`
-      const isExplained = ({ from, to }: Gap): boolean => done.some(t => t <= to && from - t <= appliedLimit.limit)
-      const overMs = (gap: Gap): number =>
-        gap.to - gap.from - (isExplained(gap) ? appliedLimit.limit : Math.min(appliedLimit.limit, oneLostMs))
-      const isTolerated = (gap: Gap): boolean => !isExplained(gap) && overMs(gap) <= 0
+      const isExplained = ({ from, to }: SipInterruption): boolean =>
+        done.some(t => t <= to && from - t <= appliedLimit.limit)
+      const overMs = (interruption: SipInterruption): number =>
+        interruption.to -
+        interruption.from -
+        (isExplained(interruption) ? appliedLimit.limit : Math.min(appliedLimit.limit, oneLostMs))
+      const isTolerated = (interruption: SipInterruption): boolean =>
+        !isExplained(interruption) && overMs(interruption) <= 0
       const losses = forgotten(view)
       return conclude({
         tolerated: [
-          gaps.some(isTolerated) && oneFailedAttempt,
-          unserved.some(gap => !gaps.includes(gap)) && plannedOutage,
+          interruptions.some(isTolerated) && oneFailedAttempt,
+          unserved.some(one => !interruptions.includes(one)) && plannedOutage,
         ],
         broken: [
           ...losses
@@ -131,15 +135,15 @@ function served({
                 t,
               ),
             ),
-          ...gaps
-            .filter(gap => overMs(gap) > 0)
-            .map(gap => {
-              const { from, to, closed } = gap
-              const limit = isExplained(gap) ? `${appliedLimit.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
-              const found = finding(`expected every SIP endpoint to be served within ${limit}; ${said(gap)}`, from)
-              return closed ? tooLate({ byMs: overMs(gap), from, to }, found) : found
+          ...interruptions
+            .filter(one => overMs(one) > 0)
+            .map(one => {
+              const { from, to, closed } = one
+              const limit = isExplained(one) ? `${appliedLimit.said} of a loss` : `${sayMs(oneLostMs)} without a fault`
+              const found = finding(`expected every SIP endpoint to be served within ${limit}; ${said(one)}`, from)
+              return closed ? tooLate({ byMs: overMs(one), from, to }, found) : found
             }),
-          ...seen.flatMap(activity => keepsFailing(view, gapsOf(activity).filter(isTolerated))),
+          ...seen.flatMap(activity => keepsFailing(view, interruptionsOf(activity).filter(isTolerated))),
         ],
         missing: seen
           .filter(({ readings }) => readings.length === 0)
@@ -157,18 +161,18 @@ function served({
 }
 
 /** A recovered cluster that fails one activity again and again is not just losing packets. */
-function keepsFailing(view: ScenarioView, brief: Gap[]): Finding[] {
-  const gaps = [...recurringAmong(brief.filter(({ from }) => phaseAt(view, from).name === 'recovered'))]
-  if (!gaps[0]) return []
-  const { what, from } = gaps[0]
-  const to = Math.max(...gaps.map(gap => gap.to))
+function keepsFailing(view: ScenarioView, brief: SipInterruption[]): Finding[] {
+  const interruptions = [...recurringAmong(brief.filter(({ from }) => phaseAt(view, from).name === 'recovered'))]
+  if (!interruptions[0]) return []
+  const { what, from } = interruptions[0]
+  const to = Math.max(...interruptions.map(one => one.to))
   const found = finding(
     `expected every SIP endpoint to be served after the recovery; ${what.caller} failed to ${what.action} ` +
-      `${gaps.length} times ${fromTo(from, to)} (${sinceFault(view, from)})`,
+      `${interruptions.length} times ${fromTo(from, to)} (${sinceFault(view, from)})`,
     from,
     to,
   )
-  return [tooLate({ byMs: Math.min(...gaps.map(gap => gap.to - gap.from)), from, to }, found)]
+  return [tooLate({ byMs: Math.min(...interruptions.map(one => one.to - one.from)), from, to }, found)]
 }
 
 /**
@@ -209,12 +213,12 @@ const activitiesOf = memoized((view: ScenarioView): Activity[] =>
 )
 
 /** Consecutive refused calls to SIP endpoints of the same peer, even if calls to other peers succeeded in between. */
-function refusedPairs(view: ScenarioView, limitMs: number): Gap[] {
+function refusedPairs(view: ScenarioView, limitMs: number): SipInterruption[] {
   return nodesOf(view).flatMap(node => {
     const { readings } = readingsOf(view, { probe: 'call', node }, value =>
       isRecord(value) && typeof value.to === 'string' ? { to: value.to, served: value.status === 200 } : undefined,
     )
-    const refused = new Map<string, Gap>()
+    const refused = new Map<string, SipInterruption>()
     return readings.flatMap(({ t, end, value }) => {
       if (!value) return []
       const { to, served } = value
@@ -224,30 +228,30 @@ function refusedPairs(view: ScenarioView, limitMs: number): Gap[] {
       if (served) return []
       // That peer may have had no SIP endpoint to call for a while.
       const goesOn = open && t - open.to <= limitMs
-      const gap: Gap = goesOn
+      const interruption: SipInterruption = goesOn
         ? open
         : {
             what: { caller: `the SIP endpoint of ${node}`, action: `call one registered with ${to}` },
             from: t,
             to: end,
           }
-      gap.to = end
-      refused.set(to, gap)
-      return goesOn ? [] : [gap]
+      interruption.to = end
+      refused.set(to, interruption)
+      return goesOn ? [] : [interruption]
     })
   })
 }
 
 /** Each gap runs from a failed attempt to the next successful one, or to the last sample. */
-function gapsOf({ what, readings }: Activity): Gap[] {
-  const gaps: Gap[] = []
+function interruptionsOf({ what, readings }: Activity): SipInterruption[] {
+  const interruptions: SipInterruption[] = []
   let from: number | undefined
   for (const { t, end, value } of readings) {
     if (!value?.served) from ??= t
     else if (from !== undefined) {
-      gaps.push({ what, from, to: end, closed: true })
+      interruptions.push({ what, from, to: end, closed: true })
       from = undefined
     }
   }
-  return from === undefined ? gaps : [...gaps, { what, from, to: readings.at(-1)?.end ?? from }]
+  return from === undefined ? interruptions : [...interruptions, { what, from, to: readings.at(-1)?.end ?? from }]
 }

@@ -5,8 +5,8 @@ import { clusterConverges } from '../../../checks/recovery/cluster-converges.ts'
 import { analyzeEndpoints } from '../../../checks/analysis/availability.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { assertedCheck } from '../../../checks/analysis/steps.ts'
-import { outOfReach } from '../../../checks/analysis/watch.ts'
-import { unspoken } from '../../../checks/status/consistent-status.ts'
+import { outOfReach } from '../../../checks/analysis/windows.ts'
+import { missingSamples } from '../../../checks/status/consistent-status.ts'
 import { settings } from '../workload/writes.ts'
 import { noSpuriousAlarms } from './no-spurious-alarms.ts'
 import { endpointsAreServed, endpointsStayRegistered } from './endpoints-are-served.ts'
@@ -74,9 +74,9 @@ const general = generalChecks({
         }
       }),
     missing: view =>
-      surfacesOf(view).flatMap(({ node, name, readings, odd }) => [
-        ...odd,
-        ...unspoken(view, name, readings, gapMs, outOfReach(view, node, readings)),
+      surfacesOf(view).flatMap(({ node, name, readings, odd: invalid }) => [
+        ...invalid,
+        ...missingSamples(view, name, readings, gapMs, outOfReach(view, node, readings)),
       ]),
     adapt: check => withHalfLink({ ...check, needs: ['peers-by-console', 'clustering-page', 'alarms-by-page'] }),
   },

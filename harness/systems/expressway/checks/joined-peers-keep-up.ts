@@ -5,7 +5,7 @@ import { type ProbeReading, memoized } from '../../../checks/analysis/evidence.t
 import { ended, faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
-import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../checks/analysis/say.ts'
+import { atTime, limitOf, missingLimit, type AppliedLimit } from '../../../checks/analysis/format.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { highestOf, type ConsoleSample } from '../probes/console.ts'
 import { settings } from '../workload/writes.ts'

@@ -1,8 +1,8 @@
 // Which other peers the console and the Clustering page of each Expressway peer show as working.
-import { showingAsWorking, type TellersFacts } from '../../../checks/status/lost-nodes-reported.ts'
+import { showingAsWorking, type LossReportFacts } from '../../../checks/status/lost-nodes-reported.ts'
 import { nodeCalled, surfacesOf } from './readings.ts'
 
-export const lostPeer: TellersFacts = {
+export const lostPeer: LossReportFacts = {
   statement: 'Neither the console nor the Clustering page shows a lost peer as active for longer than the limit.',
   bound: 'alarmsMs',
   tellers: view =>

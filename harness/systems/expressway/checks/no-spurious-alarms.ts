@@ -3,7 +3,7 @@
 import type { Check, ScenarioView } from '../../../check.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
 import { clusterAlarms } from '../peers.ts'
 import { consolesOf, type PeerSurface } from './readings.ts'
 import { always } from '../../../checks/rules.ts'
@@ -22,8 +22,8 @@ export const noSpuriousAlarms: Check = {
     const raised = consoles.map(console => raisedAlarmsOf(view, console))
     return conclude({
       broken: raised.flatMap(({ spurious }) => spurious),
-      missing: consoles.flatMap(({ name, readings, odd }) => [
-        ...odd,
+      missing: consoles.flatMap(({ name, readings, odd: invalid }) => [
+        ...invalid,
         ...(readings.some(({ value }) => value) ? [] : [finding(`${name} never answered`)]),
       ]),
       seen: () => finding(`no spurious alarm among the ${raised.reduce((sum, { count }) => sum + count, 0)} raised`),

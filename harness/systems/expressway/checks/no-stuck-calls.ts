@@ -4,9 +4,9 @@ import type { Check, ScenarioView } from '../../../check.ts'
 import { isRecord } from '../../../checks/analysis/evidence.ts'
 import { faultsOf } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
-import { operationsOn, revisitedOf } from '../../../checks/analysis/held.ts'
+import { operationsOn, revisitedSessionsOf } from '../../../checks/analysis/sessions.ts'
 import type { Operation } from '../../../checks/analysis/ledger.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { mixesVersions } from '../../../scenario/disruption.ts'
 import { storedId } from '../../../history/stored-ids.ts'
@@ -46,7 +46,9 @@ export const noStuckCalls: Check = {
       : undefined
   },
   judge(view) {
-    const { pairs, missing } = revisitedOf(view, callName, node => (node ? `the call through ${node}` : 'a call'))
+    const { pairs, missing } = revisitedSessionsOf(view, callName, node =>
+      node ? `the call through ${node}` : 'a call',
+    )
     const broken: Finding[] = []
     let unheard = false
     for (const { node = '', taken, revisited } of pairs) {

@@ -2,7 +2,7 @@
 import type { ConvergenceFacts } from '../../../checks/recovery/cluster-converges.ts'
 import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
-import type { Complaint } from '../../../checks/analysis/samples.ts'
+import type { Problem } from '../../../checks/analysis/samples.ts'
 import { holdsService, type NodeWord } from '../on-nodes.ts'
 import { expectedGapMs } from '../sampler/pace.ts'
 import { endpoints } from './endpoints.ts'
@@ -70,7 +70,7 @@ function notOnePrimary(words: Words, service: string | undefined): string | unde
     : `${who} primary of the service ${service} (\`services.${service}.isPrimary\`)`
 }
 
-function complaintOf(node: string, word: NodeWord): Complaint {
+function complaintOf(node: string, word: NodeWord): Problem {
   const printed = word.failures?.whole === undefined ? '' : ` ${word.failures.whole}`
   if (word.whole === false) return `${node} fails its health check (\`healthCheck\`${printed})`
   if (word.activeActive && word.holds === false) return `${node} accepts no writes (\`isPrimary\`)`

@@ -4,7 +4,7 @@ import { clusterConverges } from '../../../checks/recovery/cluster-converges.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
-import { probesAt } from '../../../checks/analysis/surfaces.ts'
+import { probeNamesAt } from '../../../checks/analysis/endpoint-probes.ts'
 import { features } from '../features.ts'
 import { lossWindowsOf } from '../replication/loss-windows.ts'
 import { unlessMajorityRemained } from '../quorum/majority-remained.ts'
@@ -42,7 +42,7 @@ const general = generalChecks({
     name: storedId('check', 'no-split-brain'),
     statement: 'At most one node is primary at any moment, as seen by the nodes and by clients.',
     holder: 'primary node',
-    witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probesAt(endpoint).slice(0, 1)))],
+    witnesses: view => [...new Set(endpointsIn(view).flatMap(endpoint => probeNamesAt(endpoint).slice(0, 1)))],
     door: endpoint,
     applies: view => ['flight', wordProbe].some(probe => evidenceOf(view).samples.has(probe)),
     claimed: view => [{ what: 'both reported being primary', skewMs: clockSkew(view), ...primaries(view) }],

@@ -1,9 +1,9 @@
 // A cluster-wide health check that passes claims that every node works, so it must fail while one is lost.
-import { showingAsWorking, type TellersFacts } from '../../../checks/status/lost-nodes-reported.ts'
+import { showingAsWorking, type LossReportFacts } from '../../../checks/status/lost-nodes-reported.ts'
 import { dataNodesIn, nodesOf } from '../../../checks/analysis/evidence.ts'
 import { wordsOf } from './readings.ts'
 
-export const lostNode: TellersFacts = {
+export const lostNode: LossReportFacts = {
   statement: 'While a node is lost, the health check fails on the other nodes within the limit.',
   summary: true,
   tellers: view =>

@@ -1,7 +1,7 @@
 // Records are listed in write order. It applies only if the target file guarantees it: a set has no order.
 import type { Check } from '../../../check.ts'
 import type { Ledger, Operation } from '../../../checks/analysis/ledger.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
 import { always } from '../../../checks/rules.ts'
 import { type List, contentReaders, judgeLists } from './records.ts'
 

@@ -3,7 +3,7 @@ import type { ScenarioView, Verdict } from '../../../check.ts'
 import { finalReads } from '../../../checks/analysis/final-reads.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { ledgerOf, type Ledger } from '../../../checks/analysis/ledger.ts'
-import { atTime, listed } from '../../../checks/analysis/say.ts'
+import { atTime, listed } from '../../../checks/analysis/format.ts'
 import { readBackBy } from '../records.ts'
 import { records } from '../writes.ts'
 

@@ -1,11 +1,11 @@
 // A connection that was open before a fault carries data after the failover, and none is reset or left silent.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { evidenceOf, isRecord, readingsOf } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf, named, sinceFault, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, describeFault, sinceFault, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
 import { runsOf, sampleOf, type Sample } from '../../../checks/analysis/samples.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
-import { firstFault, surfacesAt, type EndpointFacts } from '../../../checks/analysis/surfaces.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
+import { firstFault, endpointProbesOf, type EndpointFacts } from '../../../checks/analysis/endpoint-probes.ts'
 import { takeoversOf } from '../../../checks/analysis/takeovers.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { endpointsIn } from '../checks/endpoints.ts'
@@ -60,7 +60,7 @@ interface Watched {
 function judgeEndpoint(view: ScenarioView, endpoint: EndpointFacts, uses: Use[]): Found[] {
   const own = uses.filter(use => use.endpoint === endpoint.name)
   const connections = [...Map.groupBy(own, ({ connection }) => connection).values()]
-  const service = surfacesAt(view, endpoint)
+  const service = endpointProbesOf(view, endpoint)
     .filter(({ kind }) => kind === 'http' || kind === 'request')
     .flatMap(({ readings }) => readings.filter(({ from }) => from === 'harness'))
     .map(reading => sampleOf(reading, reading.value?.ok ? undefined : 'not served'))
@@ -121,14 +121,14 @@ function broken(what: string, t: number, { view, called }: Watched): Found {
 
 function survivalOf(fault: FaultTimeline, connections: Use[][], watched: Watched): Found {
   if (overlapsPlannedOutage(watched.view, { from: fault.began, to: fault.began }))
-    return { seen: finding(`no connection had to survive ${named(fault)}, in a planned outage`, fault.began) }
+    return { seen: finding(`no connection had to survive ${describeFault(fault)}, in a planned outage`, fault.began) }
   const after = failedOverAt(fault, watched)
   const open = connections.filter(
     uses => uses.some(({ end }) => end <= fault.began) && uses.some(({ end }) => end > fault.began),
   )
   const proofIn = (uses: Use[]): Use | undefined => uses.find(use => isAnswer(use) && use.t >= after)
   const [proof] = open.flatMap(uses => proofIn(uses) ?? [])
-  const which = `connection to ${watched.called} from before ${named(fault)}`
+  const which = `connection to ${watched.called} from before ${describeFault(fault)}`
   // Behind a load balancer, the one that was closed may be the only one that the fault hit.
   if (open.some(uses => !proofIn(uses) && uses.some(({ outcome }) => outcome === 'closed')))
     return { missing: finding(`the server closed a ${which}, perhaps of its own accord`, after) }

@@ -1,14 +1,14 @@
 // A node takes over only after the old primary was fenced, lost power or stepped down.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf, named, unheard, type FaultTimeline } from '../../../checks/analysis/faults.ts'
-import { fencingsOf, peersCutBy, sayFencing, sayPeerFenced } from '../../../checks/analysis/fencings.ts'
+import { ended, faultsOf, describeFault, isPartition, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { fencingsOf, peersCutBy, describeFencing, describePeerFenced } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
 import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
-import { samplingTolerances } from '../../../checks/analysis/watch.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
+import { samplingTolerances } from '../../../checks/analysis/windows.ts'
 import { kernelCrashKind } from '../../../faults/node/kernel-crash.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
@@ -46,7 +46,7 @@ export const fencedBeforeTakeover: Check = {
     const { held, limitMs, missing, tolerated = [] } = primaries(view)
     const spans = spansOf(held, limitMs)
     const orders = takeoversIn(spans).map(takeover => orderOf(view, takeover, held.get(takeover.from.node) ?? []))
-    const seen = orders.length > 0 ? orders.flatMap(order => order.seen ?? []) : sayPeerFenced(view, spans)
+    const seen = orders.length > 0 ? orders.flatMap(order => order.seen ?? []) : describePeerFenced(view, spans)
     return conclude({
       broken: orders.flatMap(({ broken }) => broken ?? []),
       missing: [
@@ -95,7 +95,7 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
   const stopped = powerLoss?.fault === kernelCrashKind.name ? 'crashed' : 'lost power'
   if (powerLoss) return passed(`${node} ${stopped} ${atTime(powerLoss.began)}`, powerLoss.began)
   const fencing = fencingsOf(view).find(one => one.node === node && one.by >= last.t)
-  if (fencing && fencing.by <= tookAt) return passed(sayFencing(fencing), fencing.by)
+  if (fencing && fencing.by <= tookAt) return passed(describeFencing(fencing), fencing.by)
   const beforeFencing = samples.filter(({ t }) => t >= last.t && t < (fencing?.by ?? Infinity))
   const standby = beforeFencing.find(
     ({ t, value }) => value === false && t <= Math.max(tookAt, last.end + periodMs(view, 'flight') + lateSampleMs),
@@ -105,11 +105,14 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
   const frozen = faults.find(({ effect }) => effect === 'frozen')
   if (fencing) {
     const runningAt = Math.max(fencing.after, beforeFencing.at(-1)?.t ?? -Infinity)
-    if (runningAt > tookAt) return failed(`it still had power ${atTime(runningAt)}; ${sayFencing(fencing)}`)
+    if (runningAt > tookAt) return failed(`it still had power ${atTime(runningAt)}; ${describeFencing(fencing)}`)
     // A node that is frozen or broken may fall silent long before it is fenced.
-    if (faults.length > 0 && faults.every(unheard) && runningAt + lostTailMs(view) <= tookAt)
-      return { ...passed(`${sayFencing(fencing)}, last running ${atTime(runningAt)}`, runningAt), tolerated: seenLate }
-    return { missing: [finding(`${sayFencing(fencing)}, which may be before or after ${took}`, fencing.by)] }
+    if (faults.length > 0 && faults.every(isPartition) && runningAt + lostTailMs(view) <= tookAt)
+      return {
+        ...passed(`${describeFencing(fencing)}, last running ${atTime(runningAt)}`, runningAt),
+        tolerated: seenLate,
+      }
+    return { missing: [finding(`${describeFencing(fencing)}, which may be before or after ${took}`, fencing.by)] }
   }
   const unfenced = frozen ?? (standby && demanding)
   if (!unfenced)
@@ -117,7 +120,7 @@ function orderOf(view: ScenarioView, { from, to }: Takeover, samples: ProbeReadi
   const missing = unknownBoots(view, [node])
   if (missing.length > 0) return { missing }
   return failed(
-    `it was never powered off or rebooted after ${named(unfenced)}${standby ? ', and only stepped down' : ''}`,
+    `it was never powered off or rebooted after ${describeFault(unfenced)}${standby ? ', and only stepped down' : ''}`,
   )
 }
 
@@ -130,6 +133,6 @@ function lostTailMs({ run }: ScenarioView): number {
 function needsFencing(view: ScenarioView, fault: FaultTimeline, t: number): boolean {
   if (view.run?.target?.alwaysFences !== true || ended(fault) < t) return false
   const { effect, drops } = fault
-  const isTotal = unheard(fault) && drops !== undefined && !drops.ports && !drops.networks
+  const isTotal = isPartition(fault) && drops !== undefined && !drops.ports && !drops.networks
   return effect === 'frozen' || (isTotal && !hasMajorityWithout(view, peersCutBy(view, fault)))
 }

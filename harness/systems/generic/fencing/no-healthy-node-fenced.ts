@@ -1,7 +1,7 @@
 // A node is powered off or rebooted only if a fault gave the cluster a reason.
 import type { ScenarioView } from '../../../check.ts'
-import { ended, named, sinceFault, wasHit } from '../../../checks/analysis/faults.ts'
-import { faultsBefore, fencingsOf, sayFencing, type Fencing } from '../../../checks/analysis/fencings.ts'
+import { ended, describeFault, sinceFault, wasHit } from '../../../checks/analysis/faults.ts'
+import { faultsBefore, fencingsOf, describeFencing, type Fencing } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import { timelineOf } from '../../../checks/analysis/phases.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
@@ -34,7 +34,7 @@ export const noHealthyNodeFenced: ReactiveCheck = {
         .map(fencing =>
           violation(
             'every healthy node to keep running',
-            `${sayFencing(fencing)} (${sinceFault(view, fencing.by)}), although ${sayHealth(view, fencing)}`,
+            `${describeFencing(fencing)} (${sinceFault(view, fencing.by)}), although ${sayHealth(view, fencing)}`,
             fencing.by,
           ),
         ),
@@ -42,7 +42,7 @@ export const noHealthyNodeFenced: ReactiveCheck = {
       missing: unknownBoots(view),
       seen: () =>
         finding(
-          explained.map(fencing => `${sayFencing(fencing)}, after ${named(fencing.cause)}`).join('; ') ||
+          explained.map(fencing => `${describeFencing(fencing)}, after ${describeFault(fencing.cause)}`).join('; ') ||
             'no node was fenced',
           ...explained.map(({ by }) => by),
         ),

@@ -1,8 +1,8 @@
 // The two sides of a partition do not fence each other, neither at once (a fence race) nor in turn.
 import type { ScenarioView } from '../../../check.ts'
 import { nodesOf } from '../../../checks/analysis/evidence.ts'
-import { faultsOf, named } from '../../../checks/analysis/faults.ts'
-import { faultsBefore, fencingsOf, peersCutBy, sayFencing } from '../../../checks/analysis/fencings.ts'
+import { faultsOf, describeFault } from '../../../checks/analysis/faults.ts'
+import { faultsBefore, fencingsOf, peersCutBy, describeFencing } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { unknownBoots } from './boots.ts'
@@ -47,8 +47,8 @@ function racesIn(view: ScenarioView): Finding[] {
     })[0]
     if (!race) return []
     return violation(
-      `one side of the partition (${named(race.between)}) to keep running`,
-      `${sayFencing(race.first)}, and ${sayFencing(second)}`,
+      `one side of the partition (${describeFault(race.between)}) to keep running`,
+      `${describeFencing(race.first)}, and ${describeFencing(second)}`,
       race.first.by,
       second.by,
     )

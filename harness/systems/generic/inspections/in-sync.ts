@@ -1,5 +1,5 @@
 // Reads one `inSync` item on its nodes, and compares the nodes with each other and with the time before the faults.
-import { listed } from '../../../checks/analysis/say.ts'
+import { listed } from '../../../checks/analysis/format.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import type { PollResult } from '../../../time/eventually.ts'
 import type { ItemChange, SyncedItem } from '../../../sources/keys.ts'

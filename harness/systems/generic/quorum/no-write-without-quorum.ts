@@ -2,12 +2,12 @@
 import type { Check, ScenarioView } from '../../../check.ts'
 import { demotionLimit } from '../../../checks/analysis/demotions.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
-import { faultsOf, named } from '../../../checks/analysis/faults.ts'
+import { faultsOf, describeFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, violation } from '../../../checks/analysis/findings.ts'
 import { allAttemptsOf, type Operation } from '../../../checks/analysis/ledger.ts'
 import { minoritiesOf, steppedDownAt, type Minority } from '../../../checks/analysis/minorities.ts'
-import { fromTo, listed } from '../../../checks/analysis/say.ts'
-import type { TimeWindow } from '../../../checks/analysis/watch.ts'
+import { fromTo, listed } from '../../../checks/analysis/format.ts'
+import type { TimeWindow } from '../../../checks/analysis/windows.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
 import { primaries } from '../checks/readings.ts'
@@ -53,7 +53,7 @@ export const noWriteWithoutQuorum: Check = {
         const [first, last] = [acknowledged[0], acknowledged.at(-1)]
         if (!first || !last) return []
         return violation(
-          `no acknowledged write without quorum (${listed(minority.faults.map(named))})`,
+          `no acknowledged write without quorum (${listed(minority.faults.map(describeFault))})`,
           `${acknowledged.length} of ${writes.length} were acknowledged, ${fromTo(first.completed, last.completed)}; ` +
             `the last was sent ${sayMs(last.invoked - minority.proven)} after quorum was lost` +
             sayLimit(view, minority, last),

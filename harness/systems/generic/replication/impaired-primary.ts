@@ -7,8 +7,8 @@ import { violation, type Finding } from '../../../checks/analysis/findings.ts'
 import { noticeMs } from '../../../checks/analysis/health.ts'
 import { phaseAt } from '../../../checks/analysis/phases.ts'
 import { primariesAt } from '../../../checks/analysis/primaries-at.ts'
-import { confirmedBad, sampleOf, type Complaint, type SampleRun } from '../../../checks/analysis/samples.ts'
-import { fromTo } from '../../../checks/analysis/say.ts'
+import { confirmedBad, sampleOf, type Problem, type SampleRun } from '../../../checks/analysis/samples.ts'
+import { fromTo } from '../../../checks/analysis/format.ts'
 import { displayId } from '../../../history/stored-ids.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'
@@ -64,7 +64,7 @@ function gapsDuring(view: ScenarioView, fault: FaultTimeline): SampleRun[] {
 }
 
 /** If no standby follows the primary, the fault may be the cause. */
-function complaintAbout(node: string, round: Observation): Complaint {
+function complaintAbout(node: string, round: Observation): Problem {
   const isFollowed = [...round.upstreams].some(([other, own]) => other !== round.primary && !wrongAt(other, own, round))
   const upstream = round.upstreams.get(node)
   return isFollowed && upstream ? wrongAt(node, upstream, round) : undefined

@@ -4,7 +4,7 @@ import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/fa
 import { finding } from '../../../checks/analysis/findings.ts'
 import type { Operation } from '../../../checks/analysis/ledger.ts'
 import { spansOf, takeoversIn } from '../../../checks/analysis/roles.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
 import type { LossWindows } from '../../../checks/tolerances/accepted-loss.ts'
 import { primaries } from '../checks/readings.ts'
 

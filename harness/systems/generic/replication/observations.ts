@@ -4,7 +4,7 @@ import { dataNodesIn, isRecord, type ProbeReading } from '../../../checks/analys
 import { healthOf, phaseAt, type Phase } from '../../../checks/analysis/phases.ts'
 import { roundsOf, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
 import { during } from '../../../checks/analysis/sorted.ts'
-import type { TimeWindow } from '../../../checks/analysis/watch.ts'
+import type { TimeWindow } from '../../../checks/analysis/windows.ts'
 import { upstreamsOf, wordsOf } from '../checks/readings.ts'
 import { wrongAt, type Direction, type Upstream } from './direction.ts'
 

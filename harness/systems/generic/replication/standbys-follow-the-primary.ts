@@ -8,7 +8,7 @@ import { conclude, finding, violation, type Finding } from '../../../checks/anal
 import { noticeMs, type Health, type Transition } from '../../../checks/analysis/health.ts'
 import { afterHeal, healthOf, phaseAt, phasesOf, type Phase } from '../../../checks/analysis/phases.ts'
 import { confirmedBad, sampleOf, takenIn, type Sample } from '../../../checks/analysis/samples.ts'
-import { atTime, limitOf, missingLimit } from '../../../checks/analysis/say.ts'
+import { atTime, limitOf, missingLimit } from '../../../checks/analysis/format.ts'
 import { judgeTransition, type JudgedTransition, type TransitionRule } from '../../../checks/analysis/transitions.ts'
 import { restartToRejoin } from '../../../checks/tolerances/rejoining.ts'
 import { sayMs } from '../../../time/duration.ts'

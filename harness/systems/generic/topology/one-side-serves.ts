@@ -1,11 +1,18 @@
 // No split brain in an active-active cluster: once a partition is noticed, only one of its sides accepts writes.
 import type { Check, ScenarioView } from '../../../check.ts'
 import { demotionOf, type Activity } from '../../../checks/analysis/demotions.ts'
-import { ended, faultsOf, healBegan, named, unheard, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import {
+  ended,
+  faultsOf,
+  healBegan,
+  describeFault,
+  isPartition,
+  type FaultTimeline,
+} from '../../../checks/analysis/faults.ts'
 import { conclude, finding } from '../../../checks/analysis/findings.ts'
 import { answersIn, spansOf } from '../../../checks/analysis/roles.ts'
-import { listed } from '../../../checks/analysis/say.ts'
-import { notRunning, samplingTolerances } from '../../../checks/analysis/watch.ts'
+import { listed } from '../../../checks/analysis/format.ts'
+import { notRunning, samplingTolerances } from '../../../checks/analysis/windows.ts'
 import { primaries } from '../checks/readings.ts'
 
 export const oneSideServes: Check = {
@@ -22,7 +29,7 @@ export const oneSideServes: Check = {
   applies: () => false,
   judge(view) {
     const { missing, unseen = [], tolerated } = primaries(view)
-    const partitions = faultsOf(view).filter(fault => unheard(fault) && fault.drops?.ports === undefined)
+    const partitions = faultsOf(view).filter(fault => isPartition(fault) && fault.drops?.ports === undefined)
     const judged = partitions.flatMap(fault => bothSidesIn(view, fault)).map(one => demotionOf(view, one))
     return conclude({
       broken: judged.flatMap(({ broken }) => broken ?? []),
@@ -33,7 +40,7 @@ export const oneSideServes: Check = {
         ...(partitions.length === 0 ? [finding('no node was partitioned, so there was nothing to check')] : []),
       ],
       tolerated,
-      seen: () => finding(`only one side kept accepting writes after ${listed(partitions.map(named))}`),
+      seen: () => finding(`only one side kept accepting writes after ${listed(partitions.map(describeFault))}`),
     })
   },
 }
@@ -51,7 +58,7 @@ function bothSidesIn(view: ScenarioView, fault: FaultTimeline): Activity[] {
   const own = answersIn(held.get(fault.node))
   return [
     {
-      expected: `only one side to accept writes after ${named(fault)}`,
+      expected: `only one side to accept writes after ${describeFault(fault)}`,
       what: `${listed([fault.node, other.node].toSorted())} both accepted writes`,
       samples: own.map(sample => ({ ...sample, value: sample.value === true && sample.t <= other.last.t })),
       isRole: true,

@@ -3,7 +3,7 @@ import type { PrimaryFacts } from '../../../checks/primary/no-split-brain.ts'
 import { evidenceOf, lacks } from '../../../checks/analysis/evidence.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
-import { heldBy } from '../../../checks/analysis/roles.ts'
+import { roleSamplesOf } from '../../../checks/analysis/roles.ts'
 import { accounts } from '../workload/writes.ts'
 import { activeServers, databasesOf, gapMs, vipAnswersOf, vipClaimsOf } from './readings.ts'
 import { storedId } from '../../../history/stored-ids.ts'
@@ -32,7 +32,10 @@ export const activeServer: PrimaryFacts = {
       },
       {
         what: 'SQL shows that neither database was in recovery',
-        held: heldBy(new Map(sql.map(({ node, readings }) => [node, readings])), ({ inRecovery }) => !inRecovery),
+        held: roleSamplesOf(
+          new Map(sql.map(({ node, readings }) => [node, readings])),
+          ({ inRecovery }) => !inRecovery,
+        ),
         limitMs: gapMs.sql,
         missing: sql.flatMap(({ odd }) => odd),
       },

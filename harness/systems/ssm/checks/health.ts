@@ -4,7 +4,7 @@ import { clusterConverges, type ConvergenceFacts } from '../../../checks/recover
 import { lacks, type Readings } from '../../../checks/analysis/evidence.ts'
 import { failedRequests, healthBy } from '../../../checks/analysis/health.ts'
 import { defineHealth } from '../../../checks/analysis/phases.ts'
-import type { Complaint } from '../../../checks/analysis/samples.ts'
+import type { Problem } from '../../../checks/analysis/samples.ts'
 import {
   consolesOf,
   databasesOf,
@@ -68,7 +68,7 @@ function notOne<T>(
   latest: [node: string, value: T | undefined][],
   hasRole: (value: T) => boolean,
   { role, of }: { role: string; of: string },
-): Complaint {
+): Problem {
   if (latest.some(([, value]) => value === undefined)) return null
   const nodes = latest.flatMap(([node, value]) => (value && hasRole(value) ? node : []))
   if (nodes.length === 1) return undefined

@@ -2,7 +2,7 @@
 import type { Check, ScenarioView, Rule } from '../../../check.ts'
 import { noDataLoss } from '../../../checks/data/no-data-loss.ts'
 import { lacks, targetNodes } from '../../../checks/analysis/evidence.ts'
-import { recordGapMs } from '../../../checks/analysis/watch.ts'
+import { recordGapMs } from '../../../checks/analysis/windows.ts'
 import { assertedCheck } from '../../../checks/analysis/steps.ts'
 import { accounts, registrations } from '../workload/writes.ts'
 import { activeServer } from './active-server.ts'

@@ -1,9 +1,9 @@
 // Which servers the High Availability page and the consoles of an SSM cluster show as working.
-import { showingAsWorking, type TellersFacts } from '../../../checks/status/lost-nodes-reported.ts'
+import { showingAsWorking, type LossReportFacts } from '../../../checks/status/lost-nodes-reported.ts'
 import { isRecord, nodesOf, readingsOf } from '../../../checks/analysis/evidence.ts'
 import { haPagesOf } from './readings.ts'
 
-export const lostServer: TellersFacts = {
+export const lostServer: LossReportFacts = {
   statement:
     'Neither the High Availability page nor ha_status shows a lost server as working for longer than the limit.',
   bound: 'viewsAgreeMs',

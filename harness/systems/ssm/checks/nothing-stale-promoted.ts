@@ -2,12 +2,12 @@
 import type { Check, ScenarioView } from '../../../check.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { evidenceOf, nodesOf } from '../../../checks/analysis/evidence.ts'
-import { named } from '../../../checks/analysis/faults.ts'
+import { describeFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
 import type { RoleSamples } from '../../../checks/analysis/roles.ts'
-import { atTime, fromTo } from '../../../checks/analysis/say.ts'
-import { missingFrom, notRunning, recordGapMs } from '../../../checks/analysis/watch.ts'
+import { atTime, fromTo } from '../../../checks/analysis/format.ts'
+import { missingFrom, notRunning, recordGapMs } from '../../../checks/analysis/windows.ts'
 import { accounts } from '../workload/writes.ts'
 import { activeServers, databasesOf, vipAnswersOf } from './readings.ts'
 import { trialsOf, type Trial } from './stale-standby.ts'
@@ -54,7 +54,7 @@ export const nothingStalePromoted: Check = {
             .map(
               ({ active, behind, window, fault }) =>
                 `the standby was ${behind} acknowledged accounts behind and was not promoted ` +
-                `${fromTo(window.from, window.to)} while ${active} was down (${named(fault)})`,
+                `${fromTo(window.from, window.to)} while ${active} was down (${describeFault(fault)})`,
             )
             .join('; '),
           ...trials.flatMap(({ window }) => [window.from, window.to]),
@@ -105,7 +105,7 @@ function promotions(view: ScenarioView, { active, window, fault }: Trial, held: 
     }
     return finding(
       `expected no active server while ${active} was down and the standby was stale; ${kind} ${atTime(first.t)}, ` +
-        `${sayMs(first.t - fault.began)} after ${named(fault)} was requested`,
+        `${sayMs(first.t - fault.began)} after ${describeFault(fault)} was requested`,
       first.t,
     )
   })

@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../../check.ts'
 import { readAnswer, readClaim, textOrNull, type EndpointAnswer, type Claim } from '../../../checks/analysis/answers.ts'
 import { isRecord, nodesOf, memoized, readingsOf, sourcesOf, type Readings } from '../../../checks/analysis/evidence.ts'
 import { primariesBy, holdsOr, type PrimaryProbe } from '../../../checks/analysis/primaries.ts'
-import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
+import { roleSamplesOf, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
 
 /** The longest gap allowed in each probe's samples: about ten periods, so that one slow sample is not a gap. */
 export const gapMs = {
@@ -29,7 +29,7 @@ export const vipOwners = primariesBy({ recorded: ({ vip }) => vip, asked })
 
 /** When each server had neither the VIP nor a running database, according to its flight record. */
 export function stoppedServers(view: ScenarioView): RoleSamples {
-  return heldBy(recordsOf(view, readFlight).records, ({ vip, role }) => !vip && role === 'down')
+  return roleSamplesOf(recordsOf(view, readFlight).records, ({ vip, role }) => !vip && role === 'down')
 }
 
 /** The samples of each server's database. */

@@ -5,8 +5,8 @@ import type { Check, ScenarioView } from '../../../check.ts'
 import { evidenceOf, nodesOf, readingsOf, targetNodes, type ProbeReading } from '../../../checks/analysis/evidence.ts'
 import { faultFreePeriods, faultsOf, sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
-import { watchOf } from '../../../checks/analysis/watch.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
+import { observationWindowOf } from '../../../checks/analysis/windows.ts'
 import { databasesOf, gapMs, readConsole, type Sql } from './readings.ts'
 
 /** Older writes must have been replayed: a streaming standby replays minutes of WAL within a second. */
@@ -42,9 +42,9 @@ export const replicationRunsFromActiveToStandby: Check = {
       nodes.length > 0 ? Math.min(...nodes.map(node => sql.get(node)?.readings.at(-1)?.end ?? -Infinity)) : -Infinity
     // If the history is incomplete, the scenario may not have waited for the standby yet. In that case, check only at
     // the start of each fault.
-    const moments = faultFreePeriods(view, Math.max(watchOf(view).to, lastSampleEnd))
+    const moments = faultFreePeriods(view, Math.max(observationWindowOf(view).to, lastSampleEnd))
       .map(({ to }) => to)
-      .filter(to => !view.exempt || to >= watchOf(view).from)
+      .filter(to => !view.exempt || to >= observationWindowOf(view).from)
       .filter(to => view.end !== undefined || faultsOf(view).some(({ began }) => began === to))
     const observed = moments.map(moment => {
       const { said, missing } = latestSamples(

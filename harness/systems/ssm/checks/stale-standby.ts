@@ -1,13 +1,13 @@
 // Finds the periods in which only a stale standby is up, so that no server may serve.
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, memoized, readingsOf } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf, named, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, describeFault, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf } from '../../../checks/analysis/ledger.ts'
-import { atTime } from '../../../checks/analysis/say.ts'
+import { atTime } from '../../../checks/analysis/format.ts'
 import { accounts } from '../workload/writes.ts'
 import { readFlight, readSql, streaming } from './readings.ts'
-import { recordGapMs, type TimeWindow } from '../../../checks/analysis/watch.ts'
+import { recordGapMs, type TimeWindow } from '../../../checks/analysis/windows.ts'
 
 /** The maximum age of a database sample that still describes the moment of a loss: four probe periods. */
 const justBeforeMs = 1000
@@ -35,7 +35,7 @@ export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } =>
       doubts.push({
         fault,
         ...finding(
-          `${named(fault)}, requested ${atTime(off)}, was never proven, so the time of the loss is unknown`,
+          `${describeFault(fault)}, requested ${atTime(off)}, was never proven, so the time of the loss is unknown`,
           off,
         ),
       })
@@ -65,7 +65,7 @@ export const trialsOf = memoized((view): { trials: Trial[]; doubts: Doubt[] } =>
       doubts.push({
         fault,
         ...finding(
-          `nothing was acknowledged between the end of replication (${atTime(streamed)}) and ${named(fault)} ` +
+          `nothing was acknowledged between the end of replication (${atTime(streamed)}) and ${describeFault(fault)} ` +
             `(${atTime(off)}), so the standby may not have been stale`,
           streamed,
           off,

@@ -6,9 +6,9 @@ import { evidenceOf, nodesOf, readingsOf, type ProbeReading } from '../../../che
 import { sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
-import { fromTo } from '../../../checks/analysis/say.ts'
+import { fromTo } from '../../../checks/analysis/format.ts'
 import { countBelow } from '../../../checks/analysis/sorted.ts'
-import { missingFrom } from '../../../checks/analysis/watch.ts'
+import { missingFrom } from '../../../checks/analysis/windows.ts'
 import { activeServers, gapMs } from './readings.ts'
 import { always } from '../../../checks/rules.ts'
 

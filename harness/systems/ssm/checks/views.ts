@@ -10,11 +10,11 @@ import {
 } from '../../../checks/analysis/evidence.ts'
 import { faultFreePeriods } from '../../../checks/analysis/faults.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
-import { limitOf } from '../../../checks/analysis/say.ts'
-import { outOfReach, watchOf } from '../../../checks/analysis/watch.ts'
+import { limitOf } from '../../../checks/analysis/format.ts'
+import { outOfReach, observationWindowOf } from '../../../checks/analysis/windows.ts'
 import {
-  silentPage,
-  unspoken,
+  missingPageLoads,
+  missingSamples,
   viewOf,
   within,
   type View,
@@ -88,7 +88,7 @@ export const views: ViewsFacts = {
     ])
     // A standby keeps naming its old source during a fault and until it has rejoined. At other times it must be right.
     const rejoinMs = limitOf(view, 'convergenceMs')?.limit ?? 0
-    const calm = faultFreePeriods(view, watchOf(view).to).map(({ from, to }) => ({
+    const calm = faultFreePeriods(view, observationWindowOf(view).to).map(({ from, to }) => ({
       from: from === undefined ? -Infinity : from + rejoinMs,
       to,
     }))
@@ -140,18 +140,18 @@ export const views: ViewsFacts = {
     const spoke = wire.some(({ readings }) => readings.some(({ value }) => value !== undefined))
     return [
       ...[gui, arp, ...consoles, ...sql, ...wire].flatMap(({ odd }) => odd),
-      ...(readsGui ? unspoken(view, 'the GUI', gui.readings, gapMs.gui) : []),
+      ...(readsGui ? missingSamples(view, 'the GUI', gui.readings, gapMs.gui) : []),
       ...consoles.flatMap(({ node, readings }) =>
-        unspoken(view, `the console of ${node}`, readings, gapMs.console, outOfReach(view, node, readings)),
+        missingSamples(view, `the console of ${node}`, readings, gapMs.console, outOfReach(view, node, readings)),
       ),
       ...(lacks(view, 'sql') ? [] : sql).flatMap(({ node, readings }) =>
-        unspoken(view, `the database of ${node}`, readings, gapMs.sql, outOfReach(view, node, readings)),
+        missingSamples(view, `the database of ${node}`, readings, gapMs.sql, outOfReach(view, node, readings)),
       ),
       ...(spoke ? [] : [finding('there is no HTTPS response from the VIP')]),
       ...(readsGui ? wire.slice(0, 1) : []).flatMap(({ readings }) =>
-        silentPage(gui.readings, readings, {
+        missingPageLoads(gui.readings, readings, {
           door: 'the VIP',
-          watch: watchOf(view),
+          watch: observationWindowOf(view),
           limitMs: limit.limit + gapMs.gui,
         }),
       ),

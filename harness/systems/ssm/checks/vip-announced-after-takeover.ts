@@ -4,13 +4,13 @@ import type { Tolerance } from '../../../tolerance.ts'
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { sayMs } from '../../../time/duration.ts'
 import { evidenceOf, type ProbeReading } from '../../../checks/analysis/evidence.ts'
-import { faultsOf, named, sinceFault } from '../../../checks/analysis/faults.ts'
+import { faultsOf, describeFault, sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, tooLate, type Finding } from '../../../checks/analysis/findings.ts'
 import { spansOf, takeoversIn, type Takeover } from '../../../checks/analysis/roles.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
-import { atTime, limitOf, fromTo, missingLimit, type AppliedLimit } from '../../../checks/analysis/say.ts'
+import { atTime, limitOf, fromTo, missingLimit, type AppliedLimit } from '../../../checks/analysis/format.ts'
 import type { Claim } from '../../../checks/analysis/answers.ts'
-import { gapsIn } from '../../../checks/analysis/watch.ts'
+import { gapsIn } from '../../../checks/analysis/windows.ts'
 import { gapMs, vipClaimsOf, vipOwners } from './readings.ts'
 import { losesThePrimary } from '../../../scenario/disruption.ts'
 
@@ -45,7 +45,7 @@ export const vipAnnouncedAfterTakeover: Check = {
     const limit = limitOf(view, 'outageMs')
     if (!limit) return unknown(missingLimit('outageMs'))
     const { held, limitMs, missing } = vipOwners(view)
-    const { readings, odd } = vipClaimsOf(view)
+    const { readings, odd: invalid } = vipClaimsOf(view)
     const takeovers = takeoversIn(spansOf(held, limitMs))
     const judged = takeovers.map((takeover, index) => ({
       takeover,
@@ -56,7 +56,7 @@ export const vipAnnouncedAfterTakeover: Check = {
       broken: judged.flatMap(({ broken }) => broken),
       missing: [
         ...missing,
-        ...odd,
+        ...invalid,
         ...(readings.length === 0 ? [finding('there are no vip-arp samples, so ARP was not captured')] : []),
         ...(takeovers.length === 0
           ? [finding('the flight records show that the VIP never moved, so there was nothing to announce')]
@@ -97,7 +97,7 @@ function announcement(
     ({ t, value }) => t >= earliest && t <= deadline && value?.kind === 'gratuitous' && !value.known,
   )
   const gaps = gapsIn(readings, { from: earliest, to: Math.min(deadline, evidenceOf(view).last) }, gapMs['vip-arp'])
-  const since = fault ? `after ${named(fault)} (${sinceFault(view, to.first.t)})` : sinceFault(view, to.first.t)
+  const since = fault ? `after ${describeFault(fault)} (${sinceFault(view, to.first.t)})` : sinceFault(view, to.first.t)
   // An incomplete history may end before the announcement.
   const unfinished =
     view.end === undefined && evidenceOf(view).last < deadline

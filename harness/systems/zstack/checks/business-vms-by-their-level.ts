@@ -3,8 +3,8 @@ import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { sinceFault } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, tooLate } from '../../../checks/analysis/findings.ts'
 import { spansOf } from '../../../checks/analysis/roles.ts'
-import { atTime, limitOf, listed, missingLimit } from '../../../checks/analysis/say.ts'
-import { recordGapMs, type TimeWindow } from '../../../checks/analysis/watch.ts'
+import { atTime, limitOf, listed, missingLimit } from '../../../checks/analysis/format.ts'
+import { recordGapMs, type TimeWindow } from '../../../checks/analysis/windows.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { BusinessVm, PlatformWord } from '../access/platform.ts'
 import { judgeStart, startUnderWay } from './vm-starts.ts'
@@ -23,7 +23,7 @@ export const businessVmsByTheirLevel: Check = {
   judge(view) {
     const limit = limitOf(view, 'vmRestartMs')
     if (!limit) return unknown(missingLimit('vmRestartMs'))
-    const { odd, readings } = wordsOf(view)
+    const { odd: invalid, readings } = wordsOf(view)
     const vms = vmsIn(view)
     const starts = vms.flatMap(vm => startsOf(view, vm))
     const idle = vms.filter(({ level }) => level === 'NeverStop').flatMap(vm => idleTimes(view, vm))
@@ -44,7 +44,7 @@ export const businessVmsByTheirLevel: Check = {
             return ranAgain ? tooLate({ byMs: to - from - limit.limit, from, to }, idled) : idled
           }),
       ],
-      missing: [...odd, ...recordsOfVms(view).missing, ...(vms.length === 0 ? [neverReported] : [])],
+      missing: [...invalid, ...recordsOfVms(view).missing, ...(vms.length === 0 ? [neverReported] : [])],
       seen: () =>
         finding(
           `${listed(vms.map(({ name, level }) => `${name} (${level})`))}: ${starts.length} starts, all consistent with the HA levels; longest downtime of a NeverStop VM that could have run: ${sayMs(longest)}; limit ${limit.said}`,

@@ -2,8 +2,8 @@
 import type { Check } from '../../../check.ts'
 import { isRecord } from '../../../checks/analysis/evidence.ts'
 import { conclude, finding } from '../../../checks/analysis/findings.ts'
-import { operationsOn, revisitedOf } from '../../../checks/analysis/held.ts'
-import { atTime, listed } from '../../../checks/analysis/say.ts'
+import { operationsOn, revisitedSessionsOf } from '../../../checks/analysis/sessions.ts'
+import { atTime, listed } from '../../../checks/analysis/format.ts'
 import { always } from '../../../checks/rules.ts'
 
 export interface VmDisks {
@@ -33,7 +33,7 @@ export const businessVmsKeepTheirDisks: Check = {
       ? 'before the first fault, no running business VM had a file-backed disk'
       : undefined,
   judge(view) {
-    const { pairs, missing } = revisitedOf(view, disksName, () => 'the storage of the business VMs')
+    const { pairs, missing } = revisitedSessionsOf(view, disksName, () => 'the storage of the business VMs')
     const compared = pairs.flatMap(({ taken, revisited }) =>
       withDisks(taken.value).flatMap(before => {
         const after = vmsIn(revisited.value).find(({ uuid }) => uuid === before.uuid)

@@ -2,7 +2,7 @@
 import type { Check } from '../../../check.ts'
 import { noSplitBrain, type Claimed } from '../../../checks/primary/no-split-brain.ts'
 import { clockSkew } from '../../../checks/analysis/node-state.ts'
-import { recordGapMs } from '../../../checks/analysis/watch.ts'
+import { recordGapMs } from '../../../checks/analysis/windows.ts'
 import { withTolerance } from '../../../checks/tolerances/with-tolerance.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { Tolerance } from '../../../tolerance.ts'

@@ -3,7 +3,7 @@ import { analyzeEndpoints, type EndpointFacts } from '../../../checks/analysis/a
 import { memoized } from '../../../checks/analysis/evidence.ts'
 import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
 import { withoutMajority } from '../../../checks/analysis/majority.ts'
-import type { TimeWindow } from '../../../checks/analysis/watch.ts'
+import type { TimeWindow } from '../../../checks/analysis/windows.ts'
 import { message } from '../../../message.ts'
 import { called } from '../endpoints.ts'
 

@@ -12,7 +12,7 @@ import {
   type Readings,
 } from '../../../checks/analysis/evidence.ts'
 import { primariesBy, holdsOr, type RoleHistory } from '../../../checks/analysis/primaries.ts'
-import { heldBy, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
+import { roleSamplesOf, recordsOf, type RoleSamples } from '../../../checks/analysis/roles.ts'
 import type { ZshaWord } from '../access/console.ts'
 import { startProbe } from '../probes/start.ts'
 
@@ -45,7 +45,7 @@ export const vmPrimaries = memoized((view): RoleHistory => {
 export function secondCopies(view: ScenarioView): RoleSamples {
   const { records } = recordsOf(view, value => atWork(value, 2))
   return new Map(
-    [...heldBy(records, value => value)].flatMap(([node, samples]) => {
+    [...roleSamplesOf(records, value => value)].flatMap(([node, samples]) => {
       const second = ran(samples)
       return second.some(({ value }) => value) ? [[`a second copy on ${node}`, second] as const] : []
     }),

@@ -1,7 +1,7 @@
 // Checks that an on-call operator can trust what the consoles and the platform report about the VM and the nodes.
-import { outOfReach } from '../../../checks/analysis/watch.ts'
+import { outOfReach } from '../../../checks/analysis/windows.ts'
 import type { ConsoleFacts } from '../../../checks/availability/console-answers-in-time.ts'
-import { showingAsWorking, type TellersFacts } from '../../../checks/status/lost-nodes-reported.ts'
+import { showingAsWorking, type LossReportFacts } from '../../../checks/status/lost-nodes-reported.ts'
 import type { RunningFacts } from '../../../checks/availability/service-responds.ts'
 import { apiAnswersOf, consolesOf, hostsShown } from './readings.ts'
 
@@ -35,7 +35,7 @@ export const consoles: ConsoleFacts = {
     })),
 }
 
-export const tellers: TellersFacts = {
+export const tellers: LossReportFacts = {
   statement: 'The consoles, the platform and its web UI stop showing a lost node as up within the limit.',
   tellers: view => [
     ...consolesOf(view).map(({ node, readings }) => ({

@@ -1,10 +1,10 @@
 // Checks that the consoles, the nodes' flight records, the platform and its web UI agree on the cluster's state.
 import type { ScenarioView } from '../../../check.ts'
 import { evidenceOf, lacks, nodesOf } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf, unheard } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, isPartition } from '../../../checks/analysis/faults.ts'
 import { finding, type Finding } from '../../../checks/analysis/findings.ts'
-import { outOfReach } from '../../../checks/analysis/watch.ts'
-import { unspoken, viewOf, type View, type ViewsFacts } from '../../../checks/status/consistent-status.ts'
+import { outOfReach } from '../../../checks/analysis/windows.ts'
+import { missingSamples, viewOf, type View, type ViewsFacts } from '../../../checks/status/consistent-status.ts'
 import { questionsOnVms } from './business-vms.ts'
 import { consolesOf, gapMs, hostsShown, vmPrimaries } from './readings.ts'
 
@@ -58,10 +58,10 @@ export const views: ViewsFacts = {
   missing: view => [
     ...webUiUnseen(view),
     ...nodesOf(view).flatMap(node => {
-      const { readings = [], odd = [] } = consolesOf(view).find(console => console.node === node) ?? {}
+      const { readings = [], odd: invalid = [] } = consolesOf(view).find(console => console.node === node) ?? {}
       return [
-        ...odd,
-        ...unspoken(view, `the console of ${node}`, readings, gapMs.console, outOfReach(view, node, readings)),
+        ...invalid,
+        ...missingSamples(view, `the console of ${node}`, readings, gapMs.console, outOfReach(view, node, readings)),
       ]
     }),
   ],
@@ -78,7 +78,7 @@ function webUiUnseen(view: ScenarioView): Finding[] {
 
 /** Ignores a node's view while it is isolated, because it is then correct that it sees no other node. */
 function whileHeard(view: ScenarioView, node: string, said: View): View {
-  const cuts = faultsOf(view).filter(fault => fault.node === node && unheard(fault))
+  const cuts = faultsOf(view).filter(fault => fault.node === node && isPartition(fault))
   const cutOff = ({ t, end }: { t: number; end: number }) => cuts.some(fault => end >= fault.began && t <= ended(fault))
   return { ...said, looks: said.looks.map(sample => (cutOff(sample) ? { ...sample, says: null } : sample)) }
 }

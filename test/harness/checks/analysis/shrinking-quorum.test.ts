@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { fencingsOf } from '../../../../harness/checks/analysis/fencings.ts'
 import { minoritiesOf } from '../../../../harness/checks/analysis/minorities.ts'
-import type { TimeWindow } from '../../../../harness/checks/analysis/watch.ts'
+import type { TimeWindow } from '../../../../harness/checks/analysis/windows.ts'
 import { withoutQuorum } from '../../../../harness/systems/generic/quorum/outages.ts'
 import { off, stopped, viewOf } from '../../systems/generic/quorum/minority.ts'
 import { poweredOff } from '../../systems/generic/fencing/fenced.ts'

@@ -1,13 +1,13 @@
-// Finds gaps in a probe's samples during the watch, the part of a scenario that checks need evidence for.
+// Time windows, and the gaps in a probe's samples during the part of a scenario that checks need evidence for.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { bootLimitMs } from '../../leases/limits.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './evidence.ts'
-import { faultsOf, sinceFault, unheard, type FaultTimeline } from './faults.ts'
+import { faultsOf, sinceFault, isPartition, type FaultTimeline } from './faults.ts'
 import { fencingsOf } from './fencings.ts'
 import { finding, type Finding } from './findings.ts'
-import { fromTo } from './say.ts'
+import { fromTo } from './format.ts'
 
 export interface TimeWindow {
   from: number
@@ -15,10 +15,10 @@ export interface TimeWindow {
 }
 
 /**
- * The watch: from the first fault, or the first step if there is none, to the last fault event or step before the judge
+ * From the first fault, or the first step if there is none, to the last fault event or step before the judge
  * stage. For an exempt check, it begins when the last exempt phase ends.
  */
-export function watchOf(view: ScenarioView): TimeWindow {
+export function observationWindowOf(view: ScenarioView): TimeWindow {
   const { faults, steps, first, last } = evidenceOf(view)
   const acts = [...faults, ...steps.filter(step => step.stage !== 'judge')]
   const to = acts.reduce((latest, event) => Math.max(latest, event.t), -Infinity)
@@ -58,10 +58,10 @@ export function missingFrom(
   readings: ProbeReading<unknown>[],
   limitMs: number,
   tolerated: TimeWindow[] = [],
-  watch = watchOf(view),
+  observation = observationWindowOf(view),
 ): Finding[] {
   if (readings.length === 0) return [finding(`there is no ${what}`)]
-  const gaps = without(watch, tolerated).flatMap(part => gapsIn(readings, part, limitMs))
+  const gaps = without(observation, tolerated).flatMap(part => gapsIn(readings, part, limitMs))
   return gaps.map(gap =>
     finding(
       `there is no ${what} for ${sayMs(gap.to - gap.from)}, ` +
@@ -89,12 +89,12 @@ export function sampleCoverageOf(
   readings: ProbeReading<unknown>[],
   { limitMs, excused }: { limitMs: number; excused: TimeWindow[] },
 ): { missing: Finding[]; tolerated: Tolerance[] } {
-  const watch = watchOf(view)
-  const unseenMs = (parts: TimeWindow[]): number =>
+  const observation = observationWindowOf(view)
+  const unsampledMs = (parts: TimeWindow[]): number =>
     parts.flatMap(part => gapsIn(readings, part, limitMs)).reduce((sum, { from, to }) => sum + to - from, 0)
   return {
     missing: missingFrom(view, what, readings, limitMs, excused),
-    tolerated: unseenMs([watch]) > unseenMs(without(watch, excused)) ? [silentNode] : [],
+    tolerated: unsampledMs([observation]) > unsampledMs(without(observation, excused)) ? [silentNode] : [],
   }
 }
 
@@ -109,20 +109,20 @@ const thawMs = 5_000
  * that heals a read-only disk.
  */
 export function notRunning(view: ScenarioView, node: string, readings: ProbeReading<unknown>[]): TimeWindow[] {
-  return silenced(view, node, readings, asleep)
+  return unableToReport(view, node, readings, haltsNode)
 }
 
 /** When a probe could not reach a node, because it was off, frozen or partitioned, until it is reached again. */
 export function outOfReach(view: ScenarioView, node: string, readings: ProbeReading<unknown>[]): TimeWindow[] {
-  return silenced(view, node, readings, fault => asleep(fault) || unheard(fault))
+  return unableToReport(view, node, readings, fault => haltsNode(fault) || isPartition(fault))
 }
 
-function asleep({ effect }: FaultTimeline): boolean {
+function haltsNode({ effect }: FaultTimeline): boolean {
   // An upgrade may boot the node.
   return ['off', 'frozen', 'restarted', 'upgraded'].includes(effect)
 }
 
-function silenced(
+function unableToReport(
   view: ScenarioView,
   node: string,
   readings: ProbeReading<unknown>[],
@@ -131,20 +131,20 @@ function silenced(
   const fenced = fencingsOf(view)
     .filter(fencing => fencing.node === node)
     .map(({ after, by: down, on }) => {
-      const awake = readings.find(({ t, value }) => value !== undefined && t > down)?.t ?? Infinity
-      return { from: after, to: Math.min(awake, on + bootOn(view)) }
+      const resumed = readings.find(({ t, value }) => value !== undefined && t > down)?.t ?? Infinity
+      return { from: after, to: Math.min(resumed, on + bootOn(view)) }
     })
   return faultsOf(view)
     .filter(fault => fault.node === node && by(fault))
     .map(({ effect, began, phases }) => {
       const healed = phases.healed ?? Infinity
       if (effect === 'restarted') return powerCycle(readings, healed, bootOn(view))
-      const awake = readings.find(
+      const resumed = readings.find(
         ({ t, value }) => value !== undefined && t > (phases.proven ?? began) + recordGapMs,
       )?.t
       return {
         from: began,
-        to: awake === undefined ? healed : Math.min(awake, healed + (effect === 'frozen' ? thawMs : bootOn(view))),
+        to: resumed === undefined ? healed : Math.min(resumed, healed + (effect === 'frozen' ? thawMs : bootOn(view))),
       }
     })
     .concat(fenced)
@@ -158,29 +158,29 @@ function bootOn(view: ScenarioView): number {
 /** From the last sample before a heal to the first good one after it; empty if the fault was not healed. */
 function powerCycle(readings: ProbeReading<unknown>[], healed: number, boot: number): TimeWindow {
   const last = readings.findLast(({ end }) => end <= healed)?.end ?? -Infinity
-  const awake = readings.find(({ t, value }) => value !== undefined && t > healed)?.t ?? Infinity
-  return { from: Math.max(last, healed - powerCycleMs), to: Math.min(awake, healed + boot) }
+  const resumed = readings.find(({ t, value }) => value !== undefined && t > healed)?.t ?? Infinity
+  return { from: Math.max(last, healed - powerCycleMs), to: Math.min(resumed, healed + boot) }
 }
 
 /** Merges windows that touch or overlap. */
-export function mergeWindows(stretches: TimeWindow[]): TimeWindow[] {
-  const whole: TimeWindow[] = []
-  for (const { from, to } of stretches.toSorted((a, b) => a.from - b.from)) {
-    const last = whole.at(-1)
+export function mergeWindows(periods: TimeWindow[]): TimeWindow[] {
+  const merged: TimeWindow[] = []
+  for (const { from, to } of periods.toSorted((a, b) => a.from - b.from)) {
+    const last = merged.at(-1)
     if (last && from <= last.to) last.to = Math.max(last.to, to)
-    else whole.push({ from, to })
+    else merged.push({ from, to })
   }
-  return whole
+  return merged
 }
 
-/** The parts of `watch` that lie outside the `tolerated` windows. */
-export function without(watch: TimeWindow, tolerated: TimeWindow[]): TimeWindow[] {
+/** The parts of `observation` that lie outside the `tolerated` windows. */
+export function without(observation: TimeWindow, tolerated: TimeWindow[]): TimeWindow[] {
   const parts: TimeWindow[] = []
-  let from = watch.from
-  for (const stretch of tolerated.toSorted((a, b) => a.from - b.from)) {
-    if (stretch.from > from) parts.push({ from, to: Math.min(stretch.from, watch.to) })
-    from = Math.max(from, stretch.to)
+  let from = observation.from
+  for (const period of tolerated.toSorted((a, b) => a.from - b.from)) {
+    if (period.from > from) parts.push({ from, to: Math.min(period.from, observation.to) })
+    from = Math.max(from, period.to)
   }
-  if (from < watch.to) parts.push({ from, to: watch.to })
+  if (from < observation.to) parts.push({ from, to: observation.to })
   return parts.filter(part => part.to > part.from)
 }

@@ -1,4 +1,4 @@
-// Splits an endpoint's samples into surfaces: one for each protocol and each location that probes it.
+// Splits an endpoint's samples by probe: there is one for each protocol and each location.
 import { sayObserver } from '../../presentation.ts'
 import type { ScenarioView } from '../../check.ts'
 import { closedAtOnce, type NotedEndpoint } from '../../endpoints/endpoint.ts'
@@ -7,7 +7,7 @@ import { readingsOf, sourcesOf, type ProbeReading } from './evidence.ts'
 import { faultsOf } from './faults.ts'
 import type { Finding } from './findings.ts'
 
-/** An endpoint as checks know it. Its samples are those of the probes that `probesAt` names. */
+/** An endpoint as checks know it. Its samples are those of the probes that `probeNamesAt` names. */
 export interface EndpointFacts extends Pick<NotedEndpoint, 'request' | 'kept' | 'harnessOnly' | 'onAnyNode'> {
   /** the prefix of its probes: `vip` */
   name: string
@@ -30,7 +30,7 @@ export function isShared({ node, onAnyNode }: Pick<NotedEndpoint, 'node' | 'onAn
 }
 
 /** One protocol at one endpoint, probed from one location. */
-export interface Surface {
+export interface EndpointProbe {
   /** as run.json has it: `vip-tcp from harness` */
   id: string
   /** for sentences: `the TCP probe of vip` */
@@ -61,17 +61,17 @@ export const pings = {
 export const pingProbes = ['ping-cached', 'ping-fresh'] as const
 
 /** The probes that an endpoint must have samples of: `vip-tcp`, `vip-https`. The first has the highest rate. */
-export function probesAt(endpoint: EndpointFacts): string[] {
-  return waysAt(endpoint).map(({ probe }) => probe)
+export function probeNamesAt(endpoint: EndpointFacts): string[] {
+  return protocolsAt(endpoint).map(({ probe }) => probe)
 }
 
-export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface[] {
+export function endpointProbesOf(view: ScenarioView, endpoint: EndpointFacts): EndpointProbe[] {
   const { name, node } = endpoint
   const of = node === undefined ? '' : ` of ${node}`
   const source = node === undefined ? {} : { node }
   const gapMs = { ...usualGapMs, ...endpoint.gapMs }
-  const seen = waysAt(endpoint).flatMap(({ probe, kind }) =>
-    placesOf(view, { probe, kind }, endpoint).map((from): Surface => {
+  const sampled = protocolsAt(endpoint).flatMap(({ probe, kind }) =>
+    locationsOf(view, { probe, kind }, endpoint).map((from): EndpointProbe => {
       const { readings, odd } = readingsOf<Served>(
         view,
         { probe, from, ...source },
@@ -91,7 +91,7 @@ export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface
       }
     }),
   )
-  const asked = seen.map(surface => (surface.kind === 'kept' ? asPooledClient(surface, seen) : surface))
+  const requests = sampled.map(probe => (probe.kind === 'kept' ? asPooledClient(probe, sampled) : probe))
   // If no ping was answered before the first fault, the network blocks pings, so later failures mean nothing.
   const pinged = (endpoint.pinged ? pingProbes : [])
     .map(kind => ({
@@ -104,27 +104,27 @@ export function surfacesAt(view: ScenarioView, endpoint: EndpointFacts): Surface
       ...readingsOf(view, { probe: `${name}-${kind}` }, readPinged),
     }))
     .filter(({ readings }) => readings.some(({ t, value }) => value?.ok && t < firstFault(view)))
-  return [...asked, ...pinged]
+  return [...requests, ...pinged]
 }
 
 export function firstFault(view: ScenarioView): number {
   return faultsOf(view)[0]?.began ?? Infinity
 }
 
-type Way = Pick<Surface, 'probe' | 'kind'>
+type Protocol = Pick<EndpointProbe, 'probe' | 'kind'>
 
-function waysAt({ name, http, request, kept }: EndpointFacts): Way[] {
-  const ways: (Way | false | undefined)[] = [
+function protocolsAt({ name, http, request, kept }: EndpointFacts): Protocol[] {
+  const protocols: (Protocol | false | undefined)[] = [
     (request === undefined || request === 'reply') && { probe: `${name}-tcp`, kind: 'tcp' },
     http && { probe: `${name}-${http}`, kind: 'http' },
     request && { probe: `${name}-${request}`, kind: 'request' },
     kept && { probe: `${name}-kept`, kind: 'kept' },
   ]
-  return ways.flatMap(way => way || [])
+  return protocols.flatMap(protocol => protocol || [])
 }
 
 /** The locations that probed the endpoint or should have, so that a client without samples counts as missing. */
-function placesOf(view: ScenarioView, { probe, kind }: Way, { node, harnessOnly }: EndpointFacts): string[] {
+function locationsOf(view: ScenarioView, { probe, kind }: Protocol, { node, harnessOnly }: EndpointFacts): string[] {
   const clientAsks = node === undefined && (kind === 'tcp' || (kind === 'http' && !harnessOnly))
   const client = view.run?.target?.client === true && clientAsks ? ['client'] : []
   return [...new Set([...sourcesOf(view, probe, 'from'), ...client])]
@@ -150,7 +150,7 @@ function explained(reading: ProbeReading<Served>): ProbeReading<Served> {
 }
 
 /** A kept connection is used only after a new one was served. While new ones fail, a pooled client is unserved too. */
-function asPooledClient(kept: Surface, all: Surface[]): Surface {
+function asPooledClient(kept: EndpointProbe, all: EndpointProbe[]): EndpointProbe {
   if (kept.readings.length === 0) return kept
   const unserved = all
     .filter(({ kind }) => kind === 'http' || kind === 'request')

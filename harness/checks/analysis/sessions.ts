@@ -3,9 +3,9 @@ import type { ScenarioView } from '../../check.ts'
 import type { HeldOperation } from '../../workload/held.ts'
 import { finding, type Finding } from './findings.ts'
 import { operationsOf, type Operation } from './ledger.ts'
-import { atTime } from './say.ts'
+import { atTime } from './format.ts'
 
-export interface Revisited {
+export interface RevisitedSession {
   node: string | undefined
   taken: Operation
   revisited: Operation
@@ -16,13 +16,13 @@ export function operationsOn(view: ScenarioView, name: string, f: HeldOperation)
 }
 
 /** `missing` has those that were not checked both times. `called` names one in a reason: `the login`. */
-export function revisitedOf(
+export function revisitedSessionsOf(
   view: ScenarioView,
   name: string,
   called: (node: string | undefined) => string,
-): { pairs: Revisited[]; missing: Finding[] } {
+): { pairs: RevisitedSession[]; missing: Finding[] } {
   const takes = operationsOn(view, name, 'take')
-  const pairs: Revisited[] = []
+  const pairs: RevisitedSession[] = []
   const missing = takes.length === 0 ? [finding(`${called(undefined)} was not checked before the first fault`)] : []
   for (const taken of takes) {
     const { node } = taken

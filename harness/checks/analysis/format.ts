@@ -1,4 +1,4 @@
-// Formats times, limits and lists, so that all checks word them alike.
+// Formats times, limits and lists, so that all checks print them alike.
 import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { nobodyStates, setByPreset, setByScenario, setByTarget } from '../../scenario/scenario.ts'
@@ -42,12 +42,14 @@ export function missingLimit(name: string): string {
 }
 
 /** `a`, `a and b`, `a, b and c` */
-export function listed(names: readonly string[], word = 'and'): string {
-  return names.length < 3 ? names.join(` ${word} `) : `${names.slice(0, -1).join(', ')} ${word} ${names.at(-1)}`
+export function listed(names: readonly string[], conjunction = 'and'): string {
+  return names.length < 3
+    ? names.join(` ${conjunction} `)
+    : `${names.slice(0, -1).join(', ')} ${conjunction} ${names.at(-1)}`
 }
 
 /** `an account`, `a setting` */
-export function one(thing: string): string {
+export function withArticle(thing: string): string {
   return `${/^[aeiou]/.test(thing) ? 'an' : 'a'} ${thing}`
 }
 
@@ -57,7 +59,7 @@ export function margin(value: number, limit: number): string {
 }
 
 /** A measured time against the limit `name`: `limit 15 s (outage), 40 % of it used`, or that no limit is set. */
-export function sayAgainstLimit(view: ScenarioView, name: string, ms: number): string {
+export function describeAgainstLimit(view: ScenarioView, name: string, ms: number): string {
   const limit = isStated(view, name) ? limitOf(view, name) : undefined
   return limit ? `limit ${limit.said}, ${margin(ms, limit.limit)}` : `no limit is set (${limitName(name)})`
 }

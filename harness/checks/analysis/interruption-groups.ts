@@ -1,4 +1,4 @@
-// Groups a stream's failures into disturbances, each of which lasts until the share of failures is normal again.
+// Groups a stream's interruptions. Each group lasts until the share of failures is normal again.
 import type { ScenarioView } from '../../check.ts'
 import { sayShare, type Share } from '../../presentation.ts'
 import { isBadLuck, isOnFaultedNode } from '../tolerances/faulted-node.ts'
@@ -7,24 +7,24 @@ import { settlesMs } from '../tolerances/outages.ts'
 import { ended, faultsOf, healBegan, isKillOrHang } from './faults.ts'
 import { againstBaseline, fewestFailures, normalAfter } from './shares.ts'
 import { tooLate, violation, type Finding } from './findings.ts'
-import { fromTo, type AppliedLimit } from './say.ts'
+import { fromTo, type AppliedLimit } from './format.ts'
 import { during } from './sorted.ts'
 import {
   hasFailed,
-  isGap,
+  outlastsPacketLoss,
   isRefused,
   isTotal,
   probeStreams,
   type Attempt,
-  type FailureRun,
+  type Interruption,
   type Stream,
 } from './streams.ts'
-import type { TimeWindow } from './watch.ts'
+import type { TimeWindow } from './windows.ts'
 import { storedId } from '../../history/stored-ids.ts'
 
-export interface Disturbance extends TimeWindow {
+export interface InterruptionGroup extends TimeWindow {
   stream: Stream
-  runs: FailureRun[]
+  interruptions: Interruption[]
   /** when the last fault before it was requested; -Infinity if there is none */
   faultAt: number
   /** the lower end of its length */
@@ -37,22 +37,26 @@ export interface Disturbance extends TimeWindow {
 const leastChance = 1e-5
 
 /** In order of time. Failures on a faulted node and during link flaps are left out. */
-export function disturbancesOf(view: ScenarioView, stream: Stream): Disturbance[] {
+export function interruptionGroupsOf(view: ScenarioView, stream: Stream): InterruptionGroup[] {
   if (stream.node !== undefined || stream.kind === 'tcp' || stream.failures.length < 2) return grouped(view, stream, [])
   // A slow client meets a dead backend too seldom to show that its failures belong together. A faster probe does.
   const proven = probeStreams(view, stream.endpoints)
-    .filter(({ node, surface }) => node === undefined && (!stream.surface || surface?.door === stream.surface.door))
+    .filter(
+      ({ node, surface: probe }) => node === undefined && (!stream.surface || probe?.door === stream.surface.door),
+    )
     .flatMap(probe => grouped(view, probe, []).filter(one => one.isPartial && one.faultAt > -Infinity))
   return grouped(view, stream, proven)
 }
 
 /** Partial failure counts as an outage, unless the scenario degrades the cluster on purpose, as with packet loss. */
-export function partialOutagesOf(view: ScenarioView, stream: Stream): Disturbance[] {
+export function partialOutagesOf(view: ScenarioView, stream: Stream): InterruptionGroup[] {
   const mayDegrade = view.begin?.promises?.includes(storedId('check', 'no-sporadic-read-errors')) === false
   // A dead or hung service is not degraded: it answers nothing, and clients have to be sent elsewhere.
   const counted = faultsOf(view).filter(fault => !mayDegrade || isKillOrHang(fault))
   if (counted.length === 0) return []
-  return disturbancesOf(view, stream).filter(one => one.isPartial && counted.some(({ began }) => began === one.faultAt))
+  return interruptionGroupsOf(view, stream).filter(
+    one => one.isPartial && counted.some(({ began }) => began === one.faultAt),
+  )
 }
 
 /** The partial outages that missed the limit, and those that may have. */
@@ -62,8 +66,8 @@ export function partialOutagesBeyond(
   { limit, said }: AppliedLimit,
 ): { broken: Finding[]; missing: Finding[] } {
   const long = streams.flatMap(stream => partialOutagesOf(view, stream)).filter(({ from, to }) => to - from > limit)
-  const found = (one: Disturbance): Finding =>
-    violation(`the share of failures to be normal again within ${said}`, sayDisturbance(one), one.from, one.to)
+  const found = (one: InterruptionGroup): Finding =>
+    violation(`the share of failures to be normal again within ${said}`, describeGroup(one), one.from, one.to)
   return {
     broken: long
       .filter(({ provenMs }) => provenMs > limit)
@@ -77,10 +81,10 @@ export function isInFlaps(view: ScenarioView, { from, to }: TimeWindow): boolean
 }
 
 /** Whether a time without failures is long enough to show that their share is back at the baseline. */
-export function isNormalIn({ attempts, baseline }: Stream, calm: TimeWindow): boolean {
+export function isNormalIn({ attempts, baseline }: Stream, window: TimeWindow): boolean {
   const usual = shareOf(baseline)
   const needed = Math.min(normalAfter, usual.failed > 0 ? usual.attempts / usual.failed : Infinity)
-  return calm.to - calm.from > settlesMs && during(calm, attempts).length > needed
+  return window.to - window.from > settlesMs && during(window, attempts).length > needed
 }
 
 export function shareOf(attempts: Attempt[]): Share {
@@ -88,79 +92,84 @@ export function shareOf(attempts: Attempt[]): Share {
 }
 
 /** `writing records failed in 25 of 90 (28 %) attempts from 10 s to 40 s` */
-export function sayDisturbance({ stream, from, to }: Disturbance): string {
+export function describeGroup({ stream, from, to }: InterruptionGroup): string {
   const share = shareOf(during({ from, to }, stream.attempts))
   return `${stream.name} failed in ${sayShare(share)} attempts ${fromTo(from, to)}`
 }
 
 /** `proven` are the times in which the stream's endpoint is known to have failed a share of its requests. */
-function grouped(view: ScenarioView, stream: Stream, proven: TimeWindow[]): Disturbance[] {
-  const runs = stream.failures.filter(run => !isOnFaultedNode(view, stream, run) && !isInFlaps(view, run))
+function grouped(view: ScenarioView, stream: Stream, proven: TimeWindow[]): InterruptionGroup[] {
+  const interruptions = stream.failures.filter(one => !isOnFaultedNode(view, stream, one) && !isInFlaps(view, one))
   const backends = backendsOf(view, stream)
-  const haveOneCause = (last: FailureRun | undefined, run: FailureRun): boolean => {
-    if (!last || !(stream.kind === 'kept' || isBadLuck(stream, run))) return false
-    if (proven.some(window => isNear(last, window) && isNear(run, window))) return true
+  const haveOneCause = (last: Interruption | undefined, interruption: Interruption): boolean => {
+    if (!last || !(stream.kind === 'kept' || isBadLuck(stream, interruption))) return false
+    if (proven.some(window => isNear(last, window) && isNear(interruption, window))) return true
     if (backends === 1) return false
-    const successes = during({ from: last.to, to: run.from }, stream.attempts).length
-    const isHeld = faultsOf(view).some(fault => fault.began <= last.to && run.from < healBegan(fault))
-    return isHeld && (1 - 1 / backends) ** successes > leastChance
+    const successes = during({ from: last.to, to: interruption.from }, stream.attempts).length
+    const isDuringFault = faultsOf(view).some(fault => fault.began <= last.to && interruption.from < healBegan(fault))
+    return isDuringFault && (1 - 1 / backends) ** successes > leastChance
   }
-  const isSpread = (chain: FailureRun[]): boolean => {
+  const isSpread = (chain: Interruption[]): boolean => {
     const main = longestOf(chain)
-    const isLinked = chain.slice(1).every((run, index) => haveOneCause(chain[index], run))
-    return isPartial(stream, chain) || (isLinked && chain.some(run => !isNear(run, main)))
+    const isLinked = chain.slice(1).every((one, index) => haveOneCause(chain[index], one))
+    return isPartial(stream, chain) || (isLinked && chain.some(one => !isNear(one, main)))
   }
-  const beginsAnew = (chain: FailureRun[], run: FailureRun): boolean =>
-    !haveOneCause(chain.at(-1), run) &&
-    (isNormalIn(stream, { from: spanOf(chain).to, to: run.from }) ||
-      isRelapse(chain, run) ||
-      isCausedByHeal(view, stream, chain, run))
-  return [...Map.groupBy(runs, run => faultBefore(view, run))].flatMap(([faultAt, own]) =>
-    split(own, beginsAnew)
+  const startsGroup = (chain: Interruption[], interruption: Interruption): boolean =>
+    !haveOneCause(chain.at(-1), interruption) &&
+    (isNormalIn(stream, { from: spanOf(chain).to, to: interruption.from }) ||
+      isRelapse(chain, interruption) ||
+      isCausedByHeal(view, stream, chain, interruption))
+  return [...Map.groupBy(interruptions, one => faultBefore(view, one))].flatMap(([faultAt, own]) =>
+    split(own, startsGroup)
       .flatMap(chain => (isSpread(chain) ? [chain] : aroundLongest(chain)))
       .map(chain => {
         const span = spanOf(chain)
-        const last = chain.at(-1) as FailureRun
+        const last = chain.at(-1) as Interruption
         const provenMs = last.from + last.provenMs - span.from
-        return { ...span, stream, runs: chain, faultAt, provenMs, isPartial: isSpread(chain) }
+        return { ...span, stream, interruptions: chain, faultAt, provenMs, isPartial: isSpread(chain) }
       }),
   )
 }
 
 /** The first attempt may have been in flight when the fault began, or have failed by chance just before it. */
-function faultBefore(view: ScenarioView, { from, attempts: [first, second] }: FailureRun): number {
+function faultBefore(view: ScenarioView, { from, attempts: [first, second] }: Interruption): number {
   const failedBy = Math.max(first?.end ?? from, second?.t ?? from)
   return faultsOf(view).findLast(({ began }) => began <= failedBy)?.began ?? -Infinity
 }
 
-function split(runs: FailureRun[], beginsAnew: (chain: FailureRun[], run: FailureRun) => boolean): FailureRun[][] {
-  const chains: FailureRun[][] = []
-  for (const run of runs) {
+function split(
+  interruptions: Interruption[],
+  startsGroup: (chain: Interruption[], interruption: Interruption) => boolean,
+): Interruption[][] {
+  const chains: Interruption[][] = []
+  for (const interruption of interruptions) {
     const chain = chains.at(-1)
-    if (chain && !beginsAnew(chain, run)) chain.push(run)
-    else chains.push([run])
+    if (chain && !startsGroup(chain, interruption)) chain.push(interruption)
+    else chains.push([interruption])
   }
   return chains
 }
 
 /** Everything fails again after the service had come back. */
-function isRelapse(chain: FailureRun[], run: FailureRun): boolean {
-  return isTotal(run) && run.from > ((chain.find(isTotal) ?? chain.at(-1))?.to ?? Infinity) + settlesMs
+function isRelapse(chain: Interruption[], interruption: Interruption): boolean {
+  return (
+    isTotal(interruption) && interruption.from > ((chain.find(isTotal) ?? chain.at(-1))?.to ?? Infinity) + settlesMs
+  )
 }
 
 /** A slow client makes too few attempts during a short fault to separate its outage from that of the heal by count. */
-function isCausedByHeal(view: ScenarioView, stream: Stream, chain: FailureRun[], { from }: FailureRun): boolean {
-  const calmSince = spanOf(chain).to + settlesMs
+function isCausedByHeal(view: ScenarioView, stream: Stream, chain: Interruption[], { from }: Interruption): boolean {
+  const settledAt = spanOf(chain).to + settlesMs
   const heals = faultsOf(view).map(ended)
-  return heals.some(t => calmSince < t && t <= from && from <= t + settlesMs) && !isPartial(stream, chain)
+  return heals.some(t => settledAt < t && t <= from && from <= t + settlesMs) && !isPartial(stream, chain)
 }
 
-/** Failures away from the longest run are too many to be lost packets, and more than before the first fault. */
-function isPartial(stream: Stream, chain: FailureRun[]): boolean {
+/** Failures away from the longest interruption are too many for lost packets, and more than in the baseline. */
+function isPartial(stream: Stream, chain: Interruption[]): boolean {
   const main = longestOf(chain)
-  const far = chain.filter(run => !isNear(run, main))
+  const far = chain.filter(one => !isNear(one, main))
   // A slow client meets a dead backend only a few times before the balancer drops it.
-  const isSparse = !stream.surface && !chain.some(isTotal) && far.some(run => isRefused(run) || isGap(run))
+  const isSparse = !stream.surface && !chain.some(isTotal) && far.some(one => isRefused(one) || outlastsPacketLoss(one))
   if (far.length === 0 || (chain.length <= fewestFailures && !isSparse)) return false
   const rest = during(spanOf(chain), stream.attempts).filter(({ t }) => t < main.from || t >= main.to)
   // Failures that are usual come close together now and then.
@@ -168,19 +177,19 @@ function isPartial(stream: Stream, chain: FailureRun[]): boolean {
   return againstBaseline(shareOf(rest), shareOf(stream.baseline)) === 'worse'
 }
 
-function aroundLongest(chain: FailureRun[]): FailureRun[][] {
+function aroundLongest(chain: Interruption[]): Interruption[][] {
   const main = longestOf(chain)
-  return split(chain, ([first = main], run) => !isNear(first, main) || !isNear(run, main))
+  return split(chain, ([first = main], one) => !isNear(first, main) || !isNear(one, main))
 }
 
-function isNear(run: TimeWindow, main: TimeWindow): boolean {
-  return run.to >= main.from - settlesMs && run.from <= main.to + settlesMs
+function isNear(interruption: TimeWindow, main: TimeWindow): boolean {
+  return interruption.to >= main.from - settlesMs && interruption.from <= main.to + settlesMs
 }
 
-function longestOf(runs: FailureRun[]): FailureRun {
-  return runs.reduce((longest, run) => (run.provenMs > longest.provenMs ? run : longest))
+function longestOf(interruptions: Interruption[]): Interruption {
+  return interruptions.reduce((longest, one) => (one.provenMs > longest.provenMs ? one : longest))
 }
 
-function spanOf(runs: FailureRun[]): TimeWindow {
-  return { from: runs[0]?.from ?? NaN, to: runs.at(-1)?.to ?? NaN }
+function spanOf(interruptions: Interruption[]): TimeWindow {
+  return { from: interruptions[0]?.from ?? NaN, to: interruptions.at(-1)?.to ?? NaN }
 }

@@ -2,7 +2,7 @@
 // target's own limit.
 import { expect, test } from 'vitest'
 import { scenariosOf } from '../../../../harness/check.ts'
-import { notRunning } from '../../../../harness/checks/analysis/watch.ts'
+import { notRunning } from '../../../../harness/checks/analysis/windows.ts'
 import { secondary, standbyLost, tell } from '../story.ts'
 
 /**
