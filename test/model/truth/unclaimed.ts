@@ -2,19 +2,34 @@
 import { displayId } from '../../../harness/history/stored-ids.ts'
 import type { Case } from '../case.ts'
 import { defects, type Defect } from '../cluster/defects.ts'
+import type { Opportunity } from '../cluster/planted-defect.ts'
 import type { Simulated } from '../simulate.ts'
+import { confirmationMs } from './promises.ts'
+
+/** The tolerance `standby-reconnects`. */
+const reconnectMs = 15_000
 
 /** Undefined if Haywire claims to find the defect. docs/internals/benchmarks.md lists each reason. */
 export function whyUnclaimed({ kind, phase }: Defect, given: Case, { scope, cluster }: Simulated): string | undefined {
   if (phase === 'recovered') return undefined
   const isExempt = scope.exemptions?.some(({ check }) => displayId('check', check) === 'no-sporadic-read-errors')
-  if (isExempt && (kind === 'second-outage' || kind === 'bystander-stops-serving'))
+  const isReplaced =
+    phase === 'degraded' && given.topology !== 'active-active' && cluster.opportunities.some(followsLostService)
+  if (isExempt && !isReplaced && (kind === 'second-outage' || kind === 'bystander-stops-serving'))
     return 'the run states that requests may fail until the recovery'
   // Each of the remaining reasons is about a fault that need not take a node out of the cluster.
   if (cluster.opportunities.some(({ episode }) => episode.firstHarm !== 'impaired')) return undefined
-  if (defects[kind].symptom === 'no-upstream' && cluster.opportunities.every(({ isLeaderHarmed }) => isLeaderHarmed))
-    return 'replication is judged only after a failover or recovery'
+  const mayReconnect = ({ isLeaderHarmed, shownMs = 0, episode }: Opportunity): boolean =>
+    isLeaderHarmed &&
+    (shownMs < reconnectMs + confirmationMs('bystander-stops-replicating', given) ||
+      given.scenarios[episode.scenario] === 'any/custom-faults')
+  if (defects[kind].symptom === 'no-upstream' && cluster.opportunities.every(mayReconnect))
+    return 'the fault on the primary may interrupt replication'
   if (kind === 'promotes-itself-in-partition' && given.topology === 'active-active')
     return 'Haywire cannot tell whether a bond carries the votes'
   return undefined
+}
+
+function followsLostService({ episode: { firstHarm, harmed, formerLeader } }: Opportunity): boolean {
+  return (firstHarm === 'killed' || firstHarm === 'hung') && harmed.has(formerLeader)
 }
