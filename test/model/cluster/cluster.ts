@@ -190,7 +190,14 @@ export class ModelCluster {
     if (this.#episode && this.harms().length > 0) return this.#episode
     const scenario = this.#scenario
     const turn = this.episodes.filter(episode => episode.scenario === scenario).length
-    this.#episode = { scenario, turn, firstHarm, harmed: new Set(), formerLeader: this.#membership.leader }
+    this.#episode = {
+      scenario,
+      turn,
+      from: this.#now(),
+      firstHarm,
+      harmed: new Set(),
+      formerLeader: this.#membership.leader,
+    }
     this.episodes.push(this.#episode)
     if (this.#case.noise.flickers && turn === 0) this.#flickersAt = this.#now() + this.#random() * flickerEveryMs
     return this.#episode

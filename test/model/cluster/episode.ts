@@ -11,6 +11,7 @@ export interface Episode {
   scenario: number
   /** the index of the episode in that scenario */
   turn: number
+  from: number
   firstHarm: Harm
   harmed: Set<ModelNode>
   formerLeader: ModelNode

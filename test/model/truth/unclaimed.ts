@@ -12,6 +12,12 @@ const reconnectMs = 15_000
 /** Undefined if Haywire claims to find the defect. docs/internals/benchmarks.md lists each reason. */
 export function whyUnclaimed({ kind, phase }: Defect, given: Case, { scope, cluster }: Simulated): string | undefined {
   if (phase === 'recovered') return undefined
+  // For clients that pick nodes, it takes ten failures in a row to make an outage (docs/clusters/endpoints.md).
+  const leastOutageMs = given.endpoints === 'per-node' ? 5500 : 1500
+  const isFirst =
+    phase === 'degraded' && cluster.opportunities.every(({ from, episode }) => from - episode.from < leastOutageMs)
+  if (kind === 'second-outage' && given.topology === 'active-active' && isFirst)
+    return 'it is the only outage of the fault, and a cluster in which no role moves may notice a fault late'
   const isExempt = scope.exemptions?.some(({ check }) => displayId('check', check) === 'no-sporadic-read-errors')
   const isReplaced =
     phase === 'degraded' && given.topology !== 'active-active' && cluster.opportunities.some(followsLostService)
