@@ -17,8 +17,8 @@ export function withRequiredChecks(scenario: Scenario, cause: Cause): Scenario {
   const promises = [...scenario.promises]
   const exemptions = (scenario.exemptions ?? []).filter(({ check }) => !promises.includes(check))
   for (const check of omittedBy(scenario)) {
-    const why = obstacleTo(check, scenario)
-    if (why) exemptions.push({ check: check.name, during: 'scenario', why })
+    const why = whyNotJudged(check, scenario)
+    if (why) exemptions.push(exemptionFromAllPhases(check, why))
     else if (check.required === 'always') promises.push(check.name)
     else exemptions.push({ check: check.name, during: 'fault', why: whyOnlyAfterRecovery(cause) })
   }
@@ -36,12 +36,10 @@ export function withRequiredChecks(scenario: Scenario, cause: Cause): Scenario {
 /** A scenario that lists all its checks, as in earlier releases, gets no others. Reports name those that it omits. */
 export function withOmissionsNamed(scenario: Scenario): Scenario {
   const omitted = omittedBy(scenario)
-  const critical = omitted.flatMap(check => (isCritical(check) && !obstacleTo(check, scenario) ? check.name : []))
+  const critical = omitted.flatMap(check => (isCritical(check) && !whyNotJudged(check, scenario) ? check.name : []))
   const exemptions = omitted
     .filter(({ name }) => !critical.includes(name))
-    .map((check): Exemption => {
-      return { check: check.name, during: 'scenario', why: obstacleTo(check, scenario) ?? reasons.unstated }
-    })
+    .map(check => exemptionFromAllPhases(check, whyNotJudged(check, scenario) ?? reasons.unstated))
   return {
     ...scenario,
     promises: [...scenario.promises, ...critical],
@@ -61,7 +59,11 @@ function omittedBy(scenario: Scenario): Check[] {
   return requiredChecksOf(scenario).filter(({ name }) => !stated.includes(name))
 }
 
-function obstacleTo({ needs = [] }: Check, scenario: Scenario): string | undefined {
+function exemptionFromAllPhases({ name }: Check, why: string): Exemption {
+  return { check: name, during: 'scenario', why }
+}
+
+function whyNotJudged({ needs = [] }: Check, scenario: Scenario): string | undefined {
   if (needs.includes('workload') && !asksFor(scenario, 'workload')) return reasons.noWorkload
   return scenario.destroys && reasons.destroys
 }
@@ -87,10 +89,10 @@ const switchover = portableOf(
   'any/switchover',
 )
 
-/** They depend on the fault, and reports compare outages with them. */
+/** These get no default, because they depend on the fault and reports compare outages with them. */
 const outageLimits = ['outageMs', 'readGapMs']
 
-/** The limits that its required checks lack are those of a switchover. */
+/** If a required check needs a limit that the scenario lacks, it gets that of a switchover. */
 function withDefaultLimits(scenario: Scenario): Scenario {
   const judged = checksInAnyPhase(scenario)
   const read = requiredChecksOf(scenario).flatMap(({ name, bounds }) => (judged.includes(name) ? bounds : []))
