@@ -4,8 +4,10 @@ import { sayMs } from '../../time/duration.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { skewMs } from '../analysis/clocks.ts'
 import { dataNodesIn } from '../analysis/evidence.ts'
-import { ended, faultsOf } from '../analysis/faults.ts'
+import { ended, faultsOf, type FaultTimeline } from '../analysis/faults.ts'
 import { isDown } from '../analysis/losses.ts'
+import { healthOf } from '../analysis/phases.ts'
+import { takenIn } from '../analysis/samples.ts'
 
 const syncMs = 120_000
 const clockFaults = ['clock-offset', 'clock-jump']
@@ -26,7 +28,9 @@ export const syncAfterBoot: Tolerance = {
 
 export const movedByFault: Tolerance = {
   name: 'clock-moved-by-fault',
-  allows: "a wrong clock at a node's own endpoint or a shared one, while a fault moves a clock on that node",
+  allows:
+    "a wrong clock at a node's own endpoint while a fault moves that node's clock, " +
+    'and at a shared endpoint unless the node stays a standby',
   reason: 'Haywire has set that clock itself.',
 }
 
@@ -43,7 +47,8 @@ export function wrongClockAllowedBy(
   t: number,
 ): Tolerance | undefined {
   const servers = node === undefined ? dataNodesIn(view) : [node]
-  if (servers.some(server => hasClockFault(view, server, t))) return movedByFault
+  const moved = servers.flatMap(server => clockFaultsAt(view, server, t))
+  if (moved.some(fault => node !== undefined || !stayedStandby(view, fault))) return movedByFault
   if (node === undefined && !endsRight) return undefined
   return servers.length > 0 && servers.every(server => hasJustReturned(view, server, t)) ? syncAfterBoot : undefined
 }
@@ -55,10 +60,15 @@ export function longestPauseMs(view: ScenarioView, migration: string | undefined
     .reduce((sum, { began, phases: { proven = t } }) => sum + Math.min(proven, t) - began, 0)
 }
 
-function hasClockFault(view: ScenarioView, node: string, t: number): boolean {
+function clockFaultsAt(view: ScenarioView, node: string, t: number): FaultTimeline[] {
   return faultsOf(view)
     .filter(fault => fault.node === node && clockFaults.includes(fault.fault))
-    .some(({ began, phases }) => t >= began && t <= (phases['proven-healed'] ?? Infinity))
+    .filter(({ began, phases }) => t >= began && t <= (phases['proven-healed'] ?? Infinity))
+}
+
+function stayedStandby(view: ScenarioView, fault: FaultTimeline): boolean {
+  const roles = takenIn({ from: fault.began, to: ended(fault) }, healthOf(view).primaries.get(fault.node) ?? [])
+  return roles.length > 0 && roles.every(({ state }) => state === 'bad')
 }
 
 function hasJustReturned(view: ScenarioView, node: string, t: number): boolean {

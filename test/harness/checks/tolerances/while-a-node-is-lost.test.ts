@@ -5,6 +5,7 @@ import { judgeBy } from '../../../../harness/checks/judge.ts'
 import { listsAreCurrent } from '../../../../harness/checks/data/lists-are-current.ts'
 import { lostNodesReported } from '../../../../harness/checks/status/lost-nodes-reported.ts'
 import { readingsOf } from '../../../../harness/checks/analysis/evidence.ts'
+import { defineHealth } from '../../../../harness/checks/analysis/phases.ts'
 import { serviceClockCheck, serviceClockIsRight } from '../../../../harness/checks/recovery/service-clock-is-right.ts'
 import { survivorsAnswer } from '../../../../harness/checks/availability/survivors-answer.ts'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
@@ -128,6 +129,17 @@ describe('service-clock-is-right', () => {
   ])('a fault moves a clock, and the time is wrong at %s', (_, events, expected) => {
     for (const kind of ['clock-offset', 'clock-jump'])
       expect(judged(serviceClockIsRight, during(kind, events))).toEqual(expected)
+  })
+
+  test.each([
+    ['good', ['pass', 'clock-moved-by-fault']],
+    ['bad', ['fail']],
+  ])("only a primary's moved clock excuses a shared endpoint: its role is %s", (state, expected) => {
+    const primaries = new Map([[primary, [{ t: 20_000, end: 20_000, state }]]])
+    defineHealth('clocks', () => ({ nodes: new Map(), sources: [], service: [], primaries }))
+    const view = during('clock-jump', clock(1, 0), clock(20, 600_000), clock(55, 0))
+    const run = { target: { system: 'clocks', nodes: [{ name: primary }, { name: secondary }] } }
+    expect(judged(serviceClockIsRight, { ...view, run })).toEqual(expected)
   })
 
   test.each([
