@@ -110,7 +110,7 @@ function misleading({ options, body }: ProductDefinition): string[] {
         .map(id => `"${id}" is in both \`checks\` and \`${option}\`. Remove one.`),
     ]),
     ...exempt
-      .filter((id, index) => [...without, ...exempt.slice(0, index)].map(stored).includes(stored(id)))
+      .filter((id, index) => exempt.slice(0, index).map(stored).includes(stored(id)))
       .map(id => `"${id}" has two exemptions. Keep one.`),
     ...([...without, ...exempt, ...Object.keys(waived)].includes(everyFaultProvenAndHealed.name)
       ? [`${everyFaultProvenAndHealed.name} always applies, because an unproven fault tests nothing.`]

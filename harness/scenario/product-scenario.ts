@@ -29,7 +29,10 @@ export interface ProductOptions<Name extends string = string>
    * split brain or data loss can only be `waived`, unless the scenario `destroys` the cluster.
    */
   exemptions?: ExemptChecks[]
-  /** The earlier form of `exemptions`: these checks judge no phase, and reports say that no reason was given. */
+  /**
+   * The earlier form of `exemptions`: these checks judge no phase, and reports say that no reason was given. If both
+   * name a check, its exemption applies.
+   */
   without?: string[]
   /** Limits that differ from the standard ones, such as `outageMs`. A target file may override them. */
   limits?: Record<string, ScenarioLimit>

@@ -132,13 +132,10 @@ test.each([
     "system: 'ssm', checks: [{ name: 'mine', judge() {} }], without: ['mine']",
     '"mine" is in both `checks` and `without`. Remove one.',
   ],
-  ...[
-    "without: ['consistent-status'], exemptions: [",
-    "exemptions: [{ checks: ['consistent-status'], during: 'preparation', why: 'slow' }, ",
-  ].map(first => [
-    `system: 'ssm', ${first}{ checks: ['consistent-status'], during: 'fault', why: 'slow' }]`,
+  [
+    "system: 'ssm', exemptions: ['fault', 'preparation'].map(during => ({ checks: ['consistent-status'], during, why: 'slow' }))",
     '"consistent-status" has two exemptions. Keep one.',
-  ]),
+  ],
   ...["without: ['every-fault-proven-and-healed']", "waived: { 'every-fault-proven-and-healed': 'slow' }"].map(
     option => [
       `system: 'ssm', ${option}`,

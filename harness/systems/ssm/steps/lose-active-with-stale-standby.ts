@@ -13,6 +13,8 @@ const why = message('exemption.stale-server', 'no server may serve while only th
 export const staleStandbyOptions: Omit<ProductOptions, 'system' | 'title'> = {
   needs: ['workload', 'recorder', 'root-shell', 'firewall', 'power'],
   checks: ['nothing-stale-promoted'],
+  // Users' scenarios may extend this list.
+  without: ['outage-within-limit', 'no-recovery-outage', 'no-sporadic-read-errors'],
   exemptions: [
     { checks: ['outage-within-limit'], during: 'scenario', why },
     { checks: ['no-recovery-outage', 'no-sporadic-read-errors'], during: 'fault', why },
