@@ -55,3 +55,16 @@ test.for([
   const [outage] = judgeScenario(down('hurt', seconds, kill), checks)
   expect(outage).toMatchObject({ verdict, why: expect.stringContaining(advice) })
 })
+
+test.for([
+  [50, 'pass'],
+  [60, 'unknown'],
+] as const)('a kept-alive connection that hangs until %i s, with the heal at 60 s: %s', ([until, verdict]) => {
+  const more = Array.from({ length: 220 }, (_, index) => index * 500).map(t => ({
+    ...({ t, type: 'sample', probe: 'web-kept', from: 'harness' } as const),
+    ...(t >= 10_000 && t < until * 1000 ? { error: 'timeout', tookMs: 5000 } : { value: { ok: true, status: 200 } }),
+  }))
+  const view = viewOf({ more })
+  view.run!.target.doors = [{ name: 'web', http: 'http', kept: true }]
+  expect(judgeScenario(view, checks).map(one => one.verdict)).toEqual([verdict, 'pass'])
+})
