@@ -131,10 +131,15 @@ function lineOf({
     case 'heal':
       return `  ${does.padEnd(8)}on ${node}: ${title}`
     case 'hold':
-      return `  hold    ${timed('for', forMs)}${until ? ' after any failover (less if repeated), and until clients are served' : ''}`
+      return `  hold    ${timed('for', forMs)}${until ? holdEnds.failover : holdEnds.plain}`
     case 'watch':
       return `  do      ${title}${timed(', until it has been healthy for', forMs)}`
   }
+}
+
+const holdEnds = {
+  failover: ' after any failover (less if repeated), and until clients are served',
+  plain: " at least; a wait for the cluster can extend it, up to the fault's deadline",
 }
 
 function detailsOf(step: PreviewStep, once: (command: string) => string): string[] {

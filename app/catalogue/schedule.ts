@@ -4,6 +4,7 @@ import { stableMs } from '../../harness/checks/analysis/health.ts'
 import { isDown } from '../../harness/checks/analysis/losses.ts'
 import { recordedName, effectOf, type Fault } from '../../harness/fault.ts'
 import type { Effect } from '../../harness/history/history.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { usualNoticeMs } from '../../harness/systems/generic/limits.ts'
@@ -187,9 +188,11 @@ export async function expectedTimes(target: Target, all: Scenario[], options: Sc
 /** Whether the scenario has waited for the cluster since its last fault, and has left open how long that lasts. */
 function leavesHoldToRunner(earlier: PlannedEvent[]): boolean {
   const during = earlier.slice(earlier.findLastIndex(({ does }) => does === 'fault' || does === 'heal'))
+  const served = storedId('check', 'outage-within-limit')
+  const briefMs = during.some(event => event.does === 'expect' && event.check === served) ? 0 : usualNoticeMs
   return (
     during.some(({ does }) => does === 'expect') &&
-    !during.some(event => event.does === 'hold' && (event.until || milliseconds(event.length) < usualNoticeMs))
+    !during.some(event => event.does === 'hold' && (event.until || milliseconds(event.length) < briefMs))
   )
 }
 

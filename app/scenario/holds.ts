@@ -108,7 +108,8 @@ export class Holds {
     await this.#untilServed(signal)
     await this.#confirmFailover(signal)
     const lengthMs = fullHoldMs(target)
-    const needsWatch = intent === undefined && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
+    const isOpenEnded = intent === undefined || (intent === 'brief' && wasServed(view))
+    const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
     if (needsWatch) await this.#watch(lengthMs, () => false, signal)
     await this.#until(later => !areStandbysDue(later) && !awaitsService(later), signal)
   }

@@ -4,6 +4,7 @@ import { plainCase, plainTiming, type Case } from './case.ts'
 import { simulate } from './simulate.ts'
 
 const [powerLoss, killed] = ['any/primary-power-loss', 'any/primary-services-killed']
+const neverFailsOver = { kind: 'never-fails-over', phase: 'failing-over', afterMs: 0 } as const
 const limits = { recoveryWatch: 5000 }
 
 /** With the time for which each fault was kept after its failover, rounded to 10 s. */
@@ -37,11 +38,7 @@ test.for<[string, string[], Parameters<typeof run>[1], number[]]>([
 })
 
 test.for<[string, string, Partial<Case>]>([
-  [
-    'outage-within-limit',
-    killed,
-    { limits: { outage: 60_000 }, defect: { kind: 'never-fails-over', phase: 'failing-over', afterMs: 0 } },
-  ],
+  ['outage-within-limit', killed, { limits: { outage: 60_000 }, defect: neverFailsOver }],
   [
     'standbys-follow-the-primary',
     powerLoss,
@@ -51,4 +48,18 @@ test.for<[string, string, Partial<Case>]>([
   const { watched, results } = await run([scenario], changes)
   expect(watched).toEqual([60])
   expect(results[0]?.checks).toContainEqual(expect.objectContaining({ name: check, outcome: 'fail' }))
+})
+
+test.for<[string, Case['defect'], string]>([
+  ['plans/brief-isolation', undefined, 'pass'],
+  ['plans/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'inconclusive'],
+  ['plans/brief-stop', undefined, 'pass'],
+  ['plans/brief-stop', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
+  ['plans/brief-stop', neverFailsOver, 'inconclusive'],
+  ['plans/brief-power-loss', undefined, 'pass'],
+  ['plans/brief-power-loss', neverFailsOver, 'inconclusive'],
+  ['any/repeated-isolation', { kind: 'promotes-itself-in-partition', phase: 'degraded', afterMs: 20_000 }, 'fail'],
+])('the short hold of %s, with the defect %o: %s', async ([scenario, defect, verdict]) => {
+  const { results } = await run([scenario], { defect })
+  expect(results[0]?.verdict).toBe(verdict)
 })

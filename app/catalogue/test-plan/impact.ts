@@ -67,8 +67,9 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
     if (effect === 'stopped' && service === 'may-stop' && t.cluster.target.system !== 'described') return 'overlapping'
     if (faults.some(({ kind }) => kind === diskFullKind.name)) return 'disk-full'
     if (failureOf[effect] === 'partition' && (staysOnVictim || mayKeepQuorum)) return 'degraded'
-    // As with overlapping faults, a takeover may or may not happen.
-    return mayReturnFirst && isBrief && service !== 'stays' ? 'overlapping' : failureOf[effect]
+    // As with overlapping faults, a takeover may or may not happen. A graceful stop takes no time to notice.
+    const mayGoUnnoticed = mayReturnFirst && isBrief && effect !== 'stopped'
+    return mayGoUnnoticed && service !== 'stays' && service !== 'moves' ? 'overlapping' : failureOf[effect]
   }
   const isOutvoted =
     failureOf[effect] === 'partition' && (service === 'moves' || (service === 'stays' && !hit.isPartial))

@@ -8,7 +8,7 @@ import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 import { dataNodesIn, lacks, nodesOf } from './evidence.ts'
 import { ended, faultsOf, isKill, isUnsettled, type FaultTimeline } from './faults.ts'
 import { phaseAt, timelineOf } from './phases.ts'
-import { isStated } from './format.ts'
+import { hasShrunkQuorum } from './shrinking-quorum.ts'
 import { hasMajorityWithout } from './votes.ts'
 import type { TimeWindow } from './windows.ts'
 
@@ -37,6 +37,9 @@ export function couldHaveServed(view: ScenarioView, window: TimeWindow): boolean
     ),
   )
   if (dataNodesIn(view).every(node => impaired.includes(node))) return false
+  const inForce = impairments.filter(fault => fault.began < window.to && window.to <= ended(fault))
+  const haveLeft = impaired.every(node => inForce.some(fault => fault.node === node && fault.effect !== 'hurt'))
+  if (haveLeft && hasShrunkQuorum(view, inForce, inForce.at(-1)?.began ?? window.from, 'must')) return true
   const lastNodeServes = lacks(view, 'majority') && !lacks(view, 'quorum-rule')
   return hasMajorityWithout(view, impaired) || (voters !== 'witnesses' && (impaired.length < 2 || lastNodeServes))
 }
@@ -48,11 +51,9 @@ export function couldHaveServed(view: ScenarioView, window: TimeWindow): boolean
 export function wasBrief(view: ScenarioView, fault: FaultTimeline, t: number): boolean {
   const inForce = lastingFaultsOf(view).filter(one => one.began < t && t <= ended(one))
   const from = Math.max(...inForce.map(({ began, phases }) => phases.proven ?? began))
-  const statedMs = ['giveUpMs', 'toldMs'].map(name => (isStated(view, name) ? (view.bounds[name] ?? 0) : 0))
   // A timer may fire a little early, so a hold of exactly the detection time needs the rounding.
   const lastedMs = Math.round((t - from - pausedMs(view, { from, to: t })) / 1000) * 1000
-  if (lastedMs >= Math.max(briefFaultMs, ...statedMs)) return false
-  if (isUnsettled(view)) return true
+  if (lastedMs >= briefFaultMs || phaseAt(view, t - 1).name === 'failed-over') return false
   const needsRepair = isKill(fault) || fault.fault === 'stop-service' || ['off', 'stopped'].includes(fault.effect)
-  return !needsRepair && phaseAt(view, t - 1).name !== 'failed-over'
+  return !needsRepair || isUnsettled(view)
 }

@@ -88,7 +88,7 @@ export function withUnresolved(view: ScenarioView, outages: ClientOutage[], find
   const cutShort = view.end?.error === undefined ? unresolved.slice(0, 1) : []
   return {
     ...findings,
-    tolerated: [...(findings.tolerated ?? []), brief.length > 0 && briefFault],
+    tolerated: [...(findings.tolerated ?? []), brief.length > 0 && findings.broken.length === 0 && briefFault],
     broken: findings.broken.map(one => (overdue && one === missed ? neverRecovered(view, one, overdue) : one)),
     missing: [...findings.missing, ...cutShort.map(healedTooEarly)],
   }

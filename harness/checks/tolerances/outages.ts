@@ -53,8 +53,8 @@ export const briefFaultMs = 30_000
 export const briefFault: Tolerance = {
   name: 'brief-fault',
   allows:
-    `an outage until the heal of a fault that is shorter than ${sayMs(briefFaultMs)} or the stated time to notice ` +
-    'it; after a kill, a stop or a power loss only if the disruption is `overlapping`',
+    `an outage until the heal of a fault that is shorter than ${sayMs(briefFaultMs)} and caused no failover; ` +
+    'after a kill, a stop or a power loss only if the disruption is `overlapping`',
   reason: 'A cluster may wait out a short freeze or partition instead of failing over. The outage limit still applies.',
 }
 

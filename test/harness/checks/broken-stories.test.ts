@@ -461,7 +461,7 @@ const cases: Case[] = [
   {
     what: 'one page in eight fails for as long as a server is alone',
     history: () => answers(plannedHandover, 13_500, 25_000, 8, { value: { status: 503, server: secondary } }),
-    becomes: { 'no-read-refused-in-service': 'fail' },
+    becomes: { 'outage-shorter-than-bound': 'unknown', 'no-read-refused-in-service': 'fail' },
   },
   {
     what: 'the VIP is silent twice for one fault, and each time for less than the limit',

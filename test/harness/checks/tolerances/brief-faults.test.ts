@@ -32,6 +32,20 @@ function withoutFailover(view: ScenarioView) {
   return view
 }
 
+function shrinking(view: ScenarioView) {
+  view.run!.target.quorumShrinks = true
+  return view
+}
+
+const twoStopped = {
+  faults: [
+    { effect: 'stopped' as const, node: 'n3', from: 5, to: 40 },
+    { effect: 'stopped' as const, node: 'n2', from: 10, to: 30 },
+  ],
+  requests: [{ from: 10, to: 31 }],
+  writes: [{ from: 10, to: 31 }],
+}
+
 test.for<[string, ScenarioView, string[]]>([
   ['a freeze of 29 s', down('frozen', 29), ['pass', 'brief-fault']],
   ['a freeze of 30 s', down('frozen', 30), ['unknown']],
@@ -43,6 +57,7 @@ test.for<[string, ScenarioView, string[]]>([
   ['a killed service that keeps getting requests', down('hurt', 40, { ...kill, every: 3 }), ['unknown']],
   ['services that are killed on a majority', down('hurt', 40, { ...kill, nodes: ['n1', 'n2'] }), ['unknown']],
   ['services that hang on a majority', down('hurt', 40, { nodes: ['n1', 'n2'] }), ['pass']],
+  ['stops for which the quorum should shrink', shrinking(viewOf(twoStopped)), ['unknown']],
   ['a cluster without automatic failover', withoutFailover(down('hurt', 40, kill)), ['pass']],
 ])('%s', ([, view, expected]) => {
   expect(judgeScenario(view, checks).map(outcome)).toEqual([expected, expected])
