@@ -165,7 +165,7 @@ function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
         await recovery.beforeFault()
         const failure = failureSoFar(live.read(), decisive)
         if (failure) throw failure
-      }
+      } else if (!options?.atOnce) await recovery.confirm()
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)
       return holds.of(await losses.inject(fault, { ...options, for: deadline }))
     },

@@ -2,12 +2,14 @@
 // outage would have shown. A return that the run has watched before only has to be confirmed.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ScenarioView } from '../../harness/check.ts'
+import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf } from '../../harness/checks/analysis/faults.ts'
 import { stableMs } from '../../harness/checks/analysis/health.ts'
 import { healthOf, timelineOf } from '../../harness/checks/analysis/phases.ts'
 import { finalWatchStep } from '../../harness/checks/analysis/recovery.ts'
 import type { Sample } from '../../harness/checks/analysis/samples.ts'
 import { hasBaseline, isServedNormally } from '../../harness/checks/analysis/served.ts'
+import type { StepEvent } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { now } from '../../harness/time/clock.ts'
 import { either, type Deadline } from '../../harness/time/deadline.ts'
@@ -47,6 +49,14 @@ export class RecoveryWatch {
     return this.#watching
   }
 
+  /** Lets the probes see an asserted recovery while leases that are no faults stay open, as in a rolling upgrade. */
+  async confirm(): Promise<void> {
+    const view = this.#live.read()
+    const healed = timelineOf(view).episodes.at(-1)?.healed ?? Infinity
+    if (evidenceOf(view).steps.some(step => step.t >= healed && assertsRecovery(step)))
+      await this.#live.until(isConfirmed, { capMs: extensionMs, signal: this.#limit.signal })
+  }
+
   /** Call it when the cluster is healthy after the last heal. Resolves with false if there was no fault. */
   async atTheEnd(decided: AbortSignal): Promise<boolean> {
     if (!this.#plan || faultsOf(this.#live.read()).length === 0) return false
@@ -67,8 +77,7 @@ export class RecoveryWatch {
     if (this.#plan?.betweenFaults && steps.some(({ stage }) => stage === 'settle')) {
       this.#watches += 1
       await this.#watch(`${finalWatchStep(this.#scenario)}-${this.#watches}`, this.#plan, { leastMs: 0, signal })
-    } else if (steps.some(({ check, outcome }) => check === 'cluster-converges' && outcome === 'pass'))
-      await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
+    } else if (steps.some(assertsRecovery)) await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
     // The scenario means this fault to come before the recovery.
     else if (lastFault >= 0) return
     await this.#live.until(hasBaseline, { capMs: extensionMs, signal })
@@ -110,6 +119,10 @@ export class RecoveryWatch {
       history.append({ ...common, ...extent, phase: 'end', observed: observed ?? 'ended early' })
     }
   }
+}
+
+function assertsRecovery({ check, outcome }: StepEvent): boolean {
+  return check === 'cluster-converges' && outcome === 'pass'
 }
 
 /** Since when the cluster has been healthy and every heal proven; Infinity if it is not. */

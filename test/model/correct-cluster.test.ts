@@ -36,6 +36,12 @@ test('a partition is inconclusive if the primary rightly keeps its role', async 
   })
 })
 
+test('the probes see each recovery of a rolling upgrade before the next node goes', async () => {
+  const timing = { ...plainTiming, rejoinMs: 8000 }
+  const given = plainCase('any/upgrade', { topology: 'active-active', endpoints: 'per-node', timing })
+  expect(await examine(given)).toEqual(passes)
+})
+
 test('a failover of five minutes passes if no limit is set', async () => {
   const timing = { ...plainTiming, failoverMs: 300_000 }
   expect(await examine(plainCase('any/primary-services-killed', { timing }))).toEqual(passes)
