@@ -1,7 +1,9 @@
 // Each defect of the model fails by a check that is about it, and stricter terms do not make it pass.
 import { expect, test } from 'vitest'
+import { judged } from '../mutations/recording.ts'
 import { plainCase } from './case.ts'
 import { defects } from './cluster/defects.ts'
+import { simulate } from './simulate.ts'
 import { knownCases } from './truth/known-cases.ts'
 import { examine } from './truth/properties.ts'
 import { examineFirst } from './truth/sample.ts'
@@ -27,3 +29,14 @@ test.each(['second-outage', 'second-primary'] as const)(
     expect(await examine(given, ['strict', 'tighter-limits'])).toMatchObject({ ...fails, runs: 3 })
   },
 )
+
+test('slow reads between two faults fail a check that is exempt during them', async () => {
+  const { events } = await simulate(plainCase('any/clock-jump'))
+  const healed = events.find(event => event.type === 'fault' && event.phase === 'healed')!.t
+  const slowed = events.map(event =>
+    event.type === 'sample' && event.probe === 'db-command' && event.t > healed + 3000 && event.t < healed + 18_000
+      ? { ...event, tookMs: 2000 }
+      : event,
+  )
+  expect(judged(slowed)).toEqual({ verdict: 'fail', notPassed: [expect.stringContaining('about as fast as before')] })
+})

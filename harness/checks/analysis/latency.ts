@@ -65,13 +65,15 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
     .flatMap(window => slowPeriods(answersIn(window), lateMs, normalAfter))
     .filter(answers => keepsSlowingDown(answers, lateMs))
     .map(answers => ({ answers, limitMs: lateMs, allowedShare: recurring.share }))
+  // The observation window of an exempt check begins after its last exemption, and so lacks the earlier recoveries.
+  const probed = [observation, ...recovered.filter(({ to }) => to <= observation.from)]
   const periods: Period[] = [
     ...recovered.map(({ from, to }) => ({
       answers: answersIn({ from: Math.min((from + to) / 2, to - slower.forMs), to }).filter(({ t }) => t >= from),
       limitMs: recoveredMs,
       allowedShare: 0.5,
     })),
-    ...(probe ? [observation] : [...recovered, ...servedWithoutFaultedNode(view, stream)])
+    ...(probe ? probed : [...recovered, ...servedWithoutFaultedNode(view, stream)])
       .flatMap(window => slowPeriods(answersIn(window), lateMs, 1))
       .map(answers => ({ answers, limitMs: lateMs, allowedShare: 0.5 })),
     ...partlySlow.filter(period => comparedIn(period) !== 'normal'),
