@@ -17,6 +17,8 @@ export interface Fault<P = unknown> {
   custom?: { name: string; description: string }
   /** Clients need not be served while it lasts. Their outage counts from its heal, and reports say so. */
   plannedOutage?: true
+  /** Its heal follows its hold at once, as with `for` in a test plan, unless the hold began too late for that. */
+  hasStatedLength?: true
   /** one line for the console and reports, such as `power off pg-1` */
   title: string
   /** It only changes data. It is undone after all faults, and is not in the history, where it would excuse outages. */

@@ -131,21 +131,19 @@ function lineOf({
     case 'heal':
       return `  ${does.padEnd(8)}on ${node}: ${title}`
     case 'hold':
-      return `  hold    ${timed('for', forMs)}${until ? holdEnds.failover : holdEnds.plain}`
+      return `  hold    ${timed('for', forMs)}${until ? untilFailover : ''}`
     case 'watch':
       return `  do      ${title}${timed(', until it has been healthy for', forMs)}`
   }
 }
 
-const holdEnds = {
-  failover: ' after any failover (less if repeated), and until clients are served',
-  plain: " at least; a wait for the cluster can extend it, up to the fault's deadline",
-}
+const untilFailover = ' after any failover (less if repeated), and until clients are served'
 
 function detailsOf(step: PreviewStep, once: (command: string) => string): string[] {
   const { does, expected, byPerson, commands = [], proof = [], undo, forMs, timeoutMs, deadlineMs } = step
   const times = [
     does === 'step' && timed('lasts', forMs),
+    does === 'hold' && "at least that long; a wait for the cluster can extend it, up to the fault's deadline",
     timed('each command may take', timeoutMs),
     deadlineMs !== undefined && `its deadline is ${inMinutes(deadlineMs)}`,
   ]

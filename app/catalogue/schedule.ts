@@ -1,7 +1,7 @@
 // Predicts, from dry runs, which holds and watches a run will have and how long it will take.
 import { isDeepStrictEqual } from 'node:util'
 import { stableMs } from '../../harness/checks/analysis/health.ts'
-import { isDown } from '../../harness/checks/analysis/losses.ts'
+import { isDownOrStopped } from '../../harness/checks/analysis/losses.ts'
 import { recordedName, effectOf, type Fault } from '../../harness/fault.ts'
 import type { Effect } from '../../harness/history/history.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
@@ -131,6 +131,7 @@ export class Schedule {
   }
 
   #beforeHealMs(faults: Fault[]): number {
+    if (faults.some(({ hasStatedLength }) => hasStatedLength)) return 0
     const lengthMs = fullHoldMs(this.#target)
     const isWatched = this.#failsOver(faults) && removesPrimary(this.#harmsOf(faults))
     return isWatched && !this.#isRepeat(faults, lengthMs) ? lengthMs : 0
@@ -146,7 +147,7 @@ export class Schedule {
   /** A partitioned primary keeps running, and may promote itself again, unless it is fenced. */
   #haltsPrimary(faults: Fault[], scenario: Scenario): boolean {
     const isHalted =
-      this.#harmsOf(faults).every(({ effect }) => isDown(effect) || effect === 'stopped') ||
+      this.#harmsOf(faults).every(({ effect }) => isDownOrStopped(effect)) ||
       checksOn(this.#target, scenario).includes('fenced-before-takeover')
     return isHalted && hasOneRole(this.#target) && this.#failsOver(faults)
   }

@@ -192,9 +192,10 @@ async function settle(healed: Healed): Promise<void> {
   await problems.attempt('settle', () => watchRecovery(healed))
   if (problems.hasEndedEarly) return
   // The clients are still running: stopping them at the last heal would cut a write stall short of its limit.
-  const waiting = { stallMs: limits[writeLimitName(live.read())], signal: session.interrupted }
   using _ = fetching.stopClock()
-  await problems.attempt('writing', () => clients.acknowledgedAgain(waiting))
+  await problems.attempt('writing', () =>
+    clients.acknowledgedAgain({ stallMs: limits[writeLimitName(live.read())], signal: session.interrupted }),
+  )
 }
 
 async function watchRecovery(healed: Healed): Promise<void> {

@@ -4,7 +4,7 @@ import { evidenceOf } from '../../harness/checks/analysis/evidence.ts'
 import { ended, faultsOf, isUnsettled } from '../../harness/checks/analysis/faults.ts'
 import { isStated } from '../../harness/checks/analysis/format.ts'
 import { settlesMs } from '../../harness/checks/tolerances/outages.ts'
-import type { Lease } from '../../harness/leases/lease.ts'
+import { NotProven, type Lease } from '../../harness/leases/lease.ts'
 import { message } from '../../harness/message.ts'
 import { defaultTimeoutMs } from '../../harness/scenario/scenario.ts'
 import type { Story } from '../../harness/scenario/steps/story.ts'
@@ -31,6 +31,7 @@ import {
   unresolvedOutages,
   wasServed,
 } from './reaction.ts'
+import type { Decisive } from './proven-failure.ts'
 import type { Session } from './session.ts'
 import { Foregone } from './stop-early.ts'
 
@@ -38,7 +39,7 @@ import { Foregone } from './stop-early.ts'
 const slowestNoticeMs = 330_000
 /** How long the samples may take to confirm what an assertion has seen: two rounds of the slowest status probes. */
 const confirmationMs = 20_000
-/** No wait comes closer than this to a fault's deadline, because the survivors are still to be read. */
+/** Waits leave this time before a deadline, or a quarter of a short one, because the survivors are still to be read. */
 const beforeDeadlineMs = 90_000
 
 type Condition = (view: ScenarioView) => boolean
@@ -47,17 +48,18 @@ interface Parts {
   session: Pick<Session, 'access' | 'heldFaults'>
   target: Target
   live: LiveView
+  decisive: Pick<Decisive, 'destroys' | 'expected'>
   story: Pick<Story, 'step' | 'signal'>
 }
 
-/** How a scenario has held a fault: until the failover, or for a time that is too short to be noticed. */
-type Intent = 'failover' | 'brief' | undefined
+/** How a scenario has held a fault: until the failover, too briefly to be noticed, or for a test plan's `for`. */
+type Intent = 'failover' | 'brief' | 'exact' | undefined
 
 export class Holds {
   readonly #parts: Parts
   readonly #held: HeldFaults
   // All parts of a partition share each of these waits.
-  #healing: Promise<void> | undefined
+  #healing: Promise<unknown> | undefined
   #serving: Promise<unknown> | undefined
 
   constructor(parts: Parts) {
@@ -67,26 +69,35 @@ export class Holds {
 
   /** The same lease, whose `hold()` and `heal()` follow the history. */
   of(lease: Lease): Lease {
+    const { session, live, story } = this.#parts
     let intent: Intent
+    let isInForce = true
+    const waitThen = async (heal: () => PromiseLike<void>): Promise<void> => {
+      if (!isInForce) return heal()
+      isInForce = false
+      // Nothing may prevent the heal.
+      const problem = await (this.#healing ??= this.#beforeHeal(intent, story.signal).catch((error: unknown) => error))
+      this.#healing = undefined
+      await heal()
+      if (problem instanceof NotProven) throw problem
+    }
     return overriding(lease, {
       hold: async (length, signal, { until } = {}) => {
-        const { kind, parameters } = lease.fault
-        intent = until ?? (milliseconds(length) < usualNoticeMs ? 'brief' : undefined)
-        if (intent !== 'brief')
-          await faultKinds[kind]?.untilNoticed?.(parameters, { access: this.#parts.session.access, signal })
-        await (until ? this.#throughFailover(lease, milliseconds(length), signal) : lease.hold(length, signal))
+        const { kind, parameters, hasStatedLength } = lease.fault
+        const lengthMs = milliseconds(length)
+        intent = until ?? (lengthMs < usualNoticeMs ? 'brief' : undefined)
+        if (intent !== 'brief') await faultKinds[kind]?.untilNoticed?.(parameters, { access: session.access, signal })
+        // If the wait for service has outlasted the stated length, the usual waits follow.
+        if (hasStatedLength && ageMs(live.read(), lease) < lengthMs) intent = 'exact'
+        await (intent === 'failover' ? this.#throughFailover(lease, lengthMs, signal) : lease.hold(length, signal))
       },
-      heal: async () => {
-        // Nothing may prevent the heal.
-        await (this.#healing ??= this.#beforeHeal(intent, this.#parts.story.signal).catch(() => undefined))
-        this.#healing = undefined
-        await lease.heal()
-      },
+      heal: () => waitThen(() => lease.heal()),
+      [Symbol.asyncDispose]: () => waitThen(() => lease[Symbol.asyncDispose]()),
     })
   }
 
   async #throughFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { target, live } = this.#parts
+    const { target, live, decisive } = this.#parts
     const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
     const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
     await this.#hold(lease, lengthMs, isEnough, signal)
@@ -96,7 +107,7 @@ export class Holds {
     // The next step would wait as long again.
     const view = live.read()
     const hopeless = unresolvedOutages(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
-    if (hopeless) throw Foregone.by(hopeless.check)
+    if (hopeless && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(hopeless.check)
     await this.#confirmFailover(signal)
     await this.#watch(lengthMs, isEnough, signal)
   }
@@ -146,7 +157,13 @@ export class Holds {
   /** Watches the degraded cluster, from its reaction on. A cluster that keeps changing gets the length twice. */
   async #watch(lengthMs: number, isEnough: Condition, signal: AbortSignal): Promise<void> {
     const isFull: Condition = view => sinceReactionMs(view) >= lengthMs
-    await this.#until(view => isEnough(view) || isFull(view), signal, 2 * lengthMs)
+    const hasTime = timeLeftMs(this.#parts.live.read()) >= 2 * lengthMs
+    const isComplete = await this.#until(view => isEnough(view) || isFull(view), signal, 2 * lengthMs)
+    if (!isComplete && !hasTime)
+      throw new NotProven(
+        `the fault's deadline came before the cluster had been watched for ${sayMs(lengthMs)} after its failover. ` +
+          'Set a longer deadline: inject(…, { for: … })',
+      )
     const view = this.#parts.live.read()
     if (hasFailedOver(view) && isFull(view)) this.#held.add(harmsInForce(view), lengthMs)
   }
@@ -172,6 +189,9 @@ export class Holds {
 
 /** Whether a heal may wait. If a scenario has not waited for the cluster, it has chosen the fault's length itself. */
 function leavesTimeToCluster(view: ScenarioView, intent: Intent, { system }: Target): boolean {
+  const lastOutcome = evidenceOf(view).steps.findLast(({ outcome }) => outcome)?.outcome ?? 'pass'
+  // After a failed step, the scenario is ending.
+  if (intent === 'exact' || lastOutcome !== 'pass') return false
   if (intent === 'failover' || wasServed(view)) return true
   const hasAsserted = assertedSinceFault(view).length > 0
   // A built-in product has many assertions that wait for its service.
@@ -185,10 +205,16 @@ function awaitsService(view: ScenarioView): boolean {
   return outages.length > 0 && !outages.some(({ isOverdue }) => isOverdue)
 }
 
+function ageMs(view: ScenarioView, lease: Lease): number {
+  return evidenceOf(view).last - (faultsOf(view).find(({ id }) => id === lease.id)?.phases.proven ?? Infinity)
+}
+
 /** How much longer the faults in force may be kept; 0 if there are none. */
 function timeLeftMs(view: ScenarioView): number {
   const { faults, last } = evidenceOf(view)
   const inForce = faultsOf(view).flatMap(fault => (ended(fault) === Infinity ? fault.id : []))
-  const deadlines = faults.flatMap(({ id, t, limitMs }) => (limitMs && inForce.includes(id) ? t + limitMs : []))
-  return inForce.length === 0 ? 0 : Math.min(...deadlines) - beforeDeadlineMs - last
+  const deadlines = faults.flatMap(({ id, t, limitMs }) =>
+    limitMs && inForce.includes(id) ? t + limitMs - Math.min(beforeDeadlineMs, limitMs / 4) : [],
+  )
+  return inForce.length === 0 ? 0 : Math.min(...deadlines) - last
 }

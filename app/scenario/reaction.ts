@@ -4,7 +4,7 @@ import { couldHaveServed, lastingFaultsOf } from '../../harness/checks/analysis/
 import { evidenceOf, lacks, memoized } from '../../harness/checks/analysis/evidence.ts'
 import { ended, isPartition, type FaultTimeline } from '../../harness/checks/analysis/faults.ts'
 import { operationsOf } from '../../harness/checks/analysis/ledger.ts'
-import { isDown } from '../../harness/checks/analysis/losses.ts'
+import { isDownOrStopped } from '../../harness/checks/analysis/losses.ts'
 import { minoritiesOf } from '../../harness/checks/analysis/minorities.ts'
 import { healthOf, phaseAt, timelineOf, type Episode } from '../../harness/checks/analysis/phases.ts'
 import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
@@ -117,7 +117,7 @@ export function isFailoverComplete(view: ScenarioView): boolean {
   const { episode } = phaseAt(view, Infinity)
   if (!episode || !hasFailedOver(view) || sinceReactionMs(view) < afterFailoverMs) return false
   const isHalted = ({ node, effect }: FaultTimeline): boolean =>
-    isDown(effect) || effect === 'stopped' || episode.fencings.some(one => one.node === node && one.on === Infinity)
+    isDownOrStopped(effect) || episode.fencings.some(one => one.node === node && one.on === Infinity)
   const reported = judgingChecks(view).find(({ name }) => name === storedId('check', 'lost-nodes-reported'))
   return (
     harmsInForce(view).every(isHalted) &&

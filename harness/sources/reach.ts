@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../check.ts'
 import { ended, faultsOf, type FaultTimeline } from '../checks/analysis/faults.ts'
 import { fencingsOf } from '../checks/analysis/fencings.ts'
-import { isDown, sparesAny } from '../checks/analysis/losses.ts'
+import { isDownOrStopped, sparesAny } from '../checks/analysis/losses.ts'
 import { nameOf } from '../cluster.ts'
 import type { Effect } from '../history/history.ts'
 import { addressOf, type Target, type TargetNode } from '../target/target.ts'
@@ -36,9 +36,7 @@ export function reachIn(view: ScenarioView, target: Target): Reach {
   const isIsolated = (node: TargetNode): boolean =>
     isCut(node, 'cut-off', drops => !sparesAny(drops?.networks, Object.keys(node.addresses)))
   const isAway = (node: TargetNode): boolean =>
-    isIsolated(node) ||
-    effectsOn(node.name).some(effect => isDown(effect) || effect === 'stopped') ||
-    fenced.includes(node.name)
+    isIsolated(node) || effectsOn(node.name).some(isDownOrStopped) || fenced.includes(node.name)
   const present = nodes.filter(node => !isAway(node))
   const withoutClients = present.filter(node =>
     isCut(node, 'cut-off', drops => drops?.networks?.some(name => node.addresses[name] === addressOf(node)) ?? false),

@@ -30,6 +30,7 @@ test.for<[string, string[], Parameters<typeof run>[1], number[]]>([
     { failoverMs: 45_000 },
     [30, 30],
   ],
+  ['only for the length that a plan states', ['plans/timed-power-loss'], { failoverMs: 30_000 }, [10]],
   ['after a failover of 5 minutes', [killed], { failoverMs: 300_000 }, [30]],
 ])('the degraded cluster is watched %s', async ([, scenarios, changes, expected]) => {
   const { watched, results } = await run(scenarios, changes)

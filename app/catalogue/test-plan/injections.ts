@@ -90,6 +90,7 @@ export class Injections {
     }))
     const faults = parts.flatMap(({ made }) => made)
     if (plansOutage(step)) for (const fault of faults) fault.plannedOutage = true
+    if (step.for) for (const fault of faults) fault.hasStatedLength = true
     const mayStop = kind.stopsService ?? this.#open.some(open => plansOutage(open.step))
     const impact = impactOf(mayStop ? { service: 'may-stop', ...step } : step, faults, {
       ...now,

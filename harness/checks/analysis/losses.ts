@@ -12,6 +12,11 @@ export function isDown(effect: Effect | undefined): boolean {
   return effect === 'off' || effect === 'frozen'
 }
 
+/** The node's service does not run. */
+export function isDownOrStopped(effect: Effect): boolean {
+  return isDown(effect) || effect === 'stopped'
+}
+
 /** Whether a partition leaves some of `all` networks or peers intact. Without a list, it cuts all of them. */
 export function sparesAny(cut: readonly string[] | undefined, all: readonly string[]): boolean {
   return cut !== undefined && all.some(name => !cut.includes(name))

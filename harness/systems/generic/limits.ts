@@ -1,5 +1,6 @@
 // The default limits of a generic cluster. No document says how long its failover may take, so a failover fails only if
 // it exceeds a limit in the target file or never ends. What must never happen has a limit of zero.
+import { briefFaultMs } from '../../checks/tolerances/outages.ts'
 import { atLeast } from '../../time/duration.ts'
 import {
   limitsFor,
@@ -38,7 +39,7 @@ export const writeGap: ScenarioLimit = stated({
 })
 
 /** The time to notice a lost node, unless `limits.demotion` states it. Scenarios keep a fault for longer. */
-export const usualNoticeMs = 30_000
+export const usualNoticeMs = briefFaultMs
 
 /** How much longer than its limit a wait lasts, in ms. The checks judge whether the limit was met. */
 const slackMs = 10_000

@@ -19,6 +19,7 @@ async function endOfHold(effect: Effect, script: Script, options?: { until: 'fai
   await run.fault('n1', effect, 5)
   const hold: Lease['hold'] = length => run.at(Math.max(run.seconds() + 0.5, 5 + milliseconds(length) / 1000))
   const holds = new Holds({
+    decisive: {},
     live,
     session,
     target: session.context.target,
