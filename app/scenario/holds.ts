@@ -106,8 +106,8 @@ export class Holds {
     await this.#untilServed(signal)
     // The next step would wait as long again.
     const view = live.read()
-    const hopeless = unresolvedOutages(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
-    if (hopeless && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(hopeless.check)
+    const overdue = unresolvedOutages(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
+    if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)
     await this.#watch(lengthMs, isEnough, signal)
   }

@@ -53,7 +53,8 @@ test.for<[string, string, Partial<Case>]>([
 
 test.for<[string, Case['defect'], string]>([
   ['plans/brief-isolation', undefined, 'pass'],
-  ['plans/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'inconclusive'],
+  ['plans/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
+  ['plans/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000, lengthMs: 6000 }, 'fail'],
   ['plans/brief-stop', undefined, 'pass'],
   ['plans/brief-stop', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
   ['plans/brief-stop', neverFailsOver, 'inconclusive'],
@@ -62,5 +63,15 @@ test.for<[string, Case['defect'], string]>([
   ['any/repeated-isolation', { kind: 'promotes-itself-in-partition', phase: 'degraded', afterMs: 20_000 }, 'fail'],
 ])('the short hold of %s, with the defect %o: %s', async ([scenario, defect, verdict]) => {
   const { results } = await run([scenario], { defect })
+  expect(results[0]?.verdict).toBe(verdict)
+})
+
+test.for([
+  ['short-hold', 'fail'],
+  ['no-heal', 'fail'],
+  ['short-deadline', 'inconclusive'],
+])("a user's scenario %s does not pass a late split brain", async ([name, verdict]) => {
+  const defect = { kind: 'promotes-itself-in-partition', phase: 'degraded', afterMs: 25_000 } as const
+  const { results } = await run([`${import.meta.dirname}/scenarios/${name}.ts`], { defect, failoverMs: 25_000 })
   expect(results[0]?.verdict).toBe(verdict)
 })

@@ -7,11 +7,11 @@ import { faultedNodesIn, isOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { faultedNode, linkFlaps, lost, lostPacket, oneInterruption, packetMs } from '../tolerances/outages.ts'
 import { interruptionGroupsOf, isInFlaps, shareOf, type InterruptionGroup } from './interruption-groups.ts'
 import { nodesOf } from './evidence.ts'
-import { faultsOf, isKillOrHang, sinceFault } from './faults.ts'
+import { sinceFault } from './faults.ts'
 import { finding, tooLate, violation, type Finding } from './findings.ts'
 import { latencyOf } from './latency.ts'
 import { phaseAt, timelineOf, windowsOf } from './phases.ts'
-import { whileServiceIsReplaced } from './replaced-services.ts'
+import { isLikeNodeLoss, whileServiceIsReplaced } from './replaced-services.ts'
 import { fromTo } from './format.ts'
 import { againstBaseline, deadBackendShare, exceeds } from './shares.ts'
 import { during } from './sorted.ts'
@@ -29,7 +29,7 @@ export function judgeService(view: ScenarioView, streamsOf: (view: ScenarioView)
   const whole = view.exempt?.whole
   const all = [
     ...streamsOf(view).flatMap(stream => [...failuresOf(view, stream), latencyOf(view, stream)]),
-    ...(whole && faultsOf(whole).some(isKillOrHang)
+    ...(whole && timelineOf(whole).episodes.some(episode => isLikeNodeLoss(whole, episode))
       ? streamsOf(whole).flatMap(one => despiteExemption(whole, one))
       : []),
   ]
@@ -51,7 +51,7 @@ export function describePhases(view: ScenarioView, streams: Stream[]): string {
     .join('; ')
 }
 
-/** A stream's failures before the first fault, the outages that are expected, and all other disturbances. */
+/** A stream's failures before the first fault, the outages that are expected, and all other interruptions. */
 function classified(
   view: ScenarioView,
   stream: Stream,
@@ -62,7 +62,7 @@ function classified(
   return { early, outages, unexpected: groups.filter(one => one.faultAt > -Infinity && !outages.includes(one)) }
 }
 
-/** After the takeover from a killed or hung service, the same rules apply as after the loss of its node. */
+/** After a takeover, the same rules apply as after the loss of a node. */
 function despiteExemption(view: ScenarioView, stream: Stream): Partial<ServiceFindings>[] {
   const { early, unexpected } = classified(view, stream)
   return whileServiceIsReplaced(view, stream.node).flatMap(window => {
