@@ -44,6 +44,9 @@ export const knownCases: Record<string, Case> = {
   'the successor of a hung service stops serving before the heal': plainCase('any/primary-services-hung', {
     defect: { kind: 'second-outage', phase: 'degraded', afterMs: 8000, lengthMs: 6000 },
   }),
+  'a standby stops replicating just after link flaps on the primary': plainCase('any/link-flaps', {
+    defect: { kind: 'bystander-stops-replicating', phase: 'recovered', afterMs: 7000, lengthMs: 25_000 },
+  }),
   'a standby refuses clients long after the failover': plainCase('any/late-rejoin', {
     endpoints: 'per-node',
     defect: { kind: 'bystander-stops-serving', phase: 'degraded', afterMs: 20_000, lengthMs: 15_000 },

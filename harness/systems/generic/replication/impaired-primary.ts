@@ -28,6 +28,7 @@ const impairments = [
   'clock-jump',
   'disk-latency',
   'disk-traffic',
+  'flap-links',
   'limit-memory',
   'throttle-cpu',
 ]
@@ -50,14 +51,19 @@ export function judgeWhileImpaired(view: ScenarioView): { broken: Finding[]; has
   return { broken, hasReconnected: gaps.length > broken.length }
 }
 
-/** Until the heal, another fault or a change of primary. Standbys that are still rejoining are left out. */
+/**
+ * Until another fault or a change of primary: a gap around the heal would otherwise pass as a slow recovery. Standbys
+ * that are still rejoining are left out.
+ */
 function gapsDuring(view: ScenarioView, fault: FaultTimeline): SampleRun[] {
   const others = faultsAndFencingsOf(view).filter(other => other !== fault && ended(other) > fault.began)
-  const to = Math.min(ended(fault), evidenceOf(view).last, ...others.map(({ began }) => began))
+  const to = Math.min(evidenceOf(view).last, ...others.map(({ began }) => began))
   const seen = observationsIn(view, { from: fault.began, to })
   // Standbys may let go of the old primary before it steps down.
   const handover = (seen.find(({ primary }) => primary !== fault.node)?.t ?? Infinity) - noticeMs
-  const term = seen.filter(({ t }) => t < handover)
+  // If the fault has cost all standbys their upstream, each has until the limit of the recovery.
+  const end = seen.every(isFollowed) ? handover : Math.min(handover, ended(fault))
+  const term = seen.filter(({ t }) => t < end)
   return [...(term[0]?.upstreams.keys() ?? [])]
     .filter(node => ['healthy', 'recovered'].includes(phaseAt(view, fault.began, node).name))
     .flatMap(node => confirmedBad(term.map(round => sampleOf(round, complaintAbout(node, round)))))
@@ -65,7 +71,10 @@ function gapsDuring(view: ScenarioView, fault: FaultTimeline): SampleRun[] {
 
 /** If no standby follows the primary, the fault may be the cause. */
 function complaintAbout(node: string, round: Observation): Problem {
-  const isFollowed = [...round.upstreams].some(([other, own]) => other !== round.primary && !wrongAt(other, own, round))
   const upstream = round.upstreams.get(node)
-  return isFollowed && upstream ? wrongAt(node, upstream, round) : undefined
+  return isFollowed(round) && upstream ? wrongAt(node, upstream, round) : undefined
+}
+
+function isFollowed(round: Observation): boolean {
+  return [...round.upstreams].some(([node, own]) => node !== round.primary && !wrongAt(node, own, round))
 }
