@@ -168,12 +168,14 @@ interface Healed extends Running {
 }
 
 async function heal(running: Running): Promise<Healed> {
-  const { story, leases, steps, limits, earlyStop, problems, cleanup } = running
+  const { story, leases, steps, limits, earlyStop, decisive, problems, cleanup } = running
   story.stage('heal')
   // Healing has its own timeout, because the body may have ended by timeout, by Ctrl-C or by an early verdict.
   const healing = cleanup.use(limited(leases.healingLimitMs))
   leases.close()
+  decisive.isHealing = true
   const { left: unhealed, lapsed } = await leases.healAll(healing.signal)
+  decisive.isHealing = false
   problems.ofRunner.push(...lapsed)
   if (problems.hasEndedEarly && unhealed.length === 0) unhealed.push(...(await leases.putInForce()))
   unhealed.push(...(await steps.undo()))

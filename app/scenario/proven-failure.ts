@@ -20,6 +20,8 @@ export interface Decisive {
   expected?: readonly string[] | undefined
   /** A scenario that dismantles the cluster is never ended halfway, because no heal would rebuild it. */
   destroys?: Scenario['destroys']
+  /** The final heal may roll an upgrade back and so move the primary, but is recorded only when it has finished. */
+  isHealing?: boolean
 }
 
 /** Resolves once an invariant is broken, and still is a little later. */
@@ -43,8 +45,8 @@ export function failureSoFar(view: ScenarioView, decisive: Decisive): Foregone |
 }
 
 function failureAmong(names: string[], view: ScenarioView, decisive: Decisive): Foregone | undefined {
-  const { checks, expected = [], destroys } = decisive
-  if (destroys) return undefined
+  const { checks, expected = [], destroys, isHealing } = decisive
+  if (destroys || isHealing) return undefined
   // A fault that is aborted while it is being injected would never be proven.
   if (faultsOf(view).some(({ phases }) => phases.proven === undefined)) return undefined
   const judged = checks.filter(check => names.includes(check))

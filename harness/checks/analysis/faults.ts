@@ -40,7 +40,11 @@ export const effectByName = new Map<string, Effect>([
 ])
 
 /** The leases that did something to the cluster. */
-export const faultsOf = memoized(view => leasesOf(view).filter((lease, _, all) => !onlyRecordsVersion(lease, all)))
+export const faultsOf = memoized(view =>
+  leasesOf(view)
+    .flatMap((lease, _, all) => (lease.fault === storedId('fault', 'restore-version') ? rollbackBy(lease, all) : lease))
+    .sort((a, b) => a.began - b.began),
+)
 
 /** Everything that Haywire has to prove and heal. */
 export const leasesOf = memoized((view): FaultTimeline[] => {
@@ -75,13 +79,15 @@ export const leasesOf = memoized((view): FaultTimeline[] => {
 })
 
 /** Such a lease spans a whole rolling upgrade. It acts only at its heal, if the node has not been rolled back by then. */
-function onlyRecordsVersion(lease: FaultTimeline, all: FaultTimeline[]): boolean {
-  if (lease.fault !== storedId('fault', 'restore-version')) return false
+function rollbackBy({ healing, ...lease }: FaultTimeline, all: FaultTimeline[]): FaultTimeline[] {
   const [, rollback] = all.filter(
     ({ node, effect, began }) =>
       node === lease.node && effect === 'upgraded' && lease.began <= began && began <= ended(lease),
   )
-  return rollback !== undefined || ended(lease) === Infinity
+  if (rollback || ended(lease) === Infinity) return []
+  if (healing === undefined) return [lease]
+  const phases = { ...lease.phases, requested: healing, proven: ended(lease) }
+  return [{ ...lease, effect: 'upgraded', began: healing, phases }]
 }
 
 /** A fault on a device degrades each node that needs the device. All other nodes must not notice it. */

@@ -1,0 +1,14 @@
+// The final heal rolls back the upgrades that a scenario has left. That is no failure, and excuses no earlier one.
+import { expect, test } from 'vitest'
+import { plainCase, type Case } from './case.ts'
+import { simulate } from './simulate.ts'
+
+test.for<[Case['defect'], string[]]>([
+  [undefined, []],
+  [{ kind: 'fails-back', phase: 'recovered', afterMs: 0 }, ['no-automatic-failback']],
+])('with the defect %o, these checks fail: %o', async ([defect, expected]) => {
+  const scenario = defect ? 'any/power-loss-during-upgrade' : `${import.meta.dirname}/scenarios/no-rollback.ts`
+  const { verdict, results } = await simulate(plainCase(scenario, { topology: 'pair', endpoints: 'per-node', defect }))
+  expect(results[0]?.checks.flatMap(({ name, outcome }) => (outcome === 'fail' ? name : []))).toEqual(expected)
+  expect(verdict).toBe(defect ? 'fail' : 'pass')
+})
