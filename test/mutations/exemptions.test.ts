@@ -77,17 +77,23 @@ describe('with the exemptions of a degraded cluster', () => {
   })
 })
 
-// In this recording, the role has moved at 13 s, when the former primary is healthy again. The heal comes at 38 s.
+// In this recording, the role has moved from redis-1 at 13 s, and the heal comes at 38 s.
 test.for([
   ['pause-process', 29, 'fail'],
-  ['kill-service', 29, 'fail'],
-  ['kill-service', 22, 'pass'],
+  ['kill-service', 22, 'fail'],
+  // The service returns by itself at 20 s.
+  ['kill-service', 22, 'pass', 20_000],
   ['impair-links', 29, 'pass'],
-])('after the failover from %s, writes that are refused from %i s on %s', ([fault, seconds, verdict]) => {
-  const { history } = recordedAs('any/primary-services-hung', 'generic/redis-partition')
-  const span = { from: seconds * 1000, to: (seconds + 5) * 1000 }
-  const writes = succeeded(history, 'write').filter(write => within(span, write))
-  const faults = history.filter(({ type }) => type === 'fault')
-  const edited = replacing(withFailedWrites(history, writes, 'fail'), faults, event => ({ ...event, fault }))
-  expect(notPassed(edited)['no-sporadic-write-errors'] ?? 'pass').toBe(verdict)
-})
+])(
+  'after the failover from %s, writes that are refused from %i s on %s',
+  ([fault, seconds, verdict, back = Infinity]) => {
+    const { history: recorded } = recordedAs('any/primary-services-hung', 'generic/redis-partition')
+    const returned = samplesOf(recorded, /^word$/, 'redis-1').filter(({ t }) => t > back)
+    const history = replacing(recorded, returned, sample => withValue(sample, { whole: true }))
+    const span = { from: seconds * 1000, to: (seconds + 5) * 1000 }
+    const writes = succeeded(history, 'write').filter(write => within(span, write))
+    const faults = history.filter(({ type }) => type === 'fault')
+    const edited = replacing(withFailedWrites(history, writes, 'fail'), faults, event => ({ ...event, fault }))
+    expect(notPassed(edited)['no-sporadic-write-errors'] ?? 'pass').toBe(verdict)
+  },
+)
