@@ -30,7 +30,7 @@ test.for<[string, string[], Parameters<typeof run>[1], number[]]>([
     { failoverMs: 45_000 },
     [30, 30],
   ],
-  ['only for the length that a plan states', ['plans/timed-power-loss'], { failoverMs: 30_000 }, [10]],
+  ['only for the length that a plan states', ['plans/timed/power-loss'], { failoverMs: 30_000 }, [10]],
   ['after a failover of 5 minutes', [killed], { failoverMs: 300_000 }, [30]],
 ])('the degraded cluster is watched %s', async ([, scenarios, changes, expected]) => {
   const { watched, results } = await run(scenarios, changes)
@@ -52,14 +52,14 @@ test.for<[string, string, Partial<Case>]>([
 })
 
 test.for<[string, Case['defect'], string]>([
-  ['plans/brief-isolation', undefined, 'pass'],
-  ['plans/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
-  ['plans/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000, lengthMs: 6000 }, 'fail'],
-  ['plans/brief-stop', undefined, 'pass'],
-  ['plans/brief-stop', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
-  ['plans/brief-stop', neverFailsOver, 'inconclusive'],
-  ['plans/brief-power-loss', undefined, 'pass'],
-  ['plans/brief-power-loss', neverFailsOver, 'inconclusive'],
+  ['plans/timed/brief-isolation', undefined, 'pass'],
+  ['plans/timed/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
+  ['plans/timed/brief-isolation', { kind: 'second-outage', phase: 'degraded', afterMs: 8000, lengthMs: 6000 }, 'fail'],
+  ['plans/timed/brief-stop', undefined, 'pass'],
+  ['plans/timed/brief-stop', { kind: 'second-outage', phase: 'degraded', afterMs: 8000 }, 'fail'],
+  ['plans/timed/brief-stop', neverFailsOver, 'inconclusive'],
+  ['plans/timed/brief-power-loss', undefined, 'pass'],
+  ['plans/timed/brief-power-loss', neverFailsOver, 'inconclusive'],
   ['any/repeated-isolation', { kind: 'promotes-itself-in-partition', phase: 'degraded', afterMs: 20_000 }, 'fail'],
 ])('the short hold of %s, with the defect %o: %s', async ([scenario, defect, verdict]) => {
   const { results } = await run([scenario], { defect })
