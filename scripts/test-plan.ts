@@ -60,7 +60,8 @@ export const testStages: TestStage[] = [
   ...(globSync('/usr/lib/postgresql/*/bin').length > 0 ? [] : [fleetInContainer]),
   ...Object.keys(twins).map((twin): TestStage => ({
     ...scenarios(twin, '--short'),
-    tier: 'scenarios',
+    // With all three, `npm test` would take over 20 minutes.
+    tier: twin === 'ssm-twin' ? 'scenarios' : 'nightly',
     needs: ['containers', 'browser'],
   })),
   { ...scenarios('keepalived', 'any/repeated-power-loss'), tier: 'nightly' },

@@ -76,7 +76,7 @@ export function runCommand(): Command {
     .option('--keep', 'leave the twin running; skips scenarios that destroy it, unless you name them')
     .option('--hand-back', 'at the end, fail back to the original primary; skips scenarios that destroy the cluster')
     .option('--destroy', 'on a real cluster, also run destructive scenarios that take the cluster apart')
-    .option('--short', 'run only the smoke tests that `npm test` runs')
+    .option('--short', 'run only the smoke tests')
     .option(
       '--shard <part>',
       'run only this share of the scenarios, such as 2/5; combine the results with `haywire merge`',

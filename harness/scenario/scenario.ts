@@ -90,7 +90,7 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
    */
   destroys?: 'for a while' | 'for good'
   /**
-   * part of the smoke suite (`run --short`, `npm test`): a minimal set that covers stopping HA, a partition, a power
+   * part of the smoke suite (`run --short`): a minimal set that covers stopping HA, a partition, a power
    * loss, accounts and licences
    */
   smoke?: true

@@ -1,4 +1,4 @@
-// Every test file belongs to a stage, and `npm test` keeps a live scenario for each product.
+// Every test file belongs to a stage, and each product has a live scenario.
 import { expect, test } from 'vitest'
 import { defaultTiers, selectTiers, stagesOf, testStages } from '../../scripts/test-plan.ts'
 import { filesByProject, projectOf } from '../projects.ts'
@@ -10,10 +10,12 @@ test('npm test runs every Vitest project', () => {
   expect(projects.toSorted()).toEqual(Object.keys(filesByProject()).toSorted())
 })
 
-test('npm test runs a scenario on each product', () => {
-  expect(works.flatMap(work => (work.kind === 'scenarios' ? work.target : []))).toEqual(
-    expect.arrayContaining(['ssm-twin', 'zstack-twin', 'expressway-twin']),
-  )
+test.for([
+  ['scenarios', 'ssm-twin'],
+  ['nightly', 'zstack-twin'],
+  ['nightly', 'expressway-twin'],
+])('the tier %s runs a scenario on %s', ([tier, target]) => {
+  expect(stagesOf([tier]).map(({ work }) => work)).toContainEqual({ kind: 'scenarios', target, words: ['--short'] })
 })
 
 test('nothing runs beside a scenario', () => {
