@@ -69,8 +69,10 @@ export function isUnnoticed(view: ScenarioView): boolean {
   const [primary, ...others] = primariesLeft(view, episode)
   if (others.length > 0) return false
   const isPrimary = ({ node }: { node: string }): boolean => node === primary
+  // A product without a quorum, such as a pair whose survivor serves, does not list `majority` as lacking.
+  const hasQuorumRule = checksOf(view).some(({ topic }) => topic === 'quorum') && !lacks(view, 'majority')
   const mustStepDown =
-    !lacks(view, 'majority') && minoritiesOf(view).some(({ to, nodes }) => to === Infinity && nodes.some(isPrimary))
+    hasQuorumRule && minoritiesOf(view).some(({ to, nodes }) => to === Infinity && nodes.some(isPrimary))
   return mustStepDown || (episode.faults.filter(isPartition).some(isPrimary) && !hasComplained(view, episode))
 }
 
