@@ -35,6 +35,7 @@ export {
   provision,
 } from '../systems/ssm/expectations/deployment.ts'
 export type { Ssm } from '../systems/ssm/expectations/expectations.ts'
+export { standAloneServers } from '../systems/ssm/exemptions.ts'
 export { cardTaken, databaseKilled, diskIsFull, diskIsReadOnly, guardGivesUp } from '../systems/ssm/expected-lines.ts'
 export { centralBehaviour } from '../systems/ssm/faults/central-behaviour.ts'
 export { haStop } from '../systems/ssm/faults/ha-stop.ts'

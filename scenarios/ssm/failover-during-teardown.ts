@@ -1,6 +1,6 @@
 // The active server is torn down first, against the documented order, and the standby takes over. That server then
 // loses power in the middle of its own teardown.
-import { message, scenario, type ClusterNode } from 'haywire'
+import { scenario, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   cardTaken,
@@ -12,6 +12,7 @@ import {
   normalPage,
   notEnabled,
   reinstallSecond,
+  standAloneServers,
 } from 'haywire/ssm'
 
 // Cisco's document tears down the standby first, with no faults. We expect the same outcome here: one server serves,
@@ -23,16 +24,7 @@ export default scenario(
     needs: ['accounts', 'reinstall', 'power'],
     disruption: 'procedure',
     checks: ['console-as-documented', 'gui-as-documented', 'accounts-as-documented', 'every-fault-proven-and-healed'],
-    exemptions: [
-      {
-        checks: ['no-split-brain'],
-        during: 'scenario',
-        why: message(
-          'exemption.stand-alone',
-          'after a teardown, each server is stand-alone and has a writable database',
-        ),
-      },
-    ],
+    exemptions: [standAloneServers],
     limits: { hostLateMs: hostLate },
     expectedLines: cardTaken,
     timeout: '6min',

@@ -1,6 +1,6 @@
 // Tears down a cluster as Cisco documents it, the second server first. Each server keeps its data and serves on its own
 // address.
-import { message, scenario, type ClusterNode } from 'haywire'
+import { scenario, type ClusterNode } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
   degradedPage,
@@ -10,6 +10,7 @@ import {
   normalPage,
   notEnabled,
   slaveOf,
+  standAloneServers,
   type Synchronized,
 } from 'haywire/ssm'
 
@@ -34,16 +35,7 @@ export default scenario(
     uses: ['accounts', 'surroundings', 'power'],
     disruption: 'procedure',
     checks: ['console-as-documented', 'gui-as-documented', 'accounts-as-documented', 'licensing-as-documented'],
-    exemptions: [
-      {
-        checks: ['no-split-brain'],
-        during: 'scenario',
-        why: message(
-          'exemption.stand-alone',
-          'after a teardown, each server is stand-alone and has a writable database',
-        ),
-      },
-    ],
+    exemptions: [standAloneServers],
     limits: { hostLateMs: hostLate },
     covers: ['SSM-47', 'SSM-48', 'SSM-49', 'SSM-50', 'SSM-51', 'SSM-53', 'SSM-54', 'SSM-56'],
     timeout: '9min',
