@@ -56,7 +56,7 @@ export function outagesAmong(found: Stalls): Stall[] {
   return found.stalls.filter(({ ms }) => ms > Math.max(1000, longestPauseMs(found)))
 }
 
-function gapsBetween({ from, to }: TimeWindow, acknowledged: number[]): TimeWindow[] {
+export function gapsBetween({ from, to }: TimeWindow, acknowledged: number[]): TimeWindow[] {
   const moments = [from, ...acknowledged.filter(t => t > from && t < to), to]
   return moments.slice(1).map((moment, index) => ({ from: moments[index] as number, to: moment }))
 }

@@ -12,11 +12,11 @@ import { attemptsOf, paceOf, pauseMs } from '../analysis/ledger.ts'
 import { windowsOf } from '../analysis/phases.ts'
 import { spentOnFaultedNode } from '../tolerances/faulted-node.ts'
 import { lostBackend, onLostBackend } from '../tolerances/lost-backend.ts'
-import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause } from '../tolerances/outages.ts'
+import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause, settlesMs } from '../tolerances/outages.ts'
 import { atTime, limitOf, fromTo, missingLimit, describeAgainstLimit } from '../analysis/format.ts'
 import { partialOutagesIn, withUnresolved, writeOutagesOf, type OutageCheck } from '../analysis/unresolved-outages.ts'
-import { observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
-import { stallsOf } from '../analysis/write-stalls.ts'
+import { mergeWindows, observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
+import { gapsBetween, stallsOf } from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -97,6 +97,10 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
           }
         })
       const tooLong = overLimit.filter(({ isBadLuck }) => !isBadLuck)
+      // A busy host can hold the clients up. Two acknowledgements this close leave no room for a stall between them.
+      const served = gapsBetween({ from: -Infinity, to: Infinity }, acknowledged).filter(
+        ({ from, to }) => to - from <= Math.min(settlesMs, appliedLimit.limit),
+      )
       const findings: Findings = {
         tolerated: [
           overLimit.length > tooLong.length && faultedNode,
@@ -133,7 +137,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
             ? [finding(message('reason.no-was-acknowledged-at-all', 'no {thing} was acknowledged at all', { thing }))]
             : []),
           ...(faults.length === 0 ? [finding('no fault was injected')] : []),
-          ...faults.flatMap(fault => unloaded(view, fault, load)),
+          ...faults.flatMap(fault => unloaded(view, fault, mergeWindows([...load, ...served]))),
           ...(lastHeal < Infinity && acknowledged.length > 0 && acknowledged.every(t => t <= lastHeal)
             ? [finding(`no ${thing} was acknowledged after the last heal, ${atTime(lastHeal)}`, lastHeal)]
             : []),

@@ -328,6 +328,15 @@ test('writes-stall-shorter-than-bound', () => {
   `)
 })
 
+test.for<[string, number, number, string]>([
+  ['is too short to hide a stall', 6, 45_000, 'pass'],
+  ['could hide a stall over the limit', 6, 1500, 'unknown'],
+  ['could hide an outage within the limit', 7.5, 45_000, 'unknown'],
+])('a pause of the clients that %s', ([, resumed, writeStallMs, verdict]) => {
+  const view = viewOf({ writeStallMs }, acks(0, 4), fault(2, 'cut'), acks(resumed, 12), heal(10, 'cut'))
+  expect(judge('writes-stall-shorter-than-bound', view).verdict).toBe(verdict)
+})
+
 test('every-fault-proven-and-healed', () => {
   expect(judge('every-fault-proven-and-healed', viewOf({}, fault(2, 'cut'), heal(8, 'cut')))).toMatchInlineSnapshot(`
     {
