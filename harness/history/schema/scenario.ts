@@ -94,6 +94,7 @@ export const scenarioEvent = z
       .boolean()
       .optional()
       .describe('With begin: the next fault may come before the cluster has recovered from the last one.'),
+    byHand: z.literal(true).optional().describe('With begin: a person may disturb the cluster during its steps.'),
     withoutFault: z.literal(true).optional().describe('With begin: it is meant to inject no fault.'),
     customChecks: z
       .array(z.strictObject({ name: z.string(), title: z.string().optional(), statement: z.string() }))

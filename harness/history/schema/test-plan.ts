@@ -14,6 +14,7 @@ export type PlannedStep = ObjectOf<typeof plannedStep>
 const plannedCase = z.strictObject({
   id: z.string().describe("The user's id, as typed."),
   title: z.string(),
+  preconditions: z.string().optional().describe('What must hold before its first step.'),
   expected: z.string().optional(),
   covers: z.array(z.string()).describe('The ids of the requirements that it covers.'),
   scenario: z
@@ -23,6 +24,7 @@ const plannedCase = z.strictObject({
   digest: z.string().describe('Changes if its actions or limits are edited.'),
   limits: z.record(z.string(), z.number()).optional().describe('The limits that the plan sets for it.'),
   injects: z.boolean().optional().describe('Whether it has a fault, or names a scenario.'),
+  byHand: z.literal(true).optional().describe('A person may disturb the cluster, so only its steps decide it.'),
   chosen: z.boolean().describe('Whether this run was asked to run it.'),
   notApplicable: z.string().optional().describe('Why the plan says that it does not apply.'),
   steps: z.array(plannedStep).describe('Empty if the case names a scenario.'),
