@@ -20,6 +20,7 @@ const packageOf = {
   shellcheck: 'shellcheck',
   busybox: 'busybox',
   openssl: 'openssl',
+  curl: 'curl',
 }
 
 /** Set by `npm test` once it has installed all of them. */

@@ -3,6 +3,7 @@ import { spawn, type ChildProcessByStdio } from 'node:child_process'
 import { readdirSync } from 'node:fs'
 import type { Readable, Writable } from 'node:stream'
 import { readIfThere } from './read-file.ts'
+import { withoutProxies } from './proxies.ts'
 
 export interface ProcessGroup {
   child: ChildProcessByStdio<Writable | null, Readable, Readable>
@@ -27,7 +28,7 @@ export function startGroup(
   const child = spawn(program, options, {
     detached: true,
     stdio: [stdin === undefined && !keepsInput ? 'ignore' : 'pipe', 'pipe', 'pipe'],
-    env: { ...process.env, ...env },
+    env: { ...withoutProxies(), ...env },
     cwd: folder,
   }) as ProcessGroup['child']
   // The program may exit without reading it.

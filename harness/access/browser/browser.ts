@@ -9,6 +9,7 @@ import { membersOfGroup } from '../../host/process-group.ts'
 import { makeBrowserFolder } from './browser-folder.ts'
 import { knownAddressOf, knownNames } from '../../host/host-names.ts'
 import { messageOf } from '../../text/error-text.ts'
+import { withoutProxies } from '../../host/proxies.ts'
 
 /**
  * Preferred, as a headless shell needs half the startup time and CPU of a full browser. Debian's command of that name
@@ -155,14 +156,12 @@ function optionsFor(executablePath: string, folder: string): LaunchOptions {
     handleSIGINT: false,
     handleSIGTERM: false,
     handleSIGHUP: false,
-    // A page takes the same route as a URL. The headless shell obeys http_proxy even with --no-proxy-server.
-    env: Object.fromEntries(
-      Object.entries({ ...process.env, TMPDIR: folder }).filter(([name]) => !/_proxy$/i.test(name)),
-    ),
+    env: { ...withoutProxies(), TMPDIR: folder },
     args: [
       '--disable-gpu',
       '--disable-background-networking',
-      '--no-proxy-server',
+      // A page takes the same route as a URL. The headless shell ignores --no-proxy-server.
+      '--proxy-server=direct://',
       // A reload of an error page could repeat an action.
       '--disable-auto-reload',
       ...(rules.length > 0 ? [`--host-resolver-rules=${rules.join(',')}`] : []),

@@ -21,6 +21,7 @@ import { happens, idle, isLoading, settled } from './page-waits.ts'
 import { decidingStepOf, refusalOf } from './refusal.ts'
 import { scrolledOutputOf } from './scrolled-text.ts'
 import { StepAnswers, StepFailed } from './step-answers.ts'
+import { suspendNodeProxy } from '../../host/proxies.ts'
 
 export interface Visit {
   source: Source
@@ -275,6 +276,7 @@ export class PageVisit {
   async #call(module: string): Promise<unknown> {
     const { node, primary } = this.#place
     const url = pathToFileURL(resolve(this.#shared.folder, module)).href
+    using _direct = suspendNodeProxy()
     const { default: read } = (await import(/* @vite-ignore */ url)) as { default?: unknown }
     if (typeof read !== 'function') throw new Error(`the default export of ${module} is not a function`)
     this.#page.setDefaultTimeout(this.#limitMs)

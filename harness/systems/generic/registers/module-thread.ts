@@ -20,6 +20,7 @@ import type {
   ThreadData,
   ToThread,
 } from './module-messages.ts'
+import { withoutProxies } from '../../../host/proxies.ts'
 
 const loadMs = 60_000
 /** How long the module has to close its connections. */
@@ -87,6 +88,7 @@ export class ModuleThread {
     const worker = new Worker(join(import.meta.dirname, `module-worker${codeEnding}`), {
       workerData: this.#data,
       execArgv: [],
+      env: withoutProxies(),
     })
     const { promise, resolve, reject } = Promise.withResolvers<ModuleOutline>()
     const fail = (why: string): void => {

@@ -65,7 +65,7 @@ export class OwnProductConsole {
     if (command === undefined) throw new Error(`the target has no \`licensing.product.commands.${action}\``)
     return ownCommand(command, {
       called: `the ${action} command of ${product.name}`,
-      env: { ...process.env, ...(token === undefined ? {} : { HAYWIRE_TOKEN: token }) },
+      env: token === undefined ? {} : { HAYWIRE_TOKEN: token },
       folder: product.commands.workingDirectory,
       signal,
     })
