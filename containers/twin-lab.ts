@@ -10,6 +10,7 @@ import type { InjectedFile } from '../harness/engine/archives.ts'
 import { freeSubnets, hostOf, hostSubnets } from '../harness/engine/subnets.ts'
 import { EngineUnfit } from '../harness/engine/unfit.ts'
 import type { Variant, Lab, LabFile, Twin, TwinNetwork } from './twin.ts'
+import { installAdvice } from '../harness/host/installation.ts'
 
 /** A twin's subnets by network name, each of the form a.b.c.0/24. */
 export type Subnets = Record<string, string>
@@ -140,7 +141,7 @@ export async function certify({ folder, certified, tlsScript }: Twin, lab: Lab):
     await promisify(execFile)('sh', [tlsScript ?? join(folder, 'tls.sh'), lab.dir, ...words])
   } catch (cause) {
     if ((cause as { stderr?: string }).stderr?.includes('openssl: not found'))
-      throw new EngineUnfit('openssl is not installed. Run `npx haywire doctor --fix` to install it', {
+      throw new EngineUnfit(`openssl is not installed. ${installAdvice()}`, {
         cause,
       })
     throw cause

@@ -29,6 +29,7 @@ import { checkedIn, combinedScope, notCheckedTitle, type RunScope, type Scope } 
 import type { JudgedScenario } from './verdict/verdict.ts'
 import { topicIn } from './verdict/topics.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
+import { haywireCommand } from '../harness/host/installation.ts'
 
 export { together } from './verdict/figures.ts'
 export type { Glossary, Reason }
@@ -238,7 +239,7 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     seed: run.seed,
     startedAt: begin?.clock.utc ?? run.startedAt,
     lengthMs: history.lastT,
-    again: run.again ?? `npx haywire run ${run.scenarios.map(({ id }) => id).join(' ')} --target ${run.target}`,
+    again: run.again ?? `${haywireCommand()} run ${run.scenarios.map(({ id }) => id).join(' ')} --target ${run.target}`,
     planted: run.planted ?? [],
     without: run.without ?? [],
     leftOut: run.leftOut ?? [],

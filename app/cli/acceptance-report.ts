@@ -18,6 +18,7 @@ import { Printer } from './acceptance-report/print.ts'
 import { runsAt } from './acceptance-report/runs-at.ts'
 import { writeReportFiles } from './acceptance-report/write.ts'
 import { examples } from './help.ts'
+import { haywireCommand } from '../../harness/host/installation.ts'
 
 interface Options {
   details?: string
@@ -92,7 +93,7 @@ async function writeAcceptanceReport(asked: string[], options: Options): Promise
           `excel   ${files.xlsx}`,
           ...files.annex.map(({ html, pdf }) => `annex   ${pdf ?? html}`),
           `digest  ${grouped(seal)}`,
-          `check   npx haywire verify ${relative(process.cwd(), out) || '.'}\n`,
+          `check   ${haywireCommand()} verify ${relative(process.cwd(), out) || '.'}\n`,
         ].join('\n'),
   )
 }

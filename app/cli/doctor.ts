@@ -2,12 +2,14 @@
 import { Command } from 'commander'
 import { ExitError, exitCodes } from '../exit.ts'
 import { examineAndFix } from './doctor/fix.ts'
-import { needsOfTargets } from './doctor/for-targets.ts'
+import { needsOfTargets, needsWithoutContainers } from './doctor/for-targets.ts'
 import { describeExamined, examine, fixCommand, hostFitnessOf, type Examined } from './doctor/need.ts'
 import { browserNeed, needs } from './doctor/needs.ts'
 import { thisHost, type Host } from './doctor/packages.ts'
 import { withVmNeeds } from './doctor/vm.ts'
 import { collect } from './options.ts'
+import { archiveRoot } from '../../harness/host/installation.ts'
+import { inArchive } from './doctor/archive.ts'
 
 export function doctorCommand(): Command {
   return new Command('doctor')
@@ -32,9 +34,11 @@ async function doctor({
   const host = thisHost()
   const print = (line: string): void => void (json ? process.stderr : process.stdout).write(`${line}\n`)
   const all: Examined[] = []
-  const general = vm ? withVmNeeds(needs) : needs
+  const archive = archiveRoot()
+  const general = vm ? withVmNeeds(needs) : archive ? needsWithoutContainers : needs
+  const chosen = targets.length > 0 ? needsOfTargets(targets, { vm }) : general
   // In order: fixing one prerequisite can change the result of the next.
-  for (const need of targets.length > 0 ? needsOfTargets(targets, { vm }) : general) {
+  for (const need of archive ? inArchive(archive, chosen) : chosen) {
     // Without a target, Chromium is optional. It is still installed, because the default twin needs it.
     const wanted = need.without === undefined || need === browserNeed
     const examined = await (fix && wanted ? examineAndFix(need, print) : examine(need))
@@ -51,8 +55,10 @@ async function doctor({
     throw new ExitError(
       exitCodes.unfit,
       'this machine is not ready; missing: ' +
-        `${verdict.missing.join(', ')}.${fix ? '' : ` Run: ${again.join(' ')}`}` +
-        (targets.length > 0 ? '' : '\nA cluster that is reached by SSH needs no containers: add --target FILE.'),
+        `${verdict.missing.join(', ')}.${fix || archive ? '' : ` Run: ${again.join(' ')}`}` +
+        (targets.length > 0 || archive
+          ? ''
+          : '\nA cluster that is reached by SSH needs no containers: add --target FILE.'),
     )
   print(verdict.lacking.length > 0 ? `ready; optional and missing: ${verdict.lacking.join(', ')}` : 'ready')
 }

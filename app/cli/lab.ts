@@ -12,6 +12,7 @@ import { closeJournals, requireEnded, runsOnLab } from '../targets/lab-runs.ts'
 import { requireFree } from '../targets/lock.ts'
 import { targetFileText } from '../targets/target-file.ts'
 import { knownTwin, labsUp, labDir, powerOf, removeLab, startable } from '../targets/twins.ts'
+import { haywireCommand } from '../../harness/host/installation.ts'
 
 const say = (text: string): void => void process.stderr.write(`${text}\n`)
 
@@ -122,8 +123,8 @@ async function up(
         `${[
           ...twin.describe(target, { key: join(labDir(lab), 'id'), password, root: true }),
           `target   ${file}`,
-          `run      npx haywire run --target ${file} --yes ${lab}`,
-          `remove   npx haywire lab down ${lab}`,
+          `run      ${haywireCommand()} run --target ${file} --yes ${lab}`,
+          `remove   ${haywireCommand()} lab down ${lab}`,
         ].join('\n')}\n`,
       )
   } finally {
@@ -136,8 +137,8 @@ function applianceText(lab: string, lines: string[]): string {
   return [
     ...lines,
     `CA       ${join(labDir(lab), 'ca.crt')}`,
-    `power    npx haywire lab power ${lab} NODE [on|off]`,
-    `remove   npx haywire lab down ${lab}`,
+    `power    ${haywireCommand()} lab power ${lab} NODE [on|off]`,
+    `remove   ${haywireCommand()} lab down ${lab}`,
   ].join('\n')
 }
 

@@ -1,5 +1,6 @@
 // Builds the shell command that reruns scenarios on the same cluster.
 import { quote } from '../../harness/access.ts'
+import { haywireCommand } from '../../harness/host/installation.ts'
 
 interface RerunArguments {
   target?: string | undefined
@@ -21,9 +22,7 @@ export function rerunCommand(names: readonly string[], options: RerunArguments):
   const { target, variant, handBack, destroy, short, yes, defect = [], without = [], build, seed } = options
   const given = (option: string, value: string | number | undefined): string[] =>
     value === undefined ? [] : [option, String(value)]
-  return commandLine([
-    'npx',
-    'haywire',
+  return haywireLine([
     'run',
     ...names,
     ...given('--target', target),
@@ -38,6 +37,11 @@ export function rerunCommand(names: readonly string[], options: RerunArguments):
     ...given('--build', build),
     ...given('--seed', seed),
   ])
+}
+
+/** The shell command that starts Haywire with these arguments. */
+export function haywireLine(words: string[]): string {
+  return `${haywireCommand()} ${commandLine(words)}`
 }
 
 /** Quotes only the words that a shell would change. */

@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs'
 import { findProgram } from '../../harness/host/programs.ts'
 import { ExitError, exitCodes } from '../exit.ts'
+import { installAdvice } from '../../harness/host/installation.ts'
 
 /** Throws ExitError 3 before anything is built or started. */
 export function requireVmHost(): void {
@@ -11,7 +12,7 @@ export function requireVmHost(): void {
   if (missing.length > 0)
     throw new ExitError(
       exitCodes.unfit,
-      `virtual machines need ${missing.join(' and ')} on this machine. Run \`npx haywire doctor --vm --fix\``,
+      `virtual machines need ${missing.join(' and ')} on this machine. ${installAdvice('--vm --fix')}`,
     )
 }
 

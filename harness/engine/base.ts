@@ -10,6 +10,7 @@ import type { Engine } from './engine.ts'
 import { mmdebstrapObstacle } from './mmdebstrap.ts'
 import { saying } from './progress.ts'
 import { EngineUnfit } from './unfit.ts'
+import { installAdvice } from '../host/installation.ts'
 
 export interface BaseImage {
   tag: string
@@ -65,8 +66,7 @@ async function buildBase(engine: Engine, why: string, say: (line: string) => voi
   const obstacle = mmdebstrapObstacle()
   if (obstacle)
     throw new EngineUnfit(
-      `${why}, and mmdebstrap, which builds it from Debian's packages, ${obstacle.reason}. ` +
-        'Run `npx haywire doctor --fix`',
+      `${why}, and mmdebstrap, which builds it from Debian's packages, ${obstacle.reason}. ` + installAdvice(),
     )
   say(`building the base image ${built} from Debian's packages: ${why}`)
   const folder = mkdtempSync(join(tmpdir(), 'haywire-base-'))
@@ -85,7 +85,7 @@ async function buildBase(engine: Engine, why: string, say: (line: string) => voi
 }
 
 /** This host's Debian mirrors as sources.list lines for the suite. If there are none, mmdebstrap uses its default. */
-async function packageSources(): Promise<string[]> {
+export async function packageSources(): Promise<string[]> {
   return sourcesFrom(await indexTargets())
 }
 

@@ -8,6 +8,7 @@ import { candidates, infoFrom, socketOf, unfitReason, type EngineInfo, type Info
 import { endForgottenTasks, privateSocket, startPrivate, stopPrivate } from './private.ts'
 import { tryContainer, type Refusal } from './trial.ts'
 import { EngineUnfit } from './unfit.ts'
+import { haywireCommand } from '../host/installation.ts'
 
 /** An engine normally answers in milliseconds, but one that systemd starts on demand first restores its containers. */
 const answerLimitMs = 60_000
@@ -17,7 +18,7 @@ const absent = ['ENOENT', 'ENOTDIR', 'ENOTSOCK', 'ECONNREFUSED', 'EINVAL']
 /** Words a refusal, given a description of the engine. */
 type Explain = (engine: string, reason: string) => string
 
-const inContainer = 'Run Haywire in a container on that engine: npx haywire container run …'
+const inContainer = `Run Haywire in a container on that engine: ${haywireCommand()} container run …`
 
 /** Throws `EngineUnfit` if no engine can run a twin and none can be started. */
 export async function openEngine(say: (line: string) => void): Promise<Engine> {

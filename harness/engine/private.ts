@@ -14,6 +14,7 @@ import { hostContainerd } from './image-folder.ts'
 import { saying } from './progress.ts'
 import { groupName, takeShare } from './share.ts'
 import { EngineUnfit } from './unfit.ts'
+import { archiveRoot, haywireCommand, installAdvice } from '../host/installation.ts'
 
 /** An idle 2-core machine needs 1 s, or 5 s right after the installation. */
 const startsWithin: Duration = '60s'
@@ -38,16 +39,17 @@ export async function startPrivate(say: (line: string) => void, answers: () => P
   const program = findProgram('dockerd')
   if (process.platform !== 'linux')
     throw new EngineUnfit('there is no container engine, and Haywire can start its own only on Linux')
+  if (archiveRoot()) throw new EngineUnfit(`no container engine answers. ${installAdvice()}`)
   if (process.getuid?.() !== 0)
     throw new EngineUnfit(
       'no container engine answers, and only root can start one for Haywire: ' +
         'start Docker (members of the group docker may use it), or run this as root',
     )
-  if (!program) throw new EngineUnfit('no container engine is installed. Run `npx haywire doctor --fix` to install one')
+  if (!program) throw new EngineUnfit(`no container engine is installed. ${installAdvice()}`)
   if (join(folder, longestSocket).length > 107)
     throw new EngineUnfit(`${folder} is too long a path for sockets: set XDG_STATE_HOME to a shorter one`)
   mkdirSync(folder, { recursive: true, mode: 0o700 })
-  say(`starting Haywire's own container engine in ${folder} (\`npx haywire engine stop\` stops it)`)
+  say(`starting Haywire's own container engine in ${folder} (\`${haywireCommand()} engine stop\` stops it)`)
   writeFileSync(join(folder, 'daemon.json'), `${JSON.stringify(daemonSettings)}\n`)
   removeStalePidFiles(folder)
   const bridge = prepareDefaultBridge()

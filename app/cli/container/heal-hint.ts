@@ -1,7 +1,7 @@
 // Writes the command that heals what a command in a container has left.
 import { statSync } from 'node:fs'
 import { normalize } from 'node:path'
-import { commandLine } from '../../run/rerun-command.ts'
+import { haywireLine } from '../../run/rerun-command.ts'
 import { typedValue } from '../typed-value.ts'
 import type { Inputs } from './inputs.ts'
 
@@ -14,5 +14,5 @@ export function healHint({ words, project }: Inputs, options: Record<string, str
   }
   // Only `run` takes its target as an option. A twin has no file, and is healed without one.
   const target = (words[0] === 'run' ? [typedValue(words, 'target') ?? ''] : words.slice(1)).find(isFile)
-  return commandLine(['npx', 'haywire', 'container', ...flags, 'heal', ...(target === undefined ? [] : [target])])
+  return haywireLine(['container', ...flags, 'heal', ...(target === undefined ? [] : [target])])
 }

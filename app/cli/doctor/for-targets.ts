@@ -13,6 +13,8 @@ const ofEveryRun = ['Node 24', 'Java', 'a clean start']
 const ofContainers = [...[...engineNeeds, ...kernelNeeds].map(({ name }) => name), 'disk', 'free subnets']
 const programOfDriver: Record<string, string> = { ipmi: 'ipmitool', libvirt: 'virsh' }
 
+export const needsWithoutContainers: Prerequisite[] = needs.filter(({ name }) => !ofContainers.includes(name))
+
 /** `names` are values of `run --target`. Throws ExitError 2 if one is invalid. */
 export function needsOfTargets(names: string[], { vm }: { vm: boolean }): Prerequisite[] {
   const required = new Set<string>()

@@ -1,5 +1,6 @@
 // A prerequisite of Haywire: how it is checked, and how the result and its fix are printed.
 import { howToInstall, type Host } from './packages.ts'
+import { haywireCommand } from '../../../harness/host/installation.ts'
 
 export interface Prerequisite {
   name: string
@@ -50,7 +51,7 @@ export function hostFitnessOf(examined: Examined[]): HostFitness {
 /** Returns the command to type, or the advice. */
 export function fixCommand(fix: Fix, host: Host): string {
   if ('advice' in fix) return fix.advice
-  if ('verb' in fix) return `npx haywire ${fix.verb.join(' ')}`
+  if ('verb' in fix) return `${haywireCommand()} ${fix.verb.join(' ')}`
   return howToInstall(fix.packages, host)
 }
 

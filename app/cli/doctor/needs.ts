@@ -1,7 +1,7 @@
 // Haywire's prerequisites, in the order in which they are checked and fixed.
 import { existsSync } from 'node:fs'
 import { statfs } from 'node:fs/promises'
-import { dirname } from 'node:path'
+import { dirname, join } from 'node:path'
 import { $ } from 'zx/core'
 import { findBrowser, KeptBrowser } from '../../../harness/access/browser/browser.ts'
 import { composeCommand } from '../../../harness/engine/attached/compose.ts'
@@ -18,6 +18,7 @@ import { messageOf } from '../../../harness/text/error-text.ts'
 import { abandonedLabs } from '../../targets/twins.ts'
 import { kernelNeeds } from './kernel.ts'
 import type { Fix, PrerequisiteStatus, Prerequisite } from './need.ts'
+import { archiveRoot } from '../../../harness/host/installation.ts'
 
 /** Node images of three systems (2 GB), the base image (0.2 GB), cached nodes, older builds and a run's evidence. */
 const diskGiB = 6
@@ -153,7 +154,9 @@ async function chromium(): Promise<PrerequisiteStatus> {
 const chineseFonts = ['fonts-wqy-microhei']
 
 async function chineseFont(): Promise<PrerequisiteStatus> {
-  const lister = findProgram('fc-list')
+  const archive = archiveRoot()
+  // Only the archive's own program sees the fonts that its browser has.
+  const lister = archive ? join(archive, 'runtime/bin/fc-list') : findProgram('fc-list')
   if (!lister) return { state: 'unknown', what: 'cannot be checked without fontconfig' }
   const { stdout } = await $({ nothrow: true, quiet: true })`${lister} :lang=zh family`
   const [first = ''] = stdout.split('\n')

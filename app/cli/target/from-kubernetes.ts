@@ -17,6 +17,7 @@ import type { Answers } from './answers.ts'
 import { offerPreset, softwareKeys } from './preset.ts'
 import { missingKeysOf, shortYaml } from './short-file.ts'
 import { askWorkload } from './workload.ts'
+import { haywireCommand } from '../../../harness/host/installation.ts'
 
 const questions = {
   context: 'Context in your kubeconfig',
@@ -50,7 +51,9 @@ export async function newFromKubernetes(
   writeFileSync(path, schemaComment(path) + text)
   say(`\nwritten  ${resolve(path)}`)
   for (const line of missingKeysOf(answers)) say(line)
-  say(`then     npx haywire target check ${path} --yes ${name}\n         npx haywire run --target ${path} --plan`)
+  say(
+    `then     ${haywireCommand()} target check ${path} --yes ${name}\n         ${haywireCommand()} run --target ${path} --plan`,
+  )
 }
 
 /** No answer has a default, least of all the current context. */

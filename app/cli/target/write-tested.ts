@@ -6,6 +6,7 @@ import { ExitError, exitCodes } from '../../exit.ts'
 import { inspectTarget } from '../../targets/inspect.ts'
 import { schemaComment } from '../../targets/schema-comment.ts'
 import { describeFinding, sayNotReady } from './check.ts'
+import { haywireCommand } from '../../../harness/host/installation.ts'
 
 /** Throws ExitError 3 if a test fails. The file is written even then, so that no answer is lost. */
 export async function writeTested(
@@ -17,7 +18,7 @@ export async function writeTested(
   const findings = await inspectTarget(target, { found: finding => say(describeFinding(finding)), say, signal })
   const broken = findings.filter(({ works }) => !works)
   writeFileSync(path, schemaComment(path) + text)
-  const check = `npx haywire target check ${path}`
+  const check = `${haywireCommand()} target check ${path}`
   if (broken.length > 0) {
     say([`\ndraft    ${resolve(path)}`, ...notes].join('\n'))
     throw new ExitError(
@@ -25,6 +26,6 @@ export async function writeTested(
       `${sayNotReady(broken, path)}. Fix the file or the cluster, then run: ${check}`,
     )
   }
-  const next = [`then     ${check}`, `         npx haywire run --target ${path} --plan`]
+  const next = [`then     ${check}`, `         ${haywireCommand()} run --target ${path} --plan`]
   say([`\nwritten  ${resolve(path)}`, ...notes, ...next].join('\n'))
 }
