@@ -61,6 +61,7 @@ export function announce(
     ...(disruptions && { disruptions }),
     ...(inapplicable.length > 0 && { inapplicable }),
     ...(scenario.checksNeedingFault && { withoutFault: true }),
+    ...(scenario.byHand && { byHand: true }),
     ...(customChecks.length > 0 ? { customChecks } : {}),
     bounds,
     boundSources,

@@ -18,6 +18,7 @@ import {
   becomesSteady,
   interruptedEarly,
   noteAbsentLogs,
+  readIfHealthy,
   readInPeace,
   resultIfNotStarted,
   setUpClients,
@@ -80,12 +81,13 @@ async function begin(equipment: Equipment): Promise<Begun | ScenarioResult> {
   const historyOffset = endOfHistory(session.context.historyPath)
   const asked = performance.now()
   const known = session.readInPeace
-  const unfit =
-    (await becomesSteady(scenario, session, opened, signal)) ??
-    (await readInPeace(scenario, session, signal)) ??
-    (await setUpClients(scenario, session, equipment, signal))
+  const unfit = scenario.byHand
+    ? await readIfHealthy(scenario, session, opened, signal)
+    : ((await becomesSteady(scenario, session, opened, signal)) ??
+      (await readInPeace(scenario, session, signal)) ??
+      (await setUpClients(scenario, session, equipment, signal)))
   if (unfit) return unfit
-  await noteAbsentLogs(session, signal)
+  if (!scenario.byHand) await noteAbsentLogs(session, signal)
   await noteProductVersions(session, signal)
   const { checks, limits } = announce(scenario, session, performance.now() - asked)
   const samples = session.calibrated?.samples ?? []
@@ -113,7 +115,9 @@ async function startObserving(begun: Begun): Promise<Running> {
   const problems = new Problems()
   const baseline = cleanup.use(new Baseline(session))
   const packets = cleanup.use(await Packets.start({ access, run: context.run, signal }))
-  const participants = participantsIn({ ...begun, snapshots: stateSnapshotsFor(scenario, session) })
+  const participants = scenario.byHand
+    ? []
+    : participantsIn({ ...begun, snapshots: stateSnapshotsFor(scenario, session) })
   const steps = cleanup.use(connectOwnSteps(story, session, { live, participants, timeoutMs: timing.timeoutMs }))
   await problems.attempt('running services', () => prepareRepair(scenario, session, signal))
   for (const { begins, start } of participants) await problems.attempt(begins, async () => start?.(signal))
@@ -144,7 +148,7 @@ async function runBody(running: Running): Promise<void> {
   try {
     await clients.start(signal)
     await gatherUnsyncedWrites(scenario, session.access, signal)
-    await baseline.recorded(signal)
+    if (!scenario.byHand) await baseline.recorded(signal)
     if (scenario.checksNeedingFault) story.stage('observe')
     await Promise.race([scenario.body(opened.given as never), aborted(signal)])
     if (story.unsettled.length > 0)
@@ -189,7 +193,7 @@ async function heal(running: Running): Promise<Healed> {
 
 async function settle(healed: Healed): Promise<void> {
   const { scenario, session, story, clients, live, limits, problems, unhealed, fetching, isDecided } = healed
-  if (unhealed.length > 0 || scenario.destroys === 'for good' || isDecided) return
+  if (unhealed.length > 0 || scenario.destroys === 'for good' || scenario.byHand || isDecided) return
   story.stage('settle')
   await problems.attempt('settle', () => watchRecovery(healed))
   if (problems.hasEndedEarly) return

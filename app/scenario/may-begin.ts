@@ -168,6 +168,25 @@ export async function readInPeace(
   return lacking === undefined ? undefined : notBegun(scenario, 'skipped', lacking)
 }
 
+/**
+ * A case by hand starts in any state, because it may restore a node that the case before it has switched off. The
+ * readings give the product's version.
+ */
+export async function readIfHealthy(
+  scenario: Scenario,
+  session: Session,
+  opened: Opened<unknown>,
+  signal: AbortSignal,
+): Promise<ScenarioResult | undefined> {
+  if (session.context.target.twin || session.readInPeace) return undefined
+  const health = await eventually('the cluster is healthy', until => opened.health(until), {
+    within: '5s',
+    every: '500ms',
+    signal,
+  }).catch(() => undefined)
+  return health && readInPeace(scenario, session, signal)
+}
+
 /** If the cluster has none of the target's logs, they are not checked. */
 export async function noteAbsentLogs(
   { context: { target }, system, access }: Session,

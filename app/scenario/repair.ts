@@ -11,6 +11,8 @@ export async function prepareRepair(
   signal: AbortSignal,
 ): Promise<void> {
   const { target } = access
+  // A person may stop a service on purpose.
+  if (scenario.byHand) return
   if (target.system !== 'described' || scenario.destroys === 'for good' || upgradesForGood(target, scenario)) return
   await noteServices(journal, { access, signal })
 }

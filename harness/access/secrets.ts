@@ -30,10 +30,12 @@ export function redactorFor(target: object): (text: string) => string {
 }
 
 /** They use this shell's kubeconfig: one that a stored run names could start any program. */
-function readersInNamespace(target: Pick<Target, 'kubernetes'>): (() => string)[] {
+function readersInNamespace(target: Pick<Target, 'kubernetes' | 'testPlan'>): (() => string)[] {
   if (!target.kubernetes) return []
   const { context, namespace } = target.kubernetes
-  const references = new Set(textsIn(target).filter(namesConfidentialKey))
+  // Only the faults of a test plan have variables. Its other texts may come from someone else's document.
+  const { plan } = (target.testPlan ?? {}) as { plan?: { faults?: object } }
+  const references = new Set(textsIn({ ...target, testPlan: plan?.faults }).filter(namesConfidentialKey))
   return [...references].map(reference => () => withSecretRead(reference, { context, namespace }))
 }
 

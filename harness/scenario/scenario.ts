@@ -116,6 +116,8 @@ export interface Scenario<Body = (...parts: never[]) => Promise<void>> {
   statedLimits?: LimitValues | undefined
   /** present if it injects no fault: the standard checks that it leaves out for that reason */
   checksNeedingFault?: string[]
+  /** only for a test case in which a person may disturb the cluster: nothing runs beside its steps */
+  byHand?: true
   /** present if it mixes disruptions */
   variants?: Variant[]
   /** its timeout: a scenario that hangs is inconclusive */

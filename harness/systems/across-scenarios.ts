@@ -58,7 +58,8 @@ export class BetweenScenarios {
     // After a scenario that was cut short or is destructive, no primary is expected.
     if (!previous || previous.end?.error !== undefined || !this.#checks.some(({ name }) => hasCheck(previous, name)))
       return
-    const interval = intervalAfter(this.#history, { previous, next })
+    // In a case by hand, a person may move the primary.
+    const interval = intervalAfter(this.#history, { previous, next: next?.begin?.byHand ? undefined : next })
     if (interval) for (const { check, findings } of this.#broken) findings.push(...brokenIn(check, interval))
   }
 }

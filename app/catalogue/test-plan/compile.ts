@@ -9,6 +9,7 @@ import { catalogue, type CatalogueEntry } from '../catalogue.ts'
 import { dryRun } from '../dry-run.ts'
 import { ownScenario } from '../own-scenario.ts'
 import { isForAny, perSystem } from '../per-system.ts'
+import { doneByHand } from './by-hand.ts'
 import { scenarioIdOf, type Chain } from './chains.ts'
 import { disruptionsIn } from './impact.ts'
 import type { Findings } from './injections.ts'
@@ -76,7 +77,7 @@ async function ofSteps(plan: TestPlan, chain: Chain, target: Target): Promise<Sc
     async t => void (await perform(t, plan, chain)),
   )
   return {
-    ...scenario,
+    ...(chain[0].byHand ? doneByHand(scenario) : scenario),
     askedChecks: checksAskedBy(chain),
     ...(found.some(({ destroys }) => destroys) && { destroys: 'for a while' }),
     // Steps that name their nodes also run on a cluster without roles.

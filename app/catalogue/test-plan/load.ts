@@ -68,13 +68,16 @@ function listed(testCase: Case, plan: TestPlan, scenario: CatalogueEntry | undef
   const ownCode = testCase.scenario && scenario && isAbsolute(scenario.file) ? readFileSync(scenario.file, 'utf8') : ''
   const stated = Object.entries({ ...limits, ...testCase.limits }).toSorted(([a], [b]) => a.localeCompare(b))
   const digests = steps.map(step => digestOf([decidingPartOf(step), faults?.[step.fault?.toLowerCase() ?? '']]))
+  const deciding = [testCase.scenario, ownCode, stated, digests, notApplicable !== undefined]
   return {
     id,
     title,
+    preconditions: testCase.preconditions,
     expected,
     covers,
     scenario: scenario?.id,
-    digest: digestOf([testCase.scenario, ownCode, stated, digests, notApplicable !== undefined]),
+    digest: digestOf(testCase.byHand ? [...deciding, 'byHand'] : deciding),
+    ...(testCase.byHand && { byHand: true }),
     ...(stated.length > 0 && { limits: Object.fromEntries(stated) }),
     ...((testCase.scenario !== undefined || steps.some(({ fault }) => fault)) && { injects: true }),
     chosen: false,

@@ -16,8 +16,11 @@ const format: Format<TestPlan> = {
 }
 
 /** `refusal` gives later mistakes their lines. Throws ExitError 2. */
-export function readTestPlan(path: string): { plan: TestPlan; refusal: (mistakes: Mistake[]) => ExitError } {
-  const source = parseSource(readLimited(path), path)
+export function readTestPlan(
+  path: string,
+  bytes: Uint8Array = readLimited(path),
+): { plan: TestPlan; refusal: (mistakes: Mistake[]) => ExitError } {
+  const source = parseSource(bytes, path)
   if (source.document.contents === null) throw new ExitError(exitCodes.usage, `${path} is empty`)
   if (source.document.has('system') && !source.document.has('cases'))
     throw new ExitError(exitCodes.usage, `${path} is a target file, not a test plan. Write --target ${path}`)

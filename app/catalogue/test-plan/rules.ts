@@ -4,6 +4,7 @@ import { absentIsText, looksLikePattern } from '../../../harness/sources/near-mi
 import { endsInTest } from '../../../harness/sources/read-command.ts'
 import type { Mistake } from '../../input/content.ts'
 import { allNeeds } from '../mistakes.ts'
+import { byHandMistakes } from './by-hand.ts'
 import { unknownName } from './mistake.ts'
 import { keysByAction, type Case, type Step, type TestPlan } from './schema.ts'
 
@@ -31,6 +32,7 @@ function caseMistakes(testCase: Case, earlier: Case[], plan: TestPlan): Mistake[
     ...(plan.requirements ? unknown('covers', 'requirement', covers, Object.keys(plan.requirements)) : []),
     ...unknown('needs', 'need', needs, allNeeds),
     ...ofSteps,
+    ...byHandMistakes(testCase, (testCase.continues && earlier.findLast(({ continues }) => !continues)) || testCase),
     ...mistakeIf(
       steps && ofSteps.length === 0 && !notApplicable && !steps.some(verifies),
       'steps',

@@ -9,7 +9,7 @@ import { longestMs, tooLong, type Duration } from '../../../harness/time/duratio
 import { readAmount } from '../../input/amounts.ts'
 import { roles } from './nodes.ts'
 
-const mostCases = 500
+export const mostCases = 500
 const mostSteps = 200
 
 /** Each action of a step, with the keys that it takes besides `title` and `expected`. */
@@ -91,11 +91,18 @@ const testCase = z.strictObject({
     .refine(id => !/\p{Cc}/u.test(id), 'must be one line of text')
     .meta({ textKind: 'prose', description: 'Your id of the case. It stays as typed.' }),
   title: prose.optional().describe('What the case shows. Default: the title of its `scenario`.'),
+  preconditions: prose
+    .optional()
+    .describe('What must hold before the first step. In a case with manual steps, a person confirms it.'),
   expected: prose.optional().describe('The expected result in your words, for the reports.'),
   covers: words.optional().describe('The ids of the requirements that it proves.'),
   limits: limits.optional().describe('Limits for this case, which replace those of the plan and the target.'),
   needs: words.optional().describe('What the target must offer besides what the steps need. Otherwise it is not run.'),
   continues: z.boolean().optional().describe('`true` to keep the faults, names and values of the previous case.'),
+  byHand: z
+    .boolean()
+    .optional()
+    .describe('`true` if a person may disturb the cluster. No standard check applies, and the case has no `fault`.'),
   steps: z
     .array(step)
     .min(1, 'needs at least one step')

@@ -317,3 +317,11 @@ test('the first fault waits for five HTTP answers of each endpoint', async () =>
   )
   expect(before.filter(({ probe }) => probe === 'web-http').length).toBeGreaterThanOrEqual(5)
 })
+
+test('a case by hand may begin and end on an unhealthy cluster', async () => {
+  simulateTime()
+  const run = session({ healthy: () => false })
+  const byHand = scenario(async () => undefined, { byHand: true, promises: [] })
+  expect((await conduct(byHand, run)).endedEarly).toBeUndefined()
+  expect(scenariosOf(readHistory(run.context.historyPath))).toMatchObject([{ begin: { byHand: true }, end: {} }])
+})

@@ -145,3 +145,11 @@ test("the result names the services that were left out, with the user's reason i
     '. Partitions leave out service/web; if one decides on failovers, list it with `role: witness`',
   )
 })
+
+test('a person may move the primary at the very start of a case by hand', () => {
+  const step: HistoryEvent = { t: 60_100, type: 'step', step: 'second#1', phase: 'begin', title: 'switch over' }
+  const history = run({ n1: seconds => seconds < 5 || seconds > 62.5, n2: seconds => seconds > 8 && seconds < 59 }).map(
+    (event): HistoryEvent => (event.type === 'scenario' && event.t === 60_000 ? { ...event, byHand: true } : event),
+  )
+  expect(verdicts([...history, step].sort((a, b) => a.t - b.t))).toEqual([])
+})
