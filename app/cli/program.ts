@@ -33,6 +33,10 @@ const groups: Record<string, Record<string, Entry>> = {
       summary: "try one check, or a plan's checks, and show what Haywire reads",
       load: async () => (await import('./try.ts')).tryCommand(),
     },
+    import: {
+      summary: 'write a test plan from the cases in an Excel, Word or CSV file',
+      load: async () => (await import('./import.ts')).importCommand(),
+    },
     container: {
       summary: 'run a command in a container: for remote engines, CI and macOS',
       load: async () =>

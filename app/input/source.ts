@@ -15,7 +15,7 @@ export interface YamlSource {
 }
 
 /** Room for 99 nodes with long host keys, in UTF-16. */
-const sizeLimitBytes = 512 * 1024
+export const sizeLimitBytes = 512 * 1024
 
 export const quotingAdvice = "put it in quotes ('…'), or on the next line after `|`"
 

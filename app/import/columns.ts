@@ -1,0 +1,136 @@
+// Decides which column holds which part of a case, and refuses to choose between equally likely ones.
+import { fields, isHeading, keyOf, meaningsOf, ranks, type Field, type Meaning } from './headings.ts'
+import { filled, letterOf, NotImportable, quoted, type Cell, type Row } from './table.ts'
+
+/** From `--column`: a letter, a heading, or `none`. */
+export interface NamedColumn {
+  field: Field
+  column: string
+}
+
+/** A column of a list, or a labelled value of a form. */
+export interface Column {
+  heading: string
+  letter?: string
+  values: string[]
+}
+
+export type Choice = Map<Column, { meaning: Meaning; rank: number }>
+
+export const howToName = `--column FIELD=COLUMN, as in --column steps=D. The fields are: ${fields.join(', ')}`
+
+export class Columns {
+  readonly #named: NamedColumn[]
+  readonly #absent: Field[]
+  readonly #found = new Set<NamedColumn>()
+
+  constructor(named: NamedColumn[]) {
+    const absent = named.filter(({ column }) => column.toLowerCase() === 'none')
+    this.#named = named.filter(one => !absent.includes(one))
+    this.#absent = absent.map(({ field }) => field)
+  }
+
+  /** Those of the user's names that no table had. */
+  get missing(): NamedColumn[] {
+    return this.#named.filter(one => !this.#found.has(one))
+  }
+
+  meaningsOf(heading: string): Meaning[] {
+    const named = this.#named.filter(one => isCalled({ heading }, one)).map(({ field }) => field)
+    return named.length > 0 ? named : meaningsOf(heading).map(({ meaning }) => meaning)
+  }
+
+  isHeader({ cells }: Row): boolean {
+    const all = filled(cells).map(({ text }) => this.meaningsOf(text))
+    const known = all.filter(meanings => meanings.some(meaning => meaning !== 'other'))
+    const hasSteps = known.flat().some(meaning => meaning === 'steps' || meaning === 'expected')
+    const alternates = all.length % 2 === 0 && all.every(({ length }, index) => length > 0 === (index % 2 === 0))
+    const isForm = alternates && !known.flat().some(meaning => meaning === 'id' || meaning === 'title')
+    // A case may be called "Setup" or "Test", but no header starts with an id.
+    const startsWithId = /^[\p{L}_ .-]{0,12}\d[\d.-]*$/u.test(filled(cells)[0]?.text ?? '') && all[0]?.length === 0
+    return known.length > 1 && hasSteps && !isForm && !startsWithId
+  }
+
+  /** If no headings are known, the first row that fills all the columns that the user named. */
+  firstNamedRow(rows: Row[]): Row | undefined {
+    const named = this.#named
+    if (!named.some(({ field }) => field === 'steps' || field === 'expected')) return undefined
+    return rows.find(({ cells }) => {
+      const columns = filled(cells).map(cell => columnOf(cell, cells))
+      return columns.length > 1 && named.every(one => columns.some(column => isCalled(column, one)))
+    })
+  }
+
+  choose(columns: Column[], place: string): Choice {
+    const choice: Choice = new Map()
+    for (const one of this.#named)
+      for (const column of columns.filter(column => isCalled(column, one))) {
+        choice.set(column, { meaning: one.field, rank: ranks.named })
+        this.#found.add(one)
+      }
+    for (const column of columns.filter(column => !choice.has(column) && numbersSteps(column)))
+      choice.set(column, { meaning: 'number', rank: ranks.clear })
+    for (const rank of [ranks.clear, ranks.vague])
+      // "Description" is the title only if another column has the steps.
+      for (const field of [...new Set(['steps' as const, ...fields])].filter(one => this.#lacks(choice, one))) {
+        const fitting = columns.filter(column => !choice.has(column) && fits(column, field, rank))
+        const used = fitting.filter(({ values }) => values.length > 0)
+        if (used.length > 1) throw ambiguity(used, field, place)
+        const [column = fitting[0]] = used
+        if (column) choice.set(column, { meaning: field, rank })
+      }
+    return choice
+  }
+
+  /** Throws if the steps or their results may be in a column whose heading is unknown. */
+  requireSteps(choice: Choice, unused: Column[], place: string): void {
+    const field = (['steps', 'expected'] as const).find(one => this.#lacks(choice, one))
+    const possible = unused.filter(({ heading, values }) => values.length > 0 && !isHeading(heading))
+    if (field && possible.length > 0)
+      throw new NotImportable(
+        `in ${place}, no heading means "${field}". If it is one of ${possible.map(sayColumn).join(', ')}, ` +
+          `add --column ${field}=LETTER. Otherwise add --column ${field}=none`,
+      )
+  }
+
+  #lacks(choice: Choice, field: Field): boolean {
+    return !this.#absent.includes(field) && !choice.values().some(({ meaning }) => meaning === field)
+  }
+}
+
+export function columnOf(cell: Cell, header: Cell[]): Column {
+  return { heading: cell.text, letter: letterOf(header.indexOf(cell)), values: [] }
+}
+
+/** `D "Steps"` */
+export function sayColumn({ letter, heading }: Column): string {
+  return [letter, heading && quoted(heading)].filter(Boolean).join(' ')
+}
+
+function isCalled({ heading, letter }: Omit<Column, 'values'>, { column }: NamedColumn): boolean {
+  if (/^[A-C]?[A-Z]$/i.test(column)) return letter === column.toUpperCase()
+  return heading !== '' && keyOf(heading) === keyOf(column)
+}
+
+function numbersSteps({ heading, values }: Column): boolean {
+  const numbers = values.filter(value => /^(?:step|[ée]tape|passo|步骤)?\s*\d[\d.]*[a-z)]?$/i.test(value))
+  const areNumbers = numbers.length > values.length / 2
+  return meaningsOf(heading).some(({ meaning }) => meaning === 'number' || (meaning === 'steps' && areNumbers))
+}
+
+/** "Test case" may head ids as well as titles. */
+function fits({ heading, values }: Column, field: Field, wanted: number): boolean {
+  const areIds = values.length > 0 && values.every(value => /^[\w.-]*\d$/.test(value))
+  return meaningsOf(heading).some(
+    ({ meaning, rank }) =>
+      rank === wanted && field === (meaning === 'title' && rank === ranks.vague && areIds ? 'id' : meaning),
+  )
+}
+
+function ambiguity(columns: Column[], field: Field, place: string): NotImportable {
+  const [{ letter = 'HEADING' }] = columns
+  return new NotImportable(
+    `in ${place}, ${columns.map(sayColumn).join(' and ')} could each be the column "${field}". ` +
+      `Name one, as in --column ${field}=${letter}, or repeat that option to join them`,
+  )
+}

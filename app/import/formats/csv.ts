@@ -1,0 +1,67 @@
+// Reads a CSV file in the encodings and with the delimiters that spreadsheets save.
+import { CsvError, parse } from 'csv-parse/sync'
+import { decoded } from '../../../harness/text/saved-text.ts'
+import { isHeading } from '../headings.ts'
+import { mostColumns, mostRows, NotImportable, quoted, tidied, tooManyCells, type Note, type Table } from '../table.ts'
+
+const delimiters = [',', ';', '\t', '|']
+const lenient = { relax_column_count: true, relax_quotes: true, record_delimiter: '\n' }
+
+export function readCsv(bytes: Uint8Array, encoding: string | undefined, note: Note): Table {
+  const saved = textIn(bytes, encoding, note).replace(/\r+\n?/g, '\n')
+  const [hint = '', stated] = /^"?sep=(.)"?\n/i.exec(saved) ?? []
+  const text = saved.slice(hint.length)
+  const records = recordsIn(text, stated ?? delimiterOf(text))
+  if (records.length > mostRows || records.some(record => record.findLastIndex(Boolean) >= mostColumns))
+    throw new NotImportable(`it ${tooManyCells}`)
+  const width = records.find(record => record.filter(isHeading).length > 1)?.length ?? Infinity
+  const shifted = records.findIndex(record => record.slice(width).join('').trim() !== '' && !record.some(isHeading))
+  if (shifted >= 0)
+    throw new NotImportable(`row ${shifted + 1} has more cells than there are headings. Put its texts in double quotes`)
+  const rows = records.map((record, index) => ({
+    place: `row ${index + 1}`,
+    // `="5.10"` is how exports keep Excel from reading a number.
+    cells: record.slice(0, mostColumns).map(value => ({ text: tidied(value).replace(/^="([^"]*)"$/, '$1') })),
+  }))
+  return { place: 'the table', name: '1', rows }
+}
+
+function textIn(bytes: Uint8Array, encoding: string | undefined, note: Note): string {
+  const [text, chinese, western] = decoded(bytes, encoding)
+  if (text.includes('\0')) throw new NotImportable('it is neither an .xlsx, a .docx nor a CSV file')
+  if (chinese === undefined || western === undefined) return text
+  // An accent and the letter after it are valid GBK too, but give only single Chinese characters.
+  const inWords = chinese.match(/\P{ASCII}{2,}/gu)?.join('').length ?? 0
+  const isChinese = !chinese.includes('\ufffd') && inWords > chinese.replace(/\p{ASCII}/gu, '').length * 0.7
+  const [name, guess] = isChinese ? ['GBK', chinese] : ['Windows-1252', western]
+  const sample = /\w{0,20}\P{ASCII}.{0,20}/u.exec(guess)?.[0] ?? ''
+  note(`The file was read as ${name}. If ${quoted(sample)} looks wrong, use --encoding`)
+  return guess
+}
+
+/** The one that gives the most known headings, or else the most rows of equal length. */
+function delimiterOf(text: string): string {
+  const tried = delimiters.map(delimiter => {
+    const records = parse(text.slice(0, 65_536), { ...lenient, delimiter, skip_records_with_error: true, to: 100 })
+    const split = records.filter(({ length }) => length > 1)
+    const alike = [...Map.groupBy(split, ({ length }) => length).values()]
+    return {
+      delimiter,
+      headings: Math.max(0, ...split.map(record => record.filter(isHeading).length)),
+      rows: Math.max(0, ...alike.map(({ length }) => length)),
+    }
+  })
+  return tried.toSorted((a, b) => b.headings - a.headings || b.rows - a.rows)[0].delimiter
+}
+
+function recordsIn(text: string, delimiter: string): string[][] {
+  const read = (options: object): string[][] => parse(text, { ...lenient, delimiter, to: mostRows + 1, ...options })
+  try {
+    return read({ relax_quotes: false, trim: delimiter !== '\t' })
+  } catch (cause) {
+    if (!(cause instanceof CsvError)) throw cause
+    // A quote inside a text is harmless, but one that opens a cell and is never closed swallows the next rows.
+    if (cause.code === 'INVALID_OPENING_QUOTE') return read({})
+    throw new NotImportable(`row ${Number(cause.records) + 1} has a double quote that does not enclose its cell`)
+  }
+}

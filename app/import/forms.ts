@@ -1,0 +1,49 @@
+// Reads a case that is written as a form: each label has its value beside it, below it, or after a colon.
+import type { Column, Columns } from './columns.ts'
+import { chosenAmong, entryOf, type Entry, type Reading } from './entries.ts'
+import { keyOf } from './headings.ts'
+import { filled, type Cell, type Row } from './table.ts'
+
+export interface Labelled {
+  label: string
+  row: Row
+  cells: Cell[]
+}
+
+/** Empty if the row has no known label. */
+export function labelledIn(row: Row, columns: Columns): Labelled[] {
+  const isKnown = (label: string): boolean => columns.meaningsOf(label).length > 0
+  const found: Labelled[] = []
+  let awaitsValue = false
+  for (const cell of new Set(row.cells)) {
+    const text = cell.text || (cell.removed ?? '')
+    const [, label = '', value = ''] = /^([^:：\n]+)[:：]\s*(\S.*)/s.exec(cell.text) ?? []
+    if (awaitsValue) {
+      found.at(-1)?.cells.push(...filled([cell]))
+      awaitsValue = false
+    } else if (isKnown(label)) found.push({ label, row, cells: [{ ...cell, text: value }] })
+    else if (text !== '') {
+      found.push({ label: text, row, cells: [] })
+      awaitsValue = true
+    }
+  }
+  if (!found.some(({ label }) => isKnown(label))) return []
+  // A last cell that labels nothing is more of the value before it.
+  const [before, last] = found.slice(-2)
+  if (last?.cells.length === 0 && !isKnown(last.label) && (!before.cells[0] || /^\d+\.?$/.test(before.cells[0].text)))
+    return [...found.slice(0, -2), { ...before, cells: [...before.cells, { text: last.label }] }]
+  return found
+}
+
+/** The values of a repeated label are joined. */
+export function entryOfForm(form: Labelled[], reading: Reading): Entry {
+  const parts = new Map<Column, Cell[]>()
+  for (const same of Map.groupBy(form, ({ label }) => keyOf(label)).values()) {
+    const [{ label }] = same
+    const cells = same.flatMap(one => one.cells)
+    const isUnknown = reading.columns.meaningsOf(label).length === 0
+    parts.set({ heading: label, values: isUnknown ? [label] : cells.map(({ text }) => text) }, cells)
+  }
+  const [{ row }] = form
+  return entryOf(row, parts, chosenAmong([...parts.keys()], row.place, reading))
+}

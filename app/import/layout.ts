@@ -1,0 +1,201 @@
+// Finds the cases in a document's tables: lists below a header, and forms, which may have a list of steps.
+import type { Choice } from './columns.ts'
+import { entriesBelow, leaveOut, type Entry, type Reading } from './entries.ts'
+import { entryOfForm, labelledIn, type Labelled } from './forms.ts'
+import { keyOf, ranks, type Meaning } from './headings.ts'
+import { casesInList } from './lists.ts'
+import { filled, quoted, textOf, type Cell, type Row, type Table } from './table.ts'
+
+interface Found {
+  /** from the title row, if only one table has cases */
+  title: string | undefined
+  /** the entries of each case, in the document's order */
+  cases: Entry[][]
+}
+
+export function casesIn(parts: Table[], reading: Reading): Found {
+  const tables = rejoined(parts, reading)
+  const layout = new Layout(reading)
+  for (const table of tables) layout.read(table)
+  return layout.finish(tables)
+}
+
+/** In Word, people split a long table at a page break, and do not repeat its header. */
+function rejoined(parts: Table[], { columns, note }: Reading): Table[] {
+  const tables: Table[] = []
+  for (const part of parts) {
+    const last = tables.at(-1)
+    const header = last?.rows.findLast(row => columns.isHeader(row))
+    const fits = (row: Row): boolean =>
+      row.cells.length === header?.cells.length &&
+      columns.meaningsOf(row.cells[0].text).length === 0 &&
+      !columns.isHeader(row)
+    if (last && part.heading === undefined && part.paragraphs?.length === 0 && part.rows.every(fits)) {
+      note('Tables without a header were read as the rest of the table before them', part.place)
+      last.rows.push(...part.rows)
+    } else tables.push({ ...part, rows: [...part.rows] })
+  }
+  return tables
+}
+
+class Layout {
+  readonly #reading: Reading
+  readonly #cases: Entry[][] = []
+  /** the rows that are accounted for */
+  readonly #taken = new Set<Row>()
+  #form: Labelled[] = []
+  #steps: Entry[] = []
+  #heading: string | undefined
+
+  constructor(reading: Reading) {
+    this.#reading = reading
+  }
+
+  read({ rows: all, heading, paragraphs, place }: Table): void {
+    const { columns, note } = this.#reading
+    // In Word, the steps of a form may be in the next table.
+    if (heading !== undefined || !paragraphs || this.#hasSteps) this.#endForm()
+    this.#heading = heading ?? this.#heading
+    // The lines after a label are more of its value.
+    const lines = (paragraphs ?? []).map(text => ({ place: `above ${place}`, cells: [{ text }] }))
+    const firstLabel = lines.findIndex(line => labelledIn(line, columns).length > 0)
+    if (firstLabel >= 0) for (const line of lines.slice(firstLabel)) this.#readFormRow(line)
+    for (const row of all.filter(({ omitted }) => omitted === 'deleted')) note('Deleted rows were left out', row.place)
+    const rows = all.filter(({ cells }) => filled(cells).length > 0)
+    const headers = new Set(rows.filter(row => columns.isHeader(row)))
+    const isForm = rows.some(row => labelledIn(row, columns).length === 1 && this.#startsWith(row, 'steps'))
+    const named = headers.size > 0 || isForm ? undefined : columns.firstNamedRow(rows)
+    if (named) headers.add(named)
+    for (let at = 0; at < rows.length; at++)
+      if (headers.has(rows[at])) at += this.#readList(rows[at], rows.slice(at + 1), headers)
+      else this.#readFormRow(rows[at])
+  }
+
+  finish(tables: Table[]): Found {
+    const { note } = this.#reading
+    this.#endForm()
+    const [only, other] = tables.filter(({ rows }) => rows.some(row => this.#taken.has(row)))
+    const top = other ? undefined : only?.rows.find(({ cells }) => textOf(cells) !== '')
+    const title = top && !this.#taken.has(top) && filled(top.cells).length === 1 ? top : undefined
+    for (const { rows, place } of tables) {
+      const left = rows.filter(row => row !== title && !this.#taken.has(row) && filled(row.cells).length > 0)
+      if (rows.some(row => this.#taken.has(row))) for (const row of left) leaveOut(row, note)
+      else if (left[0]) note('Tables without known headings were left out', `${place} ${quoted(textOf(left[0].cells))}`)
+    }
+    return { title: title && textOf(title.cells), cases: this.#cases }
+  }
+
+  get #hasSteps(): boolean {
+    const isStep = (label: string): boolean => this.#means(label, 'steps', 'expected') && !this.#means(label, 'title')
+    return this.#steps.length > 0 || this.#form.some(({ label, cells }) => cells.length > 0 && isStep(label))
+  }
+
+  /** Returns how many of the following rows belong to it. */
+  #readList(header: Row, following: Row[], headers: Set<Row>): number {
+    const { columns, note } = this.#reading
+    const words = ({ cells }: Row): string => cells.map(({ text }) => text.toLowerCase()).join()
+    const repeats = (row: Row): boolean => words(row) === words(header)
+    const upTo = (isEnd: (row: Row) => boolean): Row[] => {
+      const end = following.findIndex(isEnd)
+      return end < 0 ? following : following.slice(0, end)
+    }
+    this.#taken.add(header)
+    const [next] = following
+    if (next && headers.has(next) && !repeats(next)) {
+      // The second row of a header names the parts of the first.
+      leaveOut(header, note)
+      next.cells = next.cells.map((cell, index) => (cell.text ? cell : (header.cells[index] ?? cell)))
+      return 0
+    }
+    const isLabelled = (row: Row): boolean =>
+      filled(row.cells)[0] !== filled(header.cells)[0] &&
+      this.#startsWith(row, 'id', 'title', 'preconditions', 'expected', 'other')
+    const steps = upTo(row => !repeats(row) && (headers.has(row) || isLabelled(row)))
+    const trial = entriesBelow(
+      header,
+      steps.filter(row => !repeats(row)),
+      { columns, note: () => undefined, used: new Set() },
+    )
+    const isOneCase = this.#isOneCase(trial.choice, header)
+    const rows = isOneCase ? steps : upTo(row => headers.has(row) && !repeats(row))
+    const { entries, choice, unused } = entriesBelow(
+      header,
+      rows.filter(row => !repeats(row)),
+      this.#reading,
+    )
+    columns.requireSteps(choice, unused, header.place)
+    for (const row of rows) this.#taken.add(row)
+    if (isOneCase) this.#steps.push(...entries.map(({ id: _, ...step }) => step))
+    else {
+      this.#endForm()
+      this.#cases.push(...casesInList(entries, note))
+    }
+    return rows.length
+  }
+
+  /** Whether the rows below this header are the steps of one case. */
+  #isOneCase(choice: Choice, { place }: Row): boolean {
+    if (namesCases(choice)) return false
+    if (this.#form.some(({ label }) => this.#means(label, 'id', 'title'))) return true
+    const isNumbered = choice.values().some(({ meaning }) => meaning === 'id')
+    if (this.#heading === undefined) return this.#form.length > 0 && !isNumbered
+    if (isNumbered)
+      this.#reading.note('Numbered rows became the steps of one case (for cases, use --column id=…)', place)
+    return true
+  }
+
+  #readFormRow(row: Row): void {
+    if (row.omitted) {
+      this.#taken.add(row)
+      return this.#reading.note('Hidden rows were left out', row.place)
+    }
+    const found = labelledIn(row, this.#reading.columns)
+    const repeatsName = ({ label }: Labelled): boolean =>
+      this.#means(label, 'id', 'title') && this.#form.some(other => keyOf(other.label) === keyOf(label))
+    if (found.some(repeatsName)) this.#endForm()
+    this.#form.push(...found)
+    const last = this.#form.at(-1)
+    if (found.length > 0 || !last || this.#steps.length > 0) return
+    const [first, ...rest] = filled(row.cells)
+    const { row: labelRow } = this.#form.find(({ label }) => label === last.label) ?? last
+    const isBeside = row.cells.indexOf(first) > labelRow.cells.findIndex(({ text }) => text !== '')
+    const isBelow = rest.length === 0 && filled(labelRow.cells).length === 1
+    const hasRoom = last.cells.length === 0 || !this.#means(last.label, 'id', 'title')
+    const continues = (isBeside || isBelow) && hasRoom
+    this.#form.push(continues ? { ...last, row, cells: [first, ...rest] } : { label: first.text, row, cells: rest })
+  }
+
+  #endForm(): void {
+    if (this.#hasSteps) {
+      const entry = this.#form.length > 0 ? entryOfForm(this.#form, this.#reading) : { place: this.#steps[0].place }
+      this.#cases.push([withHeading(entry, this.#heading), ...this.#steps])
+      for (const { row } of this.#form) this.#taken.add(row)
+    }
+    this.#form = []
+    this.#steps = []
+    this.#heading = undefined
+  }
+
+  #startsWith({ cells }: Row, ...meanings: Meaning[]): boolean {
+    return this.#means(filled(cells)[0].text.replace(/[:：].*/s, ''), ...meanings)
+  }
+
+  #means(label: string, ...meanings: Meaning[]): boolean {
+    return this.#reading.columns.meaningsOf(label).some(meaning => meanings.includes(meaning))
+  }
+}
+
+/** Below the name of a case, a column "No." that counts from 1 numbers its steps. */
+function namesCases(choice: Choice): boolean {
+  return choice.entries().some(([{ values }, { meaning, rank }]) => {
+    const counts = rank === ranks.vague && /^0?1\W?$/.test(values[0] ?? '1')
+    return meaning === 'title' || (meaning === 'id' && !counts)
+  })
+}
+
+/** A heading such as "5.1 Failover" supplies what the form lacks. */
+function withHeading(entry: Entry, heading = ''): Entry {
+  const [, id = '', title = heading] = /^([A-Z_-]*\d[\w.-]*?)[.:：]?\s+(?:[-–—:]\s+)?(.+)/s.exec(heading) ?? []
+  const or = (cells: Cell[] = [], text = ''): Cell[] => (cells.length > 0 || text === '' ? cells : [{ text }])
+  return { ...entry, ...(heading && { id: or(entry.id, id), title: or(entry.title, title) }) }
+}

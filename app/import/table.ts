@@ -1,0 +1,75 @@
+// A document's tables as a reader sees them, whatever the file format.
+import { oneLine, plain } from '../../reports/redact.ts'
+
+export interface Cell {
+  /** as it is displayed, without `removed` */
+  text: string
+  /** text that is struck out, or formatted as hidden */
+  removed?: string
+  /** why its text is unknown */
+  unreadable?: string
+  /** what it has besides its text, such as "a picture" */
+  extra?: string
+  isDate?: boolean
+}
+
+export interface Row {
+  /** `sheet "Tests", row 4` */
+  place: string
+  /** A merged cell is the same object in each position that it covers. */
+  cells: Cell[]
+  omitted?: 'hidden' | 'deleted'
+}
+
+export interface Table {
+  /** `sheet "Tests"` */
+  place: string
+  /** what `--table` calls it */
+  name: string
+  rows: Row[]
+  isHidden?: boolean
+  /** in Word, the heading above it, and the paragraphs in between */
+  heading?: string | undefined
+  paragraphs?: string[]
+}
+
+/** Tells the user what was left out, changed or assumed, and where. */
+export type Note = (what: string, where?: string) => void
+
+/** Its message says what the user can do about it. */
+export class NotImportable extends Error {
+  override name = 'NotImportable'
+}
+
+export const mostRows = 10_000
+export const mostColumns = 100
+export const tooManyCells = `has more than ${mostRows} rows or ${mostColumns} columns. Copy the cases to a new file`
+
+/** Without control characters, blank lines and the spaces around lines. */
+export function tidied(text: string): string {
+  return plain(text.replace(/[\v\f\u0085\u2028\u2029]/g, '\n'))
+    .replace(/[\u00ad\u200b\u2060\ufffe\uffff]/g, '')
+    .replace(/[^\S\n]/g, ' ')
+    .normalize()
+    .split('\n')
+    .flatMap(line => line.trim() || [])
+    .join('\n')
+}
+
+/** Each merged cell once. */
+export function filled(cells: Cell[]): Cell[] {
+  return [...new Set(cells)].filter(({ text, removed, unreadable, extra }) => text || removed || unreadable || extra)
+}
+
+export function textOf(cells: Cell[] = []): string {
+  return [...new Set(cells)].flatMap(({ text }) => text || []).join('\n')
+}
+
+/** `A` for 0, `AA` for 26. */
+export function letterOf(column: number): string {
+  return (column < 26 ? '' : letterOf(Math.floor(column / 26) - 1)) + String.fromCodePoint(65 + (column % 26))
+}
+
+export function quoted(text: string): string {
+  return `"${oneLine(text).replace(/^(.{40}).+/u, '$1…')}"`
+}

@@ -1,0 +1,80 @@
+// What a spreadsheet displays decides, not what it stores.
+import type { Cell, WriteSheet } from 'hucre'
+import { writeXlsx } from 'hucre/xlsx'
+import { expect, test } from 'vitest'
+import { imported } from './documents.ts'
+
+const header = ['ID', 'Title', 'Steps', 'Expected']
+const font = { strikethrough: true }
+
+async function workbook(...sheets: WriteSheet[]): Promise<Buffer> {
+  return Buffer.from(await writeXlsx({ sheets }))
+}
+
+function sheet(rows: (string | Partial<Cell>)[][], more: Partial<WriteSheet> = {}): WriteSheet {
+  const cells = rows.flatMap((row, r) =>
+    row.map((cell, c) => [`${r + 1},${c}`, typeof cell === 'string' ? { value: cell } : cell] as const),
+  )
+  return { name: 'HA', rows: [header], cells: new Map(cells), ...more }
+}
+
+test('numbers, dates and formulas are read as displayed', async () => {
+  const shown = (value: number, numFmt: string): Partial<Cell> => ({ value, style: { numFmt } })
+  const rows = [
+    [shown(5.1, '0.00'), 'A', shown(45_000, 'dd.mm.yyyy'), shown(0.999, '0.0%')],
+    [shown(7, '"TC-"000'), 'B', shown(90 / 86_400, '[mm]:ss'), { formula: '0.1+0.2', formulaResult: 0.1 + 0.2 }],
+  ]
+  expect(await imported(await workbook(sheet(rows)))).toEqual({
+    cases: ['5.10 | A | 15.03.2023 => 99.9%', 'TC-007 | B | 01:30 => 0.3'],
+    notes: [],
+  })
+})
+
+test('a merged result is asked for after all its steps', async () => {
+  const merges = [0, 1, 3].map(column => ({ startRow: 1, endRow: 2, startCol: column, endCol: column }))
+  const file = await workbook(
+    sheet(
+      [
+        ['1', 'A', 'Stop', 'Up'],
+        ['', '', 'Start'],
+      ],
+      { merges },
+    ),
+  )
+  expect(await imported(file)).toEqual({ cases: ['1 | A | Stop | Start | Up?'], notes: [] })
+})
+
+test('what is hidden or struck out is named, and no other case gets its steps', async () => {
+  const rows = [
+    ['1', 'A', 'Stop', { richText: [{ text: 'Up in ' }, { text: '30', font }, { text: '60 s' }] }],
+    [{ value: '2', style: { font } }, 'B', 'Wipe', 'Gone'],
+    ['', '', 'Restore', 'Back'],
+    ['3', 'C', 'Pull', 'Down'],
+    ['', '', 'Plug', 'Up'],
+  ]
+  const old = sheet([['9', 'Z', 'Look', 'Fine']], { name: 'Old', hidden: true })
+  const file = await workbook(sheet(rows, { rowDefs: new Map([[4, { hidden: true }]]) }), old)
+  expect(await imported(file)).toEqual({
+    cases: ['1 | A | Stop => Up in 60 s', '3 | C | Plug => Up'],
+    notes: [
+      'Hidden sheets were left out (see --table): sheet "Old"',
+      'Struck-out or hidden text was left out: sheet "HA" row 2 "30"',
+      'Struck-out cases were left out: sheet "HA" row 3 "2 B"',
+      'Hidden rows were left out: sheet "HA" row 5 "3 C"',
+    ],
+  })
+  expect((await imported(file, { table: ['old'] })).cases).toEqual(['9 | Z | Look => Fine'])
+})
+
+test.for<[Partial<Cell>, string]>([
+  [{ value: 45_000, style: { numFmt: 'm.d' } }, 'the date 3.15'],
+  [{ formula: 'A1+1' }, 'a formula without a saved result'],
+  [{ value: '#REF!', type: 'error' }, 'the error #REF!'],
+])('the id %j is refused', async ([id, message]) => {
+  await expect(imported(await workbook(sheet([[id, 'A', 'Stop', 'Up']])))).rejects.toThrow(message)
+})
+
+test('a value beyond the limit is refused, not dropped', async () => {
+  const file = await workbook(sheet([], { cells: new Map([['10000,0', { value: 'late' }]]) }))
+  await expect(imported(file)).rejects.toThrow('more than 10000 rows')
+})

@@ -1,0 +1,101 @@
+// The layouts of test documents, written as CSV.
+import iconv from 'iconv-lite'
+import { expect, test } from 'vitest'
+import { imported } from './documents.ts'
+
+const header = 'ID,Title,Steps,Expected result\n'
+
+test.for([
+  ['Test Case ID,Test case,Pre-conditions,Test steps,EXPECTED RESULTS', 'utf8', 'Stop'],
+  ['sep=;\nN°;Intitulé;Prérequis;Étapes;Résultats attendus', 'windows-1252', 'Arrêter le nœud'],
+  ['Codice\tTitolo\tPrecondizioni\tPassi\tRisultato atteso', 'utf16', 'Unità'],
+  ['用例编号,用例名称,预置条件,测试步骤,预期结果', 'gbk', '关闭节点'],
+  ['ID|Title|Prerequisites|Steps|Expected', 'windows-1252', 'Vérifier'],
+  ['Case ID 编号,Titre / Title,前置条件(必填),Action,Expected', 'utf8', 'Say "stop"'],
+])('%s in %s', async ([headings, encoding, action]) => {
+  const row = ['5.10', 'Loss', 'Healthy', action, 'Served'].join(/[,;\t|]/.exec(headings)?.[0])
+  const { cases } = await imported(iconv.encode(`${headings}\r\n${row}\r\n`, encoding))
+  expect(cases).toEqual([`5.10 | Loss | given Healthy | ${action} => Served`])
+})
+
+test.for([
+  ['1. Stop\n2. Start', '1. Down\n2. Up', 'Stop => Down | Start => Up'],
+  ['1、停止；2、启动', '2、正常', '停止； | 启动 => 正常'],
+  ['1. Stop\n2. Start', 'Up', 'Stop | Start | Up?'],
+  ['1. A\n2. B\n3. C', '1. X\n2. Y', 'A | B | C | 1. X\n2. Y?'],
+  ['1. Stop\n1) a\n2) b\n2. Start', '', 'Stop\n1) a\n2) b | Start?'],
+  ['1. Power off node 2. Wait', 'Up', '1. Power off node 2. Wait => Up'],
+  ['10.0.0.1 is pinged', '1.5 s at most', '10.0.0.1 is pinged => 1.5 s at most'],
+])('the steps %j with the results %j', async ([steps, results, expected]) => {
+  expect((await imported(`${header}1,T,"${steps}","${results}"`)).cases).toEqual([`1 | T | ${expected}`])
+})
+
+test('rows become cases, and all that is left out or changed is named', async () => {
+  const headings = 'ID,Title,Step,Description,Test data,Expected,Owner'
+  const rows = [
+    'Acceptance',
+    'Customer,ACME',
+    headings,
+    '5,Failover',
+    '5.9,Loss,1,Stop,node-1,Down,Ann',
+    headings,
+    ',,2,Start,,Up',
+    ',,,,,In sync',
+    '5.1,Cut,1,Pull,,',
+    '5.1,Cut,2,Plug,,Up',
+    '5.9,Again,1,Look,,Fine',
+    ',New,1,Look',
+  ]
+  expect(await imported(rows.join('\n'))).toEqual({
+    cases: [
+      '5.9 | Loss | Stop\n(node-1) => Down | Start => Up\nIn sync',
+      '5.10 | Cut | Pull | Plug => Up',
+      '5.9~2 | Again | Look => Fine',
+      'no-id-4 | New | Look?',
+    ],
+    notes: [
+      'Columns that were not used (see --column): G "Owner"',
+      'Rows that are no case or step were left out: row 4 "5 Failover": row 2 "Customer ACME"',
+      'Ids got back the 0 that a spreadsheet drops from a number: row 9 is 5.10, not 5.1',
+      'Repeated ids got a suffix: row 11 is 5.9~2',
+      'Cases without an id got one: row 12 is no-id-4',
+      'Cases without an expected result ask for pass or fail at their last step: no-id-4',
+    ],
+  })
+})
+
+test('each form is a case, with or without a list of steps', async () => {
+  const forms = [
+    'ID,A-1,Title,Loss',
+    'Preconditions: Healthy',
+    'No.,Action,Expected',
+    '1,Stop,Down',
+    '2,Start,Up',
+    'Result,Pass / Fail',
+    'ID,A-2,Title,Cut',
+    'Steps,Pull',
+    ',Plug',
+    'Expected result',
+    'Up',
+  ]
+  expect(await imported(forms.join('\n'))).toEqual({
+    cases: ['A-1 | Loss | given Healthy | Stop => Down | Start => Up', 'A-2 | Cut | Pull\nPlug => Up'],
+    notes: ['Columns that were not used (see --column): "Result"'],
+  })
+})
+
+test('a step that reads like a heading is still a step', async () => {
+  const { cases } = await imported(`${header}1,Setup,Test,Expected\n,,"Action\nStop","Expected\nDown"`)
+  expect(cases).toEqual(['1 | Setup | Test => Expected | Action\nStop => Expected\nDown'])
+})
+
+test.for([
+  ['ID,Steps,Procedure,Expected\n1,a,b,c', 'B "Steps" and C "Procedure" could each be the column "steps"'],
+  ['ID,Steps,Soll\n1,a,b', 'no heading means "expected". If it is one of C "Soll", add --column expected=LETTER'],
+  ['Fall,Schritt,Soll\n1,a,b', 'row 1: A "Fall", B "Schritt", C "Soll"'],
+  [`${header}1,T,Stop, then start,Up`, 'row 2 has more cells than there are headings'],
+  [`${header}1,T,"Stop,Up\n2,U,"Start",Up`, 'row 2 has a double quote that does not enclose its cell'],
+  [`${header}10-May,T,Stop,Up`, 'in row 2, the column "id" has the date 10-May'],
+])('%j is refused', async ([text, message]) => {
+  await expect(imported(text)).rejects.toThrow(message)
+})
