@@ -3,6 +3,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import type { RunClock } from './time/clock.ts'
 import type { Target } from './target/target.ts'
+import type { ExpectedFailure } from './history/history.ts'
 
 export interface RunContext {
   run: string
@@ -22,6 +23,8 @@ export interface RunContext {
   until: string[]
   /** the checks that the planted defects are meant to fail; no other failure ends a scenario before they have */
   expectedFailures?: string[]
+  /** the entries of `--expected-failures`, unless the run is strict */
+  excused?: ExpectedFailure[]
   /** the number of this run's lock on the cluster, if several test hosts share it */
   epoch?: number
   /** the run pauses for a presenter */

@@ -87,6 +87,8 @@ export interface ScenarioReport {
   /** the expected result, in its author's words */
   expected?: string
   ending: Ending
+  countsAs?: JudgedScenario['countsAs']
+  flaky?: true
   /** the full text, as in run.json */
   why: string
   reasons: Reason[]
@@ -265,9 +267,9 @@ function neverBegun(run: JudgedRun, begun: ScenarioReport[], glossary: Glossary)
   return run.scenarios
     .filter(({ id }) => !begun.some(scenario => scenario.id === id))
     .map(scenario => {
-      const { id, title, verdict: ending, why, covers, scope } = scenario
+      const { id, title, verdict: ending, countsAs, why, covers, scope } = scenario
       const blank = blankScenario({ id, system: systemOf(id), title, ending, reasons: reasonsOf(scenario) })
-      return { ...blank, why, rows: rowsProven(covers, [], glossary), scope }
+      return { ...blank, countsAs, why, rows: rowsProven(covers, [], glossary), scope }
     })
 }
 
@@ -304,7 +306,10 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
   const limits = limitsOf(view.bounds, { ...begin?.boundSources, ...view.begin?.boundSources })
   const error = view.end?.error
   const events = history.outline.filter(event => isIn(view, event))
-  const verdicts = worstOfEach(known.verdicts.get(id) ?? [])
+  // The checks that an expected failure cut short are listed as not checked.
+  const verdicts = worstOfEach(known.verdicts.get(id) ?? []).filter(
+    ({ verdict }) => verdict !== 'unknown' || inRun.countsAs !== 'pass',
+  )
   const judged = checksOf(checkedIn(view, verdicts), {
     limits,
     known: [...customChecksIn(view), ...known.checks],
@@ -318,6 +323,8 @@ function scenarioReport(view: ScenarioFrame, inRun: JudgedScenario, known: Known
     title: inRun.title,
     expected: view.begin?.expected,
     ending: inRun.verdict,
+    countsAs: inRun.countsAs,
+    flaky: inRun.flaky,
     why: inRun.why,
     reasons: reasonsOf(inRun).map(reason => readable(reason, checks, limits)),
     endedEarly: error,

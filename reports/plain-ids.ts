@@ -14,7 +14,7 @@ const storedFaults = new RegExp(wholeWord(faults), 'g')
  * A command must keep its meaning. So the value of an option stays, and so does `--without` after a user's scenario,
  * which may have a check named like the plain id.
  */
-const beforeArgument = /(?:--(?:target|yes|defect|build|variant|out)|\.[jt]s\b.* --without) $/
+const beforeArgument = /(?:--(?:target|yes|defect|build|variant|out|expected-failures)|\.[jt]s\b.* --without) $/
 
 /** Several faults are named by ordinary words, as in "the address is configured on n1". */
 const beforeFault = /(?:^|\(|\b(?:after|before|during|throughout|of) |(?: on \S+|\))(?:[,;]| and) )$/

@@ -73,6 +73,10 @@ export interface ScenarioEnd {
   id: string
   title?: string
   verdict: Ending
+  /** Set if all its failures were expected: what it adds to the verdict of the run instead of `fail`. */
+  countsAs?: 'pass' | 'inconclusive' | undefined
+  /** it failed in one attempt and passed in another */
+  flaky?: true
   covers: string[]
   /** the option that added it to the run, if it is not a test of its own */
   onlyWith?: string
@@ -100,6 +104,8 @@ export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {
   /** the check's topic; older runs have none */
   topic?: Topic
   verdict: 'fail' | 'unknown'
+  /** the reason that `--expected-failures` gives for it */
+  expected?: string
   why: string
   /** `why` in one line, if that is shorter */
   short?: string

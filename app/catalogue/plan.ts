@@ -9,6 +9,7 @@ import type { PreviewStep } from './preview/steps.ts'
 import { shownOnce, type ShownScripts } from './shown-once.ts'
 import { untestedLines } from '../../harness/target/untested.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
+import { sayPlace } from '../../reports/verdict/qualified.ts'
 
 export async function printPlan(
   target: Target,
@@ -97,6 +98,7 @@ function linesOf(scenario: ScenarioPreview, cases: PlannedCase[], scripts: Shown
       Map.groupBy(scenario.exemptions, sayExemption),
       ([when, those]) => `exempt: ${those.map(({ check }) => check).join(', ')}, ${when}`,
     ),
+    ...(scenario.expectedFailures ?? []).map(one => `expected failure: ${sayPlace(one)}, ${one.check}: ${one.reason}`),
     `time: about ${sayMinutes(times.expectedMs)}; timeout ${sayMinutes(times.timeoutMs)}`,
   ]
 }

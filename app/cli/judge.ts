@@ -21,6 +21,8 @@ import { knownChecks, systemIn } from '../../harness/systems/checks.ts'
 import { systems } from '../../harness/systems/index.ts'
 import { displayIds, storedId } from '../../harness/history/stored-ids.ts'
 import { jsonText, withPlainIds } from '../../reports/plain-ids.ts'
+import { expectedLines } from '../../reports/verdict/qualified.ts'
+import { showedWrongResult } from '../../reports/verdict/conclusion.ts'
 
 export function judgeCommand(): Command {
   return new Command('judge')
@@ -75,7 +77,7 @@ export function judgeCommand(): Command {
           `${path}: no check applies to this history. Choose one with --check.`,
         )
       if (run.verdict !== 'pass')
-        throw new ExitError(run.scope.failed > 0 ? exitCodes.failed : exitCodes.inconclusive, summaryOf(run))
+        throw new ExitError(showedWrongResult(run) ? exitCodes.failed : exitCodes.inconclusive, summaryOf(run))
       process.stderr.write(`${summaryOf(run)}\n`)
     })
 }
@@ -87,7 +89,10 @@ function asVerdict(why: string): CheckVerdict {
 
 function summaryOf(run: RunVerdict): string {
   const reasons = run.reasons.map(reason => plain(sayReasons([reason])))
-  return [headline(run), ...[...reasons, ...scopeLines(run.scope)].map(line => `  ${withPlainIds(line)}`)].join('\n')
+  return [
+    headline(run),
+    ...[...reasons, ...expectedLines(run.scope), ...scopeLines(run.scope)].map(line => `  ${withPlainIds(line)}`),
+  ].join('\n')
 }
 
 /** Accepts a history file or a run folder. */

@@ -33,6 +33,8 @@ import { jsonText } from '../../reports/plain-ids.ts'
 import { previewOf } from '../catalogue/preview/preview.ts'
 import { footprintOf } from '../catalogue/preview/footprint.ts'
 import { surveyed } from '../targets/kubernetes/survey.ts'
+import type { ExpectedFailure } from '../../harness/history/history.ts'
+import { readExpectedFailures } from '../catalogue/expected-failures.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
@@ -63,6 +65,10 @@ export function runCommand(): Command {
     )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
     .option('--without <check>', 'disable this check (repeatable)', collect, [])
+    .option(
+      '--expected-failures <file>',
+      'YAML list of known failures (scenario, check, reason) that do not fail the run',
+    )
     .option('--out <dir>', 'output folder, new or empty (default: runs/<UTC>-<name>)')
     .option('--repeat <n>', 'run n times and print a summary', positiveInteger, 1)
     .addOption(
@@ -101,7 +107,7 @@ export function runCommand(): Command {
 async function run(typed: string[], asked: Options): Promise<void> {
   requirePlanToResume(typed, asked)
   const resolved = await resolveArguments(typed, asked)
-  const { options, usual, names, defects, withheld, without } = resolved
+  const { options, usual, names, defects, withheld, without, expectedFailures } = resolved
   const plan = ResumablePlan.of(resolved)
   const all = plan?.choose() ?? resolved.all
   if (plan && all.length === 0) {
@@ -135,7 +141,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
   if (options.plan && options.json) {
     const previews = parts.map(async part =>
-      previewOf(await surveyed(part.target.described), part.scenarios, { ...options, without }),
+      previewOf(await surveyed(part.target.described), part.scenarios, { ...options, without, expectedFailures }),
     )
     process.stdout.write(`${JSON.stringify({ clusters: await Promise.all(previews) }, undefined, 2)}\n`)
     return
@@ -143,7 +149,11 @@ async function run(typed: string[], asked: Options): Promise<void> {
   if (options.plan) {
     const print = (line: string): void => void process.stdout.write(`${line}\n`)
     for (const part of parts)
-      await printPlan(await surveyed(part.target.described), part.scenarios, print, { ...options, without })
+      await printPlan(await surveyed(part.target.described), part.scenarios, print, {
+        ...options,
+        without,
+        expectedFailures,
+      })
     return
   }
   const attended = await isAttended(parts, options)
@@ -160,6 +170,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
     askedByName: names.length > 0,
     defects,
     without,
+    expectedFailures,
     workers: workersOf(scenarios, target, options, attended),
     attended,
     plan,
@@ -188,7 +199,7 @@ function printWarnings({ described: target }: OpenTarget, scenarios: CatalogueEn
   for (const warning of systemOf(target).warnings?.(target, needs) ?? []) process.stderr.write(`warning: ${warning}\n`)
 }
 
-export type Choosing = Pick<Options, 'defect' | 'without'> & PlanArguments & ScenarioSelection
+export type Choosing = Pick<Options, 'defect' | 'without' | 'expectedFailures'> & PlanArguments & ScenarioSelection
 
 /** Resolves the arguments to a cluster and scenarios. Throws ExitError 2 if they are invalid. */
 export async function resolveArguments<T extends Choosing>(
@@ -205,6 +216,7 @@ export async function resolveArguments<T extends Choosing>(
   withheld: { id: string; why: string }[]
   /** the stored ids of the checks that `--without` names */
   without: string[]
+  expectedFailures: ExpectedFailure[] | undefined
 }> {
   const defects = asked.defect.map(readDefect)
   const cases = await casesAskedFor(typed, asked)
@@ -231,7 +243,9 @@ export async function resolveArguments<T extends Choosing>(
     usual.system,
     all.flatMap(({ customChecks = [] }) => customChecks),
   )
-  return { options, usual, names, defects, all, withheld, without }
+  const { expectedFailures: file } = options
+  const expectedFailures = file === undefined ? undefined : await readExpectedFailures(file, usual.described, chosen)
+  return { options, usual, names, defects, all, withheld, without, expectedFailures }
 }
 
 /** Throws ExitError 2 unless the user confirmed a real cluster with --yes. */

@@ -24,7 +24,8 @@ export async function announced<R extends JudgedRun>(
       verdict: run.verdict,
       exitCode: run.exitCode,
       summary: headline(run),
-      scenarios: run.scenarios.map(({ id, verdict }) => ({ id, verdict })),
+      scenarios: run.scenarios.map(({ id, verdict, countsAs }) => ({ id, verdict, countsAs })),
+      expectedFailures: run.scope.expectedFailures,
     })
     return run
   } catch (error) {

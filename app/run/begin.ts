@@ -53,6 +53,7 @@ export function beginRun(
     startNs: String(clock.startNs),
     startUtc: clock.startUtc,
     ...(epoch === undefined ? {} : { epoch }),
+    ...(plan?.expectedFailures && !plan.strict && { excused: plan.expectedFailures }),
     ...run,
   }
   const contextPath = join(runDir, 'context.json')

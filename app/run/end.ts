@@ -31,7 +31,7 @@ export function endRun(
     t: now(writer.clock),
     type: 'end',
     events: countedEvents(history),
-    scenarios: results.map(({ id, verdict, why, spoiled }) => ({ id, ending: verdict, why, spoiled })),
+    scenarios: results.map(({ id, verdict, why, spoiled, doubt }) => ({ id, ending: verdict, why, spoiled, doubt })),
   }
   writer.append(end)
   history.add(end)

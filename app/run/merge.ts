@@ -15,7 +15,7 @@ export async function mergeRuns(
   asked: string[],
   { out, strict = false }: { out?: string; strict?: boolean } = {},
 ): Promise<{ runDir: string; concluded: ConcludedRun }> {
-  const runs = asked.map(read)
+  const runs = asked.map(run => read(run, strict))
   requireAllShards(runs)
   const runDir = makeRunFolder({ name: 'merged', ...(out === undefined ? {} : { out }) })
   const attempts = runs.reduce<RunAttempt[]>((earlier, { folder, result }) => {
@@ -41,12 +41,12 @@ interface Shard {
   result: ConcludedRun
 }
 
-function read(asked: string): Shard {
+function read(asked: string, strict: boolean): Shard {
   const folder = findRun(asked)
   if (folder === undefined || !isRunFolder(folder))
     throw new ExitError(exitCodes.usage, `${asked} is not the folder of a finished run`)
   try {
-    const { parts, run } = openConcluded(folder, glossary())
+    const { parts, run } = openConcluded(folder, glossary(), { strict })
     const twin = parts[0].history.outline.some(event => event.type === 'run' && event.target.twin)
     return { asked, folder, target: stableTarget({ name: run.target, twin }), result: run as ConcludedRun }
   } catch (error) {

@@ -6,7 +6,13 @@ import { count, inShort } from '../../reports/say.ts'
 import { words } from '../../reports/terminal/end-text.ts'
 import { caseLines } from '../../reports/terminal/plan-lines.ts'
 import { targetDigestsIn, targetEdits } from '../../reports/test-plan/edits.ts'
-import { countingRuns, hasRun, planResultsOf, type CaseResults } from '../../reports/test-plan/results.ts'
+import {
+  countingRuns,
+  hasRun,
+  planResultsOf,
+  countedResult,
+  type CaseResults,
+} from '../../reports/test-plan/results.ts'
 import { sayCases } from '../../reports/test-plan/words.ts'
 import { exitCodeOf, gravestEnding } from '../../reports/verdict/overall.ts'
 import type { ExitCode } from '../exit.ts'
@@ -14,6 +20,9 @@ import { asUsage } from './folder.ts'
 import { glossary } from './glossary.ts'
 import { reservationsOf } from '../../reports/test-plan/reservations.ts'
 import { cut } from '../../reports/acceptance/report.ts'
+import { expectedLines, qualified } from '../../reports/verdict/qualified.ts'
+import { combinedScope } from '../../reports/verdict/scope.ts'
+import { withPlainIds } from '../../reports/plain-ids.ts'
 
 export interface PlanStanding {
   /** the ids of the cases that have no result as they are written now */
@@ -38,9 +47,12 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
   const runs = runsIn(folders)
   const { cases = [] } = planResultsOf(runs, [], current) ?? {}
   const between = runs.flatMap(({ concluded }) => concluded?.runChecks ?? []).filter(one => one.verdict === 'fail')
-  const ending = gravestEnding([...cases.map(({ result }) => endings[result]), between.length > 0 ? 'fail' : 'pass'])
+  const ending = gravestEnding([...cases.map(one => endings[countedResult(one)]), between.length > 0 ? 'fail' : 'pass'])
+  const scope = combinedScope([...new Set(cases.flatMap(({ decisive }) => decisive?.scenario.scope ?? []))])
+  const word = qualified(words[ending], { verdict: ending, scope }).toUpperCase()
   const details = [
     ...caseLines({ cases }),
+    ...expectedLines(scope).map(withPlainIds),
     ...between.map(check => `✗ between cases: ${oneLine(inShort(check))}`),
     ...reservationsOf(cases).map(({ about, why }) => `reservation: ${cut(`${about}: ${why}`)}`),
     ...targetEdits([...countingRuns(cases), ...runs.slice(-1)].map(targetDigestsIn)).map(note => `note: ${note}`),
@@ -50,7 +62,7 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
     cases: cases.map(({ id, title, result, attested, reasons }) => ({ id, title, result, attested, reasons })),
     exitCode: exitCodeOf[ending],
     summary: [
-      `${words[ending]}: the whole plan after ${count(folders.length, 'run')}, ${sayCases({ cases })}`,
+      `${word}: the whole plan after ${count(folders.length, 'run')}, ${sayCases({ cases })}`,
       ...details.map(line => `  ${line}`),
     ].join('\n'),
   }
@@ -64,7 +76,8 @@ function runsIn(folders: string[]): ReturnType<typeof readRuns> {
   }
 }
 
-function isLeft({ notApplicable, attempts }: CaseResults): boolean {
+function isLeft({ notApplicable, attempts, decisive }: CaseResults): boolean {
+  if (decisive?.scenario.countsAs && !decisive.outdated) return decisive.scenario.countsAs !== 'pass'
   const results = attempts.filter(one => hasRun(one) && !one.outdated).map(({ result }) => result)
   return notApplicable === undefined && !results.includes('fail') && results.at(-1) !== 'pass'
 }

@@ -13,6 +13,7 @@ interface RerunArguments {
   /** folders of planted defects */
   defect?: readonly string[]
   without?: readonly string[]
+  expectedFailures?: string | undefined
   build?: string | undefined
   seed?: number | undefined
 }
@@ -34,6 +35,7 @@ export function rerunCommand(names: readonly string[], options: RerunArguments):
     ...given('--yes', yes),
     ...defect.flatMap(folder => ['--defect', folder]),
     ...without.flatMap(check => ['--without', check]),
+    ...given('--expected-failures', options.expectedFailures),
     ...given('--build', build),
     ...given('--seed', seed),
   ])

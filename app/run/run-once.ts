@@ -39,7 +39,7 @@ import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
 import { redactRun } from '../targets/redaction.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { jsonText } from '../../reports/plain-ids.ts'
-import { readHistory } from '../../harness/history/history.ts'
+import { readHistory, type ExpectedFailure } from '../../harness/history/history.ts'
 import { outlineOf } from '../../harness/history/outline.ts'
 import { changeLines } from '../../reports/terminal/change-lines.ts'
 import { remainingChangesIn } from '../../reports/verdict/remaining-changes.ts'
@@ -57,6 +57,7 @@ export interface RunOptions {
   shard?: string
   defects: Defect[]
   without: string[]
+  expectedFailures?: ExpectedFailure[] | undefined
   /** checks whose first failure ends a scenario (default: none) */
   until?: string[]
   seed: number
@@ -118,6 +119,7 @@ export async function runOnce(options: RunOptions): Promise<{
     askedByName: options.askedByName,
     without,
     ...(options.strict && { strict: true as const }),
+    ...(options.expectedFailures && { expectedFailures: options.expectedFailures }),
   }
   const { context, contextPath, history } = begun(() =>
     beginRun(

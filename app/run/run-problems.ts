@@ -22,6 +22,7 @@ export function withRunProblems(results: ScenarioResult[], { blind, open }: RunP
   return results.map(({ spoiled: _, ...result }) => {
     if (open.length > 0 && !isReported)
       return { ...result, verdict: 'unhealed', why: open.join('\n'), clusterInDoubt: true }
+    if (result.failures.some(({ expected }) => expected)) return { ...result, doubt: blind }
     return blind !== undefined && result.verdict === 'pass'
       ? { ...result, verdict: 'inconclusive', why: blind, clusterInDoubt: true }
       : result

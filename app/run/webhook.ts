@@ -7,6 +7,7 @@ import { sayMs } from '../../harness/time/duration.ts'
 import { stableTarget } from '../../reports/ci/stable-names.ts'
 import { plain, redactor } from '../../reports/redact.ts'
 import type { RunFile } from '../../reports/run-file.ts'
+import type { ExpectedResult } from '../../reports/verdict/expected-failures.ts'
 
 /** Chat services answer within a second. A run waits this long at most, at its start and at its end. */
 export const webhookLimitMs = 5000
@@ -19,8 +20,11 @@ interface RunEnd {
   exitCode?: number
   /** the result in one line */
   summary: string
-  scenarios?: Pick<RunFile['scenarios'][number], 'id' | 'verdict'>[]
+  scenarios?: Pick<RunFile['scenarios'][number], 'id' | 'verdict' | 'countsAs'>[]
+  expectedFailures?: ExpectedResult[] | undefined
 }
+
+type Fields = Partial<Omit<RunEnd, 'summary' | 'scenarios'>> & { scenarios?: { id: string }[] }
 
 /** Does nothing if HAYWIRE_WEBHOOK is not set. `say` gets the reason why a post failed. */
 export class Webhook {
@@ -45,10 +49,11 @@ export class Webhook {
     return this.#post('heal.failed', run, `a fault is NOT HEALED. Run \`haywire heal\`.\n${left}`, {})
   }
 
-  async #post(event: string, { target, runDir }: AnnouncedRun, what: string, fields: object): Promise<void> {
+  async #post(event: string, { target, runDir }: AnnouncedRun, what: string, fields: Fields): Promise<void> {
     if (this.#given === '') return
     const name = stableTarget(target)
-    const text = plain(redactor(allSecretsOf(target))(`Haywire on ${name}: ${what}`))
+    const redact = redactor(allSecretsOf(target))
+    const text = plain(redact(`Haywire on ${name}: ${what}`))
     const body = {
       event,
       time: new Date().toISOString(),
@@ -58,6 +63,7 @@ export class Webhook {
       // Slack reads <…> as a link or a mention.
       text: text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;'),
       ...fields,
+      expectedFailures: fields.expectedFailures?.map(one => ({ ...one, reason: redact(one.reason) })),
     }
     const failure = this.#url ? await deliver(this.#url, body) : 'HAYWIRE_WEBHOOK is not an http:// or https:// URL'
     if (failure !== undefined) this.#say(`the webhook did not get ${event}: ${failure}`)

@@ -38,6 +38,7 @@ import { stateSnapshotsFor } from './state-snapshots.ts'
 import { isSteady, recordSettled, settlesWithin } from './steady.ts'
 import { foregone, redForGood, type EarlyStopOptions } from './stop-early.ts'
 import { gatherUnsyncedWrites } from './unsynced-writes.ts'
+import { markExpected } from '../../reports/verdict/expected-failures.ts'
 
 /** Without `timing` from a dry run, the scenario gets the usual timeout and deadlines. */
 export async function conduct(
@@ -183,7 +184,11 @@ async function heal(running: Running): Promise<Healed> {
   problems.ofRunner.push(...lapsed)
   if (problems.hasEndedEarly && unhealed.length === 0) unhealed.push(...(await leases.putInForce()))
   unhealed.push(...(await steps.undo()))
-  const settling = settlesWithin(problems.bodyError, limits)
+  // After a failure that may be expected, the data must be read back and the next scenario must find a healthy cluster.
+  const settling = settlesWithin(
+    problems.hasFailed && decisive.excused?.length ? undefined : problems.bodyError,
+    limits,
+  )
   const fetching = cleanup.use(limited(milliseconds(settling) + milliseconds(afterwards)))
   // Judge again, since a heal may excuse an earlier failure.
   const mayBeDecided = problems.hasEndedEarly && earlyStop.checks.length > 0
@@ -227,7 +232,8 @@ async function stopObserving(healed: Healed): Promise<void> {
 async function conclude(healed: Healed): Promise<ScenarioResult> {
   const { scenario, session, story, ended, writer, packets, leftovers, problems, unhealed } = healed
   const { error } = problems
-  const endedAt = recordEnd(scenario, session, error)
+  const { excused = [] } = healed.decisive
+  const endedAt = recordEnd(scenario, session, excused.length > 0 ? problems : { error })
   ended.abort()
   // Undoing the clients' setup can move the primary, so it comes after the scenario. A failure says nothing about that.
   await writer?.close?.().catch(() => undefined)
@@ -237,7 +243,7 @@ async function conclude(healed: Healed): Promise<ScenarioResult> {
     await packets.keep({ scenario: scenario.id, endedAt, story, history: session.history, signal: keeping.signal })
   }
   if (unhealed.length === 0) await repair(scenario, session)
-  return scenarioResultOf({
+  const result = scenarioResultOf({
     scenario,
     verdicts,
     error,
@@ -246,16 +252,22 @@ async function conclude(healed: Healed): Promise<ScenarioResult> {
     destroying: leftovers.destroying,
     spoiled: hostOverloadIn(view, verdicts) ?? problems.droppedByHost,
   })
+  return { ...result, failures: markExpected(result.failures, excused, view.events) }
 }
 
 /** Returns the time of the event. */
-function recordEnd(scenario: Scenario, { history, productVersions }: Session, error: unknown): number {
+function recordEnd(
+  scenario: Scenario,
+  { history, productVersions }: Session,
+  { error, doubt }: Partial<Problems>,
+): number {
   const [endedAt = 0] = history.append({
     type: 'scenario',
     scenario: scenario.id,
     phase: 'end',
     ...(productVersions.size > 0 && { productVersions: [...productVersions] }),
     ...(error ? { error: messageOf(error) } : {}),
+    ...(doubt !== undefined && { doubt }),
   })
   return endedAt
 }

@@ -95,7 +95,8 @@ async function controlsFor(assignment: Assignment): Promise<Controls> {
   const decided = new AbortController()
   const timeoutMs = timing.timeoutMs + milliseconds(steadyWithinFor(scenario, session))
   const limit = cleanup.use(limited(timeoutMs, interrupted, ended.signal, decided.signal))
-  const decisive = { checks: [], expected: context.expectedFailures, destroys: scenario.destroys }
+  const excused = context.excused?.filter(entry => entry.scenario === scenario.id)
+  const decisive = { checks: [], expected: context.expectedFailures, excused, destroys: scenario.destroys }
   const pauses = new Pauses(session, limit.signal)
   const pace = context.paced
     ? new Pace({ historyPath: context.historyPath, pauses, outlook: await outlookOf(target, scenario) })

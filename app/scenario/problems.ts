@@ -2,6 +2,8 @@
 import { AccessError } from '../../harness/access.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { NotObserved } from '../../harness/time/eventually.ts'
+import { ExpectationFailed } from '../../harness/scenario/steps/story.ts'
+import { Foregone } from './stop-early.ts'
 
 export class Problems {
   /** Why the body ended early. A broken invariant may also set it during the heal and the recovery. */
@@ -25,6 +27,16 @@ export class Problems {
   /** The error that the scenario's result names, if any. */
   get error(): unknown {
     return this.bodyError ?? (this.ofRunner.length > 0 ? new Error(this.ofRunner.join('; ')) : undefined)
+  }
+
+  /** Whether a failed check or assertion ended the body, and not an error. */
+  get hasFailed(): boolean {
+    return this.bodyError instanceof ExpectationFailed || this.bodyError instanceof Foregone
+  }
+
+  /** What went wrong besides such a failure. */
+  get doubt(): string | undefined {
+    return this.hasEndedEarly && !this.hasFailed ? messageOf(this.bodyError) : this.ofRunner.join('; ') || undefined
   }
 
   /** Set if the only problem is that requests in flight were lost with a network interface of this host. */

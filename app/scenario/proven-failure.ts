@@ -9,6 +9,7 @@ import { judgeScenario, checksOf } from '../../harness/systems/checks.ts'
 import { longestMs } from '../../harness/time/duration.ts'
 import type { LiveView } from './live-view.ts'
 import { Foregone } from './stop-early.ts'
+import type { ExpectedFailure } from '../../harness/history/history.ts'
 
 /** Late samples arrive meanwhile, and two primaries accept the writes that the read-back will miss. */
 const confirmedAfterMs = 5000
@@ -18,6 +19,8 @@ export interface Decisive {
   checks: readonly string[]
   /** those that a planted defect is meant to fail: its run goes on until they have */
   expected?: readonly string[] | undefined
+  /** An expected failure ends no scenario, so that the rest of it is still tested. */
+  excused?: ExpectedFailure[] | undefined
   /** A scenario that dismantles the cluster is never ended halfway, because no heal would rebuild it. */
   destroys?: Scenario['destroys']
   /** The final heal may roll an upgrade back and so move the primary, but is recorded only when it has finished. */
@@ -45,12 +48,13 @@ export function failureSoFar(view: ScenarioView, decisive: Decisive): Foregone |
 }
 
 function failureAmong(names: string[], view: ScenarioView, decisive: Decisive): Foregone | undefined {
-  const { checks, expected = [], destroys, isHealing } = decisive
+  const { checks, expected = [], excused = [], destroys, isHealing } = decisive
   if (destroys || isHealing) return undefined
   // A fault that is aborted while it is being injected would never be proven.
   if (faultsOf(view).some(({ phases }) => phases.proven === undefined)) return undefined
   const judged = checks.filter(check => names.includes(check))
   const failed = judgeScenario(view, judged).flatMap(({ check, verdict }) => (verdict === 'fail' ? check : []))
   const isAwaited = expected.some(check => checks.includes(check) && !failed.includes(check))
-  return failed[0] === undefined || isAwaited ? undefined : Foregone.by(failed[0])
+  const first = failed.find(name => !excused.some(({ check }) => check === name))
+  return first === undefined || isAwaited ? undefined : Foregone.by(first)
 }

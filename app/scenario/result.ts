@@ -23,6 +23,8 @@ export interface ScenarioResult {
    * everything was healed, so the scenario may be rerun.
    */
   spoiled?: string
+  /** why the probes may have missed a failure besides the expected ones */
+  doubt?: string | undefined
   /** whether the cluster may be used for the next scenario */
   clusterInDoubt: boolean
 }

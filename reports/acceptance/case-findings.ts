@@ -1,6 +1,6 @@
 // What the cases of a test plan contribute to the acceptance decision.
 import { message } from '../../harness/message.ts'
-import type { CaseResults } from '../test-plan/results.ts'
+import { countedResult, type CaseResults } from '../test-plan/results.ts'
 import { caseName } from '../test-plan/words.ts'
 import type { DecisionReason } from './decision.ts'
 import { reservationsOf } from '../test-plan/reservations.ts'
@@ -32,7 +32,8 @@ function kindOf({ result, decisive }: CaseResults): DecisionReason['kind'] | und
   // A case that could not start has found an unhealthy cluster.
   if (result === 'not run') return ending === 'unfit' ? 'not proven' : undefined
   if (ending === 'unhealed') return 'not healed'
-  return result === 'fail' ? 'failed case' : result === 'inconclusive' ? 'not proven' : undefined
+  const counted = countedResult({ result, decisive })
+  return counted === 'fail' ? 'failed case' : counted === 'inconclusive' ? 'not proven' : undefined
 }
 
 /** The other cases say nothing about high availability. */

@@ -26,6 +26,8 @@ import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
 import { outOfScopeIn } from './out-of-scope.ts'
+import { countedEnding } from '../verdict/expected-failures.ts'
+import { caseName } from '../test-plan/words.ts'
 
 export type Decision = 'accepted' | 'accepted with reservations' | 'refused'
 
@@ -49,7 +51,7 @@ export interface DecisionReason {
   why: string
   /** for a scenario: why it did not pass */
   shortfall?: Shortfall
-  /** the short names of the checks that it is about, in place of `about` */
+  /** the short names of the checks that it is about */
   checks?: string[]
   severity?: Severity
 }
@@ -100,11 +102,14 @@ export function acceptanceDecisionOf(
     ...notVerified(requirements),
     ...tested
       .filter(({ isCase }) => !isCase)
-      .flatMap(({ title, decisive: { scenario } }): DecisionReason[] =>
-        scenario.ending === 'pass'
+      .flatMap(({ title, decisive: { scenario } }): DecisionReason[] => {
+        const ending = scenario.countsAs ?? scenario.ending
+        return ending === 'pass'
           ? []
-          : [{ kind: kindOf[scenario.ending], about: title, why: '', shortfall: shortfallOf(scenario) }],
-      ),
+          : [{ kind: kindOf[ending], about: title, why: '', shortfall: shortfallOf(scenario) }]
+      }),
+    ...tested.flatMap(expectedFailures),
+    ...flakyIn(tested, runs, cases),
     ...tested.flatMap(testedAgain),
     ...runs.flatMap(run => damageOf(run, isRetested(run, tested, runs))),
     ...runs.flatMap(endedOtherwise),
@@ -123,7 +128,7 @@ export function acceptanceDecisionOf(
       .filter(({ closed }) => closed === undefined)
       .map(({ text, severity }): DecisionReason => ({ kind: 'reservation', about: text, why: '', severity })),
   ]
-  const passed = tested.some(({ decisive }) => decisive.scenario.ending === 'pass')
+  const passed = tested.some(({ decisive: { scenario } }) => (scenario.countsAs ?? scenario.ending) === 'pass')
   const refused = !passed || findings.some(({ kind, severity }) => refusing.has(kind) || severity === 'blocking')
   const deciding = [...tested, ...cases].flatMap(({ decisive }) => decisive?.run ?? [])
   const counting = deciding.map(({ report }) => clusterKindOf(report.target) !== 'real')
@@ -138,6 +143,33 @@ export function acceptanceDecisionOf(
     scope,
     requirements,
   }
+}
+
+/** A known weakness is a reservation even if it did not show this time, because many are intermittent. */
+function expectedFailures({ title, attempts }: Tested): DecisionReason[] {
+  const entries = attempts.flatMap(({ scenario }) => scenario.scope.expectedFailures ?? [])
+  return Array.from(
+    Map.groupBy(entries, ({ reason }) => reason),
+    ([why, those]) => {
+      const failed = those.filter(({ result }) => result === 'failed')
+      const checks = [...new Set((failed.length > 0 ? failed : those).map(one => one.title))]
+      return {
+        kind: failed.length > 0 ? 'expected failure' : 'known weakness',
+        about: those[0]?.case ?? title,
+        why,
+        checks,
+      }
+    },
+  )
+}
+
+/** It only explains a failure, which has a reason of its own. */
+function flakyIn(tested: Tested[], runs: AcceptanceRun[], cases: PlanResults['cases']): DecisionReason[] {
+  const ids = runs.flatMap(({ concluded }) => concluded?.scenarios ?? []).flatMap(({ id, flaky }) => (flaky ? id : []))
+  return [
+    ...tested.filter(({ id }) => ids.includes(id)).map(({ title }) => title),
+    ...cases.filter(({ flaky }) => flaky).map(caseName),
+  ].map(about => ({ kind: 'flaky', about, why: '' }))
 }
 
 function documentedRequirements(tested: Tested[], runs: AcceptanceRun[]): RequirementResult[] {
@@ -261,11 +293,14 @@ const fromGravest = [
   'not healed',
   'failed case',
   'broken',
+  'flaky',
   'incomplete',
   'planted',
   'taken out',
   'not proven',
+  'expected failure',
   'reservation',
+  'known weakness',
   'product error',
   'dropped case',
   'edited case',
@@ -302,7 +337,7 @@ function endedOtherwise({ concluded, label, history }: AcceptanceRun): DecisionR
     planIn({ history }) !== undefined && concluded.scope.skipped.length > 0 && concluded.scope.undecided === 0
   const isExplained =
     verdict === 'pass' ||
-    scenarios.some(scenario => scenario.verdict === verdict) ||
+    scenarios.some(scenario => countedEnding(scenario) === verdict) ||
     (verdict === 'fail' && failed.length > 0) ||
     (verdict === 'inconclusive' && (damage.length > 0 || onlySkipped))
   return [

@@ -20,6 +20,9 @@ export const findingLabels: Record<DecisionReason['kind'], AcceptancePhrase> = {
   'not proven': 'not-proven',
   planted: 'defect-planted-on-purpose',
   'taken out': 'check-taken-out-on-purpose',
+  'expected failure': 'expected-failure',
+  'known weakness': 'known-weakness',
+  flaky: 'flaky',
   reservation: 'reservation',
   'not tested': 'not-tested',
   'not checked': 'not-checked',
@@ -57,6 +60,8 @@ function partsOf(
 ): { label: string; text: string; scenario?: string } {
   const { t, translate } = words
   const label = severity ? `${t(findingLabels[kind])} (${t(severityPhrase[severity])})` : t(findingLabels[kind])
+  if (checks && why)
+    return { label, text: `${sayChecks(checks, words)} – ${cut(why, 400)}`, scenario: translate(about) }
   if (checks) return { label, text: sayChecks(checks, words) }
   const open = shortfall && sayShortfall(shortfall, words)
   if (open) return { label, text: open, scenario: translate(about) }

@@ -91,7 +91,8 @@ export function testedIn(runs: AcceptanceRun[], retests: Retest[] = []): Tested[
       isCase(one) ? one : { ...one, replaced: replacementOf(one, those, retests) },
     )
     const counting = all.filter(({ replaced }) => replaced === undefined)
-    const gravity = ({ scenario }: Attempt): number => fromWorst.indexOf(scenario.ending)
+    const gravity = ({ scenario: { ending, countsAs } }: Attempt): number =>
+      fromWorst.indexOf(countsAs ?? ending) - (countsAs ? 0.5 : 0)
     const decisive = counting.reduce<Attempt | undefined>(
       (worst, one) => (worst === undefined || gravity(one) <= gravity(worst) ? one : worst),
       undefined,

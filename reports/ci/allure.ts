@@ -20,11 +20,12 @@ import { sayReasons } from '../verdict/reasons.ts'
 import { sayScope } from '../verdict/scope.ts'
 import { allureSteps, statusOf, type RunAccess } from './allure-steps.ts'
 import { attemptLines } from './case-entries.ts'
-import { entriesOf, skippedIn, type Counting } from './run-entries.ts'
+import { entriesOf, skippedIn, sayExcuse, type Counting } from './run-entries.ts'
 import { stableTarget } from './stable-names.ts'
 import { unpackAllureHistory } from './allure-history.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { withPlainIds } from '../plain-ids.ts'
+import { expectedLines } from '../verdict/qualified.ts'
 
 const categories = [
   { name: 'A check failed', matchedStatuses: [Status.FAILED] },
@@ -35,7 +36,12 @@ const categories = [
     matchedStatuses: [Status.BROKEN],
   },
   { name: 'Inconclusive: not enough evidence', matchedStatuses: [Status.BROKEN] },
-  { name: 'Skipped: not run, or not supported by the target', matchedStatuses: [Status.SKIPPED] },
+  { name: 'Expected failures', messageRegex: String.raw`expected failure[\s\S]*`, matchedStatuses: [Status.SKIPPED] },
+  {
+    name: 'Skipped: not run, or not supported by the target',
+    messageRegex: String.raw`^(?!expected failure)[\s\S]*`,
+    matchedStatuses: [Status.SKIPPED],
+  },
 ]
 
 /** Replaces `allure-results/`. */
@@ -75,6 +81,9 @@ function resultOf(entry: Counting, plan: RunReport['plan'], run: RunAccess): Tes
   const group = plan?.title ?? displayId('system', scenario.system)
   const label = (name: string, value: string): { name: string; value: string } => ({ name, value: oneLine(value) })
   const target = stableTarget(report.target)
+  const { flaky } = scenario
+  const excuse = sayExcuse(entry)
+  const reasons = [...(excuse && planCase ? [{ why: excuse }] : []), ...scenario.reasons]
   return {
     uuid: idOf(`${report.run} ${scenario.id}`),
     historyId: idOf(`${target} ${scenario.id}`),
@@ -82,8 +91,9 @@ function resultOf(entry: Counting, plan: RunReport['plan'], run: RunAccess): Tes
     fullName: scenario.id,
     name: oneLine(scenario.title),
     description: withPlainIds(descriptionOf(entry)),
-    status: statusOf[scenario.ending],
-    statusDetails: scenario.reasons.length === 0 ? {} : { message: withPlainIds(plain(sayReasons(scenario.reasons))) },
+    status: excuse ? Status.SKIPPED : statusOf[scenario.countsAs ?? scenario.ending],
+    statusDetails:
+      reasons.length === 0 ? {} : { message: withPlainIds(plain(sayReasons(reasons))), ...(flaky && { flaky }) },
     stage: Stage.FINISHED,
     start: run.at(scenario.from),
     stop: run.at(scenario.to),
@@ -95,6 +105,7 @@ function resultOf(entry: Counting, plan: RunReport['plan'], run: RunAccess): Tes
       label('parentSuite', group),
       label('suite', plan && planCase ? suiteOf(planCase, plan) : displayId('scenario', scenario.id)),
       ...(planCase?.attested ? [label('tag', 'attested')] : []),
+      ...(flaky ? [label('tag', 'flaky')] : []),
       label('host', target),
       label('framework', 'haywire'),
       label('severity', 'critical'),
@@ -141,6 +152,7 @@ function descriptionOf({ scenario, planCase }: Counting): string {
     ...(expected === undefined ? [] : [`Expected: ${expected}`]),
     ...(planCase ? attemptLines(planCase) : []),
     ...(stages.length > 0 ? [sayScope(scope)] : []),
+    ...expectedLines(scope),
     ...scope.caveats,
     ...outages.map(
       outage =>

@@ -14,11 +14,11 @@ export const endingOf = {
 } as const satisfies Record<PlanResult, Ending>
 
 export function caseEntry(planCase: CaseResults, report: RunReport): Counting {
-  const { id, expected, result, decisive } = planCase
+  const { id, expected, result, decisive, flaky } = planCase
   const ending = endingOf[result]
   const reasons = planCase.reasons.map(why => ({ why: ending === 'skipped' ? `${resultWords[result]}: ${why}` : why }))
   const rows = report.plan?.requirements.filter(({ provenBy }) => provenBy.includes(id)) ?? []
-  const head = { id: `case/${id}`, system: report.target.system, title: caseName(planCase), ending, reasons }
+  const head = { id: `case/${id}`, system: report.target.system, title: caseName(planCase), ending, reasons, flaky }
   if (!decisive || ending === 'skipped')
     return { report, planCase, scenario: { ...blankScenario(head), expected, rows }, path: '.' }
   const { run, from, to, outages } = decisive

@@ -7,7 +7,7 @@ import type { CaseResults } from '../test-plan/results.ts'
 import { resultWords, sayAttested } from '../test-plan/words.ts'
 import { sayReasons } from '../verdict/reasons.ts'
 import { endingOf } from './case-entries.ts'
-import { skippedIn, type Counting } from './run-entries.ts'
+import { skippedIn, sayExcuse, type Counting } from './run-entries.ts'
 import { stepNamer } from './stable-names.ts'
 
 export interface Case {
@@ -19,13 +19,17 @@ export interface Case {
   text: string
   /** the text is also written if it passed */
   keepsText?: boolean
+  /** the check that it counts toward */
+  check?: string | undefined
 }
 
-export function casesOf({ scenario, report, planCase, path }: Counting): Case[] {
+export function casesOf(entry: Counting): Case[] {
+  const { scenario, report, planCase, path } = entry
   // CI servers split a class name at its dots, which would tear an id such as 5.10 apart.
   const classname = (planCase ? scenario.id.replaceAll('.', '_') : scenario.id).replace('/', '.')
   const checks = scenario.checks.map((check): Case => ({
     name: check.name,
+    check: check.name,
     classname: `${classname}.checks`,
     seconds: 0,
     outcome: check.verdict,
@@ -40,15 +44,30 @@ export function casesOf({ scenario, report, planCase, path }: Counting): Case[] 
     message: firstLine(why),
     text: why,
   }))
-  const cases = planCase?.steps.length
+  const parts = planCase?.steps.length
     ? [...numberedSteps(planCase, path, classname), ...checks, ...skipped]
     : [...checks, ...skipped, ...assertions(scenario, report, classname)]
-  const outcome = outcomes[scenario.ending] ?? 'unknown'
+  const cases = parts.map(one =>
+    skippedIfExpected(
+      one.outcome === 'fail' && scenario.flaky ? { ...one, message: `flaky: ${one.message}` } : one,
+      entry,
+    ),
+  )
+  const outcome =
+    scenario.countsAs === 'pass' ? 'skipped' : (outcomes[scenario.countsAs ?? scenario.ending] ?? 'unknown')
   if (!planCase && cases.some(one => one.outcome === outcome)) return cases
   // A plan's case always has a test of its own, and a scenario if no check or step reflects its result.
   const text = sayReasons(scenario.reasons)
-  const message = firstLine(text) || scenario.ending
+  const message = sayExcuse(entry) ?? (firstLine(text) || scenario.ending)
   return [...cases, { name: scenario.title, classname, seconds: 0, outcome, message, text }]
+}
+
+/** As pytest does with `xfail`, because JUnit has no other state that is neither passed nor red. */
+function skippedIfExpected(test: Case, entry: Counting): Case {
+  const { outcome, check, message } = test
+  const excuse = (outcome === 'fail' ? sayExcuse(entry, check) : undefined) ?? sayExcuse(entry)
+  if (excuse === undefined || outcome === 'pass' || outcome === 'skipped') return test
+  return { ...test, outcome: 'skipped', message: `${excuse}: ${message}` }
 }
 
 function assertions(scenario: ScenarioReport, report: Report, classname: string): Case[] {
@@ -58,6 +77,7 @@ function assertions(scenario: ScenarioReport, report: Report, classname: string)
   const nameOf = stepNamer(report)
   return steps.map((step): Case => ({
     name: nameOf(step.title),
+    check: step.check,
     classname: `${classname}.steps`,
     seconds: ((step.to ?? step.from) - step.from) / 1000,
     outcome: step.outcome ?? 'unknown',
@@ -75,8 +95,9 @@ function assertions(scenario: ScenarioReport, report: Report, classname: string)
 }
 
 function numberedSteps({ id, steps }: CaseResults, folder: string, classname: string): Case[] {
-  return steps.map(({ number, title, result, expected, observed, attested, evidence, from = 0, to = from }) => ({
+  return steps.map(({ number, title, result, expected, observed, attested, evidence, parts, from = 0, to = from }) => ({
     name: `${id} step ${number}: ${title}`,
+    check: parts.find(({ outcome, check }) => outcome === 'fail' && check !== undefined)?.check,
     classname: `${classname}.steps`,
     seconds: (to - from) / 1000,
     outcome: outcomes[endingOf[result]] ?? 'unknown',

@@ -7,6 +7,7 @@ import { attemptLines } from './case-entries.ts'
 import { casesOf, type Case } from './junit-cases.ts'
 import { entriesOf, type Counting } from './run-entries.ts'
 import { stableTarget } from './stable-names.ts'
+import { expectedLines } from '../verdict/qualified.ts'
 
 /** Valid against the schema of Jenkins' xUnit plugin (junit-10.xsd). */
 export function junitXml(report: RunReport, counting?: Counting[]): string {
@@ -23,6 +24,7 @@ function suite({ report, scenario, planCase, cases }: Counting & { cases: Case[]
   const properties = {
     scenario: scenario.id,
     verdict: scenario.ending,
+    ...(scenario.flaky && { flaky: 'true' }),
     ...(scenario.expected !== undefined && { expected: scenario.expected }),
     ...(planCase && {
       case: planCase.id,
@@ -31,6 +33,9 @@ function suite({ report, scenario, planCase, cases }: Counting & { cases: Case[]
     }),
     ...(scenario.stages.length > 0 ? { scope: sayScope(scenario.scope) } : {}),
     ...Object.fromEntries(scenario.scope.caveats.map((caveat, number) => [`caveat.${number + 1}`, caveat])),
+    ...Object.fromEntries(
+      expectedLines(scenario.scope).map((line, number) => [`expected-failure.${number + 1}`, line]),
+    ),
     run: report.run,
     target: report.target.name,
     seed: String(report.seed),

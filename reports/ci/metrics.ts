@@ -35,6 +35,16 @@ export function prometheusText(run: JudgedRun, target: string): string {
       ]),
     ),
     gauge(
+      'scenario_flaky',
+      '1 if the scenario failed in one attempt and passed in another.',
+      scenarios.map(({ id, flaky }) => [{ scenario: id }, flaky && 1]),
+    ),
+    gauge(
+      'expected_failure',
+      '1 if a check that is expected to fail did so, and 0 if it passed.',
+      expectedSamples(run),
+    ),
+    gauge(
       'outage_seconds',
       'The longest outage after this kind of fault, not counting time in which no node may serve.',
       outages.map(({ labels, ms }) => [labels, seconds(ms)]),
@@ -75,6 +85,14 @@ export function prometheusText(run: JudgedRun, target: string): string {
       writes.map(({ labels, dataLoss }) => [labels, seconds(dataLoss?.limitMs)]),
     ),
   ].join('')
+}
+
+/** Several steps of a test plan may have an entry for the same check, and a series must occur only once. */
+function expectedSamples({ scope }: JudgedRun): Sample[] {
+  const samples = (scope.expectedFailures ?? [])
+    .filter(({ result }) => result !== 'undecided')
+    .map(({ scenario, check, result }): Sample => [{ scenario, check }, Number(result === 'failed')])
+  return [...new Map(samples.map(sample => [JSON.stringify(sample[0]), sample])).values()]
 }
 
 function longestByFault<T extends InScenario & { fault: string; ms: number | null }>(

@@ -30,7 +30,7 @@ export function entriesOf(
     ...(report.plan?.cases ?? []).map(one => caseEntry(one, report)),
     ...scenarios.filter(({ scenario }) => !runsCases(scenario.id, report.plan)),
   ]
-  const gravest = gravestEnding(['pass', ...counting.map(({ scenario }) => scenario.ending)])
+  const gravest = gravestEnding(['pass', ...counting.map(({ scenario }) => scenario.countsAs ?? scenario.ending)])
   // A case of an earlier run may be worse than this run.
   const explained = gravestEnding([gravest, report.ending]) === gravest
   if (explained && report.runChecks.length === 0) return counting
@@ -65,4 +65,12 @@ export function skippedIn({ unseen, scope }: ScenarioReport, report: RunReport):
     })),
     ...(scope.noLimit.length > 0 ? [{ name: 'outage limit', why: `not checked: ${sayNoLimit(scope)}` }] : []),
   ]
+}
+
+/** `expected failure (OPS-12)`, if that check's failure is one. Without a check, if the whole scenario is excused. */
+export function sayExcuse({ scenario, planCase }: Counting, check?: string): string | undefined {
+  const { reasons, countsAs } = planCase?.decisive?.scenario ?? scenario
+  const own = reasons.filter(reason => (check === undefined ? countsAs === 'pass' : reason.check === check))
+  const given = [...new Set(own.flatMap(({ expected }) => expected ?? []))]
+  return given.length > 0 ? `expected failure (${given.join('; ')})` : undefined
 }

@@ -7,7 +7,7 @@ import type { Ending, RecordedOutage } from '../run-file.ts'
 import { count, inShort, precise, sayCounted } from '../say.ts'
 import { headline, words } from '../terminal/end-text.ts'
 import { scopeLines } from '../terminal/scope-lines.ts'
-import { runsCases, type CaseResults, type RunReport } from '../test-plan/results.ts'
+import { runsCases, countedResult, type CaseResults, type RunReport } from '../test-plan/results.ts'
 import { caseName, resultWords, sayCases } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { gravestEnding } from '../verdict/overall.ts'
@@ -16,6 +16,9 @@ import type { JudgedScenario } from '../verdict/verdict.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { attemptLines, endingOf } from './case-entries.ts'
 import { stableTarget } from './stable-names.ts'
+import { expectedLines, labelsOf, withLabels } from '../verdict/qualified.ts'
+import { countedEnding } from '../verdict/expected-failures.ts'
+import { draftEntries, draftsIntro } from './draft-entries.ts'
 
 /** GitHub drops a summary of more than 1 MiB, so long lists and long lines are cut. */
 const mostLines = 200
@@ -36,21 +39,23 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
   const { plan, requirements } = report
   const cases = plan?.cases ?? []
   const order = Object.keys(signs)
-  const scenarios = run.scenarios
-    .filter(({ id }) => !runsCases(id, plan))
-    .toSorted((a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict))
+  const rank = (one: JudgedScenario): number => order.indexOf(countedEnding(one)) - (one.countsAs ? 0.5 : 0)
+  const scenarios = run.scenarios.filter(({ id }) => !runsCases(id, plan)).toSorted((a, b) => rank(a) - rank(b))
   const reasons = [
     ...run.reasons.filter(({ scenario }) => scenario === undefined),
     ...(run.scenarios.length === 1
       ? []
-      : scenarios.flatMap(one => reasonsOf(one).map(reason => ({ ...reason, scenario: one.id })))),
+      : scenarios
+          .filter(({ countsAs }) => countsAs !== 'pass')
+          .flatMap(one => reasonsOf(one).map(reason => ({ ...reason, scenario: one.id })))),
   ]
   const planted = (run.planted ?? []).map(({ name, what }) => `planted defect: ${name}: ${what}`)
   const verified = requirements.filter(({ outcome }) => outcome === 'pass').length
   const why = [
     ...cases.flatMap(({ id, reasons }) => reasons.map(reason => `${id}: ${reason}`)),
-    ...(run.verdict === 'pass' ? [] : reasons.map(sayReason)),
+    ...(run.verdict === 'pass' ? [] : reasons.filter(({ expected }) => !expected).map(sayReason)),
   ]
+  const drafts = draftEntries(run, plan).slice(0, mostLines)
   const blocks = [
     `## ${signs[endingOfAll(run, cases)]} ${text(`${plan?.title ?? 'Haywire'} on ${stableTarget(report.target)}`)}`,
     text(`Tested: ${sayTested(report)}`),
@@ -63,6 +68,8 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
       ...scenarios.map(scenario => scenarioRow(scenario, run)),
     ].join('\n'),
     ...section(plan ? 'What did not pass' : 'Why it did not pass', why),
+    ...(drafts.length > 0 ? [draftsIntro, drafts.map(line => `    ${line}`).join('\n')] : []),
+    ...section('Expected failures', expectedLines(run.scope)),
     ...section(
       'Repeated cases',
       cases.flatMap(one => attemptLines(one).map(line => `${one.id}: ${line}`)),
@@ -80,13 +87,13 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
 function endingOfAll({ verdict }: JudgedRun, cases: CaseResults[]): Ending {
   return gravestEnding([
     verdict,
-    ...cases.map(({ result }) => (result === 'not run' ? 'inconclusive' : endingOf[result])),
+    ...cases.map(countedResult).map(result => (result === 'not run' ? 'inconclusive' : endingOf[result])),
   ])
 }
 
 function caseRow(one: CaseResults): string {
   const { result, attested, decisive } = one
-  const said = `${signs[endingOf[result]]} ${resultWords[result].toUpperCase()}`
+  const said = resultCell(endingOf[result], resultWords[result].toUpperCase(), labelsOf(one))
   const ran = result === 'not run' ? undefined : decisive
   return rowOf(
     [attested ? `${said}, with attested steps` : said, caseName(one)],
@@ -95,9 +102,15 @@ function caseRow(one: CaseResults): string {
   )
 }
 
-function scenarioRow({ id, title, verdict, made }: JudgedScenario, { outages }: JudgedRun): string {
+function scenarioRow(scenario: JudgedScenario, { outages }: JudgedRun): string {
+  const { id, title, countsAs, made } = scenario
+  const verdict = countsAs === 'inconclusive' ? countsAs : scenario.verdict
   const own = outages.filter(({ scenario }) => scenario === id)
-  return rowOf([`${signs[verdict]} ${words[verdict]}`, `${title} (${id})`], own, made)
+  return rowOf([resultCell(verdict, words[verdict], scenario), `${title} (${id})`], own, made)
+}
+
+function resultCell(ending: Ending, word: string, labels: Pick<JudgedScenario, 'countsAs' | 'flaky'>): string {
+  return `${labels.countsAs === 'pass' ? '🟡' : signs[ending]} ${withLabels(word, labels)}`
 }
 
 function rowOf(firstCells: string[], outages: RecordedOutage[], made: Tally[] = []): string {

@@ -8,7 +8,7 @@ import { countingIn, testedIn, type AcceptanceRun } from '../acceptance/runs.ts'
 import { openIssuesIn, acceptanceDecisionOf, countingChecks } from '../acceptance/decision.ts'
 import type { Glossary } from '../glossary.ts'
 import { runsUpTo } from '../test-plan/open-plan.ts'
-import { planResultsOf, type CaseResults } from '../test-plan/results.ts'
+import { planResultsOf, countedResult, type CaseResults } from '../test-plan/results.ts'
 import { caseName } from '../test-plan/words.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import type { Opening } from '../verdict/open-run.ts'
@@ -51,7 +51,10 @@ export class RunEnd {
     return {
       of: 'end',
       // A case may have failed in a run that this one resumes.
-      ending: gravestEnding([this.run.verdict, plan?.cases.some(({ result }) => result === 'fail') ? 'fail' : 'pass']),
+      ending: gravestEnding([
+        this.run.verdict,
+        plan?.cases.some(one => countedResult(one) === 'fail') ? 'fail' : 'pass',
+      ]),
       decision,
       vetoed: findings.some(({ severity }) => severity === 'blocking'),
       checks: { passed, failed, undecided, notChecked: lacking(notChecked).length },

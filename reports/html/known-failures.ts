@@ -1,6 +1,7 @@
-// Labels a failure that already has a ticket. The label changes no verdict and no exit code.
+// Labels a failure that already has a ticket, from `report --known` or from the run's expected failures.
 import { html, type Markup } from './markup.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import type { Reason } from '../verdict/reasons.ts'
 
 export interface KnownFailure {
   check: string
@@ -8,6 +9,15 @@ export interface KnownFailure {
   scenario?: string
   /** an id or a URL */
   ticket: string
+  isExpected?: true
+}
+
+export function expectedAsKnown(scenarios: { id: string; reasons: Reason[] }[]): KnownFailure[] {
+  return scenarios.flatMap(({ id: scenario, reasons }) =>
+    reasons.flatMap(({ check, expected }) =>
+      check && expected ? { scenario, check, ticket: expected, isExpected: true as const } : [],
+    ),
+  )
 }
 
 /** An entry for this scenario wins over one for every scenario. */
@@ -23,7 +33,7 @@ export function knownAs(known: KnownFailure[], scenario: string, check: string |
 
 export function knownLabel(known: KnownFailure | undefined): Markup | false {
   if (!known) return false
-  const { ticket } = known
+  const { ticket, isExpected } = known
   const shown = /^https?:\/\/\S+$/i.test(ticket) ? html`<a href="${ticket}" rel="noreferrer">${ticket}</a>` : ticket
-  return html` <span class="known">Known: ${shown}</span>`
+  return html` <span class="known">${isExpected ? 'Expected' : 'Known'}: ${shown}</span>`
 }

@@ -130,11 +130,11 @@ function summaryOf({ nights, measured }: ScenarioNights): string {
 function tableOf({ nights, measured }: ScenarioNights): Markup {
   return html`<div class="scroll"><table class="stack"><thead><tr><th>Night</th><th>Build</th><th>Verdict</th>${measured.map(({ title }) => html`<th class="number">${capital(title)}</th>`)}</tr></thead><tbody>
 ${nights
-  .map(({ startedAt, build, ending, runs, ended }, night) => ({ startedAt, build, ending, runs, ended, night }))
+  .map((one, night) => ({ ...one, night }))
   .toReversed()
   .map(
-    ({ startedAt, build, ending, runs, ended, night }) =>
-      html`<tr class="${ending}"><td class="nowrap">${sayDate(startedAt)}</td><td>${build}</td><td>${word(ending, endingWords[ending])}${runs > 1 && ` ${ended} of ${runs}`}</td>${measured.map(
+    ({ startedAt, build, ending, isExpected, runs, ended, night }) =>
+      html`<tr class="${ending}"><td class="nowrap">${sayDate(startedAt)}</td><td>${build}</td><td>${word(ending, isExpected ? 'Failed (expected)' : endingWords[ending])}${runs > 1 && ` ${ended} of ${runs}`}</td>${measured.map(
         ({ title, spreads }) => {
           const spread = spreads[night]
           return html`<td class="number" data-label="${capital(title)}">${spread ? `${precise(spread.medianMs)}${runs > 1 ? ` (${precise(spread.leastMs)} to ${precise(spread.mostMs)})` : ''}` : '–'}</td>`

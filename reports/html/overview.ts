@@ -1,18 +1,19 @@
 // The list on which a report of several scenarios opens: failures first, grouped by the check that failed.
 import type { Tally } from '../../harness/presentation.ts'
 import type { Reason, Report } from '../model.ts'
-import type { Ending, RecordedOutage, RunFile } from '../run-file.ts'
+import type { Ending, RecordedOutage, RunFile, ScenarioEnd } from '../run-file.ts'
 import { count, inShort, sayOutage } from '../say.ts'
 import { reasonsOf } from '../verdict/reasons.ts'
 import { byImportance } from '../verdict/topics.ts'
 import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
 import { html, type Markup } from './markup.ts'
 import { endingWords, icon, sayLost, shortened, word } from './words.ts'
+import { withLabels } from '../verdict/qualified.ts'
 
 /** The result of all parts of a run. */
 export type Concluded = Pick<RunFile, 'takes' | 'scenarios' | 'outages'>
 
-export interface ListedScenario {
+export interface ListedScenario extends Pick<ScenarioEnd, 'countsAs' | 'flaky'> {
   id: string
   title: string
   ending: Ending
@@ -34,7 +35,8 @@ export function listedScenarios(
   const here = scenarios.map(({ id, title, ending, reasons, outages, made, rows }, index) => {
     const verified =
       rows.length > 0 ? `${rows.filter(({ outcome }) => outcome === 'pass').length} of ${rows.length}` : ''
-    return { id, title, ending, href: `#s${index + 1}`, reasons, outages, made, verified }
+    const { countsAs, flaky } = concluded?.scenarios.find(one => one.id === id) ?? {}
+    return { id, title, ending, countsAs, flaky, href: `#s${index + 1}`, reasons, outages, made, verified }
   })
   const elsewhere = (takes ? (concluded?.scenarios ?? []) : []).filter(({ id }) => !isHere(id))
   return [
@@ -43,6 +45,8 @@ export function listedScenarios(
       id: scenario.id,
       title: scenario.title ?? scenario.id,
       ending: scenario.verdict,
+      countsAs: scenario.countsAs,
+      flaky: scenario.flaky,
       href: `${takes?.[scenario.id] ?? '.'}/report.html#${scenario.id}`,
       reasons: reasonsOf(scenario),
       outages: outages.filter(outage => outage.scenario === scenario.id),
@@ -56,7 +60,7 @@ export function overviewSection(scenarios: ListedScenario[], known: KnownFailure
   const entries = scenarios
     .map(scenario => ({ scenario, ...causeOf(scenario, known) }))
     .sort((a, b) => a.rank - b.rank || byImportance(a.cause, b.cause))
-  const groups = Map.groupBy(entries, ({ rank, cause }) => `${rank} ${cause?.check ?? ''}`)
+  const groups = Map.groupBy(entries, ({ rank, cause }) => `${rank} ${cause?.check ?? ''} ${!cause?.expected}`)
   const things = [...new Set(scenarios.flatMap(({ made }) => made.map(({ thing }) => thing)))]
   const columns = { things, requirements: scenarios.some(({ verified }) => verified !== '') }
   const figures = [...things.map(thing => `Lost ${thing}s`), ...(columns.requirements ? ['Requirements verified'] : [])]
@@ -83,12 +87,18 @@ function causeOf({ id, ending, reasons }: ListedScenario, known: KnownFailure[])
   const failed = reasons.filter(({ verdict }) => verdict === 'fail').sort(byImportance)
   const fresh = failed.find(({ check }) => !knownAs(known, id, check))
   const isKnown = ending === 'fail' && failed.length > 0 && !fresh
-  const cause = ending === 'unhealed' ? reasons.find(({ check }) => !check) : (fresh ?? failed[0])
+  const cause =
+    ending === 'unhealed'
+      ? reasons.find(({ check }) => !check)
+      : (fresh ?? failed.find(({ expected }) => !expected) ?? failed[0])
   return { rank: ranks.indexOf(isKnown ? 'known' : ending), cause: cause ?? reasons[0], isKnown }
 }
 
 function headingRow({ scenario: { ending }, cause, isKnown }: Entry, size: number, columns: number): Markup {
-  const heading = [isKnown ? 'Known failure' : endingWords[ending], cause?.title ?? cause?.check].filter(Boolean)
+  const heading = [
+    isKnown ? `${cause?.expected ? 'Expected' : 'Known'} failure` : endingWords[ending],
+    cause?.title ?? cause?.check,
+  ].filter(Boolean)
   return html`<tr class="group ${ending}"><th colspan="${columns}" scope="rowgroup">
 ${icon(ending)} ${heading.join(': ')} <span class="muted">${count(size, 'scenario')}</span></th></tr>`
 }
@@ -106,7 +116,7 @@ function scenarioRow(
   const others = reasons.filter(reason => reason !== cause && reason.verdict !== 'unknown')
   const said = (reason: Reason): string => shortened(inShort(reason), reasonCharacters)
   return html`<tr class="${ending}">
-<td>${word(ending, endingWords[ending])}</td>
+<td>${word(ending, withLabels(endingWords[ending], scenario))}</td>
 <td><a href="${href}">${title}</a> <small>${id}</small>
 ${cause && html`<p>${said(cause)}${label(cause)}</p>`}
 ${others.map(reason => html`<p class="muted">Also: ${reason.title ?? said(reason)}${label(reason)}</p>`)}</td>

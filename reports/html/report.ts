@@ -7,13 +7,13 @@ import { nightsOf } from '../trends/nightly-runs.ts'
 import type { RunFile } from '../run-file.ts'
 import { count, precise, sayCounted } from '../say.ts'
 import { sayCases } from '../test-plan/words.ts'
-import type { RunReport } from '../test-plan/results.ts'
+import { countedResult, type RunReport } from '../test-plan/results.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { lacking, sayScope } from '../verdict/scope.ts'
 import { script, style } from './assets.ts'
 import type { Baseline } from './baseline.ts'
 import { failureLink } from './failure-part.ts'
-import { knownAs, knownLabel, type KnownFailure } from './known-failures.ts'
+import { knownAs, knownLabel, expectedAsKnown, type KnownFailure } from './known-failures.ts'
 import { logEvidenceOf } from './logs/read.ts'
 import { hashOf, html, Markup } from './markup.ts'
 import { listedScenarios, overviewSection, type Concluded, type ListedScenario } from './overview.ts'
@@ -24,6 +24,7 @@ import { evidenceShownBy, planSections } from './test-plan.ts'
 import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, sayLost } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { remainingTitle, sayChange, type RemainingChange, changesToShow } from '../verdict/remaining-changes.ts'
+import { expectedLines, qualified } from '../verdict/qualified.ts'
 
 export interface PageOptions {
   /** the result of all parts of the run */
@@ -37,13 +38,14 @@ export interface PageOptions {
 
 /** Reads one scenario's events at a time, and keeps only what the page shows of them. */
 export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageOptions = {}): string {
-  const { concluded, nights = [], baselines, known = [] } = options
+  const { concluded, nights = [], baselines } = options
   const packed = report.scenarios.map(scenario =>
     packScenario(scenario, { run: report, exhibits, baseline: baselines?.get(scenario.id) }),
   )
   const plan = report.plan && planSections(report.plan, exhibits)
   const shown = exhibitsOf(report, exhibits)
   const listed = listedScenarios(report, concluded)
+  const known = [...expectedAsKnown(listed), ...(options.known ?? [])]
   const several = listed.length > 1 || plan !== undefined
   // A list, a fault that was not healed or a damaged run comes before any failure.
   const opensOnFailure = !several && report.ending === 'fail' && report.damage.length === 0
@@ -75,7 +77,7 @@ export function htmlReport(report: RunReport, exhibits: Exhibits, options: PageO
 </head>
 <body${new Markup(opensOnFailure ? ' data-opens-on-failure' : '')}>
 ${icons}
-${verdictFirst(report, { ...options, listed, packed })}
+${verdictFirst(report, { ...options, known, listed, packed })}
 <main>
 ${changesSection(changesToShow(concluded?.remainingChanges ?? report.remainingChanges, report.ending === 'pass'))}
 ${plan ?? (several && overviewSection(listed, known))}
@@ -123,7 +125,7 @@ ${plan && html`<p class="lead"><b>${sentence(plan.title)} ${sayCases(plan)}.</b>
 ${concluded?.takes && rerunNotice(report, concluded.takes)}
 ${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
-${knownNotice(listed, known)}
+${knownNotice(listed, known)}${reasonList(expectedLines(report.scope).map(line => ({ why: capitalized(line) })))}
 ${reasonsFirst(report, shown)}
 ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
@@ -139,17 +141,20 @@ function testedLine(report: RunReport): Markup {
 }
 
 /** A run of some cases can pass, while others of its plan have failed earlier or were not run. */
-function headlineOf({ ending, plan }: RunReport): { tone: RunReport['ending']; text: string } {
-  const results = new Set(ending === 'pass' ? plan?.cases.map(({ result }) => result) : [])
+function headlineOf({ ending, plan, scope }: RunReport): { tone: RunReport['ending']; text: string } {
+  const results = new Set(ending === 'pass' ? plan?.cases.map(countedResult) : [])
   if (results.has('fail')) return { tone: 'fail', text: 'This run passed, but the plan has failed' }
   if (results.has('not run') || results.has('inconclusive'))
     return { tone: 'inconclusive', text: 'This run passed, but the plan is incomplete' }
-  return { tone: ending, text: endingWords[ending] }
+  const text = qualified(endingWords[ending], { verdict: ending, scope })
+  return { tone: text === endingWords[ending] ? ending : 'inconclusive', text }
 }
 
 function knownNotice(scenarios: ListedScenario[], known: KnownFailure[]): Markup | false {
   const failed = scenarios.flatMap(({ id, reasons }) =>
-    reasons.filter(({ verdict }) => verdict === 'fail').map(({ check }) => knownAs(known, id, check)),
+    reasons
+      .filter(({ verdict, expected }) => verdict === 'fail' && !expected)
+      .map(({ check }) => knownAs(known, id, check)),
   )
   const fresh = failed.filter(entry => !entry).length
   const counted = `${count(failed.length - fresh, 'known failure')}, ${fresh} new.`
@@ -187,16 +192,17 @@ function isIn({ scenarios }: RunReport, id: string): boolean {
   return scenarios.some(scenario => scenario.id === id)
 }
 
-function leadOf({ ending, scenarios, damage }: RunReport, isList: boolean): string {
+function leadOf({ ending, scenarios, damage, scope }: RunReport, isList: boolean): string {
   const [only] = scenarios.length === 1 && !isList ? scenarios : []
   const tested = only ? `Scenario: ${sentence(only.title)} ` : ''
+  const check = scope.failed > 0 ? 'other check' : 'check'
   switch (ending) {
     case 'pass':
-      return `${tested}Every check that ran passed, and every fault took effect and was healed.`
+      return `${tested}Every ${check} that ran passed, and every fault took effect and was healed.`
     case 'fail':
       return `${tested}At least one check failed.`
     case 'inconclusive':
-      return `${tested}${damage.length > 0 ? 'The history or evidence of this run is incomplete, so it cannot pass.' : 'No check failed, but there is not enough evidence for a pass.'}`
+      return `${tested}${damage.length > 0 ? 'The history or evidence of this run is incomplete, so it cannot pass.' : `No ${check} failed, but there is not enough evidence for a pass.`}`
     case 'unfit':
       return 'A precondition failed, so a scenario did not start.'
     case 'unhealed':
@@ -209,7 +215,11 @@ function leadOf({ ending, scenarios, damage }: RunReport, isList: boolean): stri
 }
 
 function sentence(title: string): string {
-  return `${title.charAt(0).toUpperCase()}${title.slice(1)}${/[.!?]$/.test(title) ? '' : '.'}`
+  return `${capitalized(title)}${/[.!?]$/.test(title) ? '' : '.'}`
+}
+
+function capitalized(text: string): string {
+  return `${text.charAt(0).toUpperCase()}${text.slice(1)}`
 }
 
 /** `concluded`: set for a run in several parts. Faults are then in each part's own report. */

@@ -17,6 +17,7 @@ import { timelineFigure } from './timeline-figure.ts'
 import { checkWords, endingWords, icon, reasonList, rowWords, sayLength, sayMoment, tallyPart, word } from './words.ts'
 import { limitName } from '../../harness/target/limit-names.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
+import { withLabels } from '../verdict/qualified.ts'
 
 export function scenarioSection(
   scenario: ScenarioReport,
@@ -62,7 +63,7 @@ output or screenshot. <button type="button" data-unfold>Open all</button></p>${s
   )}`
   const foldedSteps = html`<details><summary>All steps, including Haywire's own</summary>${steps}</details>`
   return html`<section class="card scenario" id="s${number}">
-<header id="${id}">${several && html`<span class="badge ${ending}">${icon(ending)} ${endingWords[ending]}</span>`}<h2>${heading}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>${several && html`<a class="back" href="#scenarios">All ${isCase ? 'cases' : 'scenarios'}</a>`}</header>
+<header id="${id}">${several && html`<span class="badge ${ending}">${icon(ending)} ${withLabels(endingWords[ending], scenario)}</span>`}<h2>${heading}</h2><p class="id">${id}${to > from && ` · ${sayLength(to - from)}`}</p>${several && html`<a class="back" href="#scenarios">All ${isCase ? 'cases' : 'scenarios'}</a>`}</header>
 ${tested}${failurePart(scenario, { number, failures, known, anchors })}
 ${several && html`<div class="${ending}">${reasonList(reasons.filter(({ verdict }) => verdict !== 'fail'))}</div>`}
 ${packed && timelineFigure(scenario, number, packed)}
@@ -134,7 +135,7 @@ ${sightings.map(({ seenBy = '', ms, errorMs, countedFrom }) => html`<tr><td>${wi
 const outcomesByGravity: Outcome[] = ['fail', 'unknown', 'pass']
 
 function checkPart(
-  { checks, unseen, scope, limits, endedEarly, to }: ScenarioReport,
+  { checks, unseen, scope, limits, endedEarly, countsAs, to }: ScenarioReport,
   anchors: Map<string, string>,
   beside: (check: CheckReport) => Markup | false,
 ): Markup {
@@ -146,7 +147,7 @@ function checkPart(
 <td>${those.map(({ title }) => title).join(', ')}</td><td class="muted">${withCode(when)}</td></tr>`,
   )
   return html`<h3>Checks</h3>
-${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are inconclusive.</p>`}
+${endedEarly !== undefined && html`<p class="early">The scenario ended early, at ${sayMoment(to)}: ${endedEarly}<br>Checks that had not failed by then are ${countsAs === 'pass' ? 'not checked' : 'inconclusive'}.</p>`}
 ${checkTable([...sorted.map(check => checkRow(check, anchors, beside(check))), ...unseen.map(check => html`<tr class="none"><td>${word('none', 'Not checked')}</td>${checkCell(check)}<td class="muted">${withCode(check.why)}</td></tr>`), ...exempt])}
 ${used.length > 0 && html`<details><summary>Where the limits come from</summary><dl class="glossary">${used.map(({ name, limit, source }) => html`<div><dt>${sayLimit(name, limit)} <span class="mono">${limitName(name)}</span></dt><dd>${source || 'Set in the target file.'}</dd></div>`)}</dl></details>`}`
 }

@@ -2,10 +2,12 @@
 import { sayCheck } from '../verdict/check-titles.ts'
 import { sayNoLimit, type RunScope } from '../verdict/scope.ts'
 import { html, withCode, type Markup } from './markup.ts'
+import { expectedLines } from '../verdict/qualified.ts'
 
 export function scopeSection(scope: RunScope): Markup | false {
   const { notChecked, skipped, noLimit, caveats, tolerances } = scope
   const parts = [
+    part('Expected failures', expectedLines(scope)),
     part(
       'Not checked',
       [...Map.groupBy(notChecked, ({ why }) => why)].map(

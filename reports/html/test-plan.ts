@@ -10,6 +10,7 @@ import { sayScope } from '../verdict/scope.ts'
 import { html, type Markup } from './markup.ts'
 import { attestedPart, exhibitList, factList, fileLink } from './step-part.ts'
 import { rowWords, sayDate, shortened, word } from './words.ts'
+import { labelsOf, withLabels } from '../verdict/qualified.ts'
 
 /** `exhibits` reads the report's own folder. A case may have run in another. */
 export function planSections(plan: PlanResults, exhibits: Exhibits): Markup {
@@ -46,8 +47,8 @@ function exhibitsOf({ cases }: PlanResults, own: Exhibits): Map<StepResults, Exh
   )
 }
 
-function resultWord(result: PlanResult): Markup {
-  return word(resultTones[result], resultWords[result])
+function resultWord(result: PlanResult, ofCase?: CaseResults): Markup {
+  return word(resultTones[result], withLabels(resultWords[result], ofCase ? labelsOf(ofCase) : {}))
 }
 
 const reasonCharacters = 240
@@ -56,7 +57,7 @@ function caseRow(one: CaseResults, index: number): Markup {
   const { result, attested, reasons, steps } = one
   const wrong = steps.find(step => step.result === 'fail' || step.result === 'inconclusive')
   const reason = shortened(reasons[0] ?? '', reasonCharacters)
-  return html`<tr class="${resultTones[result]}"><td>${resultWord(result)}</td>
+  return html`<tr class="${resultTones[result]}"><td>${resultWord(result, one)}</td>
 <td><a href="#c${index + 1}">${caseName(one)}</a> ${attested && html`<span class="tag">attested</span>`}
 ${reason && html`<small>${wrong ? html`<a href="#c${index + 1}-${wrong.number}">${reason}</a>` : reason}</small>`}
 </td></tr>`
@@ -67,7 +68,7 @@ function caseSection(one: CaseResults, index: number, shown: Map<StepResults, Ex
   const anchor = `c${index + 1}`
   const made = attempts.filter(({ scenario }) => scenario.to > scenario.from)
   return html`<section class="card case ${resultTones[result]}" id="${anchor}">
-<header>${resultWord(result)}<h2>${caseName(one)}</h2><a class="back" href="#scenarios">All cases</a></header>
+<header>${resultWord(result, one)}<h2>${caseName(one)}</h2><a class="back" href="#scenarios">All cases</a></header>
 ${expected && html`<p class="told"><b>Expected:</b> ${expected}</p>`}
 ${covers.length > 0 && html`<p><b>Requirements:</b> ${covers.join(', ')}</p>`}
 ${reasons.length > 0 && html`<ul class="reasons">${reasons.map(reason => html`<li>${reason}</li>`)}</ul>`}

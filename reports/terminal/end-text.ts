@@ -12,7 +12,7 @@ import { sayCases } from '../test-plan/words.ts'
 import { sayCheck } from '../verdict/check-titles.ts'
 import type { JudgedRun } from '../verdict/conclusion.ts'
 import { reasonsOf, type Reason } from '../verdict/reasons.ts'
-import { sayScope } from '../verdict/scope.ts'
+import { sayScope, sayLeftOut } from '../verdict/scope.ts'
 import type { RunVerdict } from '../verdict/verdict.ts'
 import { figureLines } from './figure-lines.ts'
 import { LogQuotes } from './log-quotes.ts'
@@ -22,6 +22,9 @@ import { noteLines, untestedLine } from './scope-lines.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { changeLines } from './change-lines.ts'
 import { changesToShow } from '../verdict/remaining-changes.ts'
+import { countedEnding } from '../verdict/expected-failures.ts'
+import { expectedLines, qualified, withLabels } from '../verdict/qualified.ts'
+import { draftEntries, draftsIntro } from '../ci/draft-entries.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -63,12 +66,21 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
     ...(passed ? noteLines(run.scope, room) : []),
     ...changeLines(changesToShow(run.remainingChanges, passed)),
   ]
-  return withPlainIds([...head, ...[...why, ...facts, ...notes].map(indented), ...links].join('\n'))
+  return withPlainIds(
+    [...head, ...[...why, ...expectedFailureLines(run, plan), ...facts, ...notes].map(indented), ...links].join('\n'),
+  )
 }
 
 /** `PASSED: 7 checks passed, 9 not checked (data loss, …); no limit set for the 540 s outage` */
-export function headline({ verdict, scope, damage }: RunVerdict): string {
-  return `${words[verdict]}: ${damage.length > 0 ? "the run's history or evidence is incomplete; " : ''}${oneLine(sayScope(scope))}`
+export function headline({ verdict, scope, damage, scenarios }: RunVerdict): string {
+  const flaky = scenarios.filter(one => one.flaky).length
+  const word = qualified(words[verdict], { verdict, scope }).toUpperCase()
+  const parts = [
+    damage.length > 0 && "the run's history or evidence is incomplete",
+    flaky > 0 && count(flaky, 'flaky scenario'),
+    oneLine(sayScope(scope)),
+  ]
+  return `${word}: ${parts.filter(Boolean).join('; ')}`
 }
 
 /** One line for a scenario among several, once it has ended. */
@@ -76,7 +88,10 @@ export function endingLine(scenario: ScenarioEnd): string {
   const reasons = reasonsOf(scenario)
   const first = reasons[0]?.check === undefined ? reasons[0] : findingIn(reasons)
   const why = first ? [inOneLine(first)] : []
-  return [`${signs[scenario.verdict]} ${titleOf(scenario)}`, ...why].join(': ')
+  return [
+    `${signs[scenario.verdict]} ${titleOf(scenario)}${first?.expected ? ' (expected failure)' : ''}`,
+    ...why,
+  ].join(': ')
 }
 
 function inOneLine(reason: Reason): string {
@@ -105,6 +120,17 @@ function titleOf({ id, title }: ScenarioEnd): string {
   return oneLine(title ?? id)
 }
 
+/** The entries with their results, what they kept from being checked, and drafts for the other failures. */
+function expectedFailureLines(run: JudgedRun, plan: PlanResults | undefined): string[] {
+  const cutShort = run.scenarios.filter(({ countsAs, endedEarly }) => countsAs === 'pass' && endedEarly !== undefined)
+  const drafts = run.scope.expectedFailures ? draftEntries(run, plan) : []
+  return [
+    ...expectedLines(run.scope),
+    ...cutShort.map(({ id, scope }) => oneLine(`${id} ended at its expected failure: ${sayLeftOut(scope)}`)),
+    ...(drafts.length > 0 ? [draftsIntro, ...drafts.map(indented)] : []),
+  ]
+}
+
 function plantedLine({ planted = [] }: JudgedRun): string[] {
   const defects = planted.map(({ name, what }) => `${name}: ${what}`)
   return defects.length > 0 ? [oneLine(`planted defect: ${defects.join('; ')}`)] : []
@@ -126,7 +152,8 @@ function besidesCases(run: RunVerdict, { cases }: PlanResults): RunVerdict {
 
 /** The reasons of the run as a whole, then those of each scenario that did not pass. */
 function whyLines({ verdict, reasons, scenarios }: RunVerdict, room: number, logs: LogQuotes | undefined): string[] {
-  const linesOf = (ending: Ending, all: Reason[], scenario?: string): string[] => {
+  const linesOf = (ending: Ending, given: Reason[], scenario?: string): string[] => {
+    const all = given.filter(({ expected }) => !expected)
     const finding = findingIn(all)
     const quotes = logs && finding && scenario !== undefined ? logs.about(scenario, finding.check) : []
     const lines = reasonLines(all, { room, quotes })
@@ -137,9 +164,9 @@ function whyLines({ verdict, reasons, scenarios }: RunVerdict, room: number, log
   return [
     ...linesOf(verdict, ofRun),
     ...scenarios
-      .filter(scenario => scenario.verdict !== 'pass')
+      .filter(scenario => countedEnding(scenario) !== 'pass')
       .flatMap(scenario => [
-        `${words[scenario.verdict]}  ${titleOf(scenario)}`,
+        `${withLabels(words[countedEnding(scenario)], scenario)}  ${titleOf(scenario)}`,
         ...linesOf(scenario.verdict, reasonsOf(scenario), scenario.id).map(indented),
       ]),
   ]

@@ -6,6 +6,7 @@ import type { CaseResults, PlanResults } from '../test-plan/results.ts'
 import { caseName, resultTones, resultWords, sayAttested } from '../test-plan/words.ts'
 import { mostCharacters } from './reason-lines.ts'
 import type { Paint } from './screen.ts'
+import { labelsOf, withLabels } from '../verdict/qualified.ts'
 
 const signs = { pass: '✓', fail: '✗', unknown: '?', none: '–', done: '·', running: '…' }
 const colours = { pass: 'green', fail: 'red', unknown: 'yellow', done: 'dim', running: 'dim' } as const
@@ -26,7 +27,7 @@ export function caseLines({ cases }: Pick<PlanResults, 'cases'>): string[] {
   return cases.flatMap(one => {
     const { result, attested, reasons } = one
     const tone = resultTones[result]
-    const line = short(`${signs[tone]} ${caseName(one)}${attested ? ' (attested)' : ''}`)
+    const line = short(`${signs[tone]} ${withLabels(caseName(one), labelsOf(one))}${attested ? ' (attested)' : ''}`)
     if (tone === 'none')
       return `${line}: ${short([resultWords[result].toLowerCase(), ...reasons.map(why => why.charAt(0).toUpperCase() + why.slice(1))].join('. '))}`
     return [line, ...[...findingOf(one), ...replacedFailures(one)].map(text => `    ${text}`)]

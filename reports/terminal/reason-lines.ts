@@ -15,7 +15,8 @@ const shownLines = 8
 /** The check that stands for all that did not pass. */
 export function findingIn(reasons: Reason[]): OfCheck | undefined {
   const checks = reasons.filter(isOfCheck)
-  return checks.filter(({ verdict }) => verdict === 'fail').toSorted(byCause)[0] ?? checks[0]
+  const failed = checks.filter(({ verdict }) => verdict === 'fail').toSorted(byCause)
+  return failed.find(({ expected }) => !expected) ?? failed[0] ?? checks[0]
 }
 
 /** The finding's proof and `quotes` get as much of `room`, in lines, as the reasons leave. */

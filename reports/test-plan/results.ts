@@ -27,6 +27,8 @@ export interface CaseResults extends Pick<
   'id' | 'title' | 'expected' | 'covers' | 'notApplicable' | 'injects' | 'dropped' | 'shortened'
 > {
   result: PlanResult
+  /** it failed in one attempt and passed in another */
+  flaky?: true
   /** the result rests on a person's word in at least one step */
   attested: boolean
   /** why it did not pass, one line each */
@@ -71,6 +73,11 @@ export function runsCases(scenario: string, plan: PlanResults | undefined): bool
   return plan?.cases.some(({ attempts }) => attempts.some(one => one.scenario.id === scenario)) ?? false
 }
 
+/** What a case adds to the exit code. An expected failure also excuses the cases that ran in one scenario with it. */
+export function countedResult({ result, decisive }: Pick<CaseResults, 'result' | 'decisive'>): PlanResult {
+  return decisive?.scenario.countsAs ?? result
+}
+
 export function hasRun({ result }: CaseAttempt): boolean {
   return result !== 'not run'
 }
@@ -79,7 +86,7 @@ function wentWrong({ result, scenario }: CaseAttempt): boolean {
   return result === 'fail' || (result === 'inconclusive' && scenario.ending === 'unhealed')
 }
 
-/** An attempt that never began shows nothing, so it does not outweigh a pass. */
+/** An attempt that never began shows nothing, so it does not outweigh a pass. An expected failure does. */
 const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
 
 function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
@@ -91,9 +98,12 @@ function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retes
     ...attempt,
     replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran, planned),
   }))
-  const [decisive] = fromDecisive.flatMap(
-    result => attempts.findLast(one => counts(one) && one.result === result) ?? [],
-  )
+  const rank = ({ result, scenario }: CaseAttempt): number =>
+    fromDecisive.indexOf(result === 'not run' ? result : (scenario.countsAs ?? result)) - (scenario.countsAs ? 0.5 : 0)
+  const [decisive] = attempts
+    .filter(counts)
+    .reverse()
+    .sort((a, b) => rank(a) - rank(b))
   const result = decisive?.result ?? (notApplicable === undefined ? 'not run' : 'not applicable')
   const steps = decisive?.steps ?? planned.steps.map(step => withoutAttempt(step, result))
   const whyNot =
@@ -111,7 +121,7 @@ function repetitionOf(attempt: CaseAttempt, ran: CaseAttempt[], current: Planned
   const by = ran.findLast(later => !later.outdated && canReplace(later, attempt.run))?.run.label
   if (by === undefined || attempt.scenario.ending === 'unhealed') return undefined
   if (attempt.outdated) return { by, reason: sayEdited(attempt.planned, current) }
-  if (attempt.result === 'pass' || attempt.result === 'fail') return undefined
+  if (['pass', 'fail'].includes(attempt.scenario.countsAs ?? attempt.result)) return undefined
   return { by, reason: message('case.repeated', 'this attempt had no result, so the case was run again') }
 }
 

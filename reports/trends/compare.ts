@@ -4,6 +4,7 @@ import { madeIn, type RunFile, type ScenarioEnd } from '../run-file.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { spreadOf, timesIn, type MeasuredTimes, type Spread, type Time } from './spread.ts'
 import { sayEndings, scenariosIn } from './summary.ts'
+import { countedEnding, type ExpectedResult } from '../verdict/expected-failures.ts'
 
 /** One build, with one or more runs. */
 export interface Side {
@@ -113,8 +114,9 @@ export function compare(before: Side, after: Side): Comparison {
         side => values.filter((value, run) => value === 1 && isAfter[run] === side).length,
       )
       const isMore = (chances[times.length + index]?.more ?? 1) <= mostChance
+      const isOld = isExpectedIn(runs, scenario, entry => entry.check === check)
       // A scenario without an earlier result may have failed before, too.
-      const worse = other > 0 && isDecided(scenario, before.runs) && (one === 0 || isMore)
+      const worse = other > 0 && isDecided(scenario, before.runs) && ((one === 0 && !isOld) || isMore)
       return { scenario, check, before: one, after: other, worse }
     }),
     losses: lossesIn(before, after),
@@ -211,6 +213,15 @@ function redsIn(runs: RunFile[]): { scenario: string; check: string; figure: Fig
   }))
 }
 
+/** A weakness that both builds list is not new, even if it is intermittent and the first build did not show it. */
+function isExpectedIn(runs: RunFile[], scenario: string, isMeant: (entry: ExpectedResult) => boolean): boolean {
+  return runs
+    .flatMap(({ scenarios }) =>
+      scenarios.filter(({ id, verdict }) => id === scenario && ['pass', 'fail'].includes(verdict)),
+    )
+    .every(one => countedEnding(one) !== 'fail' && one.scope?.expectedFailures?.some(isMeant))
+}
+
 /** Early versions did not record which checks failed, so it may have been any. */
 const unnamed = 'a check'
 
@@ -250,6 +261,10 @@ function lossesIn(before: Side, after: Side): ComparedLoss[] {
     })
     if (!one && !other) return []
     const [lostBefore, loses] = tallies.map(things => things.get(thing)?.some(losesTooMuch))
-    return [{ thing, before: one, after: other, worse: loses === true && lostBefore !== true }]
+    const losing = after.runs.flatMap(({ scenarios }) => scenarios).filter(({ made }) => made?.some(losesTooMuch))
+    const isOld =
+      losing.length > 0 &&
+      losing.every(({ id }) => isExpectedIn([...before.runs, ...after.runs], id, ({ topic }) => topic === 'data loss'))
+    return [{ thing, before: one, after: other, worse: loses === true && lostBefore !== true && !isOld }]
   })
 }

@@ -15,6 +15,8 @@ export interface Night {
   build: string
   /** the worst result of its runs */
   ending: Ending
+  /** it failed, but only as expected */
+  isExpected?: true
   runs: number
   /** how many of them had that result */
   ended: number
@@ -39,14 +41,15 @@ export function nightsOf(id: string, runs: RunFile[]): ScenarioNights {
   const nights = together(runs.filter(({ scenarios }) => scenarios.some(scenario => scenario.id === id)))
   return {
     nights: nights.map(([first, ...others]) => {
-      const endings = [first, ...others].flatMap(({ scenarios }) =>
-        scenarios.filter(scenario => scenario.id === id).map(({ verdict }) => verdict),
-      )
+      const results = [first, ...others].flatMap(({ scenarios }) => scenarios.filter(scenario => scenario.id === id))
+      const endings = results.map(({ verdict }) => verdict)
       const ending = byGravity.find(one => endings.includes(one)) ?? 'skipped'
       return {
         startedAt: first.startedAt,
         build: buildOf(first),
         ending,
+        ...(ending === 'fail' &&
+          results.every(({ verdict, countsAs }) => verdict !== 'fail' || countsAs) && { isExpected: true }),
         runs: endings.length,
         ended: endings.filter(one => one === ending).length,
       }

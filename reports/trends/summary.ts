@@ -1,11 +1,12 @@
 // Summarizes repeated runs of the same scenarios.
 import { sayObserver, type Tally } from '../../harness/presentation.ts'
 import { words } from '../terminal/end-text.ts'
-import { madeIn, type RunFile } from '../run-file.ts'
+import { madeIn, type RunFile, type ScenarioEnd } from '../run-file.ts'
 import { count, precise, triedIn } from '../say.ts'
 import { soakTrends } from './soak.ts'
 import { faultIn, median, quantile, spreads, spreadsOf, type Spread } from './spread.ts'
 import { textTable } from './text-table.ts'
+import { withLabels } from '../verdict/qualified.ts'
 
 /** Tables of the results, the outages (also by observer), the recovery times, the writes and a soak's trends. */
 export function repeatSummary(runs: RunFile[]): string {
@@ -95,15 +96,15 @@ export function scenariosIn(runs: RunFile[]): string[] {
 
 /** How many runs of a scenario passed, and how the others ended. Mixed results are flaky, ignoring interruptions. */
 function endings(id: string, runs: RunFile[]): [passed: string, others: string] {
-  const of = runs.flatMap(run => run.scenarios.filter(scenario => scenario.id === id).map(({ verdict }) => verdict))
-  const passed = of.filter(verdict => verdict === 'pass').length
+  const of = runs.flatMap(run => run.scenarios.filter(scenario => scenario.id === id))
+  const passed = of.filter(({ verdict }) => verdict === 'pass').length
   const others = [
     ...Map.groupBy(
-      of.filter(verdict => verdict !== 'pass'),
-      verdict => verdict,
+      of.filter(({ verdict }) => verdict !== 'pass'),
+      sayEnding,
     ),
-  ].map(([verdict, group]) => `${group.length} ${words[verdict].toLowerCase()}`)
-  const differ = new Set(of.filter(verdict => verdict !== 'interrupted')).size > 1
+  ].map(([ending, group]) => `${group.length} ${ending}`)
+  const differ = new Set(of.map(({ verdict }) => verdict).filter(verdict => verdict !== 'interrupted')).size > 1
   return [`${passed} of ${of.length} passed`, `${differ ? 'flaky: ' : ''}${others.join(', ')}`]
 }
 
@@ -112,8 +113,12 @@ export function sayEndings(id: string, runs: RunFile[]): string {
   const [only, ...more] = runs.flatMap(run => run.scenarios.filter(scenario => scenario.id === id))
   if (!only) return 'not run'
   return more.length === 0
-    ? words[only.verdict].toLowerCase()
+    ? sayEnding(only)
     : endings(id, runs)
         .filter(part => part !== '')
         .join(', ')
+}
+
+function sayEnding(scenario: ScenarioEnd): string {
+  return withLabels(words[scenario.verdict].toLowerCase(), scenario)
 }

@@ -5,6 +5,7 @@ import type { RunFile, ScenarioEnd } from '../run-file.ts'
 import { madeInAll } from './figures.ts'
 import { overall } from './overall.ts'
 import type { RunVerdict } from './verdict.ts'
+import { countedEnding } from './expected-failures.ts'
 
 /** A run.json whose verdict, scenarios and figures come from `verdictOf`. */
 export type JudgedRun = Omit<RunFile, keyof RunVerdict> & RunVerdict
@@ -32,12 +33,14 @@ export function mayBeRerun({ verdict, spoiled, failures = [] }: ScenarioEnd): bo
   return undecided && spoiled !== undefined && failures.every(failure => failure.verdict !== 'fail')
 }
 
-/** Whether a check failed, whatever else became of the run. */
+/** Whether a check failed unexpectedly, whatever else became of the run. */
 export function showedWrongResult({
   scenarios,
   runChecks = [],
-}: RunFile & Partial<Pick<RunVerdict, 'runChecks'>>): boolean {
-  return [...runChecks, ...scenarios.flatMap(({ failures = [] }) => failures)].some(({ verdict }) => verdict === 'fail')
+}: Pick<RunFile, 'scenarios'> & Partial<Pick<RunVerdict, 'runChecks'>>): boolean {
+  return [...runChecks, ...scenarios.flatMap(({ failures = [] }) => failures.filter(({ expected }) => !expected))].some(
+    ({ verdict }) => verdict === 'fail',
+  )
 }
 
 export function concluded<R extends JudgedRun>(parts: [RunPart<R>, ...RunPart<R>[]], options: Concluding): R {
@@ -81,7 +84,7 @@ export function concluded<R extends JudgedRun>(parts: [RunPart<R>, ...RunPart<R>
 }
 
 function replaces(later: ScenarioEnd, earlier: ScenarioEnd): boolean {
-  if (later.verdict === 'fail' || later.verdict === 'unhealed') return earlier.verdict !== 'unhealed'
+  if (countedEnding(later) === 'fail' || later.verdict === 'unhealed') return earlier.verdict !== 'unhealed'
   if (later.verdict === 'unfit' || later.verdict === 'skipped') return false
   // A pass is repeated only for a scenario that ends every run, and a failed precondition showed nothing.
   return mayBeRerun(earlier) || ['pass', 'skipped', 'unfit'].includes(earlier.verdict)

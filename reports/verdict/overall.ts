@@ -7,6 +7,8 @@ import { failuresIn, reasonsOfScenarios, type Reason } from './reasons.ts'
 import { combinedScope, countedScope, withUntestedNodes, leavesOut, sayLeftOut, type RunScope } from './scope.ts'
 import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
+import { countedEnding } from './expected-failures.ts'
+import { expectedThat } from './qualified.ts'
 
 export interface Overall {
   verdict: Exclude<Ending, 'skipped'>
@@ -43,7 +45,7 @@ export function overall({ scenarios, runChecks, damage, strict, askedByName, atB
   const unproven = nothingRan || damage.length > 0 || (askedByName && scope.skipped.length > 0)
   const lenient = gravestEnding([
     unproven ? 'inconclusive' : 'pass',
-    ...scenarios.map(({ verdict }) => verdict),
+    ...scenarios.map(countedEnding),
     ...failures.map(({ verdict }) => (verdict === 'fail' ? 'fail' : 'inconclusive')),
     atBest ?? 'pass',
   ]) as Overall['verdict']
@@ -51,9 +53,10 @@ export function overall({ scenarios, runChecks, damage, strict, askedByName, atB
   const verdict = refused ? 'inconclusive' : lenient
   const ofRun = (outcome: string): Reason[] => failures.filter(failure => failure.verdict === outcome)
   const ofScenarios = reasonsOfScenarios(scenarios).filter(({ why }) => !damage.includes(why))
+  const unexcused = strict && expectedThat('failed', scope).length > 0 ? ['--strict accepts no expected failure'] : []
   const reasons = refused
     ? [{ why: `--strict requires that nothing is skipped: ${sayLeftOut(scope)}` }]
-    : [...damage.map(why => ({ why })), ...ofRun('fail'), ...ofScenarios, ...ofRun('unknown')]
+    : [...[...damage, ...unexcused].map(why => ({ why })), ...ofRun('fail'), ...ofScenarios, ...ofRun('unknown')]
   return {
     verdict,
     exitCode: exitCodeOf[verdict],

@@ -16,6 +16,7 @@ export interface Reason {
   topic?: Topic
   /** that check's verdict */
   verdict?: Failure['verdict']
+  expected?: Failure['expected']
   why: string
   /** in one line, if that is shorter */
   short?: string
@@ -28,7 +29,10 @@ export function reasonsOf(scenario: ScenarioEnd): Reason[] {
   if (verdict === 'pass') return []
   const checks = (wanted: (failure: Failure) => boolean): Reason[] =>
     failures.filter(wanted).map(({ undecided: _, ...reason }) => reason)
-  const failed = checks(({ verdict }) => verdict === 'fail')
+  const failed = [
+    ...checks(({ verdict, expected }) => verdict === 'fail' && !expected),
+    ...checks(({ expected }) => expected !== undefined),
+  ]
   const unknown = (undecided: Failure['undecided']): Reason[] =>
     checks(failure => failure.verdict === 'unknown' && failure.undecided === undecided)
   const first = [...failed, ...causes.map(why => ({ why }))]
@@ -47,8 +51,9 @@ export function reasonsOf(scenario: ScenarioEnd): Reason[] {
 
 /** If there are several scenarios, each reason names its own, and skipped ones come last. */
 export function reasonsOfScenarios(scenarios: ScenarioEnd[]): Reason[] {
-  if (scenarios.length === 1) return scenarios.flatMap(reasonsOf)
-  return scenarios
+  const open = scenarios.filter(({ countsAs }) => countsAs !== 'pass')
+  if (scenarios.length === 1) return open.flatMap(reasonsOf)
+  return open
     .toSorted((a, b) => urgency.indexOf(a.verdict) - urgency.indexOf(b.verdict))
     .flatMap(scenario => reasonsOf(scenario).map(reason => ({ scenario: scenario.id, ...reason })))
 }
@@ -58,7 +63,12 @@ const urgency: Ending[] = ['unhealed', 'fail', 'unfit', 'inconclusive', 'interru
 /** One reason per line, in full. */
 export function sayReasons(reasons: Reason[]): string {
   return reasons
-    .map(({ scenario, check, title, why }) => [scenario, check && sayCheck({ check, title }), why])
+    .map(({ scenario, check, title, why, expected }) => [
+      scenario,
+      expected && `expected failure (${expected})`,
+      check && sayCheck({ check, title }),
+      why,
+    ])
     .map(parts => parts.filter(Boolean).join(': '))
     .join('\n')
 }

@@ -14,6 +14,8 @@ import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
 import { isServiceId, untestedIn } from '../../harness/target/untested.ts'
 import type { Exemption } from '../../harness/scenario/exemption.ts'
+import type { ExpectedResult } from './expected-failures.ts'
+import { expectedThat } from './qualified.ts'
 
 export interface Scope {
   /** numbers of checks; a check counts once in each scenario */
@@ -23,6 +25,8 @@ export interface Scope {
   notChecked: NotChecked[]
   /** the checks that a scenario keeps from judging one of its phases; `--strict` accepts them */
   exemptions?: (Exemption & { scenario?: string; title: string; topic?: Topic })[]
+  /** the entries of `--expected-failures` for the scenarios that began */
+  expectedFailures?: ExpectedResult[]
   /** outages that were measured but compared with no limit */
   noLimit: { scenario?: string; fault: string; node: string; ms: number }[]
   /** ways in which the evidence is weaker than the checks suggest */
@@ -58,9 +62,11 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
   const { passed, failed, undecided, exemptions = [] } = scope
   const notChecked = lacking(scope.notChecked)
   const declared = scope.notChecked.filter(({ notApplicable }) => notApplicable)
+  const expected = new Set(expectedThat('failed', scope).map(({ scenario, check }) => `${scenario} ${check}`)).size
+  const absent = expectedThat('passed', scope).length
   const counts = (
     [
-      [failed, 'failed'],
+      [failed, expected > 0 ? `failed (${expected} expected)` : 'failed'],
       [undecided, 'inconclusive'],
       [passed, 'passed'],
       [notChecked.length, `not checked (${sayTopics(notChecked)})`],
@@ -73,7 +79,8 @@ export function sayScope(scope: Scope & Partial<RunScope>): string {
     ? ['data was lost within the limit']
     : []
   const exempt = exemptions.length > 0 ? [`${count(exemptions.length, 'exemption')} (${sayTopics(exemptions)})`] : []
-  return [counts.join(', ') || 'nothing was checked', ...exempt, ...lost, ...sayGaps(scope)].join('; ')
+  const fixed = absent > 0 ? [`${count(absent, 'expected failure')} did not occur`] : []
+  return [counts.join(', ') || 'nothing was checked', ...fixed, ...exempt, ...lost, ...sayGaps(scope)].join('; ')
 }
 
 /** The part of `sayScope` that is about what was left out. */
@@ -187,12 +194,14 @@ export function combinedScope(scopes: Scope[]): Scope {
   const sum = (of: (scope: Scope) => number): number => scopes.reduce((total, scope) => total + of(scope), 0)
   const tolerances = scopes.flatMap(({ tolerances }) => tolerances)
   const exemptions = scopes.flatMap(scope => scope.exemptions ?? [])
+  const expectedFailures = scopes.flatMap(scope => scope.expectedFailures ?? [])
   return {
     passed: sum(({ passed }) => passed),
     failed: sum(({ failed }) => failed),
     undecided: sum(({ undecided }) => undecided),
     notChecked: scopes.flatMap(({ notChecked }) => notChecked),
     ...(exemptions.length > 0 && { exemptions }),
+    ...(expectedFailures.length > 0 && { expectedFailures }),
     noLimit: scopes.flatMap(({ noLimit }) => noLimit),
     caveats: [...new Set(scopes.flatMap(({ caveats }) => caveats))],
     tolerances: [...new Map(tolerances.map(one => [`${one.check} ${one.name}`, one])).values()],

@@ -15,6 +15,7 @@ import { failuresIn, whyOf } from './reasons.ts'
 import { recordedVerdicts, worstOfEach, type CheckVerdict } from './recorded.ts'
 import { checkedIn, checksFor, scopeOf, tolerancesOfChecks, type Scope } from './scope.ts'
 import { remainingChangesIn, type RemainingChange } from './remaining-changes.ts'
+import { expectedIn, withExpectedFailures } from './expected-failures.ts'
 
 export interface RunVerdict extends Overall, Figures {
   scenarios: JudgedScenario[]
@@ -69,6 +70,7 @@ export function verdictOf(
       ...part,
       verdicts: worstOfEach(verdicts.filter(own)),
       ended: rejudged && followsFrom(ended, recorded.filter(own)) ? undefined : ended,
+      blind: ended?.ending === 'inconclusive' && !rejudged ? ended.why : ended?.doubt,
     }
   })
   const damage = [
@@ -78,7 +80,10 @@ export function verdictOf(
   ]
   const killed = record.unfinished === true && isKilledPlan(history.outline)
   const hadFinished = (part: Part): boolean => killed && part.view?.end !== undefined && missingFrom(part).length === 0
-  const scenarios = parts.map(part => judged(part, { glossary, damage: hadFinished(part) ? [] : damage, without }))
+  const isStrict = strict === true || plan?.strict === true
+  const scenarios = parts.map(part =>
+    judged(part, { glossary, damage: hadFinished(part) ? [] : damage, without, strict: isStrict }),
+  )
   const allChecks = Object.values(glossary.systems).flatMap(({ checks }) => checks)
   const remainingChanges = remainingChangesIn(history.outline)
   const frameless = views.some(({ begin }) => begin === undefined)
@@ -90,7 +95,7 @@ export function verdictOf(
         : withTitles(worstOfEach(verdicts.filter(({ scenario }) => scenario === undefined)), allChecks),
       damage,
       askedByName: plan?.askedByName ?? false,
-      strict: strict === true || plan?.strict === true,
+      strict: isStrict,
       atBest: end || rejudged ? 'pass' : (stored?.verdict ?? 'pass'),
       tolerances: tolerancesOfChecks(allChecks),
     }),
@@ -112,6 +117,8 @@ interface Part {
   verdicts: CheckVerdict[]
   /** how the run said that it ended */
   ended: Ended | undefined
+  /** why the run may have missed a failure besides those that it recorded */
+  blind: string | undefined
 }
 
 /** The planned scenarios in their order, then any other that the history has. */
@@ -148,13 +155,14 @@ function endingOf(verdicts: CheckVerdict[]): Ending {
 function missingFrom({ head, view, verdicts, ended }: Part): string[] {
   if (!view) return ended?.ending === 'pass' ? [`the history does not contain the scenario ${head.id}`] : []
   // A scenario that stops at its first failure is judged by that check only.
-  if (!view.end || (ended && ended.ending !== 'pass') || endingOf(verdicts) === 'fail') return []
+  const hasFailed = endingOf(verdicts) === 'fail' && expectedIn(view).length === 0
+  if (!view.end || (ended && ended.ending !== 'pass') || hasFailed) return []
   return missingVerdicts(view, verdicts)
 }
 
 function judged(
-  { head: { id, title, covers, onlyWith }, view, verdicts: all, ended }: Part,
-  { glossary, damage, without }: { glossary: Glossary; damage: string[]; without: string[] },
+  { head: { id, title, covers, onlyWith }, view, verdicts: all, ended, blind }: Part,
+  { glossary, damage, without, strict }: { glossary: Glossary; damage: string[]; without: string[]; strict: boolean },
 ): JudgedScenario {
   const verdicts = view ? checkedIn(view, all) : all
   const endedEarly = view?.end?.error
@@ -169,7 +177,7 @@ function judged(
   const asRecorded = ended?.ending === verdict ? ended : undefined
   const causes = view && verdict !== 'pass' ? view.causes : []
   const made = view?.measures.made
-  return {
+  const scenario = {
     id,
     title: view?.begin?.title ?? title ?? id,
     covers,
@@ -184,4 +192,12 @@ function judged(
     scope: scopeOf(view, verdicts, { glossary, without }),
     ...(made ? { made } : {}),
   }
+  if (!view) return scenario
+  return withExpectedFailures(scenario, {
+    view,
+    verdicts,
+    checks: checksFor(view, glossary),
+    doubt: damage[0] ?? blind,
+    strict,
+  })
 }

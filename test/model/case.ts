@@ -14,6 +14,8 @@ export interface Case {
   /** in ms */
   limits: Partial<Record<'outage' | 'writeStall' | 'demotion' | 'convergence' | 'recoveryWatch', number>>
   strict: boolean
+  /** the text of the file for `--expected-failures` */
+  expectedFailures?: string
   /** counted from the start of the run */
   interruptAtMs?: number
   defect?: Defect

@@ -1,5 +1,5 @@
 // Runs Haywire's real runner, leases, workload, probes and checks against a model cluster, on a virtual clock.
-import { cpSync, mkdirSync, mkdtempDisposableSync } from 'node:fs'
+import { cpSync, mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadNamed, type CatalogueEntry } from '../../app/catalogue/catalogue.ts'
@@ -16,6 +16,7 @@ import { modelHost } from './rig/host.ts'
 import { runOn, type Ended, type Run } from './rig/run.ts'
 import { allowAllFaults, targetOf } from './rig/target.ts'
 import { World } from './rig/world.ts'
+import { readExpectedFailures } from '../../app/catalogue/expected-failures.ts'
 
 export interface Simulated extends Ended {
   cluster: ModelCluster
@@ -42,7 +43,10 @@ export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}
   mkdirSync(runDir)
   const target = targetOf(given)
   const scenarios = (await Promise.all(given.scenarios.map(name => scenariosCalled(name, target)))).flat()
-  const ended = await runInside(world, { given, target, scenarios, runDir }).finally(() => {
+  const file = join(folder.path, 'expected-failures.yaml')
+  if (given.expectedFailures) writeFileSync(file, given.expectedFailures)
+  const expectedFailures = given.expectedFailures ? await readExpectedFailures(file, target, scenarios) : undefined
+  const ended = await runInside(world, { given, target, scenarios, runDir, expectedFailures }).finally(() => {
     if (keepIn !== undefined) cpSync(runDir, keepIn, { recursive: true })
   })
   const events = readHistory(join(runDir, 'history.jsonl'))

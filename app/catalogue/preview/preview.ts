@@ -1,5 +1,5 @@
 // What a run would do, as data: `--plan` prints it as text, and `--plan --json` as it is.
-import type { TestPlanEvent } from '../../../harness/history/history.ts'
+import type { TestPlanEvent, ExpectedFailure } from '../../../harness/history/history.ts'
 import { displayId, displayIds } from '../../../harness/history/stored-ids.ts'
 import { afterBootOf } from '../../../harness/leases/after-boot.ts'
 import { attendedLength } from '../../../harness/leases/limits.ts'
@@ -28,6 +28,7 @@ import { exemptionsOf, type Exemption } from '../../../harness/scenario/exemptio
 
 export interface PreviewOptions extends ScheduleOptions {
   without?: string[]
+  expectedFailures?: ExpectedFailure[] | undefined
   pause?: boolean | undefined
 }
 
@@ -54,6 +55,7 @@ export interface ScenarioPreview {
   checks: string[]
   notChecked: { checks: string[]; why: string }[]
   exemptions: Exemption[]
+  expectedFailures?: ExpectedFailure[] | undefined
   times: Times
 }
 
@@ -119,7 +121,7 @@ async function scenarioPreview(
   target: Target,
   scenario: CatalogueEntry,
   schedule: Schedule,
-  { without = [], pause }: PreviewOptions,
+  { without = [], pause, expectedFailures }: PreviewOptions,
 ): Promise<ScenarioPreview> {
   const { refused, events, ...times } = await schedule.add(scenario)
   const named = {
@@ -143,6 +145,9 @@ async function scenarioPreview(
     steps: stepsOf(events, target, (fault, options) => timing.deadlineOf(fault, options, paced)),
     limits: limitsOf(withStatedLimits(target, scenario), scenario),
     ...checksOf(target, { ...scenario, exemptions }, without),
+    expectedFailures: expectedFailures
+      ?.filter(entry => entry.scenario === scenario.id)
+      .map(entry => ({ ...entry, scenario: named.id, check: displayId('check', entry.check) })),
     times: { ...times, timeoutMs: timing.timeoutMs },
   }
 }

@@ -36,6 +36,7 @@ function addRuns(): Command {
     'case',
     'defect',
     'without',
+    'expected-failures',
     'rerun',
     'short',
     'yes',

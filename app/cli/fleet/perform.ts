@@ -12,6 +12,7 @@ import { exitCodes } from '../../exit.ts'
 import { holdFor } from '../../fleet/held.ts'
 import type { Performed, Taken } from '../../fleet/jobs.ts'
 import { endingIn, unused } from '../../run/folder.ts'
+import { expectedLines } from '../../../reports/verdict/qualified.ts'
 
 /** With this prefix the kernel kills the job if the worker is killed. The run's guardian then heals its faults. */
 const setpriv = findProgram('setpriv')
@@ -58,7 +59,7 @@ export async function perform(
   if (code === null) throw new Error(`the job's process was killed by ${killedBy}`)
   const hasRun = existsSync(own)
   if (hasRun) renameSync(logPath, join(own, 'fleet.log'))
-  const why = code === exitCodes.pass ? '' : whyIn(own, hasRun ? join(own, 'fleet.log') : logPath)
+  const why = code === exitCodes.pass ? expectedIn(own) : whyIn(own, hasRun ? join(own, 'fleet.log') : logPath)
   return {
     // An interrupted job is run again, and that would replace a wrong result.
     exitCode:
@@ -89,4 +90,10 @@ function whyIn(run: string, log: string): string {
   const why = hasResult(run) ? endingIn(run).scenarios.find(({ verdict }) => verdict !== 'pass')?.why : undefined
   const lines = (why ?? readFileSync(log, 'utf8')).split('\n').map(oneLine)
   return (why === undefined ? lines.toReversed() : lines).find(line => line !== '') ?? ''
+}
+
+/** The status of a job that passed names its expected failures. */
+function expectedIn(run: string): string {
+  const scenarios = hasResult(run) ? endingIn(run).scenarios : []
+  return scenarios.flatMap(({ scope }) => (scope ? expectedLines(scope) : [])).join('; ')
 }

@@ -12,6 +12,8 @@ export interface Options extends DashboardFlags {
   resume?: string | true
   defect: string[]
   without: string[]
+  /** the path of the file */
+  expectedFailures?: string
   out?: string
   repeat: number
   /** in minutes */

@@ -29,6 +29,8 @@ import { openDashboard } from '../dashboard-server.ts'
 import { wantsDashboard, type Options } from './options.ts'
 import type { ResumablePlan } from './resume.ts'
 import { seriesOf } from './series.ts'
+import type { ExpectedFailure } from '../../../harness/history/history.ts'
+import { countedEnding } from '../../../reports/verdict/expected-failures.ts'
 
 interface Asked {
   parts: [Part, ...Part[]]
@@ -39,6 +41,7 @@ interface Asked {
   defects: Defect[]
   /** stored ids, while `options.without` is as it was typed */
   without: string[]
+  expectedFailures: ExpectedFailure[] | undefined
   /** number of clusters that run in parallel */
   workers: number
   /** the run has pauses or questions, and a person to end them */
@@ -132,6 +135,7 @@ export async function runRepeatedly(
       ...(options.shard ? { shard: `${options.shard.number}/${options.shard.of}` } : {}),
       defects,
       without: asked.without,
+      expectedFailures: asked.expectedFailures,
       seed: options.seed ?? randomInt(2 ** 31),
       ...(options.build === undefined ? {} : { build: options.build }),
       runDir,
@@ -172,7 +176,9 @@ export async function runRepeatedly(
     firstDir = undefined
     const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
     const result = conclude(attempts, asked.askedByName)
-    const open = scenarios.filter(({ id }) => result.scenarios.some(one => one.id === id && one.verdict !== 'pass'))
+    const open = scenarios.filter(({ id }) =>
+      result.scenarios.some(one => one.id === id && countedEnding(one) !== 'pass'),
+    )
     const again = asked.plan?.repeatCommand(attempts[0].runDir, open) ?? rerunCommandOf(scenarios, byName)
     const concluded = { ...result, again }
     if (attempts.length > 1) {

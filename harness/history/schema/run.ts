@@ -83,6 +83,15 @@ const target = z.object({
     .describe('The pattern of the firewall rules that the snapshots of the nodes leave out.'),
 })
 
+const expectedFailure = z.object({
+  scenario: z.string(),
+  case: z.string().optional().describe('The case of a test plan.'),
+  step: z.number().optional().describe('The only step of that case in which the check may fail.'),
+  check: z.string(),
+  reason: z.string().describe("The user's explanation or ticket."),
+})
+export type ExpectedFailure = ObjectOf<typeof expectedFailure>
+
 const plan = z.object({
   scenarios: z.array(
     z.object({
@@ -95,6 +104,7 @@ const plan = z.object({
   askedByName: z.boolean().describe('The user named the scenarios, so a skipped one makes the run inconclusive.'),
   without: z.array(z.string()).describe('The checks that the user left out with --without.'),
   strict: z.literal(true).optional().describe('Anything that was not checked makes the run inconclusive.'),
+  expectedFailures: z.array(expectedFailure).optional().describe('The entries of --expected-failures.'),
 })
 export type RunPlan = ObjectOf<typeof plan>
 
@@ -151,6 +161,10 @@ export const endEvent = z
           .string()
           .optional()
           .describe('How the test host was overloaded, if that is the only reason for the ending.'),
+        doubt: z
+          .string()
+          .optional()
+          .describe('With expected failures: why the probes may have missed another failure.'),
       }),
     ),
   })

@@ -110,6 +110,10 @@ export const scenarioEvent = z
       .optional()
       .describe('With end: the versions that the product has reported so far in this run.'),
     error: z.string().optional().describe('Why its body ended early.'),
+    doubt: z
+      .string()
+      .optional()
+      .describe('With end, if it has expected failures: what went wrong besides a failed check or assertion.'),
   })
   .describe('The beginning or end of a scenario. A history without these events counts as one scenario.')
 export type ScenarioEvent = ObjectOf<typeof scenarioEvent>

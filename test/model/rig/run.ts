@@ -23,12 +23,14 @@ import type { RunVerdict } from '../../../reports/verdict/verdict.ts'
 import type { Case } from '../case.ts'
 import { accessToModel } from './access.ts'
 import type { World } from './world.ts'
+import type { ExpectedFailure } from '../../../harness/history/history.ts'
 
 export interface Run {
   given: Case
   target: Target
   scenarios: CatalogueEntry[]
   runDir: string
+  expectedFailures: ExpectedFailure[] | undefined
 }
 
 export interface Ended extends RunVerdict {
@@ -60,7 +62,13 @@ function begin(world: World, { given: { seed, strict, interruptAtMs }, scenarios
   const { context, history } = beginRun(
     { ...startClock(), startUtc: new Date(Date.now()).toISOString() },
     { runDir, target, seed, scenarios: [], without: [], until: [], defects: [] },
-    { scenarios: scenarios.map(headOf), askedByName: true, without: [], ...(strict && { strict }) },
+    {
+      scenarios: scenarios.map(headOf),
+      askedByName: true,
+      without: [],
+      ...(strict && { strict }),
+      expectedFailures: run.expectedFailures,
+    },
   )
   mkdirSync(context.evidenceDir)
   const planned = testPlanOf(scenarios)

@@ -12,6 +12,8 @@ import { startClock } from '../../../harness/time/clock.ts'
 import { ack, answers, fault, heal, read, interruption } from '../../harness/checks/literal.ts'
 import { run } from '../../harness/checks/story.ts'
 import { temporaryFolder } from '../literal.ts'
+import { markExpected } from '../../../reports/verdict/expected-failures.ts'
+import { withRunProblems } from '../../../app/run/run-problems.ts'
 
 export const dataLoss = 'no-acknowledged-account-lost'
 export const evidencePath = 'evidence/01-console.txt'
@@ -36,6 +38,10 @@ export interface Happened {
   unhealed?: string[]
   spoiled?: string
   strict?: boolean
+  /** the checks that are expected to fail */
+  expected?: string[]
+  /** why the probes may have missed something */
+  blind?: string
   exemptions?: ScenarioEvent['exemptions']
   /** events besides those of the scenario */
   more?: HistoryEvent[]
@@ -45,7 +51,8 @@ export interface Happened {
 export function recordRun(happened: Happened = {}, folder = join(temporaryFolder(), 'run')): string {
   const { id = 'ssm/cut', interrupted = false, unhealed = [], spoiled, strict, more = [] } = happened
   const scenario = { id, title: 'a partition loses nothing', covers: [] }
-  const plan = { scenarios: [scenario], askedByName: true, without: [], ...(strict && { strict }) }
+  const expectedFailures = happened.expected?.map(check => ({ scenario: id, check, reason: 'OPS-7 <b>' }))
+  const plan = { expectedFailures, scenarios: [scenario], askedByName: true, without: [], ...(strict && { strict }) }
   const events = [{ ...run(), plan }, ...scenarioEvents(id, happened)].toSorted((a, b) => a.t - b.t)
   const verdicts = scenariosOf(events).flatMap(view => judgeScenario(view))
   const judged = verdicts.map((verdict): HistoryEvent => ({ t: 20_001, type: 'verdict', ...verdict }))
@@ -54,11 +61,13 @@ export function recordRun(happened: Happened = {}, folder = join(temporaryFolder
   writeFileSync(join(folder, evidencePath), 'primary-node is active')
   writeFileSync(historyPath, [...events, ...judged, ...more].map(historyLine).join(''))
   const ended: ScenarioResult = scenarioResultOf({ scenario, verdicts, unhealed, interrupted, destroying: [], spoiled })
+  const failures = markExpected(ended.failures, expectedFailures ?? [], events)
+  const results = withRunProblems([{ ...ended, failures }], { blind: happened.blind, open: [] })
   const clock = startClock()
   // The run is 21 s old when it ends.
   const writer = new HistoryWriter(historyPath, { ...clock, startNs: clock.startNs - BigInt(21e9) })
   const about = { run: 'run', target: 'literal', seed: 1, startedAt: run().clock.utc, versions: {}, again: 'again' }
-  const result = { ...endRun({ historyPath, runDir: folder }, writer, [ended]), ...about }
+  const result = { ...endRun({ historyPath, runDir: folder }, writer, results), ...about }
   writeFileSync(join(folder, 'run.json'), JSON.stringify(result))
   return folder
 }

@@ -1,0 +1,110 @@
+// Applies `--expected-failures`. A scenario keeps its verdict, and only what it counts as for the run can change.
+import type { Ending, ExpectedFailure, History, StepEvent } from '../../harness/history/history.ts'
+import { message } from '../../harness/message.ts'
+import type { Failure, ScenarioEnd } from '../run-file.ts'
+import { withTitles, type TitledCheck } from './check-titles.ts'
+import type { ObservedScenario } from './observed.ts'
+import type { CheckVerdict } from './recorded.ts'
+import type { JudgedScenario } from './verdict.ts'
+
+/** An entry of the file, and what its check did in this run. */
+export interface ExpectedResult extends ExpectedFailure {
+  /** the check's short name */
+  title: string
+  topic?: Failure['topic']
+  result: 'failed' | 'passed' | 'undecided'
+}
+
+/** What a scenario adds to the verdict of its run. */
+export function countedEnding({ verdict, countsAs }: Pick<ScenarioEnd, 'verdict' | 'countsAs'>): Ending {
+  return countsAs ?? verdict
+}
+
+interface Judged {
+  view: ObservedScenario
+  verdicts: CheckVerdict[]
+  checks: readonly TitledCheck[]
+  /** why more may have gone wrong than the checks show */
+  doubt: string | undefined
+  strict: boolean
+}
+
+export function withExpectedFailures(scenario: JudgedScenario, judged: Judged): JudgedScenario {
+  const { view, verdicts, checks, strict, doubt = view.end?.doubt } = judged
+  const entries = expectedIn(view)
+  if (entries.length === 0) return scenario
+  const expectedFailures = withTitles(entries, checks).map(entry => ({
+    ...entry,
+    result: resultOf(entry, verdicts, view.outline),
+  }))
+  const failures = strict ? scenario.failures : markExpected(scenario.failures, entries, view.outline)
+  const marked = { ...scenario, failures, scope: { ...scenario.scope, expectedFailures } }
+  const failed = failures.filter(({ verdict }) => verdict === 'fail')
+  if (scenario.verdict !== 'fail' || failed.length === 0 || failed.some(({ expected }) => !expected)) return marked
+  if (doubt !== undefined) {
+    const causes = [...(scenario.causes ?? []), ...(doubt === scenario.endedEarly ? [] : [doubt])]
+    return { ...marked, countsAs: 'inconclusive', causes }
+  }
+  const unknown = failures.filter(({ verdict }) => verdict === 'unknown')
+  return unknown.every(failure => wasCutShort(failure, view))
+    ? { ...asNotChecked(unknown, marked), countsAs: 'pass' }
+    : { ...marked, countsAs: 'inconclusive' }
+}
+
+/** The entries that the run has recorded for this scenario. */
+export function expectedIn({ run, scenario }: Pick<ObservedScenario, 'run' | 'scenario'>): ExpectedFailure[] {
+  return run?.plan?.expectedFailures?.filter(entry => entry.scenario === scenario) ?? []
+}
+
+/** A check that failed in several numbered steps is expected only if each of them has an entry. */
+export function markExpected(failures: Failure[], entries: ExpectedFailure[], events: History): Failure[] {
+  return failures.map(failure => {
+    const own = entries.filter(({ check }) => check === failure.check)
+    if (failure.verdict !== 'fail' || own.length === 0) return failure
+    const reasons = placesOf(failure.check, events).map(place => own.find(entry => covers(entry, place))?.reason)
+    return reasons.includes(undefined) ? failure : { ...failure, expected: [...new Set(reasons)].join('; ') }
+  })
+}
+
+function resultOf(entry: ExpectedFailure, verdicts: CheckVerdict[], events: History): ExpectedResult['result'] {
+  const { verdict } = verdicts.find(({ check }) => check === entry.check) ?? {}
+  if (verdict === 'pass') return 'passed'
+  return verdict === 'fail' && placesOf(entry.check, events).some(one => covers(entry, one)) ? 'failed' : 'undecided'
+}
+
+/** A numbered step of a test plan, or undefined for the scenario as a whole. */
+type Place = StepEvent['planStep']
+
+function placesOf(failedCheck: string, events: History): Place[] {
+  const places: Place[] = []
+  let current: Place
+  for (const { planStep, phase, check, outcome } of events.filter(event => event.type === 'step')) {
+    if (planStep) current = phase === 'begin' ? planStep : undefined
+    if (check === failedCheck && outcome === 'fail') places.push(current)
+  }
+  return places.length > 0 ? places : [undefined]
+}
+
+function covers(entry: ExpectedFailure, place: Place): boolean {
+  if (!place) return entry.step === undefined
+  return entry.case === place.case && (entry.step ?? place.number) === place.number
+}
+
+function wasCutShort({ undecided }: Failure, view: ObservedScenario): boolean {
+  return view.end?.error !== undefined && undecided === 'ended early'
+}
+
+function asNotChecked(cutShort: Failure[], scenario: JudgedScenario): JudgedScenario {
+  const { id, scope, failures, endedEarly } = scenario
+  if (endedEarly === undefined) return scenario
+  const why = message('reason.after-expected-failure', 'an expected failure ended the scenario early')
+  const notChecked = [
+    ...cutShort.map(({ check, title, topic }) => ({ check, title, topic })),
+    { assertion: message('reason.remaining-steps', 'The remaining steps') },
+  ].map(item => ({ scenario: id, ...item, why }))
+  return {
+    ...scenario,
+    failures: failures.filter(failure => !cutShort.includes(failure)),
+    scope: { ...scope, undecided: scope.undecided - cutShort.length, notChecked: [...notChecked, ...scope.notChecked] },
+  }
+}
