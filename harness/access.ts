@@ -78,6 +78,8 @@ export interface Power {
   finishReboot?(signal: AbortSignal): Promise<boolean>
   /** Replaces the machine with a fresh installation that has the same addresses. Absent if unsupported. */
   reinstall?(signal: AbortSignal): Promise<void>
+  /** Absent unless the machine is a container. */
+  restarter?: Restarter
   /** Pauses and resumes the machine. Absent if unsupported. */
   freezer?: Freezer
   /** Detaches and reattaches network cards. Absent if unsupported. */
@@ -137,6 +139,14 @@ export interface NetworkCards {
   takeAway(card: NetworkCard, signal: AbortSignal): Promise<void>
   /** Also works if the card is already attached, or partly so. */
   putBack(card: NetworkCard, signal: AbortSignal): Promise<void>
+}
+
+/** What the reboot of a container needs besides `Power.on`. */
+export interface Restarter {
+  /** Stops it gracefully, and resolves when it has exited. */
+  stop(): Promise<void>
+  /** The time of its last start, as the engine prints it. */
+  startedAt(): Promise<string>
 }
 
 export interface Freezer {

@@ -132,6 +132,8 @@ interface FaultLifecycle<P> {
    * for a fault with no lasting state.
    */
   inForce?(parameters: P, node: string, context: FaultContext): Promise<Proof>
+  /** For a fault that ends by itself: waits for that. Its lease is healed then, and no sooner. */
+  untilOver?(parameters: P, node: string, context: Pick<FaultContext, 'access' | 'signal'>): Promise<Proof>
   /** The other nodes that `heal` must reach. If the cluster has fenced one, it is powered on first. */
   alsoHealsOn?(parameters: P): string[]
   /**

@@ -75,10 +75,14 @@ export async function refusedBy(target: Target, scenario: Scenario): Promise<str
   return (
     lackingFor(target, scenario) ??
     (target.mayLose === 'one node' ? await tooMuchOf(target, scenario) : undefined) ??
-    (target.hazards?.length || target.devices || target.kubernetes || scenario.needs.includes('target-faults')
-      ? await hazardIn(target, scenario)
-      : undefined)
+    ((await mayHaveHazard(target, scenario)) ? await hazardIn(target, scenario) : undefined)
   )
+}
+
+async function mayHaveHazard(target: Target, scenario: Scenario): Promise<boolean> {
+  if (target.hazards?.length || target.devices || target.kubernetes || scenario.needs.includes('target-faults'))
+    return true
+  return wouldDo(target, scenario, event => event.does === 'fault' && hazardOf(event.fault, target) !== undefined)
 }
 
 async function hazardIn(target: Target, scenario: Scenario): Promise<string | undefined> {

@@ -2,7 +2,7 @@
 import { checkTitle, type Check } from '../../harness/check.ts'
 import {
   disruptionValues,
-  failureOf,
+  failureBy,
   faultDespiteNone,
   withDefaults,
   type Disruption,
@@ -180,6 +180,7 @@ function assertedInTime(
     affects === 'several' ||
     failure === 'overlapping' ||
     failure === 'blips' ||
+    (affects !== 'standby' && faults.every(({ kind }) => faultKinds[kind]?.untilOver)) ||
     (failure === 'degraded' && faults.every(({ kind }) => faultKinds[kind]?.needsNoFailover))
   let inEffect = 0
   for (const step of steps) {
@@ -198,7 +199,7 @@ function wrongDefaults(stated: Disruption, faults: Fault[], target: Target): str
   if (stated.failure !== undefined || stated.duringUpgrade) return []
   if (faults.length === 0)
     return ["the scenario injects no fault. Add one with t.cluster.inject(), or state disruption: { failure: 'none' }."]
-  const failures = faults.map(fault => failureOf[effectOf(fault, faultKinds, target)])
+  const failures = faults.map(fault => failureBy(fault.kind, effectOf(fault, faultKinds, target)))
   const failure = (['partition', 'node-loss'] as const).find(worst => failures.includes(worst)) ?? failures[0]
   // In a dry run the first node is the primary.
   const hit = target.nodes.map(({ name }) => faults.some(({ node }) => node === name))

@@ -30,6 +30,7 @@ import { failureSoFar, type Decisive } from './proven-failure.ts'
 import { RecoveryWatch } from './recovery-watch.ts'
 import type { Session } from './session.ts'
 import { steadyWithinFor } from './steady.ts'
+import { selfEnding } from './self-ending.ts'
 
 interface Assignment {
   scenario: Scenario
@@ -168,7 +169,8 @@ function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
         if (failure) throw failure
       } else if (!options?.atOnce) await recovery.confirm()
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)
-      return holds.of(await losses.inject(fault, { ...options, for: deadline }))
+      const lease = await losses.inject(fault, { ...options, for: deadline })
+      return faultKinds[fault.kind]?.untilOver ? selfEnding(lease, tools) : holds.of(lease)
     },
   })
 }

@@ -29,6 +29,8 @@ export class Losses {
     const lease = await this.#leases.inject(fault, options)
     let isActive = true
     this.#observingAny = undefined
+    // Its node could return in the middle of a reading.
+    if (faultKinds[fault.kind]?.untilOver) return lease
     if (isLoss(effectOf(lease.fault, faultKinds, this.#target))) {
       this.#open.add(lease)
       this.#observing = undefined

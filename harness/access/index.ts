@@ -184,7 +184,7 @@ export function openAccess<T extends Target>(
  * command would hang.
  */
 function hangingUp(power: Power, hangUp: () => void): Power {
-  const { reinstall, freezer, cards, disks, requireReturn, partlyOff, finishReboot } = power
+  const { reinstall, freezer, cards, disks, requireReturn, partlyOff, finishReboot, restarter } = power
   return {
     status: signal => power.status(signal),
     on: signal => power.on(signal),
@@ -195,6 +195,7 @@ function hangingUp(power: Power, hangUp: () => void): Power {
     ...(requireReturn === undefined ? {} : { requireReturn }),
     ...(partlyOff === undefined ? {} : { partlyOff }),
     ...(finishReboot === undefined ? {} : { finishReboot }),
+    ...(restarter && { restarter: { ...restarter, stop: () => restarter.stop().finally(hangUp) } }),
     ...(freezer === undefined ? {} : { freezer }),
     ...(disks === undefined ? {} : { disks }),
     ...(cards === undefined

@@ -31,6 +31,7 @@ import { addIpv6AddressKind } from './network/add-ipv6-address.ts'
 import { shutDownKind } from './node/shut-down.ts'
 import { stopServiceKind } from './process/stop-service.ts'
 import { upgradeKind } from './node/upgrade.ts'
+import { gracefulRebootKind } from './node/reboot.ts'
 
 export { clockJump } from './clock/clock-jump.ts'
 export { clockOffset } from './clock/clock-offset.ts'
@@ -60,6 +61,7 @@ export { freezeNode } from './node/freeze-node.ts'
 export { crashKernel } from './node/kernel-crash.ts'
 export { limitMemory } from './node/limit-memory.ts'
 export { powerOff } from './node/power-off.ts'
+export { reboot } from './node/reboot.ts'
 export { shutDown } from './node/shut-down.ts'
 export { throttleCpu } from './node/throttle-cpu.ts'
 export { killProcess, killProcessWith } from './process/kill-process.ts'
@@ -69,6 +71,7 @@ export { stopService } from './process/stop-service.ts'
 const generalFaults: FaultKind[] = [
   powerOffKind,
   shutDownKind,
+  gracefulRebootKind,
   isolateKind,
   flapLinksKind,
   closePortsKind,

@@ -3,7 +3,7 @@
 /**
  * What a fault does to its node. Checks base their expectations on this, never on the fault's name.
  *
- * - `off`: the node has no power, or its kernel has crashed
+ * - `off`: the node has no power, is rebooting, or its kernel has crashed
  * - `frozen`: the node is paused, and later resumes where it stopped
  * - `cut-off`: the node runs, but is partitioned from clients or other nodes
  * - `cut-apart`: clients can reach the node, but it is partitioned from its peers
@@ -29,6 +29,12 @@ export const effects = [
   'redundancy-lost',
   'unharmed',
 ] as const
+
+/**
+ * The id of the built-in reboot; users have faults of their own that are called `reboot`. Its effect is `off`, but it
+ * is proven when the node stops taking logins, and healed when it takes them again. Services may run in between.
+ */
+export const rebootName = 'graceful-reboot'
 
 /** The part of a scenario that an exempt check does not judge. */
 export type ExemptPhase = (typeof exemptPhases)[number]

@@ -23,10 +23,11 @@ import type { Ownership } from './ownership.ts'
 import type { BootWatch, WatchedFault } from './power-watch.ts'
 import { recordServices } from './running-services.ts'
 import { now } from '../time/clock.ts'
-import { limited } from '../time/deadline.ts'
+import { limited, aborted } from '../time/deadline.ts'
 import { identityOf } from '../host/process-identity.ts'
 import { deviceOf, isPod } from '../target/target.ts'
 import { whyNotOnPod } from '../target/pod-faults.ts'
+import { requireNoRebootConflict } from './reboot-conflict.ts'
 
 /**
  * If a fault outlasts its deadline, the guardian (the cleanup process) waits this long before it heals the fault. The
@@ -56,6 +57,8 @@ export interface Lease extends AsyncDisposable {
   /** what the product printed when the fault was injected (`said`) and healed (`saidAtHeal`) */
   readonly said: string
   readonly saidAtHeal: string
+  /** true once the fault has ended by itself, as a reboot does */
+  readonly isOver?: boolean
   /**
    * Waits until `length` has passed since the fault was proven. With `until: 'failover'` it also waits until clients
    * are served, and `length` counts from the failover. If the run has held this kind of fault in full before, and the
@@ -144,11 +147,9 @@ export class Leases {
     if (this.#closed) throw new Error(`${fault.title}: not injected, because the scenario is over`)
     if (this.#healing > 0) throw new Error(`${fault.title}: not injected, because all faults are being healed`)
     // The dry run checked this too, but the real run may find the roles on other nodes.
-    const broken = nodesBrokenBy(
-      [...[...this.#open].map(lease => lease.fault), fault],
-      this.#options.kinds,
-      this.#options.access.target,
-    )
+    const open = Array.from(this.#open, lease => lease.fault)
+    requireNoRebootConflict(fault, open, this.#options.kinds)
+    const broken = nodesBrokenBy([...open, fault], this.#options.kinds, this.#options.access.target)
     if (this.#options.access.target.mayLose === 'one node' && broken.length > 1)
       throw new Error(
         `${fault.title}: not injected, because ${broken.join(' and ')} would be broken at once, ` +
@@ -246,6 +247,7 @@ class OpenLease implements Lease {
   fault: Fault
   said = ''
   saidAtHeal = ''
+  isOver = false
   unproven: FaultContext['unproven']
   readonly #lengthMs: number
   readonly #options: LeaseOptions
@@ -255,6 +257,9 @@ class OpenLease implements Lease {
   /** the earliest time at which the node's own timer may undo the fault */
   #nodeUndoesAtMs = Infinity
   #healed: Promise<void> | undefined
+  /** the wait for a fault that ends by itself, which never rejects */
+  #ending: Promise<Proof> | undefined
+  readonly #abandoned = new AbortController()
   readonly #watched: WatchedFault
   /** whether the fault was still active when its heal began */
   #lastProof: Promise<Proof | undefined> | undefined
@@ -371,6 +376,26 @@ class OpenLease implements Lease {
       }
       throw unproven
     }
+    this.#healWhenOver(kind)
+  }
+
+  /** The history must show the end of such a fault when it happens, whatever the scenario is doing then. */
+  #healWhenOver(kind: FaultKind): void {
+    const context = { access: this.#options.access, signal: this.#abandoned.signal }
+    this.#ending = kind.untilOver?.(this.fault.parameters, this.fault.node, context).then(
+      proof => {
+        this.isOver = proof.proven
+        // The scenario's own call of heal() gets any error.
+        if (this.isOver) this.heal().catch(() => undefined)
+        return proof
+      },
+      (error: unknown) => ({ proven: false, why: messageOf(error) }),
+    )
+  }
+
+  async #untilOver(signal = this.#abandoned.signal): Promise<Proof | undefined> {
+    await Promise.race([this.#ending, aborted(signal)]).catch((reason: unknown) => this.#abandoned.abort(reason))
+    return this.#ending
   }
 
   hold(length: Duration, signal: AbortSignal): Promise<void> {
@@ -396,7 +421,8 @@ class OpenLease implements Lease {
   }
 
   async #heal(signal: AbortSignal | undefined): Promise<void> {
-    if (this.#provenAtMs > 0) await this.#hooks.beforeHeal?.(this.id)
+    const end = this.#ending && (await this.#untilOver(signal))
+    if (this.#provenAtMs > 0 && !end) await this.#hooks.beforeHeal?.(this.id)
     const { journal, power } = this.#options
     const startedMs = performance.now()
     const before = journal.read().leases.find(({ id }) => id === this.id)
@@ -419,6 +445,8 @@ class OpenLease implements Lease {
         `${this.fault.title}: it reached its deadline of ${sayMs(this.#lengthMs)} and was undone by ${undoneBy}, ` +
           'so later observations prove nothing. Set a longer deadline: inject(…, { for: … })',
       )
+    if (end?.proven === false)
+      throw new NotProven(`${this.fault.title}: not proven, so the result is inconclusive: ${end.why}`)
     if (hasLapsed)
       throw new NotProven(
         `${this.fault.title}: it may have ended before it was healed (${endedEarly}), so the result is inconclusive`,

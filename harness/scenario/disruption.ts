@@ -1,5 +1,5 @@
 // Describes what a scenario does to a cluster, in the few facts that select its checks and limits.
-import type { Effect } from '../history/vocabulary.ts'
+import { rebootName, type Effect } from '../history/vocabulary.ts'
 
 /** The values that each key of a `Disruption` may have. */
 export const disruptionValues = {
@@ -30,7 +30,7 @@ export interface Disruption {
    * - `node-loss`: a node loses power or freezes.
    * - `partition`: a node keeps running, but is partitioned from its peers.
    * - `blips`: a node's links flap, too briefly for a failover.
-   * - `graceful-stop`: a node is stopped cleanly, as for maintenance.
+   * - `graceful-stop`: a node is stopped or rebooted cleanly, as for maintenance.
    * - `upgrade`: a rolling upgrade, one node at a time.
    * - `disk-full`: the database's disk fills up.
    * - `degraded`: anything else, such as a killed process, latency or memory pressure. Requests may fail meanwhile.
@@ -101,6 +101,11 @@ export const failureOf: Record<Effect, DisruptionFacts['failure']> = {
   hurt: 'degraded',
   'redundancy-lost': 'degraded',
   unharmed: 'degraded',
+}
+
+/** Unlike the other faults that take a node down, a reboot does not last until the cluster has noticed the loss. */
+export function failureBy(kind: string | undefined, effect: Effect): DisruptionFacts['failure'] {
+  return kind === rebootName ? 'graceful-stop' : failureOf[effect]
 }
 
 /** The distinct disruptions among those that a scenario states. `none` counts only if there is no other. */

@@ -23,6 +23,7 @@ import { zstack } from './zstack/system.ts'
 import { displayIds } from '../history/stored-ids.ts'
 import { withSources } from '../sources/with-sources.ts'
 import { stepChangeKind, type Recovery } from './shared/source-steps/step-change.ts'
+import { rebootKindWith } from '../faults/node/reboot.ts'
 
 export const systems: Readonly<Record<string, System>> = {
   ssm,
@@ -63,6 +64,8 @@ export const faultKinds: Readonly<Record<string, FaultKind>> = Object.fromEntrie
   [
     ...Object.values(systems).flatMap(({ faults }) => faults),
     ...[...generalFaults, restoreVersionKind(async context => void (await untilHealthy(context)))].map(unlessFatal),
+    // It replaces the general kind, which cannot know the products' commands.
+    unlessFatal(rebootKindWith(target => systemOf(target).reboot)),
     stepChangeKind(context => untilHealthy(context, undoHealthyMs)),
   ].map(kind => [kind.name, kind]),
 )

@@ -1,5 +1,5 @@
 // Counts the votes of a cluster's nodes. Each has one, unless the witnesses alone elect the primary.
-import type { Effect } from '../history/vocabulary.ts'
+import { rebootName, type Effect } from '../history/vocabulary.ts'
 
 interface Voter {
   name: string
@@ -19,5 +19,5 @@ export function isMajority(present: readonly Pick<Voter, 'role'>[], { nodes, vot
 
 /** Whether a fault of this kind lets its node tell the others that it is leaving. */
 export function leavesGracefully(kind: string, effect: Effect): boolean {
-  return effect === 'stopped' || kind === 'shut-down'
+  return effect === 'stopped' || kind === 'shut-down' || kind === rebootName
 }

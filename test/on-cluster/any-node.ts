@@ -14,6 +14,7 @@ import { dropFromPeer, dropFromPeerKind } from '../../harness/systems/generic/fa
 import { partitionAtPeers, partitionAtPeersKind } from '../../harness/systems/generic/quorum/partition-at-peers.ts'
 import { nodes, onNode, unreachable, type OnCluster } from './cluster.ts'
 import { lacksController } from './controllers.ts'
+import { gracefulRebootKind, reboot } from '../../harness/faults/node/reboot.ts'
 
 const [node = '', peer = ''] = nodes
 
@@ -76,6 +77,7 @@ export function nodeContracts(network: string): OnCluster[] {
     },
     { title: 'the whole node', kind: freezeNodeKind, fault: freezeNode(node) },
     { title: 'by its power driver', kind: powerOffKind, fault: powerOff(node), seen: unreachable('public') },
+    { title: 'and back by itself', kind: gracefulRebootKind, fault: reboot(node) },
     { title: 'by systemd', kind: shutDownKind, fault: shutDown(node), seen: unreachable('public') },
   ]
 }

@@ -27,6 +27,7 @@ import { faultContract } from '../harness/faults/contract.ts'
 import { untilEnd } from '../until-end.ts'
 import { lacksController } from './controllers.ts'
 import { diskFaultContracts, powerLossContract } from './data-disks.ts'
+import { gracefulRebootKind, reboot } from '../../harness/faults/node/reboot.ts'
 
 if (lacksController('cpu')) process.env.PEER_CPUS = '0'
 const attached = await attach(readTargetFile(join(import.meta.dirname, 'containers/target.yaml')), {
@@ -142,6 +143,7 @@ for (const { title, kind, fault, seen, skip } of [
   { title: 'from its sidecar', kind: diskTrafficKind, fault: diskTraffic('node') },
   { title: 'with its sidecar', kind: freezeNodeKind, fault: freezeNode('node'), seen: unreachable },
   { title: 'despite a restart policy', kind: powerOffKind, fault: powerOff('node'), seen: unreachable },
+  { title: 'by the engine', kind: gracefulRebootKind, fault: reboot('node') },
   { title: 'by the engine', kind: shutDownKind, fault: shutDown('node'), seen: unreachable },
 ])
   faultContract({

@@ -18,6 +18,8 @@ import { accessTo, faultKinds } from '../../harness/systems/index.ts'
 import { runFiles } from '../run-files.ts'
 import { untilEnd } from '../until-end.ts'
 import { contractOnCluster, nodes, target } from './cluster.ts'
+import { reboot, rebootKindWith } from '../../harness/faults/node/reboot.ts'
+import { expressway } from '../../harness/systems/expressway/system.ts'
 
 const [primary = '', peer = ''] = nodes
 const { upgrade } = target as ExpresswayTarget
@@ -42,6 +44,7 @@ test('a peer that was restarted with an expired certificate gets its valid one b
   await expect(ownCertificate()).resolves.toBeUndefined()
 })
 contractOnCluster({ title: 'by its console', kind: restartedKind, fault: restarted(peer) })
+contractOnCluster({ title: 'by its console', kind: rebootKindWith(() => expressway.reboot), fault: reboot(peer) })
 contractOnCluster({ title: 'as root', kind: databaseDamagedKind, fault: databaseDamaged(peer) })
 // Healing undoes neither of these, so they come last.
 contractOnCluster({ title: 'by its page', kind: newSoftwareKind, fault: newSoftware(primary, upgrade) })

@@ -5,7 +5,7 @@ import { effectOf, type Fault } from '../../../harness/fault.ts'
 import { diskFullKind } from '../../../harness/faults/disk/disk-full.ts'
 import type { Effect } from '../../../harness/history/history.ts'
 import type { ScenarioContext } from '../../../harness/scenario/context.ts'
-import { failureOf, type Disruption, type DisruptionFacts } from '../../../harness/scenario/disruption.ts'
+import { failureOf, type Disruption, type DisruptionFacts, failureBy } from '../../../harness/scenario/disruption.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { faultKinds } from '../../../harness/systems/index.ts'
 import { milliseconds } from '../../../harness/time/duration.ts'
@@ -28,6 +28,8 @@ export interface Impact {
   shrinksQuorum: boolean
   /** it may be over before the cluster notices it */
   isBrief: boolean
+  /** its heal only waits for its end */
+  endsByItself: boolean
   service: Service
   failure: DisruptionFacts['failure']
 }
@@ -54,7 +56,9 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
   const { victims, effect } = hit
   const isBrief = step.for !== undefined && milliseconds(step.for) < milliseconds(t.detectionTime)
   const usual = usualService(hit, now)
-  const mayReturnFirst = (isBrief || step.selfHealing) && usual === 'moves' && !handsOver
+  const endsByItself = faults.some(({ kind }) => faultKinds[kind]?.untilOver)
+  const plain = failureBy(faults[0]?.kind, effect)
+  const mayReturnFirst = (isBrief || endsByItself || step.selfHealing) && usual === 'moves' && !handsOver
   const service = step.service ?? (mayReturnFirst ? 'recovers' : usual)
   // Where the role is unknown or shared, any node counts as a primary.
   const hitsPrimary = primary && hasOnePrimary(t) ? victims.includes(primary) : victims.length > 0
@@ -64,19 +68,30 @@ export function impactOf(step: Step, faults: Fault[], now: Circumstances): Impac
   const failure = (): Impact['failure'] => {
     if (handsOver) return 'graceful-stop'
     // A product's limits for a graceful stop are those of a switchover, not of a cold start.
-    if (effect === 'stopped' && service === 'may-stop' && t.cluster.target.system !== 'described') return 'overlapping'
+    if (plain === 'graceful-stop' && service === 'may-stop' && t.cluster.target.system !== 'described')
+      return 'overlapping'
     if (faults.some(({ kind }) => kind === diskFullKind.name)) return 'disk-full'
     if (failureOf[effect] === 'partition' && (staysOnVictim || mayKeepQuorum)) return 'degraded'
     // As with overlapping faults, a takeover may or may not happen. A graceful stop takes no time to notice.
     const mayGoUnnoticed = mayReturnFirst && isBrief && effect !== 'stopped'
-    return mayGoUnnoticed && service !== 'stays' && service !== 'moves' ? 'overlapping' : failureOf[effect]
+    return mayGoUnnoticed && service !== 'stays' && service !== 'moves' ? 'overlapping' : plain
   }
   const isOutvoted =
     failureOf[effect] === 'partition' && (service === 'moves' || (service === 'stays' && !hit.isPartial))
   const takesAway = !staysOnVictim && !handsOver && (isLost(hit) || isOutvoted)
   const isHarmless = effect === 'unharmed' && !handsOver
   const shrinksQuorum = hit.departs && takesAway && service !== 'may-stop'
-  return { victims, hitsPrimary, isHarmless, takesAway, shrinksQuorum, isBrief, service, failure: failure() }
+  return {
+    victims,
+    hitsPrimary,
+    isHarmless,
+    takesAway,
+    shrinksQuorum,
+    isBrief,
+    endsByItself,
+    service,
+    failure: failure(),
+  }
 }
 
 /**

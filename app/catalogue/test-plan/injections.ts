@@ -15,7 +15,7 @@ import { atKey, PlanMistake, spelt, unknownName } from './mistake.ts'
 import { NodeNames, type Moment } from './nodes.ts'
 import type { Step, TestPlan } from './schema.ts'
 import type { Since } from '../../../harness/scenario/source-steps.ts'
-import { faultNamesOf } from './since.ts'
+import { faultNamesOf, isHealedNext } from './since.ts'
 
 /** What the steps have shown about their scenario. */
 export interface Findings {
@@ -28,11 +28,13 @@ export interface Setting {
   faults: TestPlan['faults']
   /** in a dry run, the node that is the primary whenever it can be; by default, the first one until it fails */
   preferred?: string | undefined
+  /** all steps of the scenario */
+  steps?: readonly Step[]
   /** called just before the fault of this step is injected or healed */
   beforeAction?(fault: Step, action: Action): Promise<void>
 }
 
-export type Action = Pick<Since, 'action' | 'nodes' | 'byHand'>
+export type Action = Pick<Since, 'action' | 'nodes' | 'byHand'> & { onlyWaits?: boolean }
 
 interface OpenFault {
   step: Step
@@ -40,7 +42,7 @@ interface OpenFault {
   nodes: ClusterNode[]
   isOff: boolean
   byHand: boolean
-  lease: Pick<Lease, 'hold' | 'heal'>
+  lease: Pick<Lease, 'hold' | 'heal' | 'isOver'>
 }
 
 /** The runner heals whatever is still open when a step fails. */
@@ -100,6 +102,8 @@ export class Injections {
     })
     if (impact.service === 'moves' && this.#others(impact).every(({ role }) => role === 'witness'))
       throw new PlanMistake(['service'], 'no node is left to which the service could move')
+    if (impact.endsByItself && step.for)
+      throw new PlanMistake(['for'], 'a reboot lasts until the node is back; for a set time, use `shut-down`')
     this.#note(impact, faults, kind.needs?.(given))
     this.findings.destroys ||= kind.destroys === true
 
@@ -114,6 +118,7 @@ export class Injections {
     )
     this.#open.push(...injected)
     if (impact.service === 'moves') this.#assumePrimary(this.#others(impact))
+    if (impact.endsByItself) return this.#follow(step, injected, impact, now.primary)
     const { for: length, selfHealing } = step
     if (!impact.isBrief) await this.#expectService(injected, impact, now.primary)
     if (length) await Promise.all(injected.map(({ lease }) => lease.hold(length, t.signal)))
@@ -144,8 +149,8 @@ export class Injections {
   }
 
   get #away(): ClusterNode[] {
-    return this.#open.flatMap(({ impact: { takesAway, victims }, nodes }) =>
-      takesAway ? (nodes.length > 1 ? victims : nodes) : [],
+    return this.#open.flatMap(({ impact: { takesAway, victims }, nodes, lease }) =>
+      takesAway && !lease.isOver ? (nodes.length > 1 ? victims : nodes) : [],
     )
   }
 
@@ -197,6 +202,17 @@ export class Injections {
     }
   }
 
+  /** The step waits for the end of such a fault, unless the plan has a `heal` for that, and steps to take until then. */
+  async #follow(step: Step, injected: OpenFault[], impact: Impact, primary: ClusterNode | undefined): Promise<void> {
+    const mayReturnFirst = impact.service === 'recovers'
+    if (!mayReturnFirst) await this.#expectService(injected, impact, primary)
+    if (!isHealedNext(step, this.#setting.steps ?? [])) await this.#heal(injected)
+    else if (mayReturnFirst) await this.#untilNoticed(injected)
+    // After the last fault, the wait for health follows anyway.
+    if (mayReturnFirst && this.areOpen && injected.every(({ lease }) => lease.isOver))
+      await this.#t.expectServed(this.present)
+  }
+
   async #untilNoticed([first]: OpenFault[]): Promise<void> {
     await first?.lease.hold(this.#t.detectionTime, this.#t.signal, { until: 'failover' })
   }
@@ -219,7 +235,13 @@ export class Injections {
       .filter(open => !faults.includes(open) && open.impact.takesAway)
       .flatMap(open => open.nodes)
     const nodes = faults.flatMap(open => open.nodes.filter(node => !staying.includes(node)).map(nameOf))
-    if (first) await this.#setting.beforeAction?.(first.step, { action: 'heal', nodes, byHand: first.byHand })
+    if (first)
+      await this.#setting.beforeAction?.(first.step, {
+        action: 'heal',
+        nodes,
+        byHand: first.byHand,
+        onlyWaits: first.impact.endsByItself,
+      })
     await Promise.all(faults.map(({ lease }) => lease.heal()))
     this.#open = this.#open.filter(open => !faults.includes(open))
   }

@@ -21,6 +21,7 @@ export async function perform(
   const injections = new Injections(t, {
     faults: plan.faults,
     preferred,
+    steps: chain.flatMap(({ steps: all = [] }) => all),
     beforeAction: (fault, action) => steps.beforeAction(fault, action),
   })
   const steps: Steps = new Steps(t, injections, timed)

@@ -3,6 +3,7 @@ import type { Since } from '../../../harness/scenario/source-steps.ts'
 import { parseAmount } from '../../../harness/units.ts'
 import { spelt, unknownName } from './mistake.ts'
 import type { Case, Step } from './schema.ts'
+import { rebootName } from '../../../harness/history/vocabulary.ts'
 
 export interface Origin {
   action: Since['action']
@@ -24,7 +25,7 @@ export function originOf({ since = 'step' }: Step, earlier: readonly Step[]): Or
   const heal = earlier.slice(earlier.indexOf(fault)).find(one => heals(one, fault))
   if (action === 'fault') {
     // Haywire keeps a fault until the cluster has reacted, and that wait would count against the cluster.
-    if (heal && !fault.selfHealing)
+    if (heal && !fault.selfHealing && !spelt(fault.fault ?? '', ['reboot', rebootName]))
       throw new Error('that fault is healed by now; put this step before its heal, or write `since: heal`')
     return { action, step: fault, fault }
   }
@@ -47,6 +48,12 @@ const statedLimit = /\bwithin ([\d.]+ ?[a-z]+) (?:of|after) (?:its (?:start|rest
 /** The words by which a later step may refer to this step's fault. */
 export function faultNamesOf({ as, fault, on }: Step): string[] {
   return [as, fault, on?.length === 1 ? on[0] : undefined].flatMap(name => name ?? [])
+}
+
+/** Whether a step heals this one's fault before any other fault or heal. */
+export function isHealedNext(fault: Step, steps: readonly Step[]): boolean {
+  const { heal = [] } = steps.slice(steps.indexOf(fault) + 1).find(step => step.fault ?? step.heal) ?? {}
+  return heal.some(word => spelt(word, ['all', ...faultNamesOf(fault), ...(fault.on ?? [])]) !== undefined)
 }
 
 /** Set if Haywire waits for the cluster between the last action and the start of this step's `within`. */

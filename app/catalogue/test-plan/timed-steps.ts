@@ -31,6 +31,7 @@ export class TimedSteps implements Disposable {
         const origin = this.#originOf(step)
         if (origin?.step !== acting || origin.action !== action.action || (origin.fault ?? fault) !== fault) continue
         this.#started.get(step)?.over.abort()
+        if (action.onlyWaits) throw new PlanMistake(['since'], 'a reboot ends by itself, so write `since: fault`')
         this.#requireKnown(step, acting)
         await read(step, { ...action, step: this.#called(acting, step), signal: over.signal, defer })
       } catch (error) {

@@ -9,6 +9,8 @@ import { holdAddresses, startAtOwnAddresses } from '../../engine/attached/addres
 import { containerDisks, remountDisks, shutDownDisks } from '../../engine/attached/disks.ts'
 import { ignoring } from '../../engine/attached/docker.ts'
 import { sidecarOf } from '../../engine/attached/sidecar.ts'
+import { dockerRestarter } from '../../engine/restarter.ts'
+import { containerControl } from '../../engine/attached/control.ts'
 
 /** The engine registers an exit within a second, unless the host is very busy. */
 const registeredWithin = '60s'
@@ -68,5 +70,6 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
     on,
     freezer,
     disks: containerDisks(node),
+    restarter: { ...dockerRestarter(node.socket, node.id), stop: () => containerControl(node).stop() },
   }
 }

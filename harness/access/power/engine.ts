@@ -7,6 +7,7 @@ import { dockerContainers, losePowerPath, type Containers } from '../../engine/p
 import { identityOf } from '../../host/process-identity.ts'
 import { engineCards } from './cards.ts'
 import type { Driver } from './driver.ts'
+import { dockerRestarter } from '../../engine/restarter.ts'
 
 /** Killing a container's processes takes about 80 ms. After this long, one of them is unkillable. */
 const deathLimitMs = 10_000
@@ -61,7 +62,7 @@ export const engine = {
     const container = containers[node]
     if (container === undefined) throw new AccessError('missing', `the power driver names no container for ${node}`)
     const disks = ownDisks({ socket, container, folderOf: directory => directory })
-    return { ...enginePower(dockerContainers(socket), container), disks }
+    return { ...enginePower(dockerContainers(socket), container), disks, restarter: dockerRestarter(socket, container) }
   },
 } satisfies Driver<EngineSettings>
 

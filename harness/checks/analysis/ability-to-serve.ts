@@ -6,7 +6,7 @@ import { briefFaultMs } from '../tolerances/outages.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
 import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 import { dataNodesIn, lacks, nodesOf } from './evidence.ts'
-import { ended, faultsOf, isKill, isUnsettled, type FaultTimeline } from './faults.ts'
+import { ended, faultsOf, isKill, isUnsettled, type FaultTimeline, isReboot } from './faults.ts'
 import { phaseAt, timelineOf } from './phases.ts'
 import { hasShrunkQuorum } from './shrinking-quorum.ts'
 import { hasMajorityWithout } from './votes.ts'
@@ -55,5 +55,5 @@ export function wasBrief(view: ScenarioView, fault: FaultTimeline, t: number): b
   const lastedMs = Math.round((t - from - pausedMs(view, { from, to: t })) / 1000) * 1000
   if (lastedMs >= briefFaultMs || phaseAt(view, t - 1).name === 'failed-over') return false
   const needsRepair = isKill(fault) || fault.fault === 'stop-service' || ['off', 'stopped'].includes(fault.effect)
-  return !needsRepair || isUnsettled(view)
+  return !needsRepair || isReboot(fault) || isUnsettled(view)
 }

@@ -5,6 +5,7 @@ import { effects, type Dropped, type Effect, type FaultPhase } from '../../histo
 import { evidenceOf, memoized } from './evidence.ts'
 import { droppedInOldHistory, healMsInOldHistory } from './old-faults.ts'
 import { storedId } from '../../history/stored-ids.ts'
+import { rebootName } from '../../history/vocabulary.ts'
 
 export interface FaultTimeline {
   id: string
@@ -110,6 +111,10 @@ export function isPartition({ effect }: FaultTimeline): boolean {
 
 export function isKill({ fault }: FaultTimeline): boolean {
   return fault === 'kill-service' || fault === 'kill-process'
+}
+
+export function isReboot({ fault }: FaultTimeline): boolean {
+  return fault === rebootName
 }
 
 export function isKillOrHang(fault: FaultTimeline): boolean {

@@ -2,7 +2,7 @@
 import type { Outage, ScenarioView } from '../../check.ts'
 import { evidenceOf } from './evidence.ts'
 import { settlesMs } from '../tolerances/outages.ts'
-import { ended, healBegan } from './faults.ts'
+import { ended, healBegan, isReboot } from './faults.ts'
 import { faultsBehind, jointFaultsOf, type JointFault } from './joint-faults.ts'
 import { countWhile } from './sorted.ts'
 import type { TimeWindow } from './windows.ts'
@@ -48,7 +48,8 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
       // An outage that is counted from the return of a majority began with the fault.
       const beforeHeal = interruptions.find(one => one.from <= ended(main) || one.countedFrom !== undefined)
       // A kill is healed at once, and its outage ends when the cluster has restarted the service.
-      const isLastingFault = Math.max(from, main.phases.proven ?? Infinity) + settlesMs < healBegan(main)
+      const isLastingFault =
+        !isReboot(main) && Math.max(from, main.phases.proven ?? Infinity) + settlesMs < healBegan(main)
       return {
         ...head,
         ms: round(ms),

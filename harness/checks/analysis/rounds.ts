@@ -1,7 +1,7 @@
 // Splits a scenario that mixes disruptions into its rounds of faults, each with the checks and limits of its kind.
 import type { Outage, ScenarioView } from '../../check.ts'
 import type { HistoryEvent, OpEvent, ScenarioEvent } from '../../history/history.ts'
-import { failureOf } from '../../scenario/disruption.ts'
+import { failureBy } from '../../scenario/disruption.ts'
 import { evidenceOf, isRecord, memoized, nodesOf } from './evidence.ts'
 import { faultsOf } from './faults.ts'
 import { jointAmong } from './joint-faults.ts'
@@ -66,7 +66,9 @@ function isKind(kind: unknown): boolean {
 function closest(kinds: Kind[], episode: Episode, view: ScenarioView): Kind {
   const harmful = episode.faults.filter(({ effect }) => effect !== 'unharmed')
   const faults = harmful.length > 0 ? harmful : episode.faults
-  const failures: string[] = faults.map(({ fault, effect }) => (fault === 'disk-full' ? fault : failureOf[effect]))
+  const failures: string[] = faults.map(({ fault, effect }) =>
+    fault === 'disk-full' ? fault : failureBy(fault, effect),
+  )
   const hit = nodesOf(view).filter(name => faults.some(({ node }) => node === name))
   const affected = affectedBy(hit, episode.requested, view)
   const differ = new Set(failures).size > 1

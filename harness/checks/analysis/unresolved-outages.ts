@@ -9,7 +9,7 @@ import { couldHaveServed, lastingFaultsOf, wasBrief } from './ability-to-serve.t
 import type { EndpointAnalysis } from './availability.ts'
 import { isNormalIn, partialOutagesOf } from './interruption-groups.ts'
 import { evidenceOf } from './evidence.ts'
-import { ended, healBegan, describeFault, type FaultTimeline } from './faults.ts'
+import { ended, healBegan, describeFault, type FaultTimeline, isReboot } from './faults.ts'
 import { finding, violation, type Finding, type Findings } from './findings.ts'
 import { atTime, isStated } from './format.ts'
 import { probeStreams, type Stream } from './streams.ts'
@@ -108,9 +108,11 @@ interface HealedOutage extends ClientOutage {
   healed: number
 }
 
+/** A node's return from a reboot is no repair by Haywire, so a stated limit is enough to judge that outage. */
 function endedByHeals(view: ScenarioView, outages: ClientOutage[]): HealedOutage[] {
   return lastingFaultsOf(view)
     .filter(fault => !fault.cutShort && ended(fault) < Infinity)
+    .filter(fault => !isReboot(fault) || !isStated(view, 'outageMs'))
     .flatMap(fault => outages.map(outage => ({ ...outage, fault, healed: healBegan(fault) })))
     .filter(one => beganBeforeHeal(one) && lastedUntilHeal(view, one))
     .filter(({ from, healed }) => couldHaveServed(view, { from, to: healed }))
@@ -132,7 +134,8 @@ function overlap(one: TimeWindow, other: TimeWindow): boolean {
   return one.from < other.to && other.from < one.to
 }
 
-function neverRecovered(view: ScenarioView, missed: Finding, { limit }: HealedOutage): Finding {
+function neverRecovered(view: ScenarioView, missed: Finding, { limit, fault }: HealedOutage): Finding {
+  if (isReboot(fault)) return missed
   const { expected = '', observed = '' } = missed.parts ?? {}
   const advice = isStated(view, limit) ? '' : ` (set \`limits.${limitName(limit)}\` to wait a shorter or longer time)`
   const explained = `${observed}; the cluster did not recover by itself before Haywire healed the fault${advice}`
@@ -140,6 +143,13 @@ function neverRecovered(view: ScenarioView, missed: Finding, { limit }: HealedOu
 }
 
 function healedTooEarly({ seenBy, from, fault, healed }: HealedOutage): Finding {
+  if (isReboot(fault))
+    return finding(
+      `the cluster did not serve without ${fault.node}: ${seenBy} had been failing for ${sayMs(healed - from)} when ` +
+        `that node was back from its reboot ${atTime(healed)}. Set \`limits.outage\` to say whether that is acceptable`,
+      from,
+      healed,
+    )
   return finding(
     `it is unknown whether the cluster recovers by itself: ${seenBy} had been failing for ` +
       `${sayMs(Math.max(0, healed - from))} when Haywire healed ${describeFault(fault)} ${atTime(healed)}. ` +

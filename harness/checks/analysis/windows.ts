@@ -4,7 +4,7 @@ import { sayMs } from '../../time/duration.ts'
 import { bootLimitMs } from '../../leases/limits.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { evidenceOf, type ProbeReading } from './evidence.ts'
-import { faultsOf, sinceFault, isPartition, type FaultTimeline } from './faults.ts'
+import { faultsOf, sinceFault, isPartition, type FaultTimeline, isReboot } from './faults.ts'
 import { fencingsOf } from './fencings.ts'
 import { finding, type Finding } from './findings.ts'
 import { fromTo } from './format.ts'
@@ -136,12 +136,13 @@ function unableToReport(
     })
   return faultsOf(view)
     .filter(fault => fault.node === node && by(fault))
-    .map(({ effect, began, phases }) => {
+    .map(fault => {
+      const { effect, began, phases } = fault
       const healed = phases.healed ?? Infinity
       if (effect === 'restarted') return powerCycle(readings, healed, bootOn(view))
-      const resumed = readings.find(
-        ({ t, value }) => value !== undefined && t > (phases.proven ?? began) + recordGapMs,
-      )?.t
+      // A recorder may outlive the SSH server for as long as the shutdown takes.
+      const haltedBy = isReboot(fault) ? healed : (phases.proven ?? began) + recordGapMs
+      const resumed = readings.find(({ t, value }) => value !== undefined && t > haltedBy)?.t
       return {
         from: began,
         to: resumed === undefined ? healed : Math.min(resumed, healed + (effect === 'frozen' ? thawMs : bootOn(view))),

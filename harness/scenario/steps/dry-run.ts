@@ -8,6 +8,7 @@ import type { Target } from '../../target/target.ts'
 import { stepsCheck } from '../../history/vocabulary.ts'
 import { Story, type Expectation, type Stage, type StepOptions } from './story.ts'
 import { requireExpectation } from './expectation-mistakes.ts'
+import { requireNoRebootConflict } from '../../leases/reboot-conflict.ts'
 
 /** One thing that a scenario would do. */
 export type DryRunEvent =
@@ -86,6 +87,7 @@ export class RehearsedLeases {
   async inject(fault: Fault, options: InjectOptions = {}): Promise<Lease> {
     const emit = this.#emit
     const undo = this.#kinds[fault.kind]?.undo(fault.parameters, fault.node, anyLease, this.#target) ?? 'unknown fault'
+    requireNoRebootConflict(fault, [...this.#inForce], this.#kinds)
     this.#inForce.add(fault)
     const broken = nodesBrokenBy([...this.#inForce], this.#kinds, this.#target)
     if (broken.length > this.mostAtOnce.length) this.mostAtOnce = broken

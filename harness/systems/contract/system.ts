@@ -24,6 +24,7 @@ import type { Presentation } from '../../presentation.ts'
 import type { Writer } from '../../workload/workload.ts'
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import type { OwnScenarios } from '../../scenario/product-scenario.ts'
+import type { RebootSources } from '../../faults/node/reboot/method.ts'
 import type { Capability } from './capability.ts'
 import type { Configuration } from './configuration.ts'
 import type { Observer, ObserverParts } from './observer.ts'
@@ -165,6 +166,8 @@ export interface System<Given = unknown, T extends Target = Target> extends Pres
   services(target: T): string[]
   /** kinds of fault that only this product knows */
   faults: FaultKind[]
+  /** set if its console can reboot a node; otherwise that takes a root shell */
+  reboot?: RebootSources
   /** by kind of fault, asked before injection: why the product on that node would not recover from it, if so */
   refuses: Record<string, (node: string, context: FaultContext) => Promise<string | undefined>>
   /** what the workload creates and reads back; absent if there is no workload */

@@ -47,6 +47,11 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   setup,
   consoleLook: 'xStatus SystemUnit',
   answersEnd,
+  // Cisco document 200918, "Install an Expressway Series Release Key via the Web Interface and CLI".
+  reboot: {
+    reboot: { command: 'xCommand Boot' },
+    uptime: { command: 'xStatus SystemUnit', extract: String.raw`Uptime: "?(\d+)` },
+  },
   doors: peerEndpointsOf,
   watch: slowProbes,
   described: ({ nodes }) => `${nodes.length} ${nodes.length === 1 ? 'peer' : 'peers'}`,

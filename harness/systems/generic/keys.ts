@@ -80,6 +80,8 @@ export const onNodesKeys = {
   stop: source.optional().describe("Stops the node's cluster services gracefully."),
   start: source.optional().describe("Starts the node's cluster services again."),
   afterBoot: source.optional().describe('Runs after each boot of the node, if the cluster does not start by itself.'),
+  reboot: source.optional().describe('Reboots the node in an orderly way. Default: `reboot` in its root shell.'),
+  uptime: source.optional().describe('Gives the time since the boot, to prove the reboot of a node without a shell.'),
   readContent: command.optional().describe("Like `clientCommands.readContent`, but reads the node's own copy."),
   services: z
     .union([services, z.string().transform(listed).pipe(services)], { error: 'must be names: [ web, database ]' })

@@ -16,7 +16,8 @@ import { localShell } from '../../local-shell.ts'
 import { MemoryCluster } from '../../memory-cluster.ts'
 import { untilEnd } from '../../until-end.ts'
 import { inject, noSandbox, sandbox } from './sandbox.ts'
-import { firstBoot, machineFacts, machineTarget, ScriptedMachine, surveyOf } from './scripted-machine.ts'
+import { firstBoot, machineFacts, surveyOf } from './machine-facts.ts'
+import { machineTarget, ScriptedMachine } from './scripted-machine.ts'
 
 const node = 'primary-node'
 const host = { boot: 'aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa', version: machineFacts.version }

@@ -2,6 +2,7 @@
 import { showServices } from '../../../harness/host/systemd-units.ts'
 import { action, printed, runCommandIn, untilInstalled, type Call, type Exit } from './commands.ts'
 import { addressesOf } from './target.ts'
+import { surveyOf } from '../../harness/faults/machine-facts.ts'
 
 const shutdownMs = 2000
 
@@ -19,6 +20,8 @@ const scripts = Object.entries<(call: Call) => Exit>({
   '== host name': ({ node }) => printed(`== host name\n${node}\n`),
   'echo "ssh $SSH_CONNECTION"': network,
   'systemctl poweroff': action(shutDown),
+  'first-root': call => printed(surveyOf({ boot: bootIdOf(call) })),
+  '}\nreboot': action(reboot),
   'echo shutdown in journal': () => printed(''),
   'systemctl show -p Id -p ActiveState': ({ world, node }) =>
     printed(world.cluster.runsService(node) ? 'Id=db.service\nActiveState=active\nControlGroup=/db\n' : ''),
@@ -72,5 +75,13 @@ function shutDown({ world: { cluster }, node }: Call): void {
   setTimeout(() => {
     cluster.impose(node, 'off')
     cluster.lift(node, 'stopped')
+  }, shutdownMs)
+}
+
+/** Like much real software, the service does not hand its role over when its machine reboots. */
+function reboot({ world: { cluster }, node }: Call): void {
+  setTimeout(() => {
+    cluster.impose(node, 'off')
+    setTimeout(() => cluster.lift(node, 'off'), shutdownMs)
   }, shutdownMs)
 }

@@ -34,7 +34,7 @@ export const appliances: Feature = {
     for (const path of scriptsIn(target)) wrong(path, `needs a Unix shell, which ${bare.name} does not have${advice}`)
   },
   trials: ({ nodes, onNodes }) =>
-    (['stop', 'start'] as const).flatMap(key => {
+    (['stop', 'start', 'reboot'] as const).flatMap(key => {
       const action = onNodes[key]
       if (action === undefined || (typeof action === 'string' && nodes.every(hasShell))) return []
       return { key: `onNodes.${key}` as const, see: async () => `not run now: ${saySource(action)}` }
@@ -62,8 +62,11 @@ function usesIn({ nodes, onNodes, onWitnesses, services, versionCommand, checks,
       ? Object.entries(services).flatMap(([name, one]) => use(`services.${name}.isPrimary`, 'role', one.isPrimary))
       : use('onNodes.holds', 'role', onNodes.holds)),
     ...use('onNodes.whole', 'health', onNodes.whole),
+    ...use('onNodes.uptime', 'value', onNodes.uptime),
     ...use('onNodes.replicatesFrom', 'value', onNodes.replicatesFrom),
-    ...(['stop', 'start', 'afterBoot'] as const).flatMap(key => use(`onNodes.${key}`, 'action', onNodes[key])),
+    ...(['stop', 'start', 'afterBoot', 'reboot'] as const).flatMap(key =>
+      use(`onNodes.${key}`, 'action', onNodes[key]),
+    ),
     ...use('onWitnesses.healthCheck', 'health', onWitnesses?.healthCheck, witnesses),
     ...use('onWitnesses.afterBoot', 'action', onWitnesses?.afterBoot, witnesses),
     ...use('versionCommand', 'value', versionCommand),

@@ -1,7 +1,7 @@
 // Faults are negative controls: a command that succeeds where it must fail has checked nothing.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { dataNodesIn, memoized } from '../../../checks/analysis/evidence.ts'
-import { ended, faultsOf, healBegan, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, healBegan, type FaultTimeline, isReboot } from '../../../checks/analysis/faults.ts'
 import { conclude, finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { attemptsOf, ledgerOf, type Operation } from '../../../checks/analysis/ledger.ts'
 import { isDown, lossesOf } from '../../../checks/analysis/losses.ts'
@@ -143,7 +143,7 @@ function acknowledgedIn(view: ScenarioView, { from, to }: TimeWindow): Operation
 }
 
 function downsOf(view: ScenarioView): FaultTimeline[] {
-  return faultsOf(view).filter(fault => isDown(fault.effect) && ended(fault) < Infinity)
+  return faultsOf(view).filter(fault => isDown(fault.effect) && !isReboot(fault) && ended(fault) < Infinity)
 }
 
 function inForce(faults: FaultTimeline[]): TimeWindow {

@@ -1,6 +1,6 @@
 // Attributes lost records to the faults that hit the primary, and measures each loss in seconds.
 import type { ScenarioView } from '../../../check.ts'
-import { ended, faultsOf, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import { ended, faultsOf, type FaultTimeline, isReboot } from '../../../checks/analysis/faults.ts'
 import { finding } from '../../../checks/analysis/findings.ts'
 import type { Operation } from '../../../checks/analysis/ledger.ts'
 import { spansOf, takeoversIn } from '../../../checks/analysis/roles.ts'
@@ -55,7 +55,7 @@ function exposuresIn(view: ScenarioView): Exposure[] {
     const successor = takeovers.find(span => span.node !== node && span.first.end > began)
     // A node that still runs, for example in a partition, may acknowledge writes until it is replaced.
     const to =
-      effect === 'off' || effect === 'stopped'
+      (effect === 'off' && !isReboot(fault)) || effect === 'stopped'
         ? phases.proven
         : Math.min(ended(fault), successor?.first.end ?? Infinity)
     return { fault, from: term?.notYet?.t ?? -Infinity, to }

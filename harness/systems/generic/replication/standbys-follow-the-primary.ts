@@ -2,7 +2,7 @@
 // and after each heal. impaired-primary.ts has the rule for a fault that causes no failover.
 import { unknown, type Check, type ScenarioView } from '../../../check.ts'
 import { evidenceOf } from '../../../checks/analysis/evidence.ts'
-import { ended, healBegan, isUnsettled } from '../../../checks/analysis/faults.ts'
+import { ended, healBegan, isUnsettled, isReboot } from '../../../checks/analysis/faults.ts'
 import { faultsAndFencingsOf } from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
 import { noticeMs, type Health, type Transition } from '../../../checks/analysis/health.ts'
@@ -110,7 +110,7 @@ function leftNoTime(view: ScenarioView, { from, to, episode }: Phase): boolean {
   if (!fault || fault.cutShort || to !== episode?.healed || healBegan(fault) <= from || isUnsettled(view)) return true
   const hasAsserted = evidenceOf(view).steps.some(({ t, outcome }) => outcome === 'pass' && fault.began < t && t <= to)
   const isBrief = !hasAsserted && healBegan(fault) - (fault.phases.proven ?? from) < usualNoticeMs
-  return isBrief || fault.effect === 'blips' || fault.effect === 'upgraded'
+  return isBrief || isReboot(fault) || fault.effect === 'blips' || fault.effect === 'upgraded'
 }
 
 /**

@@ -2,7 +2,8 @@
 import { expect, test } from 'vitest'
 import { diskLatencyKind } from '../../../../harness/faults/disk/disk-latency.ts'
 import { untilEnd } from '../../../until-end.ts'
-import { firstBoot, ScriptedMachine } from '../scripted-machine.ts'
+import { firstBoot } from '../machine-facts.ts'
+import { ScriptedMachine } from '../scripted-machine.ts'
 
 const node = 'primary-node'
 const ended = { proven: true, evidence: `the cluster has deactivated vg-data on ${node}, which ended the fault` }

@@ -1,0 +1,6 @@
+plan: Reboot
+cases:
+  - id: 1
+    title: The primary reboots
+    steps:
+      - { fault: reboot, on: primary }
