@@ -24,6 +24,8 @@ export interface InScenario {
   unbounded?: true
   /** the limit is a preset's, not the user's */
   limitOfPreset?: true
+  /** why the scenario expects this outage to last until the heal */
+  exempt?: string
 }
 
 /** The part of run.json that reports read. */

@@ -14,14 +14,17 @@ export function sayCounted({
   countedFrom,
   beforeHealMs,
   endedByHeal,
+  exempt,
   share,
 }: {
   countedFrom?: string
   beforeHealMs?: number
   endedByHeal?: true
+  exempt?: string
   share?: Share
 }): string {
   const partial = share ? `, in which ${sayShare(share)} attempts failed` : ''
+  if (exempt) return `${partial}; expected until the heal, because ${exempt}`
   if (endedByHeal) return `${partial}; it ended only with the heal`
   const start = countedFrom === undefined ? partial : `${partial}, counted from when ${countedFrom}`
   if (beforeHealMs !== undefined)

@@ -1,4 +1,4 @@
-// `haywire run --plan` as text: every step, command, undo and time, in the order in which a run would take them.
+// `haywire run --plan` as text: an overview, then every step, command, undo and time, in the order of the run.
 import type { PlannedCase } from '../../harness/history/history.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
@@ -6,31 +6,43 @@ import { sayMinutes } from '../../reports/terminal/progress.ts'
 import type { CatalogueEntry } from './catalogue.ts'
 import { previewOf, type Preview, type PreviewOptions, type ScenarioPreview } from './preview/preview.ts'
 import type { PreviewStep } from './preview/steps.ts'
-import { shownOnce, type ShownScripts } from './shown-once.ts'
+import { casesOf, overviewOf, toRun, type ClusterPreview, type OverviewOptions } from './preview/overview.ts'
+import { Printed } from './preview/printed.ts'
+import { startMsOf } from './usual-times.ts'
 import { untestedLines } from '../../harness/target/untested.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
 import { sayPlace } from '../../reports/verdict/qualified.ts'
 
-export async function printPlan(
+/** For a run on one cluster. */
+export function printPlan(
   target: Target,
-  entries: CatalogueEntry[],
+  scenarios: CatalogueEntry[],
   say: (line: string) => void,
   options: PreviewOptions = {},
 ): Promise<void> {
-  const preview = await previewOf(target, entries, options)
-  const { scenarios, testPlan, times } = preview
-  const scripts: ShownScripts = new Map()
+  return printPlans([{ target, scenarios }], say, options)
+}
+
+/** A suite may need several twins, one after another. */
+export async function printPlans(
+  parts: { target: Target; scenarios: CatalogueEntry[] }[],
+  say: (line: string) => void,
+  options: PreviewOptions & OverviewOptions,
+): Promise<void> {
+  const clusters: ClusterPreview[] = []
+  for (const { target, scenarios } of parts)
+    clusters.push({ ...(await previewOf(target, scenarios, options)), startMs: startMsOf(target) })
+  const printed = new Printed({ isSuite: clusters.flatMap(toRun).length > 1 })
   const lines = [
-    ...openingOf(preview),
-    ...scenarios.flatMap(one =>
-      linesOf(one, testPlan?.cases.filter(({ scenario }) => scenario === one.id) ?? [], scripts),
-    ),
+    ...overviewOf(clusters, options),
+    ...clusters.flatMap(cluster => [
+      '',
+      ...openingOf(cluster, printed),
+      ...toRun(cluster).flatMap(one => linesOf(one, casesOf(one, cluster), printed)),
+    ]),
     '\nRoles are found during the run, so a fault may hit another node than the one shown. LEASE stands for the ' +
       'id of a fault, and names such as DEVICE or PID for what Haywire reads from the node first. `undo` is for ' +
       'doing it by hand.',
-    `\nexpected total time: about ${sayMinutes(times.expectedMs)}, of which ${sayMinutes(times.fixedMs)} are fixed ` +
-      'waits. The rest depends on how fast the cluster recovers. ' +
-      `The timeouts add up to ${sayMinutes(times.timeoutMs)}.`,
     '\nThis is only a plan. Nothing was changed.',
   ]
   // No further line of a user's text may look like a line of the plan.
@@ -46,16 +58,10 @@ export function readable(duration: Duration): Duration {
 
 const indent = ' '.repeat(10)
 
-function openingOf({ target, footprint = [], untested = [], testPlan }: Preview): string[] {
+function openingOf({ target, footprint = [], untested = [] }: Preview, printed: Printed): string[] {
   const { name, description, nodes, workload, commands } = target
   const evaluated = commands.flatMap(({ command }) => command.match(/(?<=\beval ")\$(?!HAYWIRE_)[A-Z_]+(?=")/g) ?? [])
-  return [
-    ...labelled('test plan:', testPlan?.title),
-    ...(testPlan?.cases ?? []).flatMap(({ id, title, chosen, notApplicable }) =>
-      chosen ? [] : `not run: case ${id}, ${title} (${notApplicable ?? 'not chosen'})`,
-    ),
-    `target: ${name}, ${description}`,
-    `nodes: ${nodes.join(', ')}`,
+  const setup = [
     ...footprint,
     ...untestedLines(untested),
     `workload: ${workload}`,
@@ -65,46 +71,73 @@ function openingOf({ target, footprint = [], untested = [], testPlan }: Preview)
     ]),
     ...labelled('`haywire target show` prints the scripts in', [...new Set(evaluated)].join(', ')),
   ]
+  return [`target: ${name}, ${description}`, `nodes: ${nodes.join(', ')}`, ...(printed.before(setup) ? [] : setup)]
 }
 
-function linesOf(scenario: ScenarioPreview, cases: PlannedCase[], scripts: ShownScripts): string[] {
-  const { id, title, warning, skipped, needsPerson, steps, limits, checks, notChecked, times } = scenario
-  const headings = cases.length === 0 ? [`\n${id}: ${title}`] : (skipped ? cases : cases.slice(0, 1)).flatMap(headingOf)
-  const opening = [...headings, ...labelled('warning:', warning)]
-  if (skipped) return [...opening, `skipped: ${skipped}`]
-  const place = cases.length === 0 ? id : `case ${cases.map(one => one.id).join(' or ')}`
+function linesOf(scenario: ScenarioPreview, cases: PlannedCase[], printed: Printed): string[] {
+  const { id, title, warning, needsPerson, steps, times } = scenario
+  printed.place = cases.length === 0 ? id : `case ${cases.map(one => one.id).join(' or ')}`
   return [
-    ...opening,
+    ...(cases[0] ? headingOf(cases[0]) : [`\n${id}: ${title}`]),
+    ...labelled('warning:', warning),
     ...(needsPerson
       ? ['needs a person: an unattended run skips it, and the times leave out the wait for answers']
       : []),
-    ...steps.flatMap(step => {
+    ...withoutRepeats(steps, printed).flatMap(({ step, more }) => {
+      if (more > 0) return `  expect  ${step.title}, and ${more} more (all as above)`
       if (step.does === 'stage' && cases.some(one => one.steps.length > 0)) return []
       const continuing = cases.slice(1).filter(one => step.planStep?.number === 1 && one.id === step.planStep.case)
       const planned = cases.find(one => one.id === step.planStep?.case)?.steps[(step.planStep?.number ?? 0) - 1]
-      return [
-        ...continuing.flatMap(headingOf),
-        lineOf(step),
-        ...labelled('  warning:', planned?.warning),
-        ...detailsOf(step, command => shownOnce(command, place, scripts)),
-      ]
+      const details = detailsOf(step, command => printed.script(command))
+      const before = details.length > 0 && (step.does === 'fault' || step.does === 'heal') && printed.before(step)
+      if (before) return `${lineOf(step)} (${before})`
+      return [...continuing.flatMap(headingOf), lineOf(step), ...labelled('  warning:', planned?.warning), ...details]
     }),
-    ...(limits.length > 0
-      ? [`limits: ${limits.join(', ')} (a step may wait longer; the checks apply these limits)`]
-      : []),
-    `checks: ${checks.join(', ') || 'none'}`,
-    ...notChecked.map(({ checks, why }) => `not checked: ${checks.join(', ')}, because ${why}`),
-    ...Array.from(
-      Map.groupBy(scenario.exemptions, sayExemption),
-      ([when, those]) => `exempt: ${those.map(({ check }) => check).join(', ')}, ${when}`,
-    ),
+    ...scopeOf(scenario, printed),
     ...(scenario.expectedFailures ?? []).map(one => `expected failure: ${sayPlace(one)}, ${one.check}: ${one.reason}`),
     `time: about ${sayMinutes(times.expectedMs)}; timeout ${sayMinutes(times.timeoutMs)}`,
   ]
 }
 
-function headingOf({ id, title, expected, covers }: PlannedCase): string[] {
-  return [`\ncase ${id}: ${title}`, ...labelled('expected:', expected), ...labelled('covers:', covers.join(', '))]
+/** Consecutive assertions that only poll, and that were printed before, are counted after the first of them. */
+function withoutRepeats(steps: PreviewStep[], printed: Printed): { step: PreviewStep; more: number }[] {
+  const kept: { step: PreviewStep; more: number; isRepeat: boolean }[] = []
+  for (const step of steps) {
+    const isRepeat = step.withinMs !== undefined && !step.commands && printed.before(step) !== undefined
+    const last = kept.at(-1)
+    if (isRepeat && last?.isRepeat) last.more += 1
+    else kept.push({ step, more: 0, isRepeat })
+  }
+  return kept
+}
+
+function scopeOf({ limits, checks, notChecked, exemptions }: ScenarioPreview, printed: Printed): string[] {
+  const before = printed.before({ limits, checks, notChecked, exemptions })
+  if (before) return [`limits and checks: ${before}`]
+  const { fresh = [], explained = [] } = Object.groupBy(notChecked, one =>
+    printed.before(one) ? 'explained' : 'fresh',
+  )
+  return [
+    ...(limits.length > 0
+      ? [`limits: ${limits.join(', ')} (a step may wait longer; the checks apply these limits)`]
+      : []),
+    `checks: ${printed.before({ checks }) ?? (checks.join(', ') || 'none')}`,
+    ...fresh.map(one => `not checked: ${one.checks.join(', ')}, because ${one.why}`),
+    ...labelled('not checked, as above:', explained.flatMap(one => one.checks).join(', ')),
+    ...Array.from(
+      Map.groupBy(exemptions, sayExemption),
+      ([when, those]) => `exempt: ${those.map(({ check }) => check).join(', ')}, ${when}`,
+    ),
+  ]
+}
+
+function headingOf({ id, title, preconditions, expected, covers }: PlannedCase): string[] {
+  return [
+    `\ncase ${id}: ${title}`,
+    ...labelled('preconditions:', preconditions),
+    ...labelled('expected:', expected),
+    ...labelled('covers:', covers.join(', ')),
+  ]
 }
 
 function lineOf({

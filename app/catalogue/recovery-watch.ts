@@ -4,8 +4,12 @@ import { limitsFor, stated, type ScenarioLimit, type Scenario } from '../../harn
 import { systemOf } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { unseenOn } from './capabilities.ts'
+import { message } from '../../harness/message.ts'
 
-export const recoveryWatchTitle = 'watch the recovered cluster for a failback or a late outage'
+export const recoveryWatchTitle = message(
+  'step.watch-recovered-cluster',
+  'watch the recovered cluster for a failback or a late outage',
+)
 
 export interface RecoveryWatchPlan {
   /** the system's own length, for the history; a target file overrides it by name */

@@ -8,8 +8,8 @@ import { storedId } from '../../harness/history/stored-ids.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { usualNoticeMs } from '../../harness/systems/generic/limits.ts'
-import { faultKinds } from '../../harness/systems/index.ts'
-import { dataNodesOf, hasContainers, type Target } from '../../harness/target/target.ts'
+import { faultKinds, systemOf } from '../../harness/systems/index.ts'
+import { dataNodesOf, type Target } from '../../harness/target/target.ts'
 import { milliseconds } from '../../harness/time/duration.ts'
 import { checksOn } from './capabilities.ts'
 import { dryRun, refusedBy } from './dry-run.ts'
@@ -25,6 +25,9 @@ import {
   type Harm,
   type Return,
 } from './waits.ts'
+import { lengthOf, type Reaction, type TimelineEntry } from './timeline.ts'
+import { usualTimesOf } from './usual-times.ts'
+import { runAction } from '../../harness/scenario/source-steps.ts'
 
 export type PlannedEvent = DryRunEvent | { does: 'watch'; ms: number; repeated: boolean }
 
@@ -41,9 +44,6 @@ export interface ScheduledScenario {
   /** those, and the usual times for everything else */
   expectedMs: number
 }
-
-/** Typical of the example clusters: the baseline and audit, and one failover with its rejoin. A server boots slowly. */
-const usualMs = { scenario: 20_000, recovery: 25_000, boot: 180_000 }
 
 /**
  * Add the scenarios in the order of the run. It assumes that the role goes to each node in turn, and that only a lost
@@ -74,9 +74,10 @@ export class Schedule {
     })
     const rounds = roundsOf(own)
     const events = rounds.flatMap((round, index) => [...round, ...this.#watchAfter(round, rounds[index + 1], scenario)])
-    const fixedMs = this.#fixedMs(events, scenario)
-    const expectedMs = rounds.reduce((sum, round) => sum + this.#recoveryMs(round), usualMs.scenario + fixedMs)
-    return { events, fixedMs, expectedMs }
+    const timeline = this.#timelineOf(events, scenario)
+    // A case that is done by hand has no baseline and no audit.
+    const usual = { ...usualTimesOf(this.#target), ...(scenario.byHand && { scenario: 0 }) }
+    return { events, fixedMs: lengthOf(timeline), expectedMs: lengthOf(timeline, usual) }
   }
 
   #watchAfter(round: DryRunEvent[], next: DryRunEvent[] | undefined, scenario: Scenario): PlannedEvent[] {
@@ -109,25 +110,49 @@ export class Schedule {
     })
   }
 
-  /** A hold counts from its fault and a watch from the heal, so both include the other waits since then. */
-  #fixedMs(events: PlannedEvent[], scenario: Scenario): number {
+  #timelineOf(events: PlannedEvent[], scenario: Scenario): TimelineEntry[] {
     const inForce = new Set<Fault>()
-    let [total, since] = [0, 0]
-    for (const [index, event] of events.entries()) {
-      if (event.does === 'heal' && !scenario.faultsMayOverlap && leavesHoldToRunner(events.slice(0, index)))
-        total = Math.max(total, since + this.#beforeHealMs([...inForce]))
-      if (event.does === 'fault') inForce.add(event.fault)
-      if (event.does === 'heal') inForce.delete(event.fault)
-      if (event.does === 'fault' || event.does === 'heal') since = total
-      if ((event.does === 'expect' || event.does === 'step') && event.for) total += milliseconds(event.for)
-      if (event.does === 'watch') total = Math.max(total, since + event.ms)
-      if (event.does === 'hold') {
-        const [faults, lengthMs] = [[...inForce], milliseconds(event.length)]
-        const endsEarly = event.until && this.#isRepeat(faults, lengthMs) && this.#haltsPrimary(faults, scenario)
-        total = Math.max(total, since + Math.min(lengthMs, endsEarly ? afterFailoverMs : Infinity))
+    const afterReaction = (ms: number): TimelineEntry => ({ is: 'wait', ms, from: 'reaction' })
+    const readings: TimelineEntry[] = this.#comparesReadings(scenario) ? [{ is: 'readings' }] : []
+    const entries = events.flatMap((event, index): TimelineEntry[] => {
+      const faults = [...inForce]
+      switch (event.does) {
+        case 'fault':
+          inForce.add(event.fault)
+          return [{ is: 'action', reaction: this.#reactionTo(event.fault) }]
+        case 'heal': {
+          inForce.delete(event.fault)
+          const isHeld = !scenario.faultsMayOverlap && leavesHoldToRunner(events.slice(0, index))
+          const hold = isHeld ? [afterReaction(this.#beforeHealMs(faults))] : []
+          const isFirstHeal = events.slice(0, index).findLast(one => 'fault' in one)?.does === 'fault'
+          return [...hold, ...(isFirstHeal ? readings : []), { is: 'action', reaction: this.#returnFrom(event.fault) }]
+        }
+        case 'hold': {
+          const ms = milliseconds(event.length)
+          if (!event.until) return [{ is: 'wait', ms, from: 'action' }]
+          const endsEarly = this.#isRepeat(faults, ms) && this.#haltsPrimary(faults, scenario)
+          return [afterReaction(Math.min(ms, endsEarly ? afterFailoverMs : Infinity))]
+        }
+        case 'watch':
+          return [afterReaction(event.ms)]
+        case 'expect':
+        case 'step': {
+          const step: TimelineEntry = { is: 'step', ms: milliseconds(event.for ?? '0s') }
+          if (event.does === 'expect' && event.action?.name === runAction) return [...readings, step, ...readings]
+          return event.does === 'expect' && event.within ? [afterReaction(0), step] : [step]
+        }
+        default:
+          return []
       }
-    }
-    return total
+    })
+    return [...readings, ...entries, ...readings]
+  }
+
+  #comparesReadings(scenario: Scenario): boolean {
+    const judged = checksOn(this.#target, scenario)
+    return systemOf(this.#target).checks.some(
+      ({ name, evidence }) => judged.includes(name) && evidence?.includes('output-before-and-after'),
+    )
   }
 
   #beforeHealMs(faults: Fault[]): number {
@@ -163,10 +188,16 @@ export class Schedule {
       .filter(({ effect }) => effect !== 'unharmed')
   }
 
-  #recoveryMs(round: DryRunEvent[]): number {
-    const effects = round.flatMap(event => (event.does === 'fault' ? this.#effectOf(event.fault) : []))
-    const boots = effects.includes('off') && !this.#target.twin && !hasContainers(this.#target)
-    return (effects.length > 0 ? usualMs.recovery : 0) + (boots ? usualMs.boot : 0)
+  /** A cluster takes about as long to drop a standby, or to restart a killed service, as to replace its primary. */
+  #reactionTo(fault: Fault): Reaction | undefined {
+    const isNoticed = this.#takesAway(fault) || faultKinds[fault.kind]?.returnsBy !== undefined
+    return isNoticed && this.#effectOf(fault) !== 'stopped' ? 'failover' : undefined
+  }
+
+  #returnFrom(fault: Fault): Reaction | undefined {
+    const effect = this.#effectOf(fault)
+    if (['off', 'restarted', 'upgraded'].includes(effect)) return 'boot'
+    return this.#takesAway(fault) || this.#reactionTo(fault) ? 'rejoin' : undefined
   }
 
   #effectOf(fault: Fault): Effect {
@@ -182,7 +213,8 @@ export class Schedule {
 export async function expectedTimes(target: Target, all: Scenario[], options: ScheduleOptions): Promise<number[]> {
   const schedule = new Schedule(target, options)
   const times: number[] = []
-  for (const one of all) times.push((await schedule.add(one).catch(() => undefined))?.expectedMs ?? usualMs.scenario)
+  for (const one of all)
+    times.push((await schedule.add(one).catch(() => undefined))?.expectedMs ?? usualTimesOf(target).scenario)
   return times
 }
 

@@ -8,7 +8,7 @@ import { chooseFor, leftOut, type ScenarioSelection } from '../catalogue/choose.
 import { byConsent } from '../catalogue/consent.ts'
 import { checkDefects, checkNames, readDefect, type Defect } from '../catalogue/defect.ts'
 import { requireSound } from '../catalogue/own-scenario.ts'
-import { printPlan } from '../catalogue/plan.ts'
+import { printPlans } from '../catalogue/plan.ts'
 import { testPlanOf } from '../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { holdLab } from '../run/hold-lab.ts'
@@ -134,7 +134,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   )
   const unchosen = names.length === 0 ? await leftOut([...all, ...withheld], target.system, options) : []
   const others = [...unchosen, ...withheld]
-  printLeftOut(others)
+  if (!options.plan || options.json) printLeftOut(others)
   if (!startable.includes(options.target)) printWarnings(target, scenarios)
   if (!options.plan) requireYes(target, options)
   // This calls the user's code for a dry run, so it comes after the confirmation.
@@ -148,12 +148,16 @@ async function run(typed: string[], asked: Options): Promise<void> {
   }
   if (options.plan) {
     const print = (line: string): void => void process.stdout.write(`${line}\n`)
-    for (const part of parts)
-      await printPlan(await surveyed(part.target.described), part.scenarios, print, {
-        ...options,
-        without,
-        expectedFailures,
-      })
+    const clusters = parts.map(async part => ({ ...part, target: await surveyed(part.target.described) }))
+    const elsewhere = all.flatMap(one =>
+      scenarios.includes(one) ? [] : { id: one.id, why: 'which another shard runs' },
+    )
+    await printPlans(await Promise.all(clusters), print, {
+      ...options,
+      without,
+      expectedFailures,
+      leftOut: [...others, ...elsewhere],
+    })
     return
   }
   const attended = await isAttended(parts, options)

@@ -21,7 +21,9 @@ import { loadableName, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import type { Defect } from '../catalogue/defect.ts'
 import { needingPerson } from '../catalogue/needs-person.ts'
 import type { FromPresenter } from '../scenario/pauses.ts'
-import { expectedTimes } from '../catalogue/schedule.ts'
+import { estimatesOf } from './suite-progress.ts'
+import { Progress } from '../../reports/terminal/progress.ts'
+import { scheduleProbe } from '../../harness/history/activity.ts'
 import { testPlanOf, withTestPlan } from '../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes, gravest } from '../exit.ts'
 import { versions } from '../project.ts'
@@ -72,6 +74,8 @@ export interface RunOptions {
   measureNodes?: boolean
   /** shows the progress */
   screen: Screen
+  /** of the suite, if this run is a part of one */
+  progress?: Progress | undefined
   /** print only one line per scenario, even for a single scenario */
   brief?: boolean
   /** whether to pause for the presenter before each fault and after each result */
@@ -104,6 +108,7 @@ export async function runOnce(options: RunOptions): Promise<{
     runDir,
     allureReport = true,
     screen,
+    progress = new Progress(),
     presenter,
     dashboard,
     interrupted,
@@ -111,7 +116,8 @@ export async function runOnce(options: RunOptions): Promise<{
   } = options
   const target = withTestPlan(options.target, scenarios)
   // The body of a scenario that another runner conducts may be a test, which has no dry run.
-  const expectedMs = options.runner ? [] : await expectedTimes(target, scenarios, options)
+  if (!options.runner)
+    progress.expect(await estimatesOf(target, scenarios, { ...options, attended: Boolean(presenter) }))
   const needPerson = options.runner ? [] : await needingPerson(target, scenarios)
   const clock = startClock()
   const plan = {
@@ -142,6 +148,7 @@ export async function runOnce(options: RunOptions): Promise<{
   )
   const planned = testPlanOf(scenarios)
   if (planned) history.append(planned.event)
+  history.append({ type: 'sample', probe: scheduleProbe, value: progress.scenarios })
 
   const access = accessTo(target)
   await using _access = { [Symbol.asyncDispose]: () => access.close() }
@@ -153,15 +160,17 @@ export async function runOnce(options: RunOptions): Promise<{
   await using _lock = await holdCluster(context, access).catch(unused)
   const journal = new Journal(context.journalPath)
   const { guardian, probes } = await startWatchers(contextPath, journal).catch(unused)
+  const secrets = allSecretsOf(target)
   const live = followLive(context.historyPath, {
+    secrets,
     screen,
     presentation: systemOf(target),
-    expectedMs,
+    progress,
+    scenarios: scenarios.map(({ id }) => id),
     several: options.brief || scenarios.length > 1,
     now: () => now(clock),
   })
   const webhook = new Webhook(screen.say)
-  const secrets = allSecretsOf(target)
   const shown = dashboard?.show({ runDir, clock, secrets, lasts: true })
   // Nothing waits for this post until all healing is over.
   let alarm: Promise<void> | undefined
@@ -230,7 +239,8 @@ export async function runOnce(options: RunOptions): Promise<{
     await writeFile(join(runDir, 'run.json'), `${jsonText(result)}\n`)
     await shown?.end()
     const redacted = redactRun(runDir)
-    const { allure } = await writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
+    const writing = writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
+    const { allure } = await whileWaiting(writing, 'the reports', screen.say)
     return {
       result,
       messages: [...(lost ? [lost] : []), ...redacted.map(file => `a secret was removed from ${file}`)],

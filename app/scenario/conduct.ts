@@ -39,6 +39,7 @@ import { isSteady, recordSettled, settlesWithin } from './steady.ts'
 import { foregone, redForGood, type EarlyStopOptions } from './stop-early.ts'
 import { gatherUnsyncedWrites } from './unsynced-writes.ts'
 import { markExpected } from '../../reports/verdict/expected-failures.ts'
+import { doing } from '../../harness/history/activity.ts'
 
 /** Without `timing` from a dry run, the scenario gets the usual timeout and deadlines. */
 export async function conduct(
@@ -80,6 +81,7 @@ async function begin(equipment: Equipment): Promise<Begun | ScenarioResult> {
   const { scenario, session, opened, decisive } = equipment
   const { signal } = equipment.limit
   const historyOffset = endOfHistory(session.context.historyPath)
+  using _ = doing(session.history, 'preconditions')
   const asked = performance.now()
   const known = session.readInPeace
   const unfit = scenario.byHand
@@ -113,6 +115,7 @@ async function startObserving(begun: Begun): Promise<Running> {
   const { scenario, session, timing, story, live, cleanup } = begun
   const { access, context } = session
   const { signal } = begun.limit
+  using _ = doing(session.history, 'recorders')
   const problems = new Problems()
   const baseline = cleanup.use(new Baseline(session))
   const packets = cleanup.use(await Packets.start({ access, run: context.run, signal }))
@@ -144,12 +147,10 @@ function endOnFailure({ earlyStop, live, limit, decisive, decided, settled, prob
 
 /** Never rejects. */
 async function runBody(running: Running): Promise<void> {
-  const { scenario, session, clients, baseline, story, opened, leases, pace, problems } = running
+  const { scenario, story, opened, leases, pace, problems } = running
   const { signal } = running.limit
   try {
-    await clients.start(signal)
-    await gatherUnsyncedWrites(scenario, session.access, signal)
-    if (!scenario.byHand) await baseline.recorded(signal)
+    await startClients(running)
     if (scenario.checksNeedingFault) story.stage('observe')
     await Promise.race([scenario.body(opened.given as never), aborted(signal)])
     if (story.unsettled.length > 0)
@@ -159,6 +160,13 @@ async function runBody(running: Running): Promise<void> {
   } catch (error) {
     problems.bodyError ??= error
   }
+}
+
+async function startClients({ scenario, session, clients, baseline, limit: { signal } }: Running): Promise<void> {
+  using _ = doing(session.history, 'baseline')
+  await clients.start(signal)
+  await gatherUnsyncedWrites(scenario, session.access, signal)
+  if (!scenario.byHand) await baseline.recorded(signal)
 }
 
 interface Healed extends Running {
@@ -175,6 +183,7 @@ interface Healed extends Running {
 async function heal(running: Running): Promise<Healed> {
   const { story, leases, steps, limits, earlyStop, decisive, problems, cleanup } = running
   story.stage('heal')
+  using _ = doing(running.session.history, 'undo')
   // Healing has its own timeout, because the body may have ended by timeout, by Ctrl-C or by an early verdict.
   const healing = cleanup.use(limited(leases.healingLimitMs))
   leases.close()
@@ -204,6 +213,7 @@ async function settle(healed: Healed): Promise<void> {
   if (problems.hasEndedEarly) return
   // The clients are still running: stopping them at the last heal would cut a write stall short of its limit.
   using _ = fetching.stopClock()
+  using _writing = doing(session.history, 'writes')
   await problems.attempt('writing', () =>
     clients.acknowledgedAgain({ stallMs: limits[writeLimitName(live.read())], signal: session.interrupted }),
   )
@@ -211,11 +221,13 @@ async function settle(healed: Healed): Promise<void> {
 
 async function watchRecovery(healed: Healed): Promise<void> {
   const { scenario, session, opened, facts, recovery, decided, problems, settling: within, fetching } = healed
-  const steadyAfterMs = await isSteady(opened, { within, signal: fetching.signal })
+  using _confirming = doing(session.history, 'recovery')
+  const steadyAfterMs = await isSteady(opened, session, { within, signal: fetching.signal })
   if (!problems.hasEndedEarly) {
     using _ = fetching.stopClock()
     // A failback that began during the watch has to end before it can be judged.
-    if (await recovery.atTheEnd(decided.signal)) await isSteady(opened, { within, signal: session.interrupted })
+    if (await recovery.atTheEnd(decided.signal))
+      await isSteady(opened, session, { within, signal: session.interrupted })
   }
   await recordSettled(scenario, session, facts, { steadyAfterMs, signal: fetching.signal })
 }
@@ -223,6 +235,7 @@ async function watchRecovery(healed: Healed): Promise<void> {
 async function stopObserving(healed: Healed): Promise<void> {
   const { participants, settled, problems, unhealed, fetching, isDecided } = healed
   settled.abort()
+  using _ = doing(healed.session.history, 'evidence')
   const finished = !problems.hasEndedEarly
   const ending = { signal: fetching.signal, decided: isDecided, healed: unhealed.length === 0, finished }
   for (const { ends, stop } of participants.toReversed()) await problems.attempt(ends, async () => stop?.(ending))
@@ -239,6 +252,7 @@ async function conclude(healed: Healed): Promise<ScenarioResult> {
   await writer?.close?.().catch(() => undefined)
   const { view, verdicts } = judge(healed)
   if (error || verdicts.some(({ verdict }) => verdict !== 'pass')) {
+    using _ = doing(session.history, 'evidence')
     using keeping = limited(milliseconds(afterwards))
     await packets.keep({ scenario: scenario.id, endedAt, story, history: session.history, signal: keeping.signal })
   }

@@ -34,6 +34,7 @@ import {
 import type { Decisive } from './proven-failure.ts'
 import type { Session } from './session.ts'
 import { Foregone } from './stop-early.ts'
+import { doing, type Activity } from '../../harness/history/activity.ts'
 
 /** Without a limit, a cluster gets five minutes to notice a partition, and the probes get time to see that. */
 const slowestNoticeMs = 330_000
@@ -45,7 +46,7 @@ const beforeDeadlineMs = 90_000
 type Condition = (view: ScenarioView) => boolean
 
 interface Parts {
-  session: Pick<Session, 'access' | 'heldFaults'>
+  session: Pick<Session, 'access' | 'heldFaults' | 'history'>
   target: Target
   live: LiveView
   decisive: Pick<Decisive, 'destroys' | 'expected'>
@@ -83,12 +84,12 @@ export class Holds {
     }
     return overriding(lease, {
       hold: async (length, signal, { until } = {}) => {
-        const { kind, parameters, hasStatedLength } = lease.fault
+        using _ = doing(session.history, until ? 'degraded' : 'hold')
         const lengthMs = milliseconds(length)
         intent = until ?? (lengthMs < usualNoticeMs ? 'brief' : undefined)
-        if (intent !== 'brief') await faultKinds[kind]?.untilNoticed?.(parameters, { access: session.access, signal })
+        if (intent !== 'brief') await this.#untilNoticed(lease, signal)
         // If the wait for service has outlasted the stated length, the usual waits follow.
-        if (hasStatedLength && ageMs(live.read(), lease) < lengthMs) intent = 'exact'
+        if (lease.fault.hasStatedLength && ageMs(live.read(), lease) < lengthMs) intent = 'exact'
         await (intent === 'failover' ? this.#throughFailover(lease, lengthMs, signal) : lease.hold(length, signal))
       },
       heal: () => waitThen(() => lease.heal()),
@@ -96,13 +97,22 @@ export class Holds {
     })
   }
 
+  async #untilNoticed({ fault }: Lease, signal: AbortSignal): Promise<void> {
+    const { access, history } = this.#parts.session
+    using _ = doing(history, 'notice')
+    await faultKinds[fault.kind]?.untilNoticed?.(fault.parameters, { access, signal })
+  }
+
   async #throughFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { target, live, decisive } = this.#parts
+    const { session, target, live, decisive } = this.#parts
     const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
     const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
     await this.#hold(lease, lengthMs, isEnough, signal)
     const noticeMs = Math.min(target.bounds.outageMs ?? slowestNoticeMs, defaultTimeoutMs)
-    await this.#hold(lease, noticeMs, view => !isUnnoticed(view) || timeLeftMs(view) <= 0, signal)
+    {
+      using _ = doing(session.history, 'notice')
+      await this.#hold(lease, noticeMs, view => !isUnnoticed(view) || timeLeftMs(view) <= 0, signal)
+    }
     await this.#untilServed(signal)
     // The next step would wait as long again.
     const view = live.read()
@@ -122,7 +132,7 @@ export class Holds {
     const isOpenEnded = intent === undefined || (intent === 'brief' && wasServed(view))
     const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
     if (needsWatch) await this.#watch(lengthMs, () => false, signal)
-    await this.#until(later => !areStandbysDue(later) && !awaitsService(later), signal)
+    await this.#until('standbys', later => !areStandbysDue(later) && !awaitsService(later), signal)
   }
 
   /** An assertion may see the other nodes serve before the probes do. */
@@ -131,7 +141,7 @@ export class Holds {
     const isExpected =
       sinceServedMs(view) < confirmationMs && harmsInForce(view).some(({ effect }) => takesNodeAway(effect))
     if (isExpected || canFailOver(view))
-      await this.#until(hasFailedOver, signal, isExpected ? confirmationMs : settlesMs)
+      await this.#until('failover', hasFailedOver, signal, isExpected ? confirmationMs : settlesMs)
   }
 
   #isRepeat(lengthMs: number): boolean {
@@ -142,15 +152,15 @@ export class Holds {
   /** Until clients are served, or their outage has missed its limit. */
   async #untilServed(signal: AbortSignal): Promise<void> {
     // It takes some failures to tell a partial outage from lost packets.
-    await this.#until(view => !isPartlyServed(view), signal, usualNoticeMs)
+    await this.#until('service', view => !isPartlyServed(view), signal, usualNoticeMs)
     const isOver: Condition = view => !awaitsService(view)
-    if (await this.#until(isOver, signal, confirmationMs)) return
+    if (await this.#until('service', isOver, signal, confirmationMs)) return
     const view = this.#parts.live.read()
     const time = sayMs(Math.max(0, ...unresolvedOutages(view).map(({ limit }) => view.bounds[limit] ?? 0)))
     const title = message('step.wait-for-outage', 'wait for the cluster to end the outage, which may last {time}', {
       time,
     })
-    this.#serving ??= this.#parts.story.step(title, () => this.#until(isOver, signal))
+    this.#serving ??= this.#parts.story.step(title, () => this.#until('service', isOver, signal))
     await this.#serving.finally(() => (this.#serving = undefined))
   }
 
@@ -158,7 +168,7 @@ export class Holds {
   async #watch(lengthMs: number, isEnough: Condition, signal: AbortSignal): Promise<void> {
     const isFull: Condition = view => sinceReactionMs(view) >= lengthMs
     const hasTime = timeLeftMs(this.#parts.live.read()) >= 2 * lengthMs
-    const isComplete = await this.#until(view => isEnough(view) || isFull(view), signal, 2 * lengthMs)
+    const isComplete = await this.#until('degraded', view => isEnough(view) || isFull(view), signal, 2 * lengthMs)
     if (!isComplete && !hasTime)
       throw new NotProven(
         `the fault's deadline came before the cluster had been watched for ${sayMs(lengthMs)} after its failover. ` +
@@ -179,9 +189,10 @@ export class Holds {
   }
 
   /** The faults' deadlines limit this wait, so the scenario's timeout need not. */
-  async #until(shows: Condition, signal: AbortSignal, capMs = longestMs): Promise<boolean> {
-    const { live } = this.#parts
+  async #until(activity: Activity, shows: Condition, signal: AbortSignal, capMs = longestMs): Promise<boolean> {
+    const { live, session } = this.#parts
     if (shows(live.read())) return true
+    using _doing = doing(session.history, activity)
     using _ = stopClocks(signal)
     return await live.until(shows, { capMs: Math.min(capMs, timeLeftMs(live.read())), signal })
   }

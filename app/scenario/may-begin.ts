@@ -10,7 +10,7 @@ import { faultKinds } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/contract/reading.ts'
 import type { Opened } from '../../harness/systems/contract/system.ts'
 import { now } from '../../harness/time/clock.ts'
-import { eventually } from '../../harness/time/eventually.ts'
+import { doing } from '../../harness/history/activity.ts'
 import type { Writer } from '../../harness/workload/workload.ts'
 import { asksFor, lackingFor } from '../catalogue/capabilities.ts'
 import { damageOf } from '../catalogue/choose.ts'
@@ -19,7 +19,7 @@ import { earlierLeftovers, nodesThatAreOff } from './preconditions.ts'
 import { readAll, uncheckedBy, type ReadingFound } from './readings.ts'
 import { headOf, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
-import { probesCatchUp, steadyWithinFor } from './steady.ts'
+import { probesCatchUp, steadyWithinFor, untilHealthy } from './steady.ts'
 import { openLeases, stepChange } from '../../harness/leases/journal.ts'
 
 /** The result of a scenario that does not start. */
@@ -101,15 +101,8 @@ async function resultIfUnhealthy(
   const from = now(history.clock)
   const { hostLateMs: limitMs } = limitsFor(scenario, context.target).bounds
   try {
-    const { value } = await eventually(
-      'the cluster is healthy before the first fault',
-      signal => opened.health(signal),
-      {
-        within: steadyWithinFor(scenario, session),
-        every: '500ms',
-        signal,
-      },
-    )
+    const waiting = { within: steadyWithinFor(scenario, session), signal }
+    const { value } = await untilHealthy('the cluster is healthy before the first fault', opened, session, waiting)
     session.activeAtFirst ??= value
     return await resultIfUntrusted(scenario, session, signal)
   } catch (error) {
@@ -204,6 +197,7 @@ async function resultIfUntrusted(
   session: Session,
   signal: AbortSignal,
 ): Promise<ScenarioResult | undefined> {
+  using _ = doing(session.history, 'calibration')
   session.calibrated ??= await session.system.calibrate?.(session.access, signal)
   const why = session.calibrated?.problems.join('\n')
   return why ? { ...notBegun(scenario, 'unfit', why), clusterInDoubt: true } : undefined

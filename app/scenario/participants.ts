@@ -37,6 +37,7 @@ import { faultKinds } from '../../harness/systems/index.ts'
 import { runsCommands } from '../catalogue/dry-run.ts'
 import { recordAddresses } from '../../harness/probes/addresses.ts'
 import { startNetworkSidecars } from './network-sidecars.ts'
+import { doing } from '../../harness/history/activity.ts'
 
 /** Timeout for reading the table after recovery, and then repeating the entries that differ. */
 const readingLimitMs = 360_000
@@ -97,7 +98,10 @@ export function participantsIn(around: Around): Participant[] {
     {
       begins: '',
       ends: 'read back',
-      stop: async ({ decided, signal }) => (decided ? undefined : clients.readBack(signal)),
+      async stop({ decided, signal }) {
+        using _ = doing(session.history, 'read-back')
+        if (!decided) await clients.readBack(signal)
+      },
     },
     { begins: '', ends: 'workload', stop: ({ signal }) => clients.stop(signal) },
     // Starts last and stops first, so that the other participants observe what it leaves on the nodes.
@@ -123,6 +127,7 @@ function observers({ scenario, session, facts, story, losses, checks }: Around):
         if (observer.beforeHeal) {
           const after = endOfHistory(context.historyPath)
           losses.beforeAnyHeal.push(async () => {
+            using _ = doing(history, 'survivors')
             try {
               for (const view of scenariosOf(readHistory(context.historyPath, { after })))
                 await observer.beforeHeal?.(view, signal)
@@ -178,12 +183,14 @@ function configuration({ scenario, session: { context, access, journal } }: Arou
 }
 
 /** Has its own timeout, so it delays no evidence. The guardian removes what is left, or the run reports it. */
-function madeThings({ scenario, session: { journal, access }, leftovers }: Around, writer: Writer): Participant {
+function madeThings({ scenario, session, leftovers }: Around, writer: Writer): Participant {
+  const { journal, access, history } = session
   return {
     begins: '',
     ends: 'test data cleanup',
     async stop({ finished }) {
       if (scenario.destroys === 'for good' || !finished) leftovers.leaveWhatIsGone()
+      using _ = doing(history, 'cleanup')
       // The writer is closed only after the scenario has ended.
       await removeMade({ journal, writer: async () => ({ remove: writer.remove.bind(writer) }), by: 'harness', access })
     },
@@ -230,11 +237,13 @@ function survivors(around: Around): Participant {
         await snapshots.during(degraded, signal)
       }
       losses.beforeHeal = async lost => {
+        using _ = doing(session.history, 'survivors')
         if (isWanted('output-of-survivors', around)) await read(afterLoss(live.read(), system, lost))
         if (isWanted('records-of-survivors', around)) await readRecords(clients.load, session, signal)
       }
       if (!readsTable) return
       losses.beforeAnyHeal.push(async () => {
+        using _ = doing(session.history, 'survivors')
         const degraded = afterFailover(live.read(), system)
         if (degraded && !readWithout.has(String(degraded.faulted))) await read(degraded)
       })

@@ -19,6 +19,7 @@ import { WatchedReturns, type Return } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
 import { primariesAt } from '../../harness/checks/analysis/primaries-at.ts'
 import type { Session } from './session.ts'
+import { doing } from '../../harness/history/activity.ts'
 
 /** How long missing evidence may extend a phase: more than two rounds of the slowest status probes. */
 const extensionMs = 20_000
@@ -54,7 +55,7 @@ export class RecoveryWatch {
     const view = this.#live.read()
     const healed = timelineOf(view).episodes.at(-1)?.healed ?? Infinity
     if (evidenceOf(view).steps.some(step => step.t >= healed && assertsRecovery(step)))
-      await this.#live.until(isConfirmed, { capMs: extensionMs, signal: this.#limit.signal })
+      await this.#untilConfirmed(this.#limit.signal)
   }
 
   /** Call it when the cluster is healthy after the last heal. Resolves with false if there was no fault. */
@@ -77,10 +78,16 @@ export class RecoveryWatch {
     if (this.#plan?.betweenFaults && steps.some(({ stage }) => stage === 'settle')) {
       this.#watches += 1
       await this.#watch(`${finalWatchStep(this.#scenario)}-${this.#watches}`, this.#plan, { leastMs: 0, signal })
-    } else if (steps.some(assertsRecovery)) await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
+    } else if (steps.some(assertsRecovery)) await this.#untilConfirmed(signal)
     // The scenario means this fault to come before the recovery.
     else if (lastFault >= 0) return
+    using _ = doing(this.#session.history, 'baseline')
     await this.#live.until(hasBaseline, { capMs: extensionMs, signal })
+  }
+
+  async #untilConfirmed(signal: AbortSignal): Promise<void> {
+    using _ = doing(this.#session.history, 'recovery')
+    await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
   }
 
   async #watch(
@@ -93,7 +100,7 @@ export class RecoveryWatch {
     using _ = this.#limit.stopClock()
     const asked = now(history.clock)
     // An assertion may see a healthy cluster before the probes do, but the checks judge their samples.
-    await this.#live.until(isConfirmed, { capMs: extensionMs, signal })
+    await this.#untilConfirmed(signal)
     const view = this.#live.read()
     const returns = returnsIn(view)
     const repeated = !view.run?.plan?.strict && watched.cover(returns, judgesFailback)

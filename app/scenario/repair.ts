@@ -3,6 +3,7 @@ import { noteServices, startLostAtBoot } from '../../harness/leases/lost-at-boot
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { upgradesForGood } from '../catalogue/capabilities.ts'
 import type { Session } from './session.ts'
+import { doing } from '../../harness/history/activity.ts'
 
 /** A built-in product manages all of its machine, and an upgrade may retire a service. */
 export async function prepareRepair(
@@ -18,6 +19,7 @@ export async function prepareRepair(
 }
 
 export async function repair({ id }: Scenario, session: Session): Promise<void> {
+  using _ = doing(session.history, 'repair')
   const { healed, left } = await startLostAtBoot({ ...session, by: 'harness' })
   // The health check may ignore a lost service, and the next fault could take down its last copy.
   if (left.length > 0) session.stoppedBy = { why: left.join('\n'), clusterInDoubt: true }

@@ -8,15 +8,22 @@ import { stopClocks } from '../../harness/time/deadline.ts'
 import { overriding } from '../catalogue/overriding.ts'
 import type { LiveView } from './live-view.ts'
 import { hasFailedOver } from './reaction.ts'
+import { doing } from '../../harness/history/activity.ts'
+import type { Session } from './session.ts'
+
+interface Parts {
+  live: LiveView
+  story: Pick<Story, 'step' | 'signal'>
+  target: Target
+  session: Pick<Session, 'history'>
+}
 
 /** The boot has a limit of its own, so these waits do not count against the scenario's timeout. */
-export function selfEnding(
-  lease: Lease,
-  { live, story, target }: { live: LiveView; story: Pick<Story, 'step' | 'signal'>; target: Target },
-): Lease {
+export function selfEnding(lease: Lease, { live, story, target, session }: Parts): Lease {
   return overriding(lease, {
     async hold(length, signal, { until } = {}) {
-      if (!until) return lease.hold(length, signal)
+      using _doing = doing(session.history, 'reboot')
+      if (!until) return await lease.hold(length, signal)
       using _ = stopClocks(signal)
       await live.until(view => lease.isOver === true || hasFailedOver(view), { capMs: faultLimitMs(target), signal })
     },

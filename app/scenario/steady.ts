@@ -9,6 +9,7 @@ import { now } from '../../harness/time/clock.ts'
 import { eventually } from '../../harness/time/eventually.ts'
 import type { Session } from './session.ts'
 import { Foregone } from './stop-early.ts'
+import { doing, notingWhy } from '../../harness/history/activity.ts'
 
 /** Timeout for becoming healthy before the first fault. After another scenario, the recovery limit applies. */
 const steadyWithin: Duration = '30s'
@@ -20,16 +21,26 @@ const settledWithinMs = 90_000
  */
 const probesCatchUpWithin: Duration = '45s'
 
+interface HealthWait {
+  within: Duration
+  signal: AbortSignal
+}
+
 /** Waits until the cluster is healthy, and resolves with how long that took, in ms. */
-export async function isSteady(
+export async function isSteady(opened: Opened<unknown>, session: Session, waiting: HealthWait): Promise<number> {
+  return (await untilHealthy('the cluster is healthy', opened, session, waiting)).tookMs
+}
+
+/** Its `value` is the primary. Meanwhile the live views say which health check fails. */
+export async function untilHealthy(
+  what: string,
   opened: Opened<unknown>,
-  waiting: { within: Duration; signal: AbortSignal },
-): Promise<number> {
-  const steady = await eventually('the cluster is healthy', signal => opened.health(signal), {
-    ...waiting,
-    every: '500ms',
-  })
-  return steady.tookMs
+  { history }: Session,
+  waiting: HealthWait,
+): Promise<{ value: string | undefined; tookMs: number }> {
+  using _ = doing(history, 'health')
+  const health = notingWhy(history, 'health', signal => opened.health(signal))
+  return await eventually(what, health, { ...waiting, every: '500ms' })
 }
 
 /** Waits until the probes have seen the healthy cluster too, then writes the step that ends the observation. */

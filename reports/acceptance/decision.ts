@@ -88,6 +88,10 @@ const refusing = new Set<DecisionReason['kind']>([
   'taken out',
 ])
 
+export function refuses({ kind, severity }: DecisionReason): boolean {
+  return refusing.has(kind) || severity === 'blocking'
+}
+
 export function acceptanceDecisionOf(
   tested: Tested[],
   runs: AcceptanceRun[],
@@ -129,7 +133,7 @@ export function acceptanceDecisionOf(
       .map(({ text, severity }): DecisionReason => ({ kind: 'reservation', about: text, why: '', severity })),
   ]
   const passed = tested.some(({ decisive: { scenario } }) => (scenario.countsAs ?? scenario.ending) === 'pass')
-  const refused = !passed || findings.some(({ kind, severity }) => refusing.has(kind) || severity === 'blocking')
+  const refused = !passed || findings.some(refuses)
   const deciding = [...tested, ...cases].flatMap(({ decisive }) => decisive?.run ?? [])
   const counting = deciding.map(({ report }) => clusterKindOf(report.target) !== 'real')
   return {

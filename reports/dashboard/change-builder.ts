@@ -21,6 +21,9 @@ import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { checkedIn } from '../verdict/scope.ts'
+import { isRecord } from '../../harness/checks/analysis/evidence.ts'
+import { scheduleProbe } from '../../harness/history/activity.ts'
+import { Underway } from '../underway.ts'
 
 export interface DashboardSystem extends Pick<Presentation, 'present' | 'allWrites'> {
   checks: readonly Pick<Check, 'name' | 'title' | 'statement'>[]
@@ -51,6 +54,9 @@ export class ChangeBuilder {
   #events: HistoryEvent[] = []
   #t = 0
   readonly #plan = new PlanProgress()
+  readonly #underway = new Underway()
+  /** the scenarios of the whole suite */
+  #schedule: unknown[] = []
   readonly #faults: Faults = new Map()
   readonly #words: LatestStates = new Map()
   readonly #silent: Silent = new Map()
@@ -82,7 +88,7 @@ export class ChangeBuilder {
     return events.flatMap(event => {
       this.#t = Math.max(this.#t, event.t)
       this.#events.push(event)
-      return [...this.#take(event), ...this.#passed()]
+      return [...this.#take(event), ...this.#taskNews(event), ...this.#passed()]
     })
   }
 
@@ -108,6 +114,7 @@ export class ChangeBuilder {
         return [{ t, of: 'fault', id, node, phase, title, effect, blow }]
       }
       case 'sample': {
+        if (event.probe === scheduleProbe && Array.isArray(event.value)) this.#schedule = event.value
         if (!this.#system) return []
         const news = takeSample({ words: this.#words, silent: this.#silent, t: this.#t }, event, this.#system.present)
         if (!news) return []
@@ -144,6 +151,15 @@ export class ChangeBuilder {
     }
   }
 
+  #taskNews(event: HistoryEvent): Change[] {
+    const before = this.#underway.current
+    this.#underway.take(event)
+    const task = this.#underway.current
+    if (task === before) return []
+    const shown = task && { id: task.id, t: task.t, activity: task.activity, observed: task.observed }
+    return [{ t: event.t, of: 'task', task: shown }]
+  }
+
   /** Judged lines are not displaced by the text of a page that has a screenshot, or by the routine polls of a case. */
   #worthShowing({ evidence = [], outcome = 'pass', action }: StepEvent): Evidence[] {
     const pictures = evidence.filter(one => kindOf(one) === 'picture')
@@ -168,7 +184,9 @@ export class ChangeBuilder {
     this.#begin = event
     this.#events = [event]
     this.#made.clear()
-    return [{ t, of: 'scenario', phase, title, limitMs: outageLimit(this.#run, event), version }]
+    const number = this.#schedule.findIndex(one => isRecord(one) && one.id === event.scenario) + 1
+    const position = number > 0 && this.#schedule.length > 1 ? { number, all: this.#schedule.length } : undefined
+    return [{ t, of: 'scenario', phase, title, position, limitMs: outageLimit(this.#run, event), version }]
   }
 
   #thing(about: Lane['about'], name: string): ThingChange {

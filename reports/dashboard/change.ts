@@ -15,11 +15,13 @@ import type { ClusterKind } from '../cluster-kind.ts'
 import type { NumberedStep } from '../plan-progress.ts'
 import type { Ending } from '../run-file.ts'
 import type { PlanResult } from '../test-plan/words.ts'
+import type { Activity } from '../../harness/history/activity.ts'
 
 export type Change = { t: number } & (
   | RunChange
   | ScenarioChange
   | StepChange
+  | TaskChange
   | ({ of: 'numbered' } & NumberedStep)
   | FaultChange
   | ThingChange
@@ -45,6 +47,8 @@ export interface ScenarioChange {
   of: 'scenario'
   phase: 'begin' | 'end'
   title: string
+  /** its number in the suite, if that has several */
+  position?: { number: number; all: number }
   /** of the product, if it has reported one */
   version?: string
   /** the outage limit; absent if none is set */
@@ -60,6 +64,11 @@ export interface StepChange extends Pick<StepEvent, 'step' | 'phase' | 'title' |
   attestedBy?: string
   /** its timeout */
   limitMs?: number
+}
+/** The innermost step or activity of the runner that is in progress. */
+export interface TaskChange {
+  of: 'task'
+  task?: { id: string; t: number; activity?: Activity; observed?: string }
 }
 export interface FaultChange extends Pick<FaultEvent, 'id' | 'node' | 'phase' | 'effect'> {
   of: 'fault'
@@ -140,6 +149,8 @@ export interface EndChange {
   ending: Ending
   /** of the run's acceptance report */
   decision: Decision
+  /** only the test host has kept the run from a result */
+  spoiled: boolean
   /** a blocking issue is open */
   vetoed: boolean
   checks: Record<'passed' | 'failed' | 'undecided' | 'notChecked', number>

@@ -1,6 +1,7 @@
 // Translates changes into the dashboard's language. Names and viewers' comments stay as they are.
 import type { Translator } from '../language/translator.ts'
 import type { Change } from './change.ts'
+import { briefly } from '../underway.ts'
 
 export function inWords(change: Change, { translate, translateReason }: Translator): Change {
   const perhaps = (text: string | undefined): string | undefined =>
@@ -12,6 +13,10 @@ export function inWords(change: Change, { translate, translateReason }: Translat
     case 'numbered':
     case 'step':
       return { ...change, title: translate(change.title), observed: perhaps(change.observed) }
+    case 'task': {
+      const { task } = change
+      return task?.observed ? { ...change, task: { ...task, observed: briefly(task.observed) } } : change
+    }
     case 'thing':
       return {
         ...change,

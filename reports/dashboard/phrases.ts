@@ -1,8 +1,16 @@
 // The dashboard's own phrases, as ICU templates in English. Keep the keys: translations use them.
 import type { Phrases, Translate } from '../language/translator.ts'
 import { faultStates, stageNames } from '../say.ts'
+import { activityTitles, type Activity } from '../../harness/history/activity.ts'
+
+const activities = Object.entries(activityTitles).map(([id, title]) => [`activity-${id}`, title])
 
 const english = {
+  ...(Object.fromEntries(activities) as Record<`activity-${Activity}`, string>),
+  'scenario-of': 'scenario {number} of {all}',
+  'no-result': '? No result: the test host could not measure reliably',
+  'run-it-again':
+    'The computer that runs the tests was overloaded, or its network changed. No check failed. Repeat the run before accepting the cluster.',
   lost: 'lost',
   'no-connection': 'no connection',
   simulator: 'simulator (not the real product)',

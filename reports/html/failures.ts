@@ -7,6 +7,7 @@ import { leadsAfter, type Lead } from './logs/leads.ts'
 import type { LogLine } from './logs/read.ts'
 import { shortened } from './words.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { activityProbe } from '../../harness/history/activity.ts'
 
 export interface FailureMoment {
   check: string
@@ -107,7 +108,7 @@ function proofOf(event: HistoryEvent, { rows, lost }: Recorded): Proof | undefin
         observed: `${sayOperation(event)}${lost.includes(event) ? ', later lost' : ''}`,
       }
     case 'sample':
-      return { t, ...saySample(event, rows) }
+      return event.probe === activityProbe ? undefined : { t, ...saySample(event, rows) }
     case 'step':
       return event.phase === 'end'
         ? { t, source: event.title, observed: event.seenLast ?? event.observed ?? '', step: event.step }

@@ -23,7 +23,8 @@ function sayLongestOutage({ outages, sightings }: RunVerdict): string {
   const limit = boundMs === undefined ? '' : ` (${owner}limit ${sayMs(boundMs)}${whose})`
   const breakdown = sayBreakdown(sightings.filter(observation => observation.id === id))
   const after = `after ${sayFaults(outage)}${sayCounted(outage)}`
-  const length = outage.endedByHeal ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)
+  const length =
+    outage.endedByHeal && !outage.exempt ? `at least ${precise(Math.max(0, ms - errorMs))}` : sayOutage(ms, errorMs)
   return `${which}: ${length} ${after}${limit}${breakdown && `; ${breakdown}`}`
 }
 

@@ -18,7 +18,7 @@ import {
   type LatestStates,
 } from '../known.ts'
 import { PlanProgress, type NumberedStep } from '../plan-progress.ts'
-import { oneLine, plain } from '../redact.ts'
+import { oneLine, plain, redactor } from '../redact.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import { faultStates, precise, sayFirst, sayStage } from '../say.ts'
 import { sayAttested } from '../test-plan/words.ts'
@@ -27,7 +27,9 @@ import { faultLine, type Partitions } from './fault-lines.ts'
 import { stepLine, stepName } from './plan-lines.ts'
 import { Progress } from './progress.ts'
 import type { Paint, Screen } from './screen.ts'
-import { remindEveryMs, sayWaiting } from './waiting.ts'
+import { remindEveryMs, withTime } from './waiting.ts'
+import { activityTitles } from '../../harness/history/activity.ts'
+import { briefly, Underway } from '../underway.ts'
 
 /** Polling more often would not be noticeable, and would take CPU time from the probes. */
 const pollMs = 200
@@ -38,9 +40,12 @@ interface LiveState {
   t: number
   target: string
   scenario: { title: string } | undefined
-  step: { title: string; stage: string; t: number } | undefined
+  underway: Underway
+  redact: (text: string) => string
   /** the last event that began or ended something, and whether the run is paused since */
   since: { t: number; paused: boolean }
+  /** how long the pauses that have ended took together */
+  pausedMs: number
   /** whether the scenario has had a fault */
   faulted: boolean
   /** whether it has taken a step of its own, which needs no fault */
@@ -65,13 +70,15 @@ interface LiveState {
   latestWrites: boolean[]
 }
 
-export function emptyState(): LiveState {
+export function emptyState(secrets: string[] = []): LiveState {
   return {
     t: 0,
     target: '',
     scenario: undefined,
-    step: undefined,
+    underway: new Underway(),
+    redact: redactor(secrets),
     since: { t: 0, paused: false },
+    pausedMs: 0,
     faulted: false,
     acted: false,
     held: undefined,
@@ -92,8 +99,11 @@ export function emptyState(): LiveState {
 /** Applies an event to the state, and returns the lines to print for it. */
 export function take(state: LiveState, event: HistoryEvent, presentation: Presentation, paint: Paint): string[] {
   state.t = Math.max(state.t, event.t)
-  if (['scenario', 'step', 'fault', 'pause'].includes(event.type))
+  state.underway.take(event)
+  if (['scenario', 'step', 'fault', 'pause'].includes(event.type)) {
+    if (state.since.paused) state.pausedMs += event.t - state.since.t
     state.since = { t: event.t, paused: event.type === 'pause' && event.phase === 'begin' }
+  }
   if (event.type === 'scenario' || event.type === 'fault') state.faulted = event.type === 'fault'
   if (event.type === 'scenario') state.acted = false
   if (event.type === 'step' && (event.planStep || event.check === stepsCheck)) state.acted = true
@@ -105,7 +115,6 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       state.target = event.target.name
       return []
     case 'scenario': {
-      state.step = undefined
       state.latestWrites = []
       state.hasEnded ||= event.phase === 'end'
       const title = state.plan.casesOf(event.scenario)[0] ?? event.title ?? event.scenario
@@ -205,12 +214,7 @@ function takeStep(
   line: (text: string) => string[],
   paint: Paint,
 ): string[] {
-  if (phase === 'begin') {
-    state.step = { title, stage, t }
-    return []
-  }
-  if (state.step?.title === title) state.step = undefined
-  if (outcome === undefined || state.plan.current) return []
+  if (phase === 'begin' || outcome === undefined || state.plan.current) return []
   if (outcome === 'pass' && attested)
     return line(`${paint('green', '✓')} ${oneLine(`${title}. ${sayAttested(attested)}`)}`)
   if (outcome !== 'pass') {
@@ -238,8 +242,8 @@ function takePause(
   if (phase === 'end') return by === 'limit' ? line('continuing, because the time to wait is over') : []
   if (at === 'question' || at === 'task')
     return [
-      ...line(paint('bold', `${at === 'task' ? 'please do' : 'please confirm'}: ${oneLine(title)}`)),
-      ...(expected === undefined ? [] : [`${' '.repeat(11)}${paint('dim', 'expected:')} ${oneLine(expected)}`]),
+      ...line(paint('bold', `${at === 'task' ? 'please do' : 'please confirm'}: ${indented(title)}`)),
+      ...(expected === undefined ? [] : [`${' '.repeat(11)}${paint('dim', 'expected:')} ${indented(expected)}`]),
       `${' '.repeat(11)}Answer within ${sayWait(limitMs ?? 0)}`,
     ]
   const next = at === 'proof' ? `passed: ${oneLine(title)}` : `next: ${oneLine(title)}`
@@ -251,31 +255,53 @@ function takePause(
   ]
 }
 
-/** What the run is waiting for and since when, with the writes, endpoints and nodes that do not look healthy. */
+/** An instruction may list several commands, each on its own line. */
+function indented(text: string): string {
+  return text
+    .trim()
+    .split('\n')
+    .map(oneLine)
+    .join(`\n${' '.repeat(13)}`)
+}
+
+/** What the run is doing and since when, with the writes, endpoints and nodes that do not look healthy. */
 function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
   const bad = [...state.words.values()].filter(({ t, style }) => t > nowT - freshMs && ['bad', 'down'].includes(style))
   const seen = [...new Set(bad.map(({ name, text }) => `${name}: ${text}`))]
   const failed = state.latestWrites.filter(isAcknowledged => !isAcknowledged).length
   if (failed > 0) seen.unshift(`${failed} of the last ${state.latestWrites.length} writes failed`)
-  const waiting = sayWaiting(awaited(state), nowT - (state.step ?? state.since).t)
-  return lineAt(nowT, oneLine([waiting, ...(seen.length > 0 ? [sayFirst(seen)] : [])].join('; ')), paint)
+  const { text, t, observed } = happening(state)
+  const parts = [
+    state.plan.current && stepName(state.plan.current),
+    withTime(text, nowT - t),
+    observed && `last observed: ${observed}`,
+    sayFirst(seen),
+  ]
+  return lineAt(nowT, oneLine(parts.filter(Boolean).join('; ')), paint)
 }
 
-function awaited({ scenario, step, faults, since, faulted, acted, plan, hasEnded }: LiveState): string {
-  if (since.paused) return 'you to continue the run'
+/** What the run is doing, and since when. */
+function happening(state: LiveState): { text: string; t: number; step?: StepEvent; observed?: string } {
+  const { underway, faults, since } = state
+  if (since.paused) return { text: 'waiting for you to continue the run', t: since.t }
   const changing = [...faults.values()].find(({ phase }) => phase === 'requested' || phase === 'healed')
-  if (changing) return `"${changing.title}" to ${changing.phase === 'requested' ? 'take effect' : 'be healed'}`
-  if (plan.current) return stepName(plan.current)
-  if (step) return `the step "${step.title}"`
-  if (!scenario)
-    return hasEnded
-      ? 'the results, or the start of any further scenario'
-      : 'a healthy cluster before the scenario starts'
-  if (!faulted) return acted ? 'the readings to finish' : 'the probes and clients to start'
-  const [open] = faults.values()
-  return open
-    ? `the scenario to continue, with "${open.title}" in effect`
-    : 'the cluster to recover and the final readings to finish'
+  const change = changing?.phase === 'requested' ? 'take effect' : 'be healed'
+  if (changing) return { text: `waiting for "${changing.title}" to ${change}`, t: since.t }
+  const task = underway.current
+  if (!task) return { text: betweenTasks(state), t: since.t }
+  const observed = task.observed && briefly(state.redact(task.observed))
+  return { ...task, observed, text: task.step ? sayStep(task.step) : activityTitles[task.activity] }
+}
+
+/** The title of an assertion must not read as a fact before it has passed. */
+function sayStep({ title, check, for: length }: StepEvent): string {
+  if (length === undefined) return `waiting for the step "${title}"`
+  return check === undefined ? `${title}, for ${length}` : `checking "${title}" for ${length}`
+}
+
+function betweenTasks({ scenario, hasEnded }: LiveState): string {
+  if (scenario) return "preparing the scenario's next step"
+  return hasEnded ? 'running the checks' : 'starting the probes and the runner'
 }
 
 /** More endpoints than this share one line. */
@@ -283,7 +309,8 @@ const mostLines = 3
 
 /** The block that is redrawn in place. */
 export function blockOf(state: LiveState, nowT: number, paint: Paint, progress?: string): string[] {
-  const { scenario, step, faults, made } = state
+  const { scenario, faults, made } = state
+  const { text, t, step, observed } = happening(state)
   const row = (name: string, text: string): string => ` ${paint('dim', name.padEnd(11))} ${text}`
   const fresh = [...state.words.values()].filter(({ t }) => t > nowT - freshMs)
   const about = (what: Lane['about']): { name: string; word: LatestState }[] =>
@@ -301,10 +328,9 @@ export function blockOf(state: LiveState, nowT: number, paint: Paint, progress?:
     ...(state.plan.current ? [row('case', stepName(state.plan.current))] : []),
     row(
       oneLine(sayStage(step?.stage || 'step')),
-      step
-        ? `${oneLine(step.title)} ${paint('dim', precise(Math.max(0, nowT - step.t)))}`
-        : paint('dim', oneLine(`waiting for ${awaited(state)}`)),
+      `${oneLine(step?.title ?? text)} ${paint('dim', precise(Math.max(0, nowT - t)))}`,
     ),
+    ...(observed ? [row('observed', observed)] : []),
     ...[...faults.values()].map(fault => row('fault', faultText(fault, nowT, paint))),
     ...(endpoints.length <= mostLines
       ? endpoints.map(({ name, word }) =>
@@ -383,24 +409,31 @@ export function followLive(
     screen,
     presentation,
     several,
-    expectedMs = [],
+    progress = new Progress(),
+    scenarios = [],
+    secrets,
     now,
   }: {
     screen: Screen
     presentation: Presentation & { checks?: readonly TitledCheck[] }
     several: boolean
-    /** how long each scenario should take */
-    expectedMs?: readonly number[]
+    progress?: Progress
+    /** the ids of those in this history */
+    scenarios?: readonly string[]
+    secrets?: string[]
     /** the run's clock, in ms */
     now(): number
   },
 ): Live {
-  const state = emptyState()
+  const state = emptyState(secrets)
   const history = new HistoryTail(path)
   const checks = [...(presentation.checks ?? [])]
   const over = new AbortController()
-  const progress = new Progress(expectedMs, now())
-  const withProgress = (line: string): string => [line, progress.say(now()) ?? []].flat().join('; ')
+  // No estimate includes the time that a person takes.
+  const workedMs = (): number => (state.since.paused ? state.since.t : now()) - state.pausedMs
+  let beganAt = workedMs()
+  const sayProgress = (): string | undefined => progress.say(scenarios, workedMs() - beganAt)
+  const withProgress = (line: string): string => [line, sayProgress() ?? []].flat().join('; ')
   let saidAt = now()
   let isBrief = several
   const say = (lines: string[]): void => {
@@ -414,7 +447,7 @@ export function followLive(
         if (event.type === 'scenario') checks.unshift(...customChecksIn({ begin: event }))
         if (event.type === 'test-plan') isBrief = false
         const lines = take(state, event, presentation, screen.paint)
-        if (event.type === 'scenario' && event.phase === 'begin' && !screen.live && expectedMs.length > 0)
+        if (event.type === 'scenario' && event.phase === 'begin' && !screen.live && sayProgress())
           return [withProgress(lines.at(-1) ?? '')]
         return isBrief && event.type !== 'pause' ? [] : lines
       }),
@@ -422,7 +455,7 @@ export function followLive(
   const following = (async () => {
     while (!over.signal.aborted) {
       refresh()
-      if (screen.live) screen.show(blockOf(state, now(), screen.paint, progress.say(now())))
+      if (screen.live) screen.show(blockOf(state, now(), screen.paint, sayProgress()))
       else if (now() - saidAt >= remindEveryMs)
         say([...(isBrief ? [] : heldSoFar(state, screen.paint)), withProgress(waitingLine(state, now(), screen.paint))])
       await pause(pollMs, undefined, { signal: over.signal }).catch(() => undefined)
@@ -434,7 +467,8 @@ export function followLive(
   })()
   return {
     ended(scenario) {
-      progress.scenarioEnded(now())
+      progress.ended(scenario, workedMs() - beganAt)
+      beganAt = workedMs()
       // A scenario's last steps come before its result.
       if (!over.signal.aborted) refresh()
       const title = state.plan.casesOf(scenario.id).join('; ') || scenario.title

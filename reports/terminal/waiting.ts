@@ -1,6 +1,5 @@
 // Keeps a long wait from looking like a hang: it says what it is waiting for, also without a terminal.
-import { messageOf } from '../../harness/text/error-text.ts'
-import type { PollResult } from '../../harness/time/eventually.ts'
+import { withReasons, type Poll } from '../../harness/history/activity.ts'
 import { oneLine } from '../redact.ts'
 import { roughly } from '../say.ts'
 
@@ -8,9 +7,9 @@ import { roughly } from '../say.ts'
 export const remindEveryMs = 20_000
 
 /** `waiting for the twin to start (40 s)` */
-export function sayWaiting(what: string, sinceMs: number): string {
+export function withTime(text: string, sinceMs: number): string {
   const seconds = Math.round(sinceMs / 1000)
-  return `waiting for ${what}${seconds > 0 ? ` (${roughly(seconds * 1000)})` : ''}`
+  return `${text}${seconds > 0 ? ` (${roughly(seconds * 1000)})` : ''}`
 }
 
 /** Resolves as `work` does. */
@@ -21,7 +20,10 @@ export async function whileWaiting<T>(
 ): Promise<T> {
   const began = performance.now()
   const awaited = typeof what === 'string' ? () => what : what
-  const reminder = setInterval(() => say(sayWaiting(awaited(), performance.now() - began)), remindEveryMs)
+  const reminder = setInterval(
+    () => say(withTime(`waiting for ${awaited()}`, performance.now() - began)),
+    remindEveryMs,
+  )
   try {
     return await work
   } finally {
@@ -29,27 +31,11 @@ export async function whileWaiting<T>(
   }
 }
 
-type Poll<T> = (signal: AbortSignal) => Promise<PollResult<T>>
-
 /** Before that, most servers are still starting, and their errors would mislead. */
 const firstReasonMs = 5000
 
 /** The same poll, which now and then says why the wait goes on, if the reason has changed. */
 export function sayingWhy<T>(poll: Poll<T>, what: string, say: (line: string) => void): Poll<T> {
-  let dueAt = performance.now() + firstReasonMs
-  let said: string | undefined
-  const remind = (why: string): void => {
-    if (performance.now() < dueAt || why === said) return
-    said = why
-    dueAt = performance.now() + remindEveryMs
-    say(`waiting for ${what}: ${oneLine(why)}`)
-  }
-  return async signal => {
-    const result = await poll(signal).catch((error: unknown) => {
-      if (!signal.aborted) remind(messageOf(error))
-      throw error
-    })
-    if (!result.satisfied) remind(result.observed)
-    return result
-  }
+  const intervals = { firstMs: firstReasonMs, everyMs: remindEveryMs }
+  return withReasons(poll, intervals, why => say(`waiting for ${what}: ${oneLine(why)}`))
 }

@@ -81,7 +81,7 @@ function resultsOf(
   const ofEachKind = outages.flatMap(outage => withOtherKind(outage, scenario))
   const tooLong = ofEachKind.find(outage => isTooLong(outage, scenario))
   const mustStay = parts.some(({ check }) => check === staysCheck)
-  const found = waits.filter(({ title }) => title === findPrimary)
+  const found = waits.filter(({ title, check }) => title === findPrimary || check === staysCheck)
   const primary = found.find(({ check }) => check === staysCheck) ?? found.at(-1)
   return {
     number: planned.number,

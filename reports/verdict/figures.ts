@@ -6,6 +6,7 @@ import { nobodyStates, setByPreset } from '../../harness/scenario/scenario.ts'
 import type { InScenario } from '../run-file.ts'
 import { precise } from '../say.ts'
 import type { ObservedScenario } from './observed.ts'
+import { storedId } from '../../harness/history/stored-ids.ts'
 
 export interface Figures {
   outages: (Outage & InScenario)[]
@@ -25,12 +26,19 @@ export function figuresOf(views: ObservedScenario[]): Figures {
   }))
   return {
     outages: measured.flatMap(({ outages = [], where, view }) =>
-      outages.map(one => ({ ...where, ...one, ...limitOf(one, view) })),
+      outages.map(one => ({ ...where, ...one, ...limitOf(one, view), ...exemptionOf(one, view) })),
     ),
     sightings: measured.flatMap(({ sightings = [], where }) => sightings.map(one => ({ ...where, ...one }))),
     convergences: measured.flatMap(({ convergences = [], where }) => convergences.map(one => ({ ...where, ...one }))),
     ...madeInAll(measured.flatMap(({ made = [] }) => made)),
   }
+}
+
+function exemptionOf({ endedByHeal }: Outage, { exemptions }: ObservedScenario): Pick<InScenario, 'exempt'> {
+  const exemption = exemptions.find(
+    ({ check, during }) => check === storedId('check', 'outage-within-limit') && during !== 'preparation',
+  )
+  return endedByHeal && exemption ? { exempt: exemption.why } : {}
 }
 
 /** If no limit is set, the history records a default timeout in its place, which must not be shown as a limit. */

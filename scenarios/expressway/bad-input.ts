@@ -79,9 +79,7 @@ export default scenario(
       [primary, peer],
     ] as const)
       for (const port of ports) await sendGarbage(expressway, { from, to, port })
-    await story.step(message('step.what-came-has-time-to-do', 'wait for any effect of the garbage'), () =>
-      expressway.wait('10s'),
-    )
+    await story.pause(message('step.what-came-has-time-to-do', 'wait for any effect of the garbage'), '10s')
     // Only on a twin: what a real peer logs for garbage is not documented.
     for (const [node, lines] of logged) await expectGarbageLogged(expressway, node, lines)
     for (const [node, before] of started) await expectNotRestarted(expressway, node, before)

@@ -62,12 +62,12 @@ export default scenario(
       rows: ['EXP-41'],
       within: timeouts.copy,
     })
-    await story.step(
+    await story.pause(
       message(
         'step.former-primary-has-time-to-overwrite',
         'wait to see whether the former primary overwrites the others',
       ),
-      () => expressway.wait(timeouts.copy),
+      timeouts.copy,
     )
     await expressway.expectToHave(others, after, { rows: ['EXP-39'] })
     const onFormer = await makePrimary(expressway, next, [former])

@@ -93,9 +93,7 @@ export default scenario(
       // A peer that wrongly joins before its restart would replicate now. That takes minutes, so wait only for the
       // first.
       if (node === others[0])
-        await story.step(message('step.copy-has-time-to-come', 'wait for one replication cycle'), () =>
-          expressway.wait(timeouts.copy),
-        )
+        await story.pause(message('step.copy-has-time-to-come', 'wait for one replication cycle'), timeouts.copy)
       await expectState(expressway, primary, addressOf(node), /^Failed/, { rows: ['EXP-25'] })
       await expressway.expectToLack(node, change, { rows: ['EXP-25'] })
       await expressway.expectAlarms(node, ['20004', restartAlarm], {

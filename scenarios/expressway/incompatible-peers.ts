@@ -51,8 +51,9 @@ export default scenario(
         besides: ['20003', '20012', '20016', '20017', '20021'],
         rows: [row],
       })
-      await story.step(message('step.machine-has-time-to-join', 'wait to see whether the machine joins'), () =>
-        expressway.wait(timeouts.healthy),
+      await story.pause(
+        message('step.machine-has-time-to-join', 'wait to see whether the machine joins'),
+        timeouts.healthy,
       )
       await expressway.expectToLack(node, change, { rows: [row], within: '1s' })
       await removePeer(expressway, [primary], expressway.fullName(node))

@@ -66,9 +66,7 @@ export default scenario(
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })
       const change = await expressway.change(primary, `without-the-peer-${which}`)
       // These alarms are normal just after a restart, so wait for as long as the peer may take to join.
-      await story.step(message('step.peer-has-time-to-join', 'wait to see whether the peer joins'), () =>
-        expressway.wait(timeouts.healthy),
-      )
+      await story.pause(message('step.peer-has-time-to-join', 'wait to see whether the peer joins'), timeouts.healthy)
       // Use only the console, because the XML API would be served with the invalid certificate.
       await expressway.expectToLack(peer, change, { by: ['console'], rows: ['EXP-38'] })
       await expressway.expectAlarms(staying, lostPeerAlarms, { besides: followingAlarms, rows: ['EXP-38'] })

@@ -31,9 +31,9 @@ export default scenario(
       t.stage('settle')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-58'] })
       changes.push(await expressway.change(primary, `after-loss-${index + 1}`))
-      await story.step(
+      await story.pause(
         message('step.cluster-has-time-to-be-seen', 'wait for the probes to sample the healthy cluster'),
-        () => expressway.wait(`${unseenMs}ms`),
+        `${unseenMs}ms`,
       )
     })
     await expectFollowing(expressway, primary, { changes })

@@ -31,6 +31,8 @@ import type { ResumablePlan } from './resume.ts'
 import { seriesOf } from './series.ts'
 import type { ExpectedFailure } from '../../../harness/history/history.ts'
 import { countedEnding } from '../../../reports/verdict/expected-failures.ts'
+import type { Progress } from '../../../reports/terminal/progress.ts'
+import { progressOf } from '../../run/suite-progress.ts'
 
 interface Asked {
   parts: [Part, ...Part[]]
@@ -112,6 +114,7 @@ export async function runRepeatedly(
   let last: RunAttempt | undefined
   // The folder of the current run, which also holds its further parts.
   let firstDir: string | undefined
+  let progress: Progress | undefined
 
   const runPart = async (
     starting: (part: AnnouncedRun) => Promise<void>,
@@ -143,6 +146,7 @@ export async function runRepeatedly(
         asked.plan?.repeatCommand(firstDir, part.scenarios) ??
         rerunCommandOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
       screen,
+      progress,
       // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
       ...(soaking ? { measureNodes: true, allureReport: false } : {}),
@@ -174,6 +178,7 @@ export async function runRepeatedly(
     starting: (part: AnnouncedRun) => Promise<void>,
   ): Promise<ConcludedRun> => {
     firstDir = undefined
+    progress = await progressOf(parts, { ...asked, strict: options.strict })
     const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
     const result = conclude(attempts, asked.askedByName)
     const open = scenarios.filter(({ id }) =>

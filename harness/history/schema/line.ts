@@ -8,6 +8,7 @@ import { machineSamples } from './machine-samples.ts'
 import { opEvent } from './operation.ts'
 import { pauseEvent, remarkEvent } from './presenter.ts'
 import { productSamples } from './product-samples.ts'
+import { progressSamples } from './progress-samples.ts'
 import { readingSamples } from './reading-samples.ts'
 import { roleSamples } from './role-samples.ts'
 import { runEvent, endEvent } from './run.ts'
@@ -43,6 +44,7 @@ export const historyLineSchema: z.ZodType = z
     ...roleSamples,
     ...productSamples,
     ...callSamples,
+    ...progressSamples,
   ])
   .meta({
     title: "One line of a run's history.jsonl",

@@ -14,6 +14,7 @@ import { resolveId } from '../../history/stored-ids.ts'
 import { noSourceSteps, type SourceSteps, type StepCluster } from '../source-steps.ts'
 import { AccessError } from '../../access.ts'
 import { mistakeInPoll, requireExpectation } from './expectation-mistakes.ts'
+import { notingWhy } from '../../history/activity.ts'
 
 export type Stage = 'steady' | 'fault' | 'observe' | 'heal' | 'settle' | 'judge'
 
@@ -236,7 +237,7 @@ export class Story {
       this.#unsettled.delete(title)
     }
     try {
-      const found = await this.#wait(title, { ...expectation, look: observe })
+      const found = await this.#wait(title, { ...expectation, look: notingWhy(this.#history, step, observe) })
       await end('pass', observedAfter(nested(found.observed), found.tookMs))
       return found.value
     } catch (error) {

@@ -32,8 +32,9 @@ export function driverOf(
     },
     // An administrator sets the primary. The role never fails over.
     expectPrimaryStays: () =>
-      story.step(message('step.others-have-time-to-notice', 'wait for the others to detect the fault'), () =>
-        expressway.wait(timeouts.notice),
+      story.pause(
+        message('step.others-have-time-to-notice', 'wait for the others to detect the fault'),
+        timeouts.notice,
       ),
     async expectHealthy() {
       await expressway.answers(cluster.nodes)

@@ -106,7 +106,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
 
   async expectPrimaryStays(primary: ClusterNode): Promise<void> {
     if (this.cluster.target.onNodes.holds === undefined && this.cluster.target.activeActive) return
-    await this.story.expect(message('step.which-node-is-primary', 'find the primary'), {
+    await this.story.expect(message('step.stays-primary', '{node} stays primary', { node: primary }), {
       check: storedId('check', 'no-needless-failover'),
       expected: primary.name,
       for: this.timeouts.noticed,

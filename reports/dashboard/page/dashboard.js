@@ -76,6 +76,7 @@ function draw() {
   write(byId('target'), run?.name ?? '')
   write(byId('version'), moment.version)
   write(byId('twin'), run === undefined ? '' : say(clusterKinds[run.cluster]))
+  write(byId('position'), scenario?.position && !moment.end ? say('scenario-of', scenario.position) : '')
   write(byId('scenario'), moment.end?.plan?.title ?? scenario?.title ?? '')
   write(byId('date'), run ? sayDate(run.startedAt) : '')
   write(byId('clock'), sayClock(moment.nowT))

@@ -23,6 +23,7 @@ const ends = /** @type {const} */ ({ healed: 'undoing', 'proven-healed': 'undone
  * @property {string} question
  * @property {string} sentence
  * @property {string} [detail]
+ * @property {string} [meanwhile] what the runner does while a result is shown
  * @property {string} [mood] a fault, how something ended, or a pause
  */
 
@@ -40,11 +41,11 @@ export function drawStory(moment) {
       return item
     }),
   )
-  const { question, sentence, detail = '', mood = '' } = describe(moment, stage ? say(arc[stage][1]) : '')
+  const { question, sentence, detail = '', meanwhile, mood = '' } = describe(moment, stage ? say(arc[stage][1]) : '')
   write(byId('question'), question)
   write(byId('sentence'), sentence)
   byId('sentence').classList.toggle('long', sentence.length > headlineCharacters)
-  write(byId('detail'), detail)
+  write(byId('detail'), [detail, meanwhile].filter(Boolean).join('\n'))
   byId('doing').dataset.mood = mood
   speakSoon([question, sentence, mood === '' ? '' : detail].filter(Boolean).join(' '))
 }
@@ -63,13 +64,40 @@ function speakSoon(text) {
 }
 
 /** @param {Moment} moment @param {string} question @returns {Narration} */
-function describe(moment, question) {
+export function describe(moment, question) {
   const { scenario, end, pause, numbered } = moment
   if (pause) return describePause(pause, moment)
   if (end) return describeRun(end, moment)
-  if (!scenario) return { question: say('run-begins'), sentence: say('we-wait-until-cluster-healthy') }
-  if (scenario.phase === 'end') return { question: say('were-all-checks-kept'), ...describeEnd(moment) }
-  return numbered ? describeNumbered(numbered, moment) : describeLatest(moment, question)
+  const activity = describeActivity(moment)
+  if (!scenario) return { question: say('run-begins'), sentence: say('we-wait-until-cluster-healthy'), ...activity }
+  if (scenario.phase === 'end')
+    return above(activity, { question: say('were-all-checks-kept'), ...describeEnd(moment) })
+  if (!numbered) return describeLatest(moment, question)
+  return above(numbered.state === 'running' ? undefined : activity, describeNumbered(numbered, moment))
+}
+
+/** A shorter activity would only make the headline flicker, in ms. */
+const shownAfterMs = 1000
+
+/** What the runner does between steps. @param {Moment} moment */
+function describeActivity({ task, faults, nowT }) {
+  const isChanging = [...faults.values()].some(({ phase }) => phase === 'requested' || phase === 'healed')
+  if (!task?.activity || isChanging || nowT - task.t < shownAfterMs) return undefined
+  const detail = [sayMs(nowT - task.t, 0), sayObserved(task)].filter(Boolean).join(' · ')
+  return { sentence: say(`activity-${task.activity}`), detail }
+}
+
+/** @param {Moment['task']} task */
+function sayObserved(task) {
+  return task?.observed ? say('step-observed', { text: task.observed }) : ''
+}
+
+/**
+ * A result stays on the screen, and what happens meanwhile goes below it.
+ * @param {ReturnType<typeof describeActivity>} activity @param {Narration} result @returns {Narration}
+ */
+function above(activity, result) {
+  return activity ? { ...result, meanwhile: `${activity.sentence} · ${activity.detail}` } : result
 }
 
 /**
@@ -79,7 +107,8 @@ function describe(moment, question) {
 function describeNumbered(step, moment) {
   const { case: id, number, steps, title, expected, state, t } = step
   const outcome = state === 'running' || state === 'done' ? undefined : state
-  const inner = state === 'running' && moment.last && moment.last.t >= t ? describeLatest(moment, '') : undefined
+  const hasBegun = describeActivity(moment) ?? (moment.last && moment.last.t >= t)
+  const inner = state === 'running' && hasBegun ? describeLatest(moment, '') : undefined
   const progress = [inner?.sentence.includes(title) ? '' : inner?.sentence, inner?.detail].filter(Boolean).join(' · ')
   return {
     question: say('case-and-step', { id, number, steps }),
@@ -96,10 +125,13 @@ function describeNumbered(step, moment) {
 
 /** @param {Moment} moment @param {string} question @returns {Narration} */
 function describeLatest(moment, question) {
-  const { last, scenario, steps, nowT } = moment
-  if (!last) return { question: say('what-we-about-to-show'), sentence: scenario?.title ?? '' }
+  const { last, scenario, steps, task, nowT } = moment
+  const activity = describeActivity(moment)
+  if (!last) return above(activity, { question: say('what-we-about-to-show'), sentence: scenario?.title ?? '' })
+  if (activity) return { question, ...activity }
   if (last.of === 'fault') return { question, ...describeFault(last, moment), mood: 'fault' }
-  const [step = last] = steps.values()
+  const [first = last] = steps.values()
+  const step = (task?.observed && steps.get(task.id)) || first
   const lastsMs = nowT - step.t
   if (step.phase === 'begin')
     return {
@@ -113,6 +145,7 @@ function describeLatest(moment, question) {
           : step.limitMs
             ? say('so-far-we-look-for-up', { time: sayMs(lastsMs, 1), limit: sayMs(step.limitMs, 0) })
             : sayMs(lastsMs, 1),
+        sayObserved(task),
       ]
         .filter(Boolean)
         .join(' · '),
@@ -194,6 +227,7 @@ const decisions = /** @type {const} */ ({
  * @param {import('../change.ts').EndChange} end @param {Moment} moment
  */
 export function sayGoLive(end, { run }) {
+  if (end.spoiled) return say('no-result')
   return say('label-and-value', {
     what: say(decisions[end.decision].word),
     more: say(meaningOf(end, run?.cluster)),
@@ -211,7 +245,8 @@ function meaningOf({ ending, decision, vetoed }, cluster) {
 
 /** @param {import('../change.ts').EndChange} end @param {Moment} moment @returns {Narration} */
 function describeRun(end, moment) {
-  const { ending, decision, scenarios, checks, reasons, plan } = end
+  const { ending, decision, scenarios, checks, plan, spoiled } = end
+  const reasons = spoiled ? [say('run-it-again')] : end.reasons
   const passed = scenarios.filter(one => one.ending === 'pass').length
   const counts = [
     plan
@@ -225,7 +260,7 @@ function describeRun(end, moment) {
     question: say('label-and-value', { what: say('run-over'), more: say(endings[ending]) }),
     sentence: sayGoLive(end, moment),
     detail: [counts.filter(Boolean).join(' · '), ...reasons.slice(0, mostReasons)].join('\n'),
-    mood: decisions[decision].mood,
+    mood: spoiled ? 'unknown' : decisions[decision].mood,
   }
 }
 

@@ -23,6 +23,8 @@ export class Moment {
   /** the steps in progress; some scenarios query several nodes at once
    * @type {Map<string, StepChange & { t: number }>} */
   steps = new Map()
+  /** @type {import('../change.ts').TaskChange['task']} */
+  task
   /** the test plan's step that is in progress or has just ended
    * @type {Numbered | undefined} */
   numbered
@@ -81,6 +83,9 @@ export class Moment {
         if (this.numbered?.state === 'running') return
         if (this.numbered?.state !== 'fail') this.numbered = undefined
         if (change.outcome === 'fail' || change.outcome === 'unknown' || change.attestedBy) this.notes.push(change)
+        return
+      case 'task':
+        this.task = change.task
         return
       case 'numbered':
         this.#numbered(change)

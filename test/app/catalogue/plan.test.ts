@@ -170,10 +170,10 @@ test.each([
   [{}, {}, 'about 6 min, of which 2 min'],
   [{ outageMs: 2_700_000 }, {}, 'about 6 min, of which 2 min'],
   [{}, { strict: true }, 'about 15 min, of which 10 min'],
-])('the plan ends with its total time: %o, %o', async (bounds, options, total) => {
+])('the plan has its total time: %o, %o', async (bounds, options, total) => {
   const scenario = scenarios.find(({ id, system }) => id === 'any/ten-failovers' && system === pair.system)!
   const target = { ...pair, twin: true, promises: ['no-automatic-failback'], bounds }
   const lines: string[] = []
   await printPlan(target, [scenario], line => lines.push(line), options)
-  expect(lines.at(-2)).toContain(`expected total time: ${total} are fixed waits.`)
+  expect(lines.find(line => line.includes('total'))).toContain(`expected total time: ${total} are fixed waits.`)
 })

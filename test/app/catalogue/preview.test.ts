@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { chooseScenarios, type CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { requireSound } from '../../../app/catalogue/own-scenario.ts'
 import { perSystem } from '../../../app/catalogue/per-system.ts'
-import { printPlan } from '../../../app/catalogue/plan.ts'
+import { printPlan, printPlans } from '../../../app/catalogue/plan.ts'
 import { previewOf } from '../../../app/catalogue/preview/preview.ts'
 import { readTargetText } from '../../../app/targets/target-file.ts'
 import powerLoss from '../../../examples/power-loss.ts'
@@ -131,4 +131,34 @@ test('a scenario whose commands the plan cannot see is refused as wrong usage', 
 test('a scenario is sound on an active-active cluster that has no isPrimary', async () => {
   const target = targetWith({ activeActive: true, onNodes: { healthCheck: 'db health' } })
   await expect(requireSound(target, own(powerLoss.body))).resolves.toBeUndefined()
+})
+
+test('a suite opens with a table, one total and what is left out, and refers back to what it has printed', async () => {
+  const partOf = async (...names: string[]) => ({
+    target: targetWith(),
+    scenarios: await chooseScenarios(names, 'described'),
+  })
+  const parts = [await partOf('any/primary-power-loss', 'any/switchover'), await partOf('any/repeated-power-loss')]
+  const lines: string[] = []
+  await printPlans(parts, line => lines.push(line), {
+    leftOut: [{ id: 'any/upgrade', why: 'which --short leaves out' }],
+  })
+  const text = lines.join('\n')
+  expect(text.slice(0, text.indexOf('\n\ntarget: '))).toMatchInlineSnapshot(`
+    "#         time  faults  scenario
+    -         10 s          prepare lab, a real cluster (2 nodes, tcp://192.0.2.10:5432)
+    1        5 min       1  any/primary-power-loss
+    -         10 s          prepare lab, a real cluster (2 nodes, tcp://192.0.2.10:5432)
+    2        8 min       2  any/repeated-power-loss
+
+    expected total time: about 14 min, of which 2 min are fixed waits.
+    The rest depends on how fast the cluster recovers. The timeouts add up to 2 h 17 min.
+
+    skipped: the target lab has no switchover command or no standby (add \`faults.switchover\`)
+    - any/switchover
+    left out: 1 scenario, which --short leaves out
+    - any/upgrade"
+  `)
+  expect(lines.filter(line => /total|^workload: /.test(line))).toHaveLength(2)
+  expect(lines).toContain('  fault   on db-1: power off db-1 (as in any/primary-power-loss)')
 })

@@ -13,6 +13,7 @@ import { systemWith } from '../../../harness/systems/contract/system.ts'
 import { MemoryCluster, memoryTarget } from '../../memory-cluster.ts'
 import { runFiles } from '../../run-files.ts'
 import { simulateTime } from '../../until-end.ts'
+import { outlineOf } from '../../../harness/history/outline.ts'
 
 const bare = { ...memoryTarget, surroundings: undefined, databaseDisk: undefined, clocks: undefined }
 const target = {
@@ -110,7 +111,7 @@ test('setup comes before the scenario, which does not begin if the cluster is th
     run,
   )
   expect(done).toEqual(['setup', 'close'])
-  expect(readHistory(run.context.historyPath).map(({ type }) => type)).toEqual(['run'])
+  expect(outlineOf(readHistory(run.context.historyPath)).map(({ type }) => type)).toEqual(['run'])
 })
 
 test('a body that breaks off: its fault is healed, and it is no pass', async () => {

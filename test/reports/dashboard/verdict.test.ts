@@ -5,7 +5,7 @@ import { expect, test } from 'vitest'
 import { historyLine, type HistoryEvent, type Severity } from '../../../harness/history/history.ts'
 import { outageNow } from '../../../reports/dashboard/page/figures.js'
 import { keyResults } from '../../../reports/dashboard/page/key-results.js'
-import { sayGoLive } from '../../../reports/dashboard/page/story.js'
+import { describe, sayGoLive } from '../../../reports/dashboard/page/story.js'
 import { Tape } from '../../../reports/dashboard/page/tape.js'
 import { speak } from '../../../reports/dashboard/page/words.js'
 import { phrases } from '../../../reports/dashboard/phrases.ts'
@@ -15,6 +15,7 @@ import { glossary as realGlossary } from '../../../app/run/glossary.ts'
 import { recordRun, splitBrain, type Happened } from '../verdict/runs.ts'
 import { replayed } from './dashboard.ts'
 import { begin, ended, glossary, run, temporaryFolder, verdict } from '../literal.ts'
+import { recordPlanRun, type LiteralCase } from '../test-plan/literal.ts'
 
 speak({ words: phrases.english, language: 'en' })
 
@@ -49,6 +50,55 @@ test.each<[RunFile['verdict'], Parameters<typeof recorded>[1], Severity | undefi
   const remarks = severity ? [{ type: 'remark', who: 'Ann', text: 'slow', severity } as const] : []
   const moment = (await replayed(recorded(ending, more), glossary, remarks)).at(Infinity)
   expect(moment.end && sayGoLive(moment.end, moment)).toBe(headline)
+})
+
+const spoiled = 'probes ran at least 812 ms late in 5 % of the seconds'
+const noResult = '? No result: the test host could not measure reliably'
+
+test.each<[LiteralCase['steps'], string]>([
+  [['pass'], noResult],
+  [['unknown'], '✗ Refused: not enough evidence to go live'],
+  [['fail'], '✗ Refused: not ready to go live'],
+])('an overloaded host spoils one case, and another has the steps %j: %s', async (steps, headline) => {
+  const folder = recordPlanRun([
+    { id: 'A', steps: ['unknown'], spoiled },
+    { id: 'B', steps },
+  ])
+  const moment = (await replayed(folder, glossary)).at(Infinity)
+  expect(describe(moment, '').sentence).toBe(headline)
+  expect(moment.end?.plan?.cases[0]?.reasons).toEqual(['The test host was too overloaded to measure reliably.'])
+})
+
+test('a spoiled scenario is no refusal either, unless a blocking issue is open', async () => {
+  const folder = recordRun({ found: null, spoiled })
+  expect(describe((await replayed(folder, realGlossary())).at(Infinity), '')).toMatchObject({
+    sentence: noResult,
+    mood: 'unknown',
+  })
+  const vetoed = await replayed(folder, realGlossary(), [
+    { type: 'remark', who: 'Ann', text: 'smoke', severity: 'blocking' },
+  ])
+  expect(describe(vetoed.at(Infinity), '').sentence).toBe('✗ Refused: not ready to go live')
+})
+
+test('the dashboard has the number of the scenario, and says what the runner waits for and why', () => {
+  const story = new ChangeBuilder(system => glossary.systems[system], { outages: () => [], made: () => [] })
+  const tape = new Tape()
+  tape.add(
+    story.take([
+      { t: 0, type: 'sample', probe: 'schedule', value: [{ id: 'ssm/other' }, { id: 'ssm/power-loss' }] },
+      ...begin,
+      { t: 500, type: 'step', step: '#1', phase: 'end', title: 'find the primary' },
+      { t: 1000, type: 'sample', probe: 'activity', value: { id: 'health', phase: 'begin' } },
+      { t: 3000, type: 'sample', probe: 'activity', value: { id: 'health', observed: 'a fails its health check' } },
+    ]),
+  )
+  const moment = tape.at(9000)
+  expect(moment.scenario?.position).toEqual({ number: 2, all: 2 })
+  expect(describe(moment, '')).toMatchObject({
+    sentence: 'waiting for a healthy cluster',
+    detail: expect.stringMatching(/^8\ss · Observed: a fails its health check$/),
+  })
 })
 
 test.each<[Happened, string, string]>([

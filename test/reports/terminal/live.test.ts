@@ -176,7 +176,7 @@ test('a system without a shared address: many endpoints share a line, in the wor
   expect(block(peers, events, 200)).toMatchInlineSnapshot(`
     "
       0:00
-     step        waiting for a healthy cluster before the scenario starts
+     step        starting the probes and the runner 200 ms
      endpoints   p1: answers, p2: answers, p3: timeout, p4: answers"
   `)
 })
@@ -269,5 +269,5 @@ test('a partition has one line for each phase, and the new primary is named', ()
     '    6.0 s  healing: cut a',
     '    7.0 s  healed: cut a, and 2 more rules',
   ])
-  expect(blockOf(state, 8000, unpainted).join()).toContain('waiting for the results')
+  expect(blockOf(state, 8000, unpainted).join()).toContain('running the checks')
 })

@@ -9,13 +9,15 @@ import { openScreen } from '../../../reports/terminal/screen.ts'
 import { sayingWhy, whileWaiting } from '../../../reports/terminal/waiting.ts'
 import { begin, fault, temporaryFolder } from '../literal.ts'
 
+const note = (t: number, value: object): HistoryEvent => ({ t, type: 'sample', probe: 'activity', value })
+
 test('a run that is silent for 20 s says what it waits for, also among several scenarios', async () => {
   const path = join(temporaryFolder(), 'history.jsonl')
   writeFileSync(path, '')
   let t = 0
   let printed = Promise.withResolvers<string>()
   const screen = openScreen({ write: text => printed.resolve(text.trim()) })
-  const live = followLive(path, { screen, presentation, several: true, now: () => t })
+  const live = followLive(path, { screen, presentation, several: true, secrets: ['hunter22'], now: () => t })
   onTestFinished(() => live.stop())
   const after = (...events: HistoryEvent[]): Promise<string> => {
     appendFileSync(path, events.map(historyLine).join(''))
@@ -23,8 +25,15 @@ test('a run that is silent for 20 s says what it waits for, also among several s
     t += 20_000
     return printed.promise
   }
-  expect(await after(...begin.slice(0, 1))).toBe(
-    '20.0 s  waiting for a healthy cluster before the scenario starts (20 s)',
+  expect(
+    await after(
+      ...begin.slice(0, 1),
+      note(0, { id: 'preconditions', phase: 'begin' }),
+      note(1000, { id: 'health', phase: 'begin' }),
+      note(3000, { id: 'health', observed: 'a fails its health check:\nhunter22 is wrong' }),
+    ),
+  ).toMatch(
+    /^20.0 s {2}waiting for a healthy cluster \(19 s\); last observed: a fails its health check: (?!hunter).* is wrong$/,
   )
   expect(await after(...begin.slice(1), fault(21_000, 'requested', 'power off a'))).toBe(
     '40.0 s  waiting for "power off a" to take effect (19 s)',
@@ -38,14 +47,18 @@ test('a run that is silent for 20 s says what it waits for, also among several s
       { t: 59_920, type: 'op', id: 2, client: 'accounts-1', f: 'create', value: 'y', phase: 'info' },
     ),
   ).toBe('60.0 s  waiting for the step "b takes over" (18 s); 1 of the last 2 writes failed, VIP: no answer')
-  const step = { t: 62_000, type: 'step', step: '#2', title: 'look', check: 'scenario-steps' } as const
+  const step = { t: 62_000, type: 'step', step: '#2', title: 'look', check: 'scenario-steps', for: '60s' } as const
   expect(
     await after(
       { t: 61_000, type: 'scenario', scenario: 'no-fault', phase: 'begin' },
       { ...step, phase: 'begin' },
-      { ...step, phase: 'end', outcome: 'pass' },
+      note(63_000, { id: 'degraded', phase: 'begin' }),
+      note(64_000, { id: 'degraded', phase: 'begin' }),
+      note(65_000, { id: 'degraded', phase: 'end' }),
+      note(66_000, { id: 'of-a-later-release', phase: 'begin' }),
     ),
-  ).toContain('waiting for the readings to finish')
+  ).toBe('80.0 s  keeping the fault to watch the degraded cluster (17 s)')
+  expect(await after(note(81_000, { id: 'degraded', phase: 'end' }))).toBe('100.0 s  checking "look" for 60s (38 s)')
 })
 
 test('a wait outside a scenario reminds until it is over', async () => {

@@ -30,6 +30,8 @@ export interface LiteralCase extends Partial<Omit<PlannedCase, 'steps' | 'scenar
   recorded?: Pick<StepEvent, 'change' | 'timing'>
   /** how its scenario ended, if the checks do not say */
   ending?: Ending
+  /** how the test host was overloaded */
+  spoiled?: string
   /** of the product, as its scenario reports it */
   version?: string
   /** of its run */
@@ -53,7 +55,14 @@ export function recordPlanRun(
   const events: HistoryEvent[] = []
   const scenarios = [...Map.groupBy(chosen, scenarioOf)].map(([id, chain]) => {
     const ending = recordChain(id, chain, events)
-    return { id, title: id, covers: [], ending, why: ending === 'skipped' ? 'it needs a person' : '' }
+    return {
+      id,
+      title: id,
+      covers: [],
+      ending,
+      why: ending === 'skipped' ? 'it needs a person' : '',
+      spoiled: chain[0]?.spoiled,
+    }
   })
   const plan = { scenarios, askedByName: true, without: [] }
   const requirements = { 'REQ-1': 'The standby takes over' }

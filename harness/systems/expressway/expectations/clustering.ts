@@ -156,9 +156,9 @@ export async function restartEach(
     await restart(expressway, node)
     await expectGreen(expressway, cluster.nodes, options)
     if (pause)
-      await story.step(
+      await story.pause(
         message('step.leave-cluster-alone', 'leave the cluster undisturbed for {time}', { time: pause }),
-        () => expressway.wait(pause),
+        pause,
       )
   }
 }

@@ -152,11 +152,11 @@ export async function losePeers(
     story.stage('heal')
     await losses[0]?.heal()
     await expressway.answers(first)
-    await story.step(
+    await story.pause(
       message('step.return-has-time-to-be-noticed', 'wait for the peers to detect that {node} is back', {
         node: first,
       }),
-      () => expressway.wait(timeouts.notice),
+      timeouts.notice,
     )
     story.stage('observe')
     // Another peer is still down, so the alarms must remain.
