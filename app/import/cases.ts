@@ -1,6 +1,7 @@
 // Makes the cases of a plan from a document's entries, and names all that it leaves out or has to supply.
 import { oneLine } from '../../reports/redact.ts'
 import type { Case } from '../catalogue/test-plan/schema.ts'
+import { isStepNumber } from './columns.ts'
 import type { Entry } from './entries.ts'
 import { fields } from './headings.ts'
 import { stepsOf, textIn } from './steps.ts'
@@ -52,6 +53,9 @@ function isStruck(cells: Cell[] = []): boolean {
 }
 
 function inspect(entry: Entry, note: Note): void {
+  for (const { text } of entry.number ?? [])
+    if (text && !isStepNumber(text))
+      note('Text in place of a step number was left out', `${entry.place} ${quoted(text)}`)
   for (const field of fields)
     for (const { text, unreadable, removed, extra, isDate } of entry[field] ?? []) {
       const refusal = (what: string): Error => new NotImportable(`in ${entry.place}, the column "${field}" has ${what}`)

@@ -107,13 +107,17 @@ export function sayColumn({ letter, heading }: Column): string {
   return [letter, heading && quoted(heading)].filter(Boolean).join(' ')
 }
 
+export function isStepNumber(text: string): boolean {
+  return /^(?:step|[ée]tape|passo|步骤)?\s*\d[\d.]*[a-z)]?$/i.test(text)
+}
+
 function isCalled({ heading, letter }: Omit<Column, 'values'>, { column }: NamedColumn): boolean {
   if (/^[A-C]?[A-Z]$/i.test(column)) return letter === column.toUpperCase()
   return heading !== '' && keyOf(heading) === keyOf(column)
 }
 
 function numbersSteps({ heading, values }: Column): boolean {
-  const numbers = values.filter(value => /^(?:step|[ée]tape|passo|步骤)?\s*\d[\d.]*[a-z)]?$/i.test(value))
+  const numbers = values.filter(isStepNumber)
   const areNumbers = numbers.length > values.length / 2
   return meaningsOf(heading).some(({ meaning }) => meaning === 'number' || (meaning === 'steps' && areNumbers))
 }

@@ -125,7 +125,8 @@ class Layout {
     )
     columns.requireSteps(choice, unused, header.place)
     for (const row of rows) this.#taken.add(row)
-    if (isOneCase) this.#steps.push(...entries.map(({ id: _, ...step }) => step))
+    if (isOneCase)
+      this.#steps.push(...entries.map(({ id = [], number = [], ...step }) => ({ ...step, number: [...id, ...number] })))
     else {
       this.#endForm()
       this.#cases.push(...casesInList(entries, note))

@@ -61,7 +61,9 @@ function recordsIn(text: string, delimiter: string): string[][] {
   } catch (cause) {
     if (!(cause instanceof CsvError)) throw cause
     // A quote inside a text is harmless, but one that opens a cell and is never closed swallows the next rows.
-    if (cause.code === 'INVALID_OPENING_QUOTE') return read({})
-    throw new NotImportable(`row ${Number(cause.records) + 1} has a double quote that does not enclose its cell`)
+    const records = cause.code === 'INVALID_OPENING_QUOTE' ? read({}) : undefined
+    const row = records?.findIndex(record => record.some(value => /^".*\n/.test(value))) ?? Number(cause.records)
+    if (records && row < 0) return records
+    throw new NotImportable(`row ${row + 1} has a double quote that does not enclose its cell`)
   }
 }

@@ -84,6 +84,11 @@ test('each form is a case, with or without a list of steps', async () => {
   })
 })
 
+test('a warning among the step numbers is named', async () => {
+  const { notes } = await imported('ID,Title,Step,Action,Expected\n1,A,1,Stop,Down\n,,Back up first\n,,2,Wipe,Gone')
+  expect(notes).toEqual(['Text in place of a step number was left out: row 3 "Back up first"'])
+})
+
 test('a step that reads like a heading is still a step', async () => {
   const { cases } = await imported(`${header}1,Setup,Test,Expected\n,,"Action\nStop","Expected\nDown"`)
   expect(cases).toEqual(['1 | Setup | Test => Expected | Action\nStop => Expected\nDown'])
@@ -95,6 +100,7 @@ test.for([
   ['Fall,Schritt,Soll\n1,a,b', 'row 1: A "Fall", B "Schritt", C "Soll"'],
   [`${header}1,T,Stop, then start,Up`, 'row 2 has more cells than there are headings'],
   [`${header}1,T,"Stop,Up\n2,U,"Start",Up`, 'row 2 has a double quote that does not enclose its cell'],
+  [`${header}1,19" rack,Look,Up\n2,T,"Stop,Up\n3,U,"Start",Up`, 'row 3 has a double quote'],
   [`${header}10-May,T,Stop,Up`, 'in row 2, the column "id" has the date 10-May'],
 ])('%j is refused', async ([text, message]) => {
   await expect(imported(text)).rejects.toThrow(message)
