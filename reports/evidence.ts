@@ -5,7 +5,7 @@ import type { Evidence } from '../harness/history/history.ts'
 
 export type Exhibit = { title: string; path: string; bytes: number } & (
   | { kind: 'text'; head: string; tail: string; leftOutBytes: number; judged?: NumberedLine[] }
-  | { kind: 'picture'; dataUri: string }
+  | { kind: 'picture'; dataUri: string; crops?: Evidence['crops'] }
   /** listed by name; `linked` unless a browser might run its content */
   | { kind: 'file'; linked: boolean; why: string }
 )
@@ -42,7 +42,7 @@ export class Exhibits {
     const file = this.resolve(path)
     if (file === undefined) return this.link(evidence)
     const bytes = statSync(file).size
-    if (pictureTypes.has(contentType)) return this.#picture(file, { title, path, bytes }, contentType)
+    if (pictureTypes.has(contentType)) return this.#picture(file, { title, path, bytes }, evidence)
     if (/^(text\/plain|application\/(json|x-ndjson)|text\/csv)/.test(contentType))
       return { title, path, bytes, kind: 'text', ...excerpt(file, bytes), ...judgedIn(file, evidence) }
     return this.link(evidence)
@@ -60,7 +60,7 @@ export class Exhibits {
   #picture(
     file: string,
     { title, path, bytes }: { title: string; path: string; bytes: number },
-    contentType: string,
+    { contentType, crops }: Evidence,
   ): Exhibit {
     if (bytes > this.#leftBytes)
       return {
@@ -78,6 +78,7 @@ export class Exhibits {
       bytes,
       kind: 'picture',
       dataUri: `data:${contentType};base64,${readFileSync(file).toString('base64')}`,
+      ...(crops && { crops }),
     }
   }
 

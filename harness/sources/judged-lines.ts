@@ -56,7 +56,7 @@ export function judgedOutput(
 
 export function quotedLines(lines: string[]): string {
   const more = lines.length - most.quoted
-  return `${lines.slice(0, most.quoted).map(quoted).join(', ')}${more > 0 ? ` (and ${more} more)` : ''}`
+  return `${lines.slice(0, most.quoted).map(quoted).join(', ')}${more > 0 ? ` (${lines.length} lines in all)` : ''}`
 }
 
 /** `a and b showed "x"; c exited 1` */

@@ -6,6 +6,9 @@ import { blockHtml } from './blocks-html.ts'
 import { entryCriteria, leakedStateSection, runTable } from './cluster.ts'
 import { notice } from './cover.ts'
 import { matrix } from './matrix.ts'
+import { builtInLimits } from './objective-table.ts'
+import { recoveryTimesIn } from './objectives.ts'
+import { countingIn } from './runs.ts'
 import { htmlPage } from './page.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { cut, fact, scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
@@ -120,7 +123,9 @@ ${sections.map(({ content }) => content)}`
   }
 }
 
-function howToRead({ tested, plan }: AcceptanceReport, { t, translate }: ReportWording): Markup {
+function howToRead({ tested, plan }: AcceptanceReport, words: ReportWording): Markup {
+  const { t, translate } = words
+  const limits = builtInLimits(recoveryTimesIn(countingIn(tested).map(({ scenario }) => scenario)), words)
   const kinds = new Map(
     tested
       .flatMap(({ decisive }) => decisive.scenario.faults)
@@ -131,6 +136,7 @@ ${fact(t('accepted'), t('every-scenario-passed-with-all-its'))}
 ${fact(t('held-broken-not-known'), t('check-judged-by-all'))}
 ${fact(t('fault'), t('it-counts-only-once-something-independent'))}
 ${fact(t('time-without-service'), t('from-first-attempt-of-client'))}
+${limits.map(basis => fact(t('limit'), basis))}
 ${fact(t('several-attempts'), t('worst-counts-unless-later-one'))}
 ${plan && fact(t('case'), t('case-explained'))}
 ${[...kinds].map(([kind, what]) => fact(displayId('fault', kind), translate(what)))}

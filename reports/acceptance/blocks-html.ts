@@ -3,6 +3,7 @@ import { html, Markup } from '../html/markup.ts'
 import { icon } from '../html/words.ts'
 import { linesIn, type Block, type Cell, type Line } from './blocks.ts'
 import { places } from './digest.ts'
+import { pictureHtml } from './printed-picture.ts'
 import { fact, paperTable, sign } from './report.ts'
 
 export function blockHtml(block: Block): Markup {
@@ -61,7 +62,6 @@ function cell(lines: Cell): Markup {
 
 function line({ label, text, style, tone, picture }: Line): Markup {
   if (style === 'output') return html`<pre class="output">${text}</pre>`
-  if (picture)
-    return html`<figure class="shot"><small>${text}</small><img alt="${text}" src="${new Markup(picture)}"></figure>`
+  if (picture) return html`<figure class="shot"><small>${text}</small>${pictureHtml(picture, text)}</figure>`
   return html`<p class="line ${style}">${label && html`<b>${label}</b> `}${tone ? sign(tone, text) : text}</p>`
 }

@@ -2,6 +2,7 @@
 import type { Markup } from '../html/markup.ts'
 import type { Tone } from '../html/words.ts'
 import type { Picture } from './picture.ts'
+import type { Shot } from './printed-picture.ts'
 
 export type Block =
   | { kind: 'title'; above: string; title: string; logo: Picture | undefined }
@@ -24,7 +25,7 @@ export interface Table {
   columns: [head: string, width: number][]
   /** A row with fewer cells belongs to the row above, and its last cell takes the remaining width. */
   rows: Cell[][]
-  look?: 'signing'
+  look?: 'signing' | 'case'
 }
 
 /** Lines below each other. `undefined`, `false` and `''` are left out. */
@@ -36,10 +37,17 @@ export interface Line {
   text: string
   /** `blank` is a line to fill in by hand, `box` a box to tick, and `output` what a node printed */
   style?: 'strong' | 'small' | 'mono' | 'blank' | 'box' | 'output'
-  /** a data URI; the text is its caption */
-  picture?: string
+  /** the text is its caption */
+  picture?: Shot
   /** adds the sign of a result */
   tone?: Tone
+}
+
+export const box: Cell = [{ text: '', style: 'box' }]
+
+/** Keeps the line breaks of a text that a person wrote. */
+export function typedLines(text = ''): string[] {
+  return text.trim().split('\n')
 }
 
 export function linesIn(cell: Cell): Line[] {
@@ -52,7 +60,7 @@ export function small(text: string | undefined): Line | undefined {
 
 /** A line for each text, or one to fill in by hand. */
 export function orBlank(texts: string | string[] | undefined): Cell {
-  const lines = [texts ?? []].flat().flatMap(text => text.trim().split('\n'))
+  const lines = [texts ?? []].flat().flatMap(typedLines)
   return lines.some(Boolean) ? lines : [{ text: '', style: 'blank' }]
 }
 

@@ -1,14 +1,18 @@
 // Shows console output and screenshots side by side, shortened for print. Each caption names the full file.
 import { sayLine, type Exhibit, type NumberedLine } from '../evidence.ts'
-import { html, Markup } from '../html/markup.ts'
+import { html, type Markup } from '../html/markup.ts'
 import { plain } from '../redact.ts'
+import { pictureHtml } from './printed-picture.ts'
 import type { ReportWording } from './report.ts'
 
 type Shown = Exclude<Exhibit, { kind: 'file' }>
 
 /** With `logs`, the files are only listed by name, because they are too long to print. */
 export function exhibits(all: Exhibit[], { t }: ReportWording, { logs = false } = {}): Markup {
-  const shown = logs ? [] : all.filter((one): one is Shown => one.kind !== 'file')
+  const cropped = all.filter(one => one.kind === 'picture' && one.crops).map(({ title }) => title)
+  // A legible picture makes the page's text unnecessary, unless that marks the judged lines.
+  const isRepeated = (one: Exhibit): boolean => one.kind === 'text' && !one.judged && cropped.includes(one.title)
+  const shown = logs ? [] : all.filter((one): one is Shown => one.kind !== 'file' && !isRepeated(one))
   const named = all.filter(one => !(shown as Exhibit[]).includes(one))
   const texts = shown.filter(({ kind }) => kind === 'text')
   const pictures = shown.filter(({ kind }) => kind === 'picture')
@@ -22,7 +26,7 @@ ${named.length > 0 && html`<p class="named">${t('files')} ${named.map(({ path },
 function exhibit(one: Shown, { t }: Pick<ReportWording, 't'>): Markup {
   return html`<figure class="${one.kind}"><figcaption>${one.title} <span class="mono">${one.path}</span></figcaption>${
     one.kind === 'picture'
-      ? html`<img alt="${t('screenshot', { title: one.title })}" src="${new Markup(one.dataUri)}">`
+      ? pictureHtml(one, t('screenshot', { title: one.title }))
       : one.judged
         ? markedLines(one.judged)
         : html`<pre>${excerpt(one, t('shortened-here-file-has-all'))}</pre>`

@@ -2,36 +2,44 @@
 import { Exhibits, judgedLinesOf } from '../evidence.ts'
 import type { StepResults } from '../test-plan/steps.ts'
 import { small, type Cell } from './blocks.ts'
-import { cut, type ReportWording } from './report.ts'
+import type { ReportWording } from './report.ts'
 
 /** The annex has more of them, with the lines around them. */
 const mostLines = 12
 /** For one step: enough for a photo from a phone. */
 const picturesBytes = 12_000_000
 
+/** A cell for each output or picture. If a step passed on several nodes, the first page stands for the others. */
 export function judgedEvidence(
-  { evidence, result, observed }: StepResults,
+  { evidence, result, attested }: StepResults,
   folder: string,
   { t, translate }: ReportWording,
-): Cell {
+): Cell[] {
   const files = new Exhibits(folder, picturesBytes)
-  const hasPicture = evidence.some(({ contentType }) => contentType.startsWith('image/'))
-  const quoted = observed.map(text => cut(text, 400)).join(' ')
-  const isQuoted = (line: string): boolean => quoted.includes(line.trim().split(/\s+/).slice(1).join(' '))
-  return evidence.flatMap((one): Cell => {
-    const exhibit = files.read(one)
-    const title = translate(one.title)
-    if (exhibit.kind === 'picture') return [{ text: title, picture: exhibit.dataUri }]
-    const lines = judgedLinesOf(exhibit).slice(0, mostLines)
-    const more = (one.judgedLines?.length ?? 0) - lines.length
+  const all = evidence.map(one => ({ ...files.read(one), title: translate(one.title), judgedLines: one.judgedLines }))
+  const pictures = all.filter(one => one.kind === 'picture')
+  const shown = result === 'pass' && !attested ? pictures.slice(0, 1) : pictures
+  const others = all.filter(
+    one => one.kind !== 'picture' && !(result === 'pass' && pictures.some(({ title }) => title === one.title)),
+  )
+  const alike = Map.groupBy(others, one => judgedLinesOf(one).join('\n'))
+  const outputs = Array.from(alike, ([text, those]): Cell => {
     // A failure may have no line to show, because the expected text was missing.
-    if (lines.length === 0) return exhibit.kind === 'file' || result !== 'pass' ? [small(`${title}: ${one.path}`)] : []
-    // The step's own row already has these lines of the page, without their numbers.
-    if (hasPicture && more <= 0 && lines.every(isQuoted)) return []
+    if (text === '')
+      return those.map(({ kind, title, path }) => (kind === 'file' || result !== 'pass') && small(`${title}: ${path}`))
+    const more = (those[0]?.judgedLines?.length ?? 0) - mostLines
     return [
-      small(title),
-      { text: lines.join('\n'), style: 'output' },
-      more > 0 && small(t('and-more', { number: more })),
+      small(those.map(({ title }) => title).join('; ')),
+      { text: text.split('\n').slice(0, mostLines).join('\n'), style: 'output' },
+      more > 0 && small(t('more-lines', { number: more })),
     ]
   })
+  const leftOut = pictures.length - shown.length
+  return [
+    ...outputs.filter(cell => cell.some(Boolean)),
+    ...shown.map((picture): Cell => [
+      { text: picture.crops ? t('cropped', { title: picture.title }) : picture.title, picture },
+      leftOut > 0 && small(t('more-screenshots', { number: leftOut })),
+    ]),
+  ]
 }

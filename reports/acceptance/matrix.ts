@@ -4,8 +4,9 @@ import { rowWords } from '../html/words.ts'
 import { sayFirst } from '../say.ts'
 import { blockHtml } from './blocks-html.ts'
 import { small, type Table } from './blocks.ts'
-import { scenarioLabel, stepNumber, type AcceptanceReport, type ReportWording } from './report.ts'
+import { scenarioLabel, type AcceptanceReport, type ReportWording } from './report.ts'
 import { resultWords } from '../test-plan/words.ts'
+import { stepNumber } from '../test-plan/scenario-steps.ts'
 
 export function matrix(report: AcceptanceReport, { t }: ReportWording): Markup {
   if (report.verdict.requirements.length === 0) return html`<p>${t('scenarios-of-this-report-name-no')}</p>`

@@ -73,12 +73,13 @@ export function objectiveTable({ tested, words }: AcceptanceReport): Block[] {
       ...sayLateStarts(scenarios, words).map(small),
       exceedsLongest && small(t('longest-explained')),
       small(t('rpo-explained')),
-      ...builtInLimits(measured, words).map(small),
+      builtInLimits(measured, words).length > 0 && small(t('own-limit-explained')),
     ),
   ]
 }
 
-function builtInLimits(times: RecoveryTime[], { t }: ReportWording): string[] {
+/** How each of Haywire's own limits is calculated, for the annex. */
+export function builtInLimits(times: RecoveryTime[], { t }: ReportWording): string[] {
   const lines = times.flatMap(({ outage: { boundMs }, limitSource: source }) =>
     boundMs !== undefined && source && !limitSources.has(source)
       ? t('limit-basis', { limit: sayMs(boundMs), source })

@@ -224,6 +224,18 @@ const english = {
   'limit-of-haywire': 'set by Haywire',
   'longest-explained': 'If two outages differ by less than their errors (±), the more exact one counts as the longest.',
   'limit-basis': 'Basis of Haywire’s limit of {limit}: {source}.',
+  'own-limit-explained':
+    '“Set by Haywire”: no limit was given, so Haywire applied its own. It is based on how long the product should ' +
+    'need to notice such a fault and serve clients again. The annex has the calculation.',
+  preconditions: 'Preconditions',
+  'expected-was': 'Expected: {text}',
+  'steps-from-to': 'Steps {first} to {last}',
+  'as-expected-for': 'All as expected, for {checks}',
+  'annex-has-all-steps': 'The annex has what each of these steps expected, and all of their evidence.',
+  cropped: '{title} (cropped)',
+  'more-lines': 'The evidence file has {number, plural, one {one more judged line} other {# more judged lines}}.',
+  'more-screenshots':
+    'The annex has {number, plural, one {one more screenshot} other {# more screenshots}} of this step.',
   'timeline-of-longest': 'Timeline of the test with the longest outage',
   'saw-primaries': 'Primary: {nodes}.',
   // The cluster, before and after

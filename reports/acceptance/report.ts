@@ -138,11 +138,6 @@ export function scenarioLabel(index: number): string {
   return `S${index + 1}`
 }
 
-/** A step's number in its scenario, from its id. Empty for the steps that the runner adds. */
-export function stepNumber(step: string): string {
-  return /#(\d+)$/.exec(step)?.[1] ?? ''
-}
-
 /** The date and time of a moment in a run. */
 export function startOf({ report }: ReportedRun, t: number): string {
   return sayDate(new Date(Date.parse(report.startedAt) + t).toISOString())

@@ -2,16 +2,19 @@
 import { sayTested } from '../cluster-kind.ts'
 import { checkWords } from '../html/words.ts'
 import type { PlanResults } from '../test-plan/results.ts'
+import type { StepResults } from '../test-plan/steps.ts'
 import { quotedEvidence } from '../evidence.ts'
 import { resultWords } from '../test-plan/words.ts'
+import { scenarioStepsOf, stepNumber } from '../test-plan/scenario-steps.ts'
 import { linesIn, type Cell, type Table } from './blocks.ts'
 import { observedIn, remarkOn, sayAttempts } from './cases.ts'
 import { decisionWords } from './cover.ts'
 import { findingLine, outOfScopeNote } from './findings.ts'
 import { matrixTable } from './matrix.ts'
-import { scenarioLabel, startOf, stepNumber, type AcceptanceReport, type ReportWording } from './report.ts'
+import { scenarioLabel, startOf, type AcceptanceReport, type ReportWording } from './report.ts'
+import { expectedOf, observedOf } from './step-words.ts'
 import { testTable } from './results.ts'
-import type { Sheet } from './spreadsheet.ts'
+import type { Sheet } from './sheet-layout.ts'
 import { changeTable } from './remaining-changes.ts'
 
 export function sheetsOf(report: AcceptanceReport, digest: string): Sheet[] {
@@ -60,7 +63,8 @@ function cases(plan: PlanResults, words: ReportWording): Sheet {
       [t('reason'), 40],
       [t('attested-by'), 16],
       [t('requirements'), 16],
-      [t('attempts'), 50],
+      [t('attempts'), 36],
+      ...(plan.cases.some(one => one.preconditions) ? [[t('preconditions'), 40] as [string, number]] : []),
     ],
     rows: plan.cases.map(one => [
       one.id,
@@ -72,6 +76,7 @@ function cases(plan: PlanResults, words: ReportWording): Sheet {
       [...new Set(one.steps.flatMap(({ attested }) => attested?.by ?? []))],
       one.covers,
       sayAttempts(one, words),
+      one.preconditions,
     ]),
   }
 }
@@ -89,7 +94,7 @@ function stepColumns({ t }: ReportWording): Sheet['columns'] {
 
 /** The steps of every attempt. A case without an attempt lists them as planned. */
 function caseSteps(plan: PlanResults, words: ReportWording): Sheet {
-  const { t, translate, translateReason } = words
+  const { t, translate } = words
   return {
     name: t('steps'),
     columns: [
@@ -102,22 +107,29 @@ function caseSteps(plan: PlanResults, words: ReportWording): Sheet {
     ],
     rows: plan.cases.flatMap(one =>
       [...one.attempts, ...(one.decisive ? [] : [undefined])].flatMap(attempt =>
-        (attempt ?? one).steps.map(({ number, title, result, expected, observed, evidence, attested, at }) => [
+        (attempt?.steps.length === 0 ? scenarioStepsOf(attempt.scenario) : (attempt ?? one).steps).map(step => [
           one.id,
           attempt?.run.label,
-          number,
-          translate(title),
-          translate(resultWords[result]),
-          expected.map(translateReason),
-          observed.map(translateReason),
-          attempt && quotedEvidence(evidence, attempt.run.folder),
-          attested?.by,
-          [attested?.note, attempt && remarkOn(attempt, words)].flatMap(text => text || []),
-          attempt && at !== undefined ? startOf(attempt.run, at) : undefined,
+          step.number || undefined,
+          translate(step.title),
+          translate(resultWords[step.result]),
+          expectedOf(step, words),
+          observedOf(step, words),
+          attempt && evidenceOf(step, attempt.run.folder),
+          step.attested?.by,
+          [step.attested?.note, attempt && remarkOn(attempt, words)].flatMap(text => text || []),
+          attempt && step.at !== undefined ? startOf(attempt.run, step.at) : undefined,
         ]),
       ),
     ),
   }
+}
+
+/** Of a passed step, only what was judged: the annex lists everything else that it read. */
+function evidenceOf({ evidence, result }: StepResults, folder: string): string[] {
+  if (result !== 'pass') return quotedEvidence(evidence, folder)
+  const pictures = evidence.filter(({ contentType }) => contentType.startsWith('image/'))
+  return quotedEvidence(pictures.length > 0 ? pictures : evidence.filter(({ judgedLines }) => judgedLines), folder)
 }
 
 function scenarioSteps({ tested, words }: AcceptanceReport): Sheet {

@@ -1,29 +1,26 @@
 // Writes tables as an Excel file in which every text stays a text: never a formula, a number or a date.
 import writeExcelFile, { type CellObject } from 'write-excel-file/node'
 import { plain } from '../redact.ts'
+import { font, layoutOf, type Sheet, type Value } from './sheet-layout.ts'
+import { printSettings, type Printing } from './sheet-printing.ts'
 
-export interface Sheet {
-  name: string
-  /** `width` is in characters */
-  columns: [head: string, width: number][]
-  rows: Value[][]
-}
+const grid = { borderStyle: 'thin', borderColor: '#A0A0A0' } as const
+const head = { fontWeight: 'bold', backgroundColor: '#E4E4E4' } as const
 
-/** A list becomes the lines of one cell. */
-type Value = string | string[] | number | undefined
-
-export function spreadsheet(sheets: Sheet[]): Promise<Buffer> {
+export function spreadsheet(sheets: Sheet[], printing: Printing): Promise<Buffer> {
   return writeExcelFile(
-    sheets.map(({ name, columns, rows }) => ({
-      sheet: name,
-      orientation: 'landscape' as const,
-      stickyRowsCount: 1,
-      columns: columns.map(([, width]) => ({ width })),
-      data: [
-        columns.map(([head]): CellObject => ({ ...cellOf(head), fontWeight: 'bold' })),
-        ...rows.map(row => row.map(cellOf)),
-      ],
-    })),
+    sheets.map(sheet => {
+      const { widths, rows } = layoutOf(sheet)
+      return {
+        sheet: sheet.name,
+        stickyRowsCount: 1,
+        columns: widths.map(width => ({ width })),
+        data: rows.map(({ values, height }, index) =>
+          values.map((value): CellObject => ({ ...cellOf(value), ...grid, ...(index === 0 && head), height })),
+        ),
+      }
+    }),
+    { ...font, features: [printSettings(printing)] },
   ).toBuffer()
 }
 

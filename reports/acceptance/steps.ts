@@ -3,10 +3,11 @@ import { Exhibits } from '../evidence.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { checkWords } from '../html/words.ts'
 import type { ScenarioReport, StepReport } from '../model.ts'
-import { cut, fact, momentIn, sign, stepNumber, paperTable, type ReportWording } from './report.ts'
+import { cut, fact, momentIn, sign, paperTable, type ReportWording } from './report.ts'
 import { exhibits } from './exhibits.ts'
 import { expectedWords, withoutPatterns } from './pattern-words.ts'
 import { sayAttested } from '../test-plan/words.ts'
+import { stepNumber } from '../test-plan/scenario-steps.ts'
 import type { ReportedRun } from '../verdict/replaced.ts'
 
 const shownCharacters = 500

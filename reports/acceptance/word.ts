@@ -25,7 +25,8 @@ import { shapes } from '../html/words.ts'
 import { oneLine, plain } from '../redact.ts'
 import { linesIn, type Block, type Cell, type Line } from './blocks.ts'
 import { grouped } from './digest.ts'
-import { pictureIn, type Picture } from './picture.ts'
+import type { Picture } from './picture.ts'
+import { printedPicture, type Shot } from './printed-picture.ts'
 import type { AcceptanceReport, Paper } from './report.ts'
 import { signedPages } from './signed-pages.ts'
 import { withPlainIds } from '../plain-ids.ts'
@@ -224,10 +225,23 @@ function outputLine(text: string): Paragraph {
   return new Paragraph({ style: 'Small', children: [new TextRun({ text: forXml(text), font: 'Courier New' })] })
 }
 
-/** It fits into 85 × 55 mm, as on the PDF. */
-function pictureOf(dataUri: string): Paragraph[] {
-  const picture = pictureIn(Buffer.from(dataUri.slice(dataUri.indexOf(',') + 1), 'base64'))
-  return picture ? [new Paragraph({ children: [fitted(picture, { width: 321, height: 208 })] })] : []
+/** The file has the whole picture, so that its reader can undo the cropping. */
+function pictureOf(shot: Shot): Paragraph[] {
+  const printed = printedPicture(shot)
+  if (!printed) return []
+  const { picture, parts, mmPerPixel } = printed
+  const scale = (mmPerPixel * 96) / 25.4
+  return parts.map(({ x, y, width, height }) => {
+    const crop = {
+      left: (100 * x) / picture.width,
+      top: (100 * y) / picture.height,
+      right: (100 * (picture.width - x - width)) / picture.width,
+      bottom: (100 * (picture.height - y - height)) / picture.height,
+    }
+    const transformation = { width: width * scale, height: height * scale }
+    const image = new ImageRun({ type: picture.type, data: picture.data, crop, transformation })
+    return new Paragraph({ style: 'Normal', children: [image] })
+  })
 }
 
 function paragraphOf({ label, text, style, tone }: Line, options: IParagraphOptions = {}): Paragraph {

@@ -73,7 +73,15 @@ export class Translator {
   }
 
   #add(messages: readonly Message[]): void {
-    for (const message of messages) this.#known.set(message.text, message)
+    for (const message of messages) {
+      this.#known.set(message.text, message)
+      // Reports also show an observation without the time that it took.
+      this.#add(
+        Object.values(message.values ?? {}).filter(
+          value => typeof value === 'object' && value && 'id' in value,
+        ) as Message[],
+      )
+    }
   }
 
   #render(part: NestedText, kind: OldTextKind): string | undefined {

@@ -24,7 +24,7 @@ export interface PlanResults {
 
 export interface CaseResults extends Pick<
   RevisedCase,
-  'id' | 'title' | 'expected' | 'covers' | 'notApplicable' | 'injects' | 'dropped' | 'shortened'
+  'id' | 'title' | 'preconditions' | 'expected' | 'covers' | 'notApplicable' | 'injects' | 'dropped' | 'shortened'
 > {
   result: PlanResult
   /** it failed in one attempt and passed in another */
@@ -90,7 +90,7 @@ function wentWrong({ result, scenario }: CaseAttempt): boolean {
 const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
 
 function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
-  const { id, title, expected, covers, notApplicable, injects, dropped, shortened } = planned
+  const { id, title, preconditions, expected, covers, notApplicable, injects, dropped, shortened } = planned
   const ran = made.filter(hasRun)
   // A case that an interrupted run never reached was not attempted. The last such entry says why it is still open.
   const listed = made.filter(one => hasRun(one) || one.scenario.ending !== 'interrupted' || one === made.at(-1))
@@ -112,7 +112,7 @@ function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retes
       : message('case.not-chosen', 'It was not selected')
   const reasons = decisive?.reasons ?? [notApplicable ?? whyNot]
   const attested = steps.some(step => step.attested !== undefined)
-  const head = { id, title, expected, covers, notApplicable, injects, dropped, shortened }
+  const head = { id, title, preconditions, expected, covers, notApplicable, injects, dropped, shortened }
   return { ...head, result, attested, reasons, steps, attempts, decisive }
 }
 

@@ -58,7 +58,7 @@ export function withoutAttempt({ number, title, expected }: PlannedStep, result:
   return { number, title, result, expected: distinct([expected]), ...nothing }
 }
 
-function resultsOf(
+export function resultsOf(
   planned: PlannedStep,
   outer: StepReport,
   parts: StepReport[],
@@ -102,7 +102,7 @@ function resultsOf(
       ...shown.map(observedIn),
       ...own.map(step => sayUndone(step, scenario)),
       primary && sayPrimary(primary),
-      sayWaits(waits.filter(({ title }) => title !== primary?.title)),
+      ...sayWaits(waits.filter(({ title }) => title !== primary?.title)),
     ]),
     ...(attested && { attested }),
     evidence: [...new Map(shown.flatMap(({ evidence }) => evidence).map(one => [one.path, one])).values()],
@@ -122,7 +122,7 @@ function isOwn({ check, attested, notChecked, evidence }: StepReport): boolean {
   return check === undefined && (notChecked !== undefined || evidence.length > 0)
 }
 
-function isUndecided({ outcome, to }: StepReport): boolean {
+export function isUndecided({ outcome, to }: StepReport): boolean {
   return (outcome !== undefined && outcome !== 'pass') || to === undefined
 }
 
@@ -171,7 +171,7 @@ function sayOutage({ ms, affects }: OutageReport): string {
   return ms === 0 ? noOutage : message('case.outage', 'Outage: {time}', { time: precise(ms) })
 }
 
-function observedIn(step: StepReport): string {
+export function observedIn(step: StepReport): string {
   if (step.to === undefined) return message('case.step-never-ended', 'The step never ended')
   const atOnce = (step.within ?? step.for) === undefined ? step.seenLast : undefined
   return step.notChecked ?? atOnce ?? sayObserved(step).replace(/ \(after \d+ ms\)$/, '')
@@ -184,15 +184,15 @@ function sayPrimary(step: StepReport): string {
     : message('case.primary-now', 'The primary is {node}', { node })
 }
 
-/** One line, so that they do not bury what the step itself observed. The annex has each of them. */
-function sayWaits(waits: StepReport[]): string | undefined {
+/** Only the first is named, so that they do not bury what the step itself observed. The annex has each of them. */
+function sayWaits(waits: StepReport[]): string[] {
   const [first, ...more] = distinct(waits.map(({ title }) => title))
-  if (first === undefined) return undefined
-  const titles =
-    more.length === 0
-      ? first
-      : message('case.waits', '{first} (and {number} more)', { first: nested(first), number: more.length })
-  return message('case.wait', '{title}: {seen}', { title: nested(resultWords.pass), seen: nested(titles) })
+  const sayPassed = (title: string): string =>
+    message('case.wait', '{title}: {seen}', { title: nested(resultWords.pass), seen: nested(title) })
+  if (first === undefined) return []
+  if (more.length <= 1) return [first, ...more].map(sayPassed)
+  const number = more.length
+  return [sayPassed(first), message('case.routine-passed', '{number} routine checks passed too', { number })]
 }
 
 function distinct(texts: (string | undefined)[]): string[] {

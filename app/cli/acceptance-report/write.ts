@@ -53,7 +53,7 @@ export async function writeReportFiles(
     html: write('book.html', html),
     pdf: pdf ? write('book.pdf', pdf) : null,
     docx: write('book.docx', await wordFile(report, seal)),
-    xlsx: write('results.xlsx', await spreadsheet(sheetsOf(report, seal))),
+    xlsx: write('results.xlsx', await spreadsheet(sheetsOf(report, seal), report)),
     annex,
     record: write('book.json', content),
   }

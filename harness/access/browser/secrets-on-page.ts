@@ -4,17 +4,17 @@ import { limited } from '../../time/deadline.ts'
 import { fields, type Phrase } from './phrases.ts'
 import { isSecret } from '../../text/secrets-in-text.ts'
 import type { Seen } from './page-query.ts'
-import { displayOf } from './display/display.ts'
+import { displayOf, type Display } from './display/display.ts'
 import { elementOf } from './display/parts.ts'
 import { maskerFor } from './display/secrets.ts'
 
-const scanTimeoutMs = 2000
+export const scanTimeoutMs = 2000
 /** The value beside such a label is a secret, whatever it looks like. */
 const labels = { secret: /(?:\w+ )?secret/i, password: /pass ?word/i, token: /(?:\w+ )*token/i }
 
-export async function secretsOn(page: Page): Promise<Locator[]> {
+export async function secretsOn(page: Page, known?: Display): Promise<Locator[]> {
   using limit = limited(scanTimeoutMs)
-  const display = await displayOf(page, limit.signal)
+  const display = known ?? (await displayOf(page, limit.signal))
   const masked = maskerFor(display)
   // What is masked in text, such as `Key: 7Q4M`, must not be readable in a screenshot.
   for (const { part } of display.pieces.filter(piece => masked(piece.text, piece) !== piece.text)) {

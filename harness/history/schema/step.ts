@@ -9,6 +9,14 @@ const evidence = z.strictObject({
   path: z.string().describe("Relative to the run's folder."),
   contentType: z.string(),
   judgedLines: z.array(z.number()).optional().describe('The lines of this text that decided, counted from 1.'),
+  crops: z
+    .array(z.strictObject({ x: z.number(), y: z.number(), width: z.number(), height: z.number() }))
+    .optional()
+    .describe('The parts of this screenshot that are printed, in pixels.'),
+  judgedRows: z
+    .array(z.array(z.string()))
+    .optional()
+    .describe('The cells of the first table rows in this screenshot that decided.'),
 })
 export type Evidence = ObjectOf<typeof evidence>
 

@@ -3,6 +3,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Evidence, Outcome } from '../../history/history.ts'
 import { passwordsIn } from '../../text/secrets-in-text.ts'
+import { cropsOf } from './crops.ts'
 import type { Note } from './notes.ts'
 
 /** If a step takes more notes than this, only the last ones are kept. */
@@ -65,7 +66,9 @@ export class EvidenceFolder {
         if (!content || this.#notesBytes + content.length > most) return []
         this.#notesBytes += content.length
         const kept = this.keep(step, called, { ...file, content })
-        return [file.ending === 'txt' && judgedLines.length > 0 ? { ...kept, judgedLines } : kept]
+        if (file.ending === 'png')
+          return [{ ...kept, ...cropsOf(content, { text: printed, isJudged, hasPassed: outcome === 'pass' }) }]
+        return [judgedLines.length > 0 ? { ...kept, judgedLines } : kept]
       })
     })
   }

@@ -14,12 +14,17 @@ const separator = '\0'
  */
 export function shows<T>(value: T, expected: Partially<NoInfer<T>>): PollResult<T> {
   const differences = differencesOf(value, expected, '')
-  markJudged(wordsIn(differences.length === 0 ? seenOf(value, expected) : differences.map(({ seen }) => seen)))
+  markTexts(differences.length === 0 ? seenOf(value, expected) : differences.map(({ seen }) => seen))
   const observed =
     differences.length === 0
       ? say(seenOf(value, expected))
       : differences.map(({ path, seen }) => labelled(path, seen)).join(', ')
   return { value, satisfied: differences.length === 0, observed }
+}
+
+/** Marks the lines of the current poll that have one of the texts in this value. */
+export function markTexts(value: unknown): void {
+  markJudged(wordsIn(value))
 }
 
 /** The expected value, with each RegExp replaced by the string that it matched. */

@@ -16,6 +16,8 @@ import { countingChecks } from '../../../reports/acceptance/decision.ts'
 
 const options: AcceptanceOptions = { details: {}, language: 'en', paper: 'a4', haywire: '0.1.0', key: undefined }
 
+const printing = { paper: 'letter', document: 'R&D-1' } as const
+
 function reportOn(folders: string[]): Promise<AcceptanceReport> {
   return acceptanceReportOf(new Map(folders.map(folder => [basename(folder), folder])), options, glossary)
 }
@@ -169,7 +171,10 @@ test('text stays text in the spreadsheet', async () => {
     'a\0\u001B[31m\uFFFFb',
     '😀'.repeat(20_000),
   ]
-  const file = await spreadsheet([{ name: 'Cases', columns: [['Case', 10]], rows: texts.map(text => [text]) }])
+  const file = await spreadsheet(
+    [{ name: 'Cases', columns: [['Case', 10]], rows: texts.map(text => [text]) }],
+    printing,
+  )
   const { sst } = new XMLParser({ parseTagValue: false }).parse(partOf(file, 'xl/sharedStrings.xml')) as {
     sst: { si: { t: string }[] }
   }
@@ -181,6 +186,31 @@ test('text stays text in the spreadsheet', async () => {
     'ab',
     `${'😀'.repeat(16_383)}…`,
   ])
+})
+
+test('the spreadsheet prints one page wide, with its head on each page and room for every line', async () => {
+  const rows = [
+    ['1', 'a\nb'],
+    ['2', '验收'.repeat(10)],
+    ['3', Array.from({ length: 40 }, () => 'line')],
+  ]
+  const file = await spreadsheet(
+    [
+      {
+        name: "L'essai",
+        columns: [
+          ['Case', 10],
+          ['Text', 20],
+        ],
+        rows,
+      },
+    ],
+    printing,
+  )
+  const sheet = partOf(file, 'xl/worksheets/sheet1.xml')
+  expect([...sheet.matchAll(/ ht="(\d+)"/g)].map(([, points]) => Number(points))).toEqual([16, 28, 40, 400, 88])
+  expect(sheet).toMatch(/fitToPage="1".*<sheetData>.*paperSize="1".*fitToHeight="0".*&amp;LR&amp;&amp;D-1/s)
+  expect(partOf(file, 'xl/workbook.xml')).toContain(`localSheetId="0">'L''essai'!$1:$1<`)
 })
 
 test('the pages name what did not run, and tick no check that had nothing to judge', async () => {

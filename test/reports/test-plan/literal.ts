@@ -103,6 +103,7 @@ function plannedCase(one: LiteralCase): PlannedCase {
     digest,
     chosen,
     limits: one.limits,
+    preconditions: one.preconditions,
     injects: one.injects,
     ...(notApplicable === undefined ? { scenario: scenarioOf(one) } : { notApplicable }),
     steps: steps.map((_, index) => ({ number: index + 1, title: `Action ${index + 1}`, expected: 'b is the master' })),

@@ -110,14 +110,14 @@ test('a requirement is verified only if every case that covers it passed', () =>
   ])
 })
 
-test("a fault's step shows each limit with its outage, and Haywire's waits in one line", () => {
+test("a fault's step shows each limit with its outage, and Haywire's waits in brief", () => {
   const { planned, scenario } = resultsIn([recordPlanRun([{ id: '1', steps: ['fault'] }])]).cases[0].attempts[0]
   const reads = { id: 'f1', fault: 'power-off', errorMs: 0, affects: 'reads', ms: 4000 } as const
   const writes = { ...reads, affects: 'writes', ms: 9000, boundMs: 45_000, limitName: 'writeGapMs' } as const
   scenario.limits = [{ name: 'outageMs', limit: 20_000, source: 'the test plan' }]
   scenario.outages = [{ ...writes, title: '', breakdown: '', sightings: [reads, writes] }]
   for (const { steps } of scenario.stages)
-    for (const title of ['a serves', 'b follows'])
+    for (const title of ['a serves', 'b follows', 'c follows'])
       steps.push({ ...steps[0], planStep: undefined, title, outcome: 'pass' })
   const [{ expected, observed }] = stepResultsOf(planned, scenario)
   expect([...expected.slice(1), ...observed.slice(2)]).toEqual([
@@ -125,7 +125,8 @@ test("a fault's step shows each limit with its outage, and Haywire's waits in on
     'An outage of at most 20 s',
     'Outage of writes: 9.00 s',
     'Outage: 4.00 s',
-    'Passed: a serves (and 1 more)',
+    'Passed: a serves',
+    '2 routine checks passed too',
   ])
 })
 

@@ -18,6 +18,16 @@ export function maskedTextOf(display: Display): string {
   return written(arranged(display).lines, piece => masked(piece.text, piece))
 }
 
+/** The lines of the masked text, each with its pieces and its cells. */
+export function maskedLinesOf(display: Display): { text: string; cells: string[]; pieces: Piece[] }[] {
+  const masked = maskerFor(display)
+  const say = (pieces: Piece[]): string => written([pieces], piece => masked(piece.text, piece))
+  return arranged(display).lines.map(pieces => {
+    const cells = [...Map.groupBy(pieces, ({ cell }) => cell).values()].map(say).filter(Boolean)
+    return { text: say(pieces), cells, pieces }
+  })
+}
+
 export function styledTextOf(display: Display): string {
   return written(arranged(display).lines, ({ styled }) => styled)
 }

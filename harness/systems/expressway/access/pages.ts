@@ -4,6 +4,7 @@ import type { Locator, Page } from 'playwright-core'
 import type { KeptBrowser } from '../../../access/browser/browser.ts'
 import { fields } from '../../../access/browser/phrases.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
+import { markJudged } from '../../../scenario/steps/notes.ts'
 import { limited } from '../../../time/deadline.ts'
 import type { ExpresswayTarget } from '../target.ts'
 import { clusterDigest } from './api.ts'
@@ -61,7 +62,9 @@ export class PeerPages {
   }
 
   async clustering(signal: AbortSignal): Promise<Clustering> {
-    return this.#session.visit(clusteringPage, seen => readClustering(seen, this.#words), signal)
+    const shown = await this.#session.visit(clusteringPage, seen => readClustering(seen, this.#words), signal)
+    markJudged([/(?:Clustering|Certificate):/, anyOf(this.#words.databaseStatus)])
+    return shown
   }
 
   /** A digest of the cluster configuration XML, which must be the same on all peers. */
@@ -81,7 +84,9 @@ export class PeerPages {
 
   /** The values of these fields on System > Clustering, by label. */
   async clusteringFields(labels: string[], signal: AbortSignal): Promise<Record<string, string>> {
-    return this.#session.visit(clusteringPage, seen => readFields(seen, labels, this.#words), signal)
+    const shown = await this.#session.visit(clusteringPage, seen => readFields(seen, labels, this.#words), signal)
+    markJudged(labels.map(label => labelled(label, this.#words)))
+    return shown
   }
 
   /** Reads System > Clustering: which `wanted` fields it has (by default all), in page order, and its links. */

@@ -1,5 +1,6 @@
 // Asserts which configuration changes have reached the peers. Each change is an entry on the deny list.
 import { message } from '../../../message.ts'
+import { markTexts } from '../../../scenario/steps/matching.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { timeoutsFor } from '../limits.ts'
 import { deniedLocation, deniedOn } from '../access/settings.ts'
@@ -27,6 +28,7 @@ export async function expectChanges(
       'deny-list-by-page',
       async (node, signal) => {
         const denied = await parts.pagesOf(node.name).denied(signal)
+        markTexts(names)
         return names.filter(name => denied.includes(name))
       },
     ],

@@ -2,6 +2,7 @@
 import { NoPage } from '../../../access/browser/tab.ts'
 import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
+import { markTexts } from '../../../scenario/steps/matching.ts'
 import type { Duration } from '../../../time/duration.ts'
 import { expectAcknowledged } from '../../shared/expectations.ts'
 import type { Account } from '../access/pages/accounts.ts'
@@ -110,6 +111,7 @@ export async function expectAccount(
     ...wait,
     look: async signal => {
       const account = await gui.findAccount(name, signal)
+      if (account) markTexts(name)
       const seen =
         account && virtualAccount !== undefined ? asMade(account.status, account) : (account?.status ?? 'not listed')
       return { value: account, satisfied: seen === expected, observed: `${name}: ${seen}` }

@@ -1,6 +1,7 @@
 // The assertions that local accounts, their product instances and their licences survive a failover. They only read.
 import { AccessError } from '../../../../access.ts'
 import { message } from '../../../../message.ts'
+import { markTexts } from '../../../../scenario/steps/matching.ts'
 import type { Duration } from '../../../../time/duration.ts'
 import type { ExpectOptions } from '../../../shared/expectations.ts'
 import { timeoutsFor } from '../../limits.ts'
@@ -38,6 +39,7 @@ export class Inventories {
         acts: true,
         look: async signal => {
           const value = await this.#now(only, signal)
+          markTexts(value.at(-1)?.licences.map(({ license }) => license))
           return { value, satisfied: true, observed: describeInventory(value) }
         },
       },
