@@ -3,7 +3,7 @@ import type { ScenarioReport } from '../model.ts'
 import type { CaseAttempt } from '../test-plan/attempts.ts'
 import type { CaseResults } from '../test-plan/results.ts'
 import { scenarioStepsOf } from '../test-plan/scenario-steps.ts'
-import type { StepResults } from '../test-plan/steps.ts'
+import { observedIn, type StepResults } from '../test-plan/steps.ts'
 import { resultTones, resultWords, sayAttested, type PlanResult } from '../test-plan/words.ts'
 import { box, paragraph, small, typedLines, type Block, type Cell, type Line } from './blocks.ts'
 import { judgedEvidence } from './judged-evidence.ts'
@@ -13,6 +13,8 @@ import { expectedOf, observedOf } from './step-words.ts'
 
 /** Of a scenario's passed steps. The annex has them all. */
 const most = { rows: 40, pictures: 2, outputs: 2 }
+/** Of what a passed step observed, in characters. More is hard to read in a narrow column. */
+const longest = 170
 
 export function caseSteps(one: CaseResults, words: ReportWording): Block[] {
   if (one.steps.length > 0) return [plannedTable(one, words)]
@@ -40,15 +42,16 @@ function plannedTable({ id, steps, decisive }: CaseResults, words: ReportWording
     ],
     rows: steps.flatMap(step => {
       const [expected, ...compared] = expectedOf(step, words)
+      const evidence = evidenceRows(step, decisive, words)
       const row: Cell[] = [
         [{ text: String(step.number), style: 'strong' }],
         typedLines(translate(step.title)),
         [...typedLines(expected), ...compared.map(small)],
-        observedCell(step, words),
+        observedCell(step, evidence, words),
         [resultLine(step.result, words), timeOf(step, decisive)],
         box,
       ]
-      return [row, ...evidenceRows(step, decisive, words)]
+      return [row, ...evidence]
     }),
   }
 }
@@ -63,18 +66,19 @@ function scenarioTable(attempt: CaseAttempt, words: ReportWording): Block[] {
     step.result === 'pass' && step.number > 0 && !step.attested && !samples.includes(step)
   const rowsOf = (step: StepResults): Cell[][] => {
     const { number, title, result, faults } = step
+    const evidence = isRoutine(step) ? [] : evidenceRows(step, attempt, words)
     const expected = result === 'pass' && faults.length === 0 ? '' : expectedOf(step, words).join('; ')
     const row: Cell[] = [
       [number > 0 && { text: String(number), style: 'strong' }],
       [{ text: cut(translate(title)), ...(number === 0 && { style: 'strong' }) }],
       [
-        ...observedCell(step, words),
+        ...observedCell(step, evidence, words),
         small(expected && t('expected-was', { text: cut(expectedWords(expected, t('as-documented')), 500) })),
       ],
       [resultLine(result, words), (number === 0 || result !== 'pass') && timeOf(step, attempt)],
       box,
     ]
-    return [row, ...(isRoutine(step) ? [] : evidenceRows(step, attempt, words))]
+    return [row, ...evidence]
   }
   const groups = adjacent(all, step => all.length > most.rows && isRoutine(step) && checkOf(step) !== undefined)
   const columns: [string, number][] = [
@@ -129,12 +133,19 @@ function checkOf({ parts }: StepResults): string | undefined {
   return parts[0]?.check
 }
 
-function observedCell(step: StepResults, words: ReportWording): Cell {
+function observedCell(step: StepResults, evidence: Cell[][], words: ReportWording): Cell {
   const { attested, result, observed } = step
+  const isLong = (text: string): boolean => result === 'pass' && !attested && text.length > longest
+  const briefs = observed.map(text => {
+    if (!isLong(text)) return text
+    if (evidence.length > 0 && step.parts.some(part => observedIn(part) === text)) return words.t('as-expected-below')
+    return cut(words.translateReason(text), longest).replace(/(?<=[,;]) [^,;]{0,60}…$/, ' …')
+  })
   // “Confirmed by …” would only repeat the attestation.
   const isMereAnswer = attested && result === 'pass' && observed.length === 1
+  const lines = isMereAnswer ? typedLines(attested.note) : observedOf({ ...step, observed: briefs }, words)
   return [
-    ...(isMereAnswer ? typedLines(attested.note) : observedOf(step, words)).map(text => cut(text, 500)),
+    ...lines.map(text => cut(text, 500)),
     attested && { text: words.translate(sayAttested(attested)), style: 'strong' },
   ]
 }

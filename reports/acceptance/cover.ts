@@ -10,7 +10,8 @@ import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
 import type { Decision } from './decision.ts'
 import { findingList, outOfScopeNote } from './findings.ts'
 import { sayLateStarts } from './late-starts.ts'
-import { lostDataIn, whyNoFailure } from './objectives.ts'
+import { whyNoFailure } from './no-failure.ts'
+import { lostDataIn } from './objectives.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { cut, type AcceptanceReport, type ReportWording } from './report.ts'
 import { countingIn } from './runs.ts'
@@ -54,7 +55,7 @@ export function cover(report: AcceptanceReport): Block[] {
         countingIn(report.tested).map(({ scenario }) => scenario),
         words,
       ),
-      ...whyNoFailure(countingIn(report.tested)).map(why => ({ label: t('no-failure-tested'), text: t(why) })),
+      ...whyNoFailure(report),
       ...outOfScopeNote(report),
       documents.length > 0 &&
         small(t('requirements-those', { documents: documents.map(({ title }) => title).join('; ') })),

@@ -64,13 +64,6 @@ export function leadingRecoveryTime(scenarios: ScenarioReport[]): RecoveryTime |
   )
 }
 
-/** The phrase that says why no failure was tested. Empty if one was. */
-export function whyNoFailure(attempts: { scenario: ScenarioReport }[]): ('no-fault-injected' | 'only-graceful')[] {
-  const faults = attempts.flatMap(({ scenario }) => scenario.faults)
-  if (faults.length === 0) return ['no-fault-injected']
-  return faults.every(({ graceful }) => graceful) ? ['only-graceful'] : []
-}
-
 function isGraceful({ id, alsoFaults = [] }: OutageReport, { faults }: ScenarioReport): boolean {
   return [id, ...alsoFaults].every(one => faults.find(fault => fault.id === one)?.graceful)
 }

@@ -4,7 +4,7 @@ import { stableTarget } from '../ci/stable-names.ts'
 import { resultWords, type PlanResult } from '../test-plan/words.ts'
 import { lacking, notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
-import { whyNoFailure } from './objectives.ts'
+import { whyNoFailure } from './no-failure.ts'
 import { severityPhrase } from './phrases.ts'
 import { cut, momentIn, type AcceptanceReport } from './report.ts'
 import { countingIn, type Attempt } from './runs.ts'
@@ -12,7 +12,8 @@ import { outOfScopeIn } from './out-of-scope.ts'
 import { reservationsOf } from '../test-plan/reservations.ts'
 import { findingLabels } from './findings.ts'
 
-export function deviations({ details, tested, plan, runs, verdict, words }: AcceptanceReport): Block[] {
+export function deviations(report: AcceptanceReport): Block[] {
+  const { details, tested, plan, runs, verdict, words } = report
   const { scope, requirements } = verdict
   const { t, translate, translateReason } = words
   const plainReason = (why: string): string =>
@@ -75,7 +76,7 @@ export function deviations({ details, tested, plan, runs, verdict, words }: Acce
     ...byReason(t('cases-not-run'), casesThatAre('not run')),
     ...byReason(translate(resultWords['not applicable']), [...casesThatAre('not applicable'), ...ruledOut]),
     ...byReason(t('requirements-not-run'), untested),
-    ...whyNoFailure(countingIn(tested)).map(why => row(t('no-failure-tested'), [], t(why))),
+    ...whyNoFailure(report).map(({ label, text }) => row(label, [], text)),
     ...byReason(
       t('not-tested'),
       skipped.map(({ title, decisive }) => ({ name: quoted(title), why: inBrief(decisive.scenario.why, decisive) })),

@@ -135,14 +135,15 @@ test('a graceful stop is not presented as a failure, nor a built-in limit as an 
   const graceful = rewrite(recordRun(), text =>
     text.replaceAll('"fault":"cut"', '"fault":"switchover"').replace('the target file', 'two timers'),
   )
-  const phrases = /No failure was tested|not a failure|set for this cluster|set by Haywire|30 s: two timers/g
+  const phrases =
+    /No failure was tested|not a failure|set for this cluster|set by Haywire|two timers|Haywire applied its own/g
   expect((await textOf(recordRun())).match(phrases)).toEqual(['set for this cluster'])
   expect((await textOf(graceful)).match(phrases)).toEqual([
     'No failure was tested',
     'not a failure',
     'set by Haywire',
     'not a failure',
-    '30 s: two timers',
+    'Haywire applied its own',
     'No failure was tested',
   ])
 })

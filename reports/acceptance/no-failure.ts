@@ -1,0 +1,15 @@
+// Says why a report has no figures of a failure.
+import { counts, hasRun } from '../test-plan/results.ts'
+import type { AcceptanceReport } from './report.ts'
+import { countingIn } from './runs.ts'
+
+/** Empty if Haywire has injected one. */
+export function whyNoFailure({ tested, plan, words: { t } }: AcceptanceReport): { label: string; text: string }[] {
+  const faults = countingIn(tested).flatMap(({ scenario }) => scenario.faults)
+  if (faults.some(({ graceful }) => !graceful)) return []
+  const byHand = plan?.cases.some(({ attempts }) =>
+    attempts.some(one => one.planned.byHand && hasRun(one) && counts(one)),
+  )
+  const text = t(faults.length > 0 ? 'only-graceful' : byHand ? 'only-attested' : 'no-fault-injected')
+  return [{ label: t(byHand ? 'no-failure-measured' : 'no-failure-tested'), text }]
+}
