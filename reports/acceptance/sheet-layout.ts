@@ -18,7 +18,7 @@ interface Layout {
 
 export const font = { fontFamily: 'Arial', fontSize: 9 }
 const linePoints = 12
-/** In characters. It is printed at about 7.5 points. */
+/** In characters. It is printed at about 7 points. */
 const pageWidth = 185
 /** Ids, results and times are not wrapped to make room. */
 const narrow = 16

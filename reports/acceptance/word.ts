@@ -65,6 +65,8 @@ export function wordFile(report: AcceptanceReport, digest: string): Promise<Buff
     run: { size: points * 2, bold: true, color: '000000' },
     paragraph: { keepNext: true, spacing: { before, after: 80 } },
   })
+  // Latin words and numbers that are marked as Chinese would be broken anywhere.
+  const language = report.language === 'zh' ? { value: 'en', eastAsia: 'zh-CN' } : { value: report.language }
   return Packer.toBuffer(
     new Document({
       title: clean(report.document),
@@ -72,7 +74,7 @@ export function wordFile(report: AcceptanceReport, digest: string): Promise<Buff
       lastModifiedBy: 'Haywire',
       styles: {
         default: {
-          document: { run: { font: 'Arial', size: 17, language: { value: report.language } } },
+          document: { run: { font: 'Arial', size: 17, language } },
           title: headingOf(21, 0),
           heading1: headingOf(14, 260),
           heading2: headingOf(11, 180),
@@ -154,7 +156,10 @@ function partsOf(block: Block, width: number, digest: string): Part[] {
       return table({
         widths: columns.map(([, percent]) => percent),
         ...(columns.some(([text]) => text !== '') && { head }),
-        rows: rows.map(row => row.map(paragraphs)),
+        rows: rows.map((row, index) => {
+          const keepNext = (rows[index + 1] ?? row).length < row.length
+          return row.map(cell => paragraphs(cell, { keepNext }))
+        }),
         border: thin,
         ...(look === 'signing' && { rowHeight: 850 }),
       })
@@ -212,12 +217,12 @@ function grid({ width, widths, head, rows, border, rowHeight }: Grid): Table {
   })
 }
 
-function paragraphs(cell: Cell): Paragraph[] {
+function paragraphs(cell: Cell, options?: IParagraphOptions): Paragraph[] {
   return linesIn(cell).flatMap(line => {
     const { text, style, picture } = line
     if (picture) return [paragraphOf({ text, style: 'small' }), ...pictureOf(picture)]
     if (style === 'output') return plain(text).split('\n').map(outputLine)
-    return paragraphOf(style === 'box' ? { text: '☐' } : line)
+    return paragraphOf(style === 'box' ? { text: '☐' } : line, options)
   })
 }
 
