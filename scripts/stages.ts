@@ -82,6 +82,16 @@ export function quiet(name: string): Command {
   }
 }
 
+/** A quiet stage that throws if it fails. */
+export function required(name: string): Command {
+  return async (...command) => {
+    const ended = await quiet(name)(...command)
+    interrupted.throwIfAborted()
+    if (!ended.ok) throw new Error(`the stage "${name}" failed`)
+    return ended
+  }
+}
+
 async function stage(
   name: string,
   begin: () => ProcessPromise,
