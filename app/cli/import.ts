@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { basename, dirname, parse } from 'node:path'
 import { Command, InvalidArgumentError } from 'commander'
+import { haywireCommand } from '../../harness/host/installation.ts'
 import { messageOf } from '../../harness/text/error-text.ts'
 import { count, sayFirst } from '../../reports/say.ts'
 import { isPlanFile } from '../catalogue/test-plan/in-run.ts'
@@ -65,7 +66,7 @@ function summaryOf({ plan: { cases }, columns, notes }: Imported, out: string): 
     `Columns: ${columns.join(', ')}`,
     ...(notes.length > 0 ? ['Compare with the document (the top of the plan has the full list):'] : []),
     ...notes.map(({ what, where }) => `- ${what}${where.length > 0 ? `: ${sayFirst(where, 6)}` : ''}`),
-    `Next: npx haywire run ${commandLine([out])} --target TARGET`,
+    `Next: ${haywireCommand()} run ${commandLine([out])} --target TARGET`,
   ]
 }
 
