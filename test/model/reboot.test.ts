@@ -9,7 +9,13 @@ const slow = { ...plainTiming, bootMs: 45_000 }
 test.for<[string, string, Partial<Case>, string, string?]>([
   ['primary', 'without a failover', { timing: quick }, 'pass'],
   ['watched', 'with a failover', { timing: slow }, 'pass'],
-  ['primary', 'no failover in 45 s', { timing: { ...slow, failoverMs: 90_000 } }, 'inconclusive', 'outage-within-limit'],
+  [
+    'primary',
+    'no failover in 45 s',
+    { timing: { ...slow, failoverMs: 90_000 } },
+    'inconclusive',
+    'write-stall-within-limit',
+  ],
   ['moves', 'without a failover', { timing: quick, limits: { outage: 30_000 } }, 'fail', 'primary-takes-over'],
 ])('%s, %s', async ([plan, , changes, expected, check]) => {
   const { verdict, results } = await simulate(plainCase(`plans/reboot/${plan}`, changes))

@@ -202,7 +202,7 @@ export class Injections {
     }
   }
 
-  /** The step waits for the end of such a fault, unless the plan has a `heal` for that, and steps to take until then. */
+  /** The step waits for the end of such a fault, unless a later `heal` does. */
   async #follow(step: Step, injected: OpenFault[], impact: Impact, primary: ClusterNode | undefined): Promise<void> {
     const mayReturnFirst = impact.service === 'recovers'
     if (!mayReturnFirst) await this.#expectService(injected, impact, primary)

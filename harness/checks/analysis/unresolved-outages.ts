@@ -4,7 +4,7 @@ import type { Check, ScenarioView } from '../../check.ts'
 import { sayObserver } from '../../presentation.ts'
 import { limitName } from '../../target/limit-names.ts'
 import { sayMs } from '../../time/duration.ts'
-import { briefFault, settlesMs } from '../tolerances/outages.ts'
+import { briefFault, settlesMs, briefFaultMs } from '../tolerances/outages.ts'
 import { couldHaveServed, lastingFaultsOf, wasBrief } from './ability-to-serve.ts'
 import type { EndpointAnalysis } from './availability.ts'
 import { isNormalIn, partialOutagesOf } from './interruption-groups.ts'
@@ -16,6 +16,7 @@ import { probeStreams, type Stream } from './streams.ts'
 import { usualGapMs } from './endpoint-probes.ts'
 import type { TimeWindow } from './windows.ts'
 import { longestPauseMs, outagesAmong, type Stalls } from './write-stalls.ts'
+import { phaseAt } from './phases.ts'
 
 /** A time in which all clients of one kind, or a share of them, were not served. */
 export interface ClientOutage extends TimeWindow {
@@ -114,7 +115,7 @@ function endedByHeals(view: ScenarioView, outages: ClientOutage[]): HealedOutage
     .filter(fault => !fault.cutShort && ended(fault) < Infinity)
     .filter(fault => !isReboot(fault) || !isStated(view, 'outageMs'))
     .flatMap(fault => outages.map(outage => ({ ...outage, fault, healed: healBegan(fault) })))
-    .filter(one => beganBeforeHeal(one) && lastedUntilHeal(view, one))
+    .filter(one => beganBeforeHeal(one) && (lastedUntilHeal(view, one) || lastedThroughReboot(view, one)))
     .filter(({ from, healed }) => couldHaveServed(view, { from, to: healed }))
 }
 
@@ -130,6 +131,12 @@ function lastedUntilHeal(view: ScenarioView, { to, errorMs, healed }: HealedOuta
   return to >= healed && !evidenceOf(view).steps.some(({ t, outcome }) => outcome === 'pass' && inDoubt(t))
 }
 
+/** A rebooted node may serve again before it takes logins, which is when its fault ends. */
+function lastedThroughReboot(view: ScenarioView, { from, to, fault, healed }: HealedOutage): boolean {
+  if (!isReboot(fault) || to - Math.max(from, fault.began) < briefFaultMs) return false
+  return (phaseAt(view, fault.began).episode?.failedOver ?? Infinity) > healed
+}
+
 function overlap(one: TimeWindow, other: TimeWindow): boolean {
   return one.from < other.to && other.from < one.to
 }
@@ -142,11 +149,11 @@ function neverRecovered(view: ScenarioView, missed: Finding, { limit, fault }: H
   return { ...missed, ...violation(expected, explained, ...missed.at) }
 }
 
-function healedTooEarly({ seenBy, from, fault, healed }: HealedOutage): Finding {
+function healedTooEarly({ seenBy, from, to, fault, healed }: HealedOutage): Finding {
   if (isReboot(fault))
     return finding(
-      `the cluster did not serve without ${fault.node}: ${seenBy} had been failing for ${sayMs(healed - from)} when ` +
-        `that node was back from its reboot ${atTime(healed)}. Set \`limits.outage\` to say whether that is acceptable`,
+      `the cluster did not serve without ${fault.node}: ${seenBy} failed for ${sayMs(to - from)}, until ` +
+        `that node was back from its reboot. Set \`limits.outage\` to say whether that is acceptable`,
       from,
       healed,
     )

@@ -116,7 +116,7 @@ test('a container that is reached by SSH has one hazard for all of them', async 
   const hazards = await hazardsOn(node, machine, untilEnd())
   const ofKernel = hazards.filter(hazard => faults.some(({ kind }) => hazard.faults.includes(kind)))
   expect(ofKernel.map(({ faults: kinds, why }) => [kinds.toSorted(), why])).toEqual([
-    [faults.map(({ kind }) => kind).toSorted(), container('lxc')],
+    [[...faults.map(({ kind }) => kind), 'graceful-reboot'].toSorted(), container('lxc')],
   ])
 })
 

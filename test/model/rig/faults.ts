@@ -1,6 +1,6 @@
 // The fault kinds as changes to the model. They keep what they declare, such as their effect and their needs.
 //
-// The other kinds run unchanged: power loss, shutdown, reboot, graceful stop, wipe, upgrade, switchover and custom faults.
+// The others run unchanged: power loss, shutdown, reboot, graceful stop, wipe, upgrade, switchover and custom faults.
 import { setTimeout as pause } from 'node:timers/promises'
 import type { FaultKind, Proof } from '../../../harness/fault.ts'
 import { storedId } from '../../../harness/history/stored-ids.ts'

@@ -141,6 +141,11 @@ test('target new recognizes the software, and changes nothing', async () => {
   expect(changes(calls())).toEqual([])
 })
 
+test('a pod is not rebooted', () => {
+  const fault = { kind: 'graceful-reboot', node: 'db-0', parameters: {}, title: 'reboot' }
+  expect(hazardOf(fault, fakeKubectl().target)).toContain('use `delete-pod`')
+})
+
 test.for(['clock-jump', 'kernel-crash', 'shut-down', 'disk-traffic', 'less-memory', 'freeze-node', 'link-down'])(
   '%s is skipped on a pod, and refused if a scenario injects it anyway',
   async kind => {
