@@ -15,7 +15,7 @@ export async function startRecordingProxy(): Promise<RecordingProxy> {
   const server = createServer(socket => {
     socket.on('error', () => undefined)
     socket.once('data', data => {
-      requests.push(String(data).split('\r\n')[0])
+      requests.push(String(data).split('\r\n')[0] ?? '')
       socket.end('HTTP/1.1 502 Bad Gateway\r\ncontent-length: 0\r\n\r\n')
     })
   }).listen(0, '127.0.0.1')

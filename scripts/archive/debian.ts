@@ -32,7 +32,7 @@ export async function unpackDebian(names: string[], folder: string): Promise<Unp
   for (const file of globSync('archives/*.deb', { cwd: state }).sort()) {
     interrupted.throwIfAborted()
     const deb = join(state, file)
-    const [name, version] = decodeURIComponent(basename(file)).split('_')
+    const [name = '', version = ''] = decodeURIComponent(basename(file)).split('_')
     const files = await $`dpkg-deb --vextract ${deb} ${unpacked.root}`.lines()
     unpacked.packages.push({ name, version, files: files.map(path => join(unpacked.root, path)) })
   }

@@ -12,11 +12,11 @@ import { responseAt } from '../../../harness/probes/http.ts'
 import { ModuleThread } from '../../../harness/systems/generic/registers/module-thread.ts'
 import type { Target } from '../../../harness/target/target.ts'
 
-const { origin, hostname: host, port } = new URL(process.argv[2])
+const { origin, hostname: host, port } = new URL(process.argv[2] ?? '')
 const { signal } = new AbortController()
 const limitMs = 60_000
 
-await responseAt({ host, port: Number(port) }, { secure: false, path: '/probe' }, limitMs)
+await responseAt({ host, port: Number(port) }, { secure: false, path: '/probe', everyMs: 1000 }, limitMs)
 await askBmc(new URL('/bmc', origin), { called: 'the BMC', signal })
 await ownCommand(`curl -qs ${origin}/power-command`, { called: 'power', env: {}, folder: '.', signal })
 await runHere(`curl -qs ${origin}/client-command`, { env: {}, folder: '.', limitMs })

@@ -13,17 +13,17 @@ test('a changed or lost file is named', async () => {
   const root = temporaryFolder()
   await $({ cwd: root })`echo a | tee 'a font' > library; sha256sum ./* > SHA256SUMS`
   const [files] = inArchive(root, [])
-  expect((await files.check()).state).toBe('found')
+  expect((await files?.check())?.state).toBe('found')
   writeFileSync(join(root, 'a font'), '')
   rmSync(join(root, 'library'))
-  expect(await files.check()).toMatchObject({ state: 'missing', what: `changed or lost in ${root}: a font and 1 more` })
+  expect(await files?.check()).toMatchObject({ state: 'missing', what: `changed or lost in ${root}: a font and 1 more` })
 })
 
 test('a missing package is only advice', async () => {
   const [, java] = inArchive('.', [
     { name: 'Java', check: async () => ({ state: 'missing', what: 'not installed', fix: { packages: ['jre'] } }) },
   ])
-  expect(await java.check()).toEqual({
+  expect(await java?.check()).toEqual({
     state: 'missing',
     what: 'not installed',
     fix: { advice: 'the archive installs nothing; ask an administrator for it (Debian: jre)' },
