@@ -95,6 +95,13 @@ export const testStages: TestStage[] = [
     needs: ['containers', 'compose'],
   },
   {
+    name: 'the offline archive',
+    tier: 'nightly',
+    lane: 'alone',
+    work: command('node scripts/try-archive.ts'),
+    needs: ['root', 'programs'],
+  },
+  {
     name: "the demo's simulator",
     tier: 'nightly',
     lane: 'alone',
