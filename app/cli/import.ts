@@ -27,7 +27,7 @@ export function importCommand(): Command {
     .option(
       '--table <name>',
       'only this sheet, or the Word table with this number; repeatable',
-      (name, earlier: string[] = []) => [...earlier, name],
+      (name, earlier?: string[]) => [...(earlier ?? []), name],
     )
     .option(
       '--encoding <name>',

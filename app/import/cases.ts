@@ -2,12 +2,12 @@
 import { oneLine } from '../../reports/redact.ts'
 import type { Case } from '../catalogue/test-plan/schema.ts'
 import { isStepNumber } from './columns.ts'
-import type { Entry } from './entries.ts'
+import type { CaseEntries, Entry } from './entries.ts'
 import { fields } from './headings.ts'
 import { stepsOf, textIn } from './steps.ts'
 import { NotImportable, quoted, textOf, type Cell, type Note } from './table.ts'
 
-export function casesOf(found: Entry[][], note: Note): Case[] {
+export function casesOf(found: CaseEntries[], note: Note): Case[] {
   const ids = new Ids(
     found.map(([first]) => first),
     note,
@@ -17,7 +17,7 @@ export function casesOf(found: Entry[][], note: Note): Case[] {
     const shown = shownOf(entries, note)
     if (shown.length === 0) return []
     for (const entry of new Set([first, ...shown])) inspect(entry, note)
-    const id = ids.of(index)
+    const id = ids.of(index, first.place)
     const { steps, expected } = stepsOf(shown)
     const [firstLine = id] = (steps[0]?.manual ?? steps[0]?.task)?.split('\n') ?? []
     const title = oneLine(textOf(first.title)) || firstLine
@@ -32,7 +32,7 @@ export function casesOf(found: Entry[][], note: Note): Case[] {
   })
 }
 
-function shownOf(entries: Entry[], note: Note): Entry[] {
+function shownOf(entries: CaseEntries, note: Note): Entry[] {
   const [{ id, title, place }] = entries
   const name = [...(id ?? []), ...(title ?? [])].map(({ text, removed }) => text || removed).join(' ')
   const rest = entries.filter(entry => !isStruck(entry.steps?.length ? entry.steps : entry.expected))
@@ -71,35 +71,32 @@ function inspect(entry: Entry, note: Note): void {
 const savedAsDate = /^\d\d?(?:-(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)|月\d\d?日|\/\d\d?\/\d{4})$/
 
 class Ids {
-  readonly #entries: Entry[]
   readonly #written: string[]
   readonly #given = new Set<string>()
   readonly #note: Note
 
   /** Takes the first entry of each case, including those that are left out. */
   constructor(entries: Entry[], note: Note) {
-    this.#entries = entries
     this.#written = entries.map(({ id }) => oneLine(textOf(id) || (id?.[0]?.removed ?? '')))
     this.#note = note
   }
 
-  of(index: number): string {
-    const wanted = this.#meant(index)
+  of(index: number, place: string): string {
+    const wanted = this.#meant(index, place)
     let id = wanted
     for (let copy = 2; this.#given.has(id.toLowerCase()); copy++) id = `${wanted}~${copy}`
-    if (id !== wanted) this.#note('Repeated ids got a suffix', `${this.#entries[index].place} is ${id}`)
+    if (id !== wanted) this.#note('Repeated ids got a suffix', `${place} is ${id}`)
     this.#given.add(id.toLowerCase())
     return id
   }
 
-  #meant(index: number): string {
-    const { place } = this.#entries[index]
+  #meant(index: number, place: string): string {
     const id = this.#written[index]
     if (this.#written.every(one => one === '')) {
       this.#note('No ids were found, so the cases are numbered from 1')
       return String(index + 1)
     }
-    if (id === '') {
+    if (!id) {
       this.#note('Cases without an id got one', `${place} is no-id-${index + 1}`)
       return `no-id-${index + 1}`
     }

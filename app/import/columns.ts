@@ -132,7 +132,7 @@ function fits({ heading, values }: Column, field: Field, wanted: number): boolea
 }
 
 function ambiguity(columns: Column[], field: Field, place: string): NotImportable {
-  const [{ letter = 'HEADING' }] = columns
+  const letter = columns[0]?.letter ?? 'HEADING'
   return new NotImportable(
     `in ${place}, ${columns.map(sayColumn).join(' and ')} could each be the column "${field}". ` +
       `Name one, as in --column ${field}=${letter}, or repeat that option to join them`,

@@ -6,6 +6,9 @@ import { filled, letterOf, quoted, textOf, type Cell, type Note, type Row } from
 /** A row of a list, or all labelled values of a form. */
 export type Entry = Pick<Row, 'place' | 'omitted'> & Partial<Record<Meaning, Cell[]>>
 
+/** The first has the id and the title. */
+export type CaseEntries = [Entry, ...Entry[]]
+
 export interface Reading {
   columns: Columns
   note: Note
@@ -28,14 +31,15 @@ export function entriesBelow(
     const distinct = [...new Set(cells)]
     const [only, other] = filled(cells)
     const spanned = new Set(cells.flatMap((cell, index) => (cell === only ? columnAt(index) : [])))
-    if (!other && spanned.size > 1 && spanned.has(inOrder.find(({ heading }) => heading) ?? inOrder[0])) {
+    if (!other && spanned.size > 1 && spanned.has(inOrder.find(({ heading }) => heading) ?? columnAt(0))) {
       leaveOut(row, reading.note)
       return []
     }
     // In Word, the borders of a row are often a little off those of its header.
     const isAlike = distinct.length === inOrder.length
-    const parts = Map.groupBy(filled(cells), cell =>
-      isAlike ? inOrder[distinct.indexOf(cell)] : columnAt(cells.indexOf(cell)),
+    const parts = Map.groupBy(
+      filled(cells),
+      cell => (isAlike && inOrder[distinct.indexOf(cell)]) || columnAt(cells.indexOf(cell)),
     )
     for (const [column, own] of parts) column.values.push(textOf(own))
     return { row, parts }

@@ -30,20 +30,24 @@ export function labelledIn(row: Row, columns: Columns): Labelled[] {
   if (!found.some(({ label }) => isKnown(label))) return []
   // A last cell that labels nothing is more of the value before it.
   const [before, last] = found.slice(-2)
-  if (last?.cells.length === 0 && !isKnown(last.label) && (!before.cells[0] || /^\d+\.?$/.test(before.cells[0].text)))
+  if (
+    before &&
+    last?.cells.length === 0 &&
+    !isKnown(last.label) &&
+    (!before.cells[0] || /^\d+\.?$/.test(before.cells[0].text))
+  )
     return [...found.slice(0, -2), { ...before, cells: [...before.cells, { text: last.label }] }]
   return found
 }
 
 /** The values of a repeated label are joined. */
-export function entryOfForm(form: Labelled[], reading: Reading): Entry {
+export function entryOfForm(form: Labelled[], place: string, reading: Reading): Entry {
   const parts = new Map<Column, Cell[]>()
   for (const same of Map.groupBy(form, ({ label }) => keyOf(label)).values()) {
-    const [{ label }] = same
+    const label = same[0]?.label ?? ''
     const cells = same.flatMap(one => one.cells)
     const isUnknown = reading.columns.meaningsOf(label).length === 0
     parts.set({ heading: label, values: isUnknown ? [label] : cells.map(({ text }) => text) }, cells)
   }
-  const [{ row }] = form
-  return entryOf(row, parts, chosenAmong([...parts.keys()], row.place, reading))
+  return entryOf({ place }, parts, chosenAmong([...parts.keys()], place, reading))
 }

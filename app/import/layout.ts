@@ -1,6 +1,6 @@
 // Finds the cases in a document's tables: lists below a header, and forms, which may have a list of steps.
 import type { Choice } from './columns.ts'
-import { entriesBelow, leaveOut, type Entry, type Reading } from './entries.ts'
+import { entriesBelow, leaveOut, type CaseEntries, type Entry, type Reading } from './entries.ts'
 import { entryOfForm, labelledIn, type Labelled } from './forms.ts'
 import { keyOf, ranks, type Meaning } from './headings.ts'
 import { casesInList } from './lists.ts'
@@ -10,7 +10,7 @@ interface Found {
   /** from the title row, if only one table has cases */
   title: string | undefined
   /** the entries of each case, in the document's order */
-  cases: Entry[][]
+  cases: CaseEntries[]
 }
 
 export function casesIn(parts: Table[], reading: Reading): Found {
@@ -28,7 +28,7 @@ function rejoined(parts: Table[], { columns, note }: Reading): Table[] {
     const header = last?.rows.findLast(row => columns.isHeader(row))
     const fits = (row: Row): boolean =>
       row.cells.length === header?.cells.length &&
-      columns.meaningsOf(row.cells[0].text).length === 0 &&
+      columns.meaningsOf(row.cells[0]?.text ?? '').length === 0 &&
       !columns.isHeader(row)
     if (last && part.heading === undefined && part.paragraphs?.length === 0 && part.rows.every(fits)) {
       note('Tables without a header were read as the rest of the table before them', part.place)
@@ -40,7 +40,7 @@ function rejoined(parts: Table[], { columns, note }: Reading): Table[] {
 
 class Layout {
   readonly #reading: Reading
-  readonly #cases: Entry[][] = []
+  readonly #cases: CaseEntries[] = []
   /** the rows that are accounted for */
   readonly #taken = new Set<Row>()
   #form: Labelled[] = []
@@ -66,9 +66,11 @@ class Layout {
     const isForm = rows.some(row => labelledIn(row, columns).length === 1 && this.#startsWith(row, 'steps'))
     const named = headers.size > 0 || isForm ? undefined : columns.firstNamedRow(rows)
     if (named) headers.add(named)
-    for (let at = 0; at < rows.length; at++)
-      if (headers.has(rows[at])) at += this.#readList(rows[at], rows.slice(at + 1), headers)
-      else this.#readFormRow(rows[at])
+    for (const [at, row] of rows.entries()) {
+      if (this.#taken.has(row)) continue
+      if (headers.has(row)) this.#readList(row, rows.slice(at + 1), headers)
+      else this.#readFormRow(row)
+    }
   }
 
   finish(tables: Table[]): Found {
@@ -90,8 +92,8 @@ class Layout {
     return this.#steps.length > 0 || this.#form.some(({ label, cells }) => cells.length > 0 && isStep(label))
   }
 
-  /** Returns how many of the following rows belong to it. */
-  #readList(header: Row, following: Row[], headers: Set<Row>): number {
+  /** Takes those of the following rows that belong to it. */
+  #readList(header: Row, following: Row[], headers: Set<Row>): void {
     const { columns, note } = this.#reading
     const words = ({ cells }: Row): string => cells.map(({ text }) => text.toLowerCase()).join()
     const repeats = (row: Row): boolean => words(row) === words(header)
@@ -105,7 +107,7 @@ class Layout {
       // The second row of a header names the parts of the first.
       leaveOut(header, note)
       next.cells = next.cells.map((cell, index) => (cell.text ? cell : (header.cells[index] ?? cell)))
-      return 0
+      return
     }
     const isLabelled = (row: Row): boolean =>
       filled(row.cells)[0] !== filled(header.cells)[0] &&
@@ -131,7 +133,6 @@ class Layout {
       this.#endForm()
       this.#cases.push(...casesInList(entries, note))
     }
-    return rows.length
   }
 
   /** Whether the rows below this header are the steps of one case. */
@@ -156,8 +157,8 @@ class Layout {
     if (found.some(repeatsName)) this.#endForm()
     this.#form.push(...found)
     const last = this.#form.at(-1)
-    if (found.length > 0 || !last || this.#steps.length > 0) return
     const [first, ...rest] = filled(row.cells)
+    if (found.length > 0 || !last || !first || this.#steps.length > 0) return
     const { row: labelRow } = this.#form.find(({ label }) => label === last.label) ?? last
     const isBeside = row.cells.indexOf(first) > labelRow.cells.findIndex(({ text }) => text !== '')
     const isBelow = rest.length === 0 && filled(labelRow.cells).length === 1
@@ -167,8 +168,9 @@ class Layout {
   }
 
   #endForm(): void {
-    if (this.#hasSteps) {
-      const entry = this.#form.length > 0 ? entryOfForm(this.#form, this.#reading) : { place: this.#steps[0].place }
+    const start = this.#form[0]?.row ?? this.#steps[0]
+    if (start && this.#hasSteps) {
+      const entry = entryOfForm(this.#form, start.place, this.#reading)
       this.#cases.push([withHeading(entry, this.#heading), ...this.#steps])
       for (const { row } of this.#form) this.#taken.add(row)
     }
@@ -178,7 +180,7 @@ class Layout {
   }
 
   #startsWith({ cells }: Row, ...meanings: Meaning[]): boolean {
-    return this.#means(filled(cells)[0].text.replace(/[:：].*/s, ''), ...meanings)
+    return this.#means(filled(cells)[0]?.text.replace(/[:：].*/s, '') ?? '', ...meanings)
   }
 
   #means(label: string, ...meanings: Meaning[]): boolean {

@@ -1,9 +1,9 @@
 // Groups the rows of a list into cases. A row continues the case above it unless it has another id or title.
-import { leaveOut, type Entry } from './entries.ts'
+import { leaveOut, type CaseEntries, type Entry } from './entries.ts'
 import type { Cell, Note } from './table.ts'
 
-export function casesInList(entries: Entry[], note: Note): Entry[][] {
-  const cases: Entry[][] = []
+export function casesInList(entries: Entry[], note: Note): CaseEntries[] {
+  const cases: CaseEntries[] = []
   const isNamed = entries.some(({ id, title }) => written(id) || written(title))
   for (const entry of entries) {
     const last = cases.at(-1)
@@ -19,11 +19,11 @@ export function casesInList(entries: Entry[], note: Note): Entry[][] {
   })
 }
 
-export function hasSteps({ steps = [], expected = [] }: Entry): boolean {
+function hasSteps({ steps = [], expected = [] }: Entry): boolean {
   return steps.length + expected.length > 0
 }
 
-function continues(entry: Entry, rows: Entry[]): boolean {
+function continues(entry: Entry, rows: CaseEntries): boolean {
   const [first] = rows
   // A case that replaces a struck-out one often has its id.
   const replaces = first.id?.[0]?.text === '' && Boolean(entry.id?.[0]?.text)
@@ -36,7 +36,7 @@ function continues(entry: Entry, rows: Entry[]): boolean {
 }
 
 /** A row with only an id and a title is a case, unless the next id is below its own: 5, then 5.1. */
-function isSection(rows: Entry[], next: Entry | undefined): boolean {
+function isSection(rows: CaseEntries, next: Entry | undefined): boolean {
   const [{ id, title }] = rows
   const own = written(id).replace(/\.0?$/, '')
   const isParent = ['.', '-', '_'].some(mark => written(next?.id).startsWith(own + mark))

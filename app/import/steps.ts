@@ -10,7 +10,7 @@ export type ManualStep = Pick<Step, 'manual' | 'task' | 'expected'>
 /** `expected` is what the document expects of the case as a whole. It is also the last step. */
 export function stepsOf(entries: Entry[]): { steps: ManualStep[]; expected?: string | undefined } {
   const blocks = blocksOf(entries)
-  const hasHead = blocks.length > 1 && textIn(blocks[0], 'steps') === ''
+  const hasHead = blocks.length > 1 && textIn(blocks[0] ?? [], 'steps') === ''
   const head = hasHead ? blocks.slice(0, 1).flat() : []
   const steps = blocks.slice(hasHead ? 1 : 0).flatMap((block, index) => stepsIn(block, index === 0 ? head : []))
   const overall = textIn(head, 'expected')
@@ -32,7 +32,7 @@ function blocksOf(entries: Entry[]): Entry[][] {
   const blocks: Entry[][] = []
   for (const [index, entry] of entries.entries()) {
     const shares = (field: 'steps' | 'expected'): boolean =>
-      entry[field]?.some(cell => entries[index - 1][field]?.includes(cell)) ?? false
+      entry[field]?.some(cell => entries[index - 1]?.[field]?.includes(cell)) ?? false
     if (index > 0 && (textIn([entry], 'steps') === '' || shares('steps') || shares('expected')))
       blocks.at(-1)?.push(entry)
     else blocks.push([entry])
@@ -47,8 +47,9 @@ function stepsIn(block: Entry[], head: Entry[]): ManualStep[] {
   const withData = (text: string, index = 0): string => (data && index === 0 ? `${text}\n(${data})`.trim() : text)
   const actions = texts.flatMap(itemsIn).map((item, index) => ({ ...item, text: withData(item.text, index) }))
   const results = itemsIn(expected)
-  if (actions.length === 0) return expected || data ? [{ manual: withData(expected) }] : []
-  if (actions.length === 1) return [stepFor(actions[0].text, results.length === 1 ? results[0].text : expected)]
+  const [first, second] = actions
+  if (!first) return expected || data ? [{ manual: withData(expected) }] : []
+  if (!second) return [stepFor(first.text, results.length === 1 ? results[0]?.text : expected)]
   // Results 1 and 2 beside five steps may be a list of their own. Results 2 and 5 are about those steps.
   const isOwnList = results.length < actions.length && results.every(({ number }, index) => number === index + 1)
   const match = results.every(({ number }) => number && actions.filter(one => one.number === number).length === 1)

@@ -51,7 +51,7 @@ function delimiterOf(text: string): string {
       rows: Math.max(0, ...alike.map(({ length }) => length)),
     }
   })
-  return tried.toSorted((a, b) => b.headings - a.headings || b.rows - a.rows)[0].delimiter
+  return tried.toSorted((a, b) => b.headings - a.headings || b.rows - a.rows)[0]?.delimiter ?? ','
 }
 
 function recordsIn(text: string, delimiter: string): string[][] {

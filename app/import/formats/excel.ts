@@ -6,7 +6,11 @@ import { letterOf, mostColumns, mostRows, NotImportable, quoted, tidied, tooMany
 import type { Cell, Note, Row, Table } from '../table.ts'
 
 /** Excel replaces these with the date format of the reader's country. */
-const localFormats: Record<string, string> = { 'm/d/yyyy': 'yyyy-mm-dd', 'm/d/yyyy h:mm': 'yyyy-mm-dd h:mm' }
+const localFormats: Record<string, string> = {
+  '': 'yyyy-mm-dd',
+  'm/d/yyyy': 'yyyy-mm-dd',
+  'm/d/yyyy h:mm': 'yyyy-mm-dd h:mm',
+}
 
 export async function readExcel(bytes: Uint8Array, parts: Map<string, string>, note: Note): Promise<Table[]> {
   if (parts.values().some(hasDistantValue)) throw new NotImportable(`a sheet ${tooManyCells}`)
@@ -16,7 +20,7 @@ export async function readExcel(bytes: Uint8Array, parts: Map<string, string>, n
 }
 
 function hasDistantValue(xml: string): boolean {
-  return xml.matchAll(/<(?:\w+:)?c [^<>]*?\br="(\w+)"[^<>]*>\s*<(?:\w+:)?(?:v|f|is)\b/g).some(([, reference]) => {
+  return xml.matchAll(/<(?:\w+:)?c [^<>]*?\br="(\w+)"[^<>]*>\s*<(?:\w+:)?(?:v|f|is)\b/g).some(([, reference = '']) => {
     const { row, col } = parseCellRef(reference)
     return row >= mostRows || col >= mostColumns
   })
@@ -52,10 +56,10 @@ function cellOf({ value = null, type, style, formula, richText, comment }: Parti
   return { text: joined(false), removed: joined(true), isDate: value instanceof Date, extra: comment && 'a comment' }
 }
 
-function displayed(value: ExcelCell['value'], pattern: string | undefined): string {
+function displayed(value: ExcelCell['value'], pattern = ''): string {
   if (value === null || typeof value === 'string') return value ?? ''
   if (value instanceof Date)
-    return format(localFormats[pattern ?? 'm/d/yyyy'] ?? pattern, serialOf(value), {
+    return format(localFormats[pattern] ?? pattern, serialOf(value), {
       throws: false,
       invalid: value.toISOString(),
     })

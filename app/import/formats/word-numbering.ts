@@ -62,5 +62,5 @@ function numeralOf(count: number, style: string): string | undefined {
   if (style === 'none') return ''
   if (style.startsWith('lower')) return numeralOf(count, style.replace('lower', 'upper'))?.toLowerCase()
   if (style === 'upperLetter' && count <= 26) return String.fromCodePoint(64 + count)
-  return style === 'upperRoman' && count < 40 ? 'X'.repeat(count / 10) + romanOnes[count % 10] : undefined
+  return style === 'upperRoman' && count < 40 ? `${'X'.repeat(count / 10)}${romanOnes[count % 10]}` : undefined
 }

@@ -1,6 +1,6 @@
 // Finds elements and properties in the XML of a Word file.
 import { XMLValidator } from 'fast-xml-parser'
-import { DomUtils, ElementType, parseDocument } from 'htmlparser2'
+import { ElementType, parseDocument, type DomUtils } from 'htmlparser2'
 
 export type Element = ReturnType<typeof DomUtils.findAll>[number]
 

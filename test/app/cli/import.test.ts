@@ -22,7 +22,7 @@ test('the example becomes ten cases that can be run', async () => {
   expect(stdout).toContain('10 cases with 16 manual steps')
   const scenarios = await loadTestPlan(out, lab)
   expect(scenarios.map(({ id }) => id)).toEqual(Array.from({ length: 10 }, (_, index) => `case/5.${index + 1}`))
-  expect(scenarios[0].testPlan?.event.title).toBe('SSM On-Prem HA acceptance test')
+  expect(scenarios[0]?.testPlan?.event.title).toBe('SSM On-Prem HA acceptance test')
 })
 
 test('a plan is never overwritten', async () => {

@@ -5,7 +5,7 @@ import { imported } from './documents.ts'
 
 const header = 'ID,Title,Steps,Expected result\n'
 
-test.for([
+test.for<[string, string, string]>([
   ['Test Case ID,Test case,Pre-conditions,Test steps,EXPECTED RESULTS', 'utf8', 'Stop'],
   ['sep=;\nN°;Intitulé;Prérequis;Étapes;Résultats attendus', 'windows-1252', 'Arrêter le nœud'],
   ['Codice\tTitolo\tPrecondizioni\tPassi\tRisultato atteso', 'utf16', 'Unità'],
@@ -18,7 +18,7 @@ test.for([
   expect(cases).toEqual([`5.10 | Loss | given Healthy | ${action} => Served`])
 })
 
-test.for([
+test.for<[string, string, string]>([
   ['1. Stop\n2. Start', '1. Down\n2. Up', 'Stop => Down | Start => Up'],
   ['1、停止；2、启动', '2、正常', '停止； | 启动 => 正常'],
   ['1. Stop\n2. Start', 'Up', 'Stop | Start | Up?'],
@@ -94,7 +94,7 @@ test('a step that reads like a heading is still a step', async () => {
   expect(cases).toEqual(['1 | Setup | Test => Expected | Action\nStop => Expected\nDown'])
 })
 
-test.for([
+test.for<[string, string]>([
   ['ID,Steps,Procedure,Expected\n1,a,b,c', 'B "Steps" and C "Procedure" could each be the column "steps"'],
   ['ID,Steps,Soll\n1,a,b', 'no heading means "expected". If it is one of C "Soll", add --column expected=LETTER'],
   ['Fall,Schritt,Soll\n1,a,b', 'row 1: A "Fall", B "Schritt", C "Soll"'],

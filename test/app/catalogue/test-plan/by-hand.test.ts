@@ -1,5 +1,5 @@
 // Cases in which a person may disturb the cluster, and preconditions.
-import { expect, test } from 'vitest'
+import { assert, expect, test } from 'vitest'
 import { asksFor, checksOn, unseenOn } from '../../../../app/catalogue/capabilities.ts'
 import { needingPerson } from '../../../../app/catalogue/needs-person.ts'
 import { loadTestPlan } from '../../../../app/catalogue/test-plan/load.ts'
@@ -13,6 +13,7 @@ test('only its steps decide a case by hand, and the other checks are named', asy
     planWith(`id: 1, title: A, byHand: true, ${manual}`, `id: 2, title: A, ${manual}`),
     lab,
   )
+  assert(byHand && watched)
   const splitBrain = storedId('check', 'no-split-brain')
   expect(checksOn(lab, watched)).toContain(splitBrain)
   expect(checksOn(lab, byHand)).toEqual([])
@@ -36,6 +37,6 @@ test('preconditions are recorded, and do not make an automated case wait for a p
     planWith('id: 1, title: A, preconditions: Licensed, steps: [{ check: status }]'),
     lab,
   )
-  expect(scenarios[0].testPlan?.event.cases[0].preconditions).toBe('Licensed')
+  expect(scenarios[0]?.testPlan?.event.cases[0]?.preconditions).toBe('Licensed')
   expect(await needingPerson(lab, scenarios)).toEqual([])
 })
