@@ -164,7 +164,7 @@ export async function readInPeace(
 
 /**
  * A case by hand starts in any state, because it may restore a node that the case before it has switched off. The
- * readings give the product's version.
+ * first one waits for health only to take the readings, which give the product's version.
  */
 export async function readIfHealthy(
   scenario: Scenario,
@@ -172,9 +172,10 @@ export async function readIfHealthy(
   opened: Opened<unknown>,
   signal: AbortSignal,
 ): Promise<ScenarioResult | undefined> {
-  if (session.context.target.twin || session.readInPeace) return undefined
+  if (session.context.target.twin || session.readInPeace || session.waitedByHand) return undefined
+  session.waitedByHand = true
   const health = await eventually('the cluster is healthy', until => opened.health(until), {
-    within: '5s',
+    within: steadyWithinFor(scenario, session),
     every: '500ms',
     signal,
   }).catch(() => undefined)

@@ -25,6 +25,8 @@ export interface Session {
   ownership?: Ownership
   /** the node that was primary before the run's first fault */
   activeAtFirst: string | undefined
+  /** a case by hand has waited for the cluster to be healthy */
+  waitedByHand?: true
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
   calibrated?: Calibrated | undefined
