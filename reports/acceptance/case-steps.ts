@@ -82,8 +82,8 @@ function scenarioTable(attempt: CaseAttempt, words: ReportWording): Block[] {
   }
   const groups = adjacent(all, step => all.length > most.rows && isRoutine(step) && checkOf(step) !== undefined)
   const columns: [string, number][] = [
-    ['', 4],
-    [`${t('step')} (${attempt.planned.id})`, 33],
+    ['', 5],
+    [`${t('step')} (${attempt.planned.id})`, 32],
     [t('seen'), 45],
     [t('result'), 15],
     ['', 3],

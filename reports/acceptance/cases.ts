@@ -22,7 +22,7 @@ export function caseTable({ cases }: PlanResults, words: ReportWording): Block {
     rows: cases.map(one => [
       [{ text: one.id, style: 'strong' }],
       [translate(one.title), small(reasonsOf(one, words)[0])],
-      typedLines(one.expected),
+      one.expected ? typedLines(one.expected) : [one.steps.length > 0 && small(t('see-steps'))],
       [
         resultLine(one.result, words),
         one.attested && small(t('with-attested-steps')),
@@ -57,7 +57,9 @@ export function caseRecord(one: CaseResults, words: ReportWording): Block[] {
 /** The outages are the case's own, but writes and checks are counted for its whole chain. */
 export function observedIn({ decisive }: CaseResults, words: ReportWording): string {
   if (!decisive || decisive.result === 'not run') return ''
-  const { run, scenario, outages, chain } = decisive
+  const { run, scenario, outages, chain, planned } = decisive
+  // Its only check is that its steps passed.
+  if (planned.byHand) return sayPrimaries(run, decisive, words).join(' ')
   return [
     ...sayPrimaries(run, decisive, words),
     ...observationsOf({ ...scenario, outages }, words),

@@ -1,4 +1,4 @@
-// Shows console output and screenshots side by side, shortened for print. Each caption names the full file.
+// Shows console output and screenshots shortened for print. Each caption names the full file.
 import { sayLine, type Exhibit, type NumberedLine } from '../evidence.ts'
 import { html, type Markup } from '../html/markup.ts'
 import { plain } from '../redact.ts'
@@ -8,9 +8,9 @@ import type { ReportWording } from './report.ts'
 type Shown = Exclude<Exhibit, { kind: 'file' }>
 
 /** With `logs`, the files are only listed by name, because they are too long to print. */
-export function exhibits(all: Exhibit[], { t }: ReportWording, { logs = false } = {}): Markup {
-  const cropped = all.filter(one => one.kind === 'picture' && one.crops).map(({ title }) => title)
-  // A legible picture makes the page's text unnecessary, unless that marks the judged lines.
+export function exhibits(all: Exhibit[], { t }: ReportWording, { logs = false, hasPassed = false } = {}): Markup {
+  const cropped = all.filter(one => hasPassed && one.kind === 'picture' && one.crops).map(({ title }) => title)
+  // After a pass, a legible picture makes the page's text unnecessary, unless that marks the judged lines.
   const isRepeated = (one: Exhibit): boolean => one.kind === 'text' && !one.judged && cropped.includes(one.title)
   const shown = logs ? [] : all.filter((one): one is Shown => one.kind !== 'file' && !isRepeated(one))
   const named = all.filter(one => !(shown as Exhibit[]).includes(one))

@@ -233,6 +233,7 @@ const english = {
   'expected-was': 'Expected: {text}',
   'steps-from-to': 'Steps {first} to {last}',
   'as-expected-below': 'As expected; see below',
+  'see-steps': 'See its steps',
   'as-expected-for': 'All as expected, for {checks}',
   'annex-has-all-steps': 'The annex has what each of these steps expected, and all of their evidence.',
   cropped: '{title} (cropped)',

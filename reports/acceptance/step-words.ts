@@ -1,6 +1,5 @@
 // What a step expected and observed, laid out for paper: each quotation on its own line, and table cells set apart.
 import type { StepResults } from '../test-plan/steps.ts'
-import { withoutPatterns } from './pattern-words.ts'
 import type { ReportWording } from './report.ts'
 
 /** A manual step without `expected` would only repeat its title. */
@@ -10,7 +9,7 @@ export function expectedOf(step: StepResults, { translateReason }: ReportWording
 
 export function observedOf(step: StepResults, { translateReason }: ReportWording): string[] {
   return step.observed
-    .map(text => withCells(translateReason(step.attested ? text : withoutPatterns(text)), step))
+    .map(text => withCells(translateReason(text), step))
     .flatMap(text => (step.attested ? text.split('\n') : byQuotation(text)))
 }
 

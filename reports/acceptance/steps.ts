@@ -60,7 +60,7 @@ ${
   html`<tr class="evidence"><td colspan="3">${exhibits(
     evidence.map(one => files.read(one)),
     words,
-    { logs: kept },
+    { logs: kept, hasPassed: (outcome ?? 'pass') === 'pass' },
   )}</td></tr>`
 }`
 }

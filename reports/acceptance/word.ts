@@ -40,6 +40,7 @@ const margin = 850
 const none = { style: BorderStyle.NONE, size: 0 }
 const thin = { style: BorderStyle.SINGLE, size: 4, color: 'A0A0A0' }
 const thick = { style: BorderStyle.SINGLE, size: 16, color: '000000' }
+const outline = { type: 'solidFill', solidFillType: 'rgb', value: thin.color, width: 6350 } as const
 const signs: Record<string, string> = { pass: '✓', fail: '✗', unknown: '?', none: '–' }
 
 type Part = Paragraph | Table
@@ -244,7 +245,7 @@ function pictureOf(shot: Shot): Paragraph[] {
       bottom: (100 * (picture.height - y - height)) / picture.height,
     }
     const transformation = { width: width * scale, height: height * scale }
-    const image = new ImageRun({ type: picture.type, data: picture.data, crop, transformation })
+    const image = new ImageRun({ type: picture.type, data: picture.data, crop, transformation, outline })
     return new Paragraph({ style: 'Normal', children: [image] })
   })
 }

@@ -76,11 +76,8 @@ export class Translator {
     for (const message of messages) {
       this.#known.set(message.text, message)
       // Reports also show an observation without the time that it took.
-      this.#add(
-        Object.values(message.values ?? {}).filter(
-          value => typeof value === 'object' && value && 'id' in value,
-        ) as Message[],
-      )
+      const seen = message.values?.seen
+      if (seen && typeof seen === 'object' && 'id' in seen) this.#add([seen])
     }
   }
 

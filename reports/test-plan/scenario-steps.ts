@@ -3,7 +3,7 @@ import { message, nested } from '../../harness/message.ts'
 import type { FaultReport, ScenarioReport, StepReport } from '../model.ts'
 import { isUndecided, observedIn, resultsOf, withoutAttempt, type StepResults } from './steps.ts'
 
-/** Each has its number in the scenario. That is 0 for faults and heals, and for a step of the runner that went wrong. */
+/** Each has its number in the scenario. That is 0 for faults and heals, and for a runner's step that went wrong. */
 export function scenarioStepsOf(scenario: ScenarioReport): StepResults[] {
   const steps = scenario.stages
     .flatMap(stage => stage.steps)

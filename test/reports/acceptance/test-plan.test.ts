@@ -213,6 +213,11 @@ test('the spreadsheet prints one page wide, with its head on each page and room 
   expect(partOf(file, 'xl/workbook.xml')).toContain(`localSheetId="0">'L''essai'!$1:$1<`)
 })
 
+test('the pages claim no normal operation if a person may have caused a failure', async () => {
+  const pages = JSON.stringify(signedPages(await reportOn([recordPlanRun([{ ...a, byHand: true }])])))
+  expect(new Set(pages.match(/No failure was \w+|normal operation/g))).toEqual(new Set(['No failure was measured']))
+})
+
 test('the pages name what did not run, and tick no check that had nothing to judge', async () => {
   const begin = { ...lacking('order', true).begin, inapplicable: [{ check: 'one-active-at-a-time', why: 'no fault' }] }
   const report = await reportOn([

@@ -103,6 +103,7 @@ function plannedCase(one: LiteralCase): PlannedCase {
     digest,
     chosen,
     limits: one.limits,
+    byHand: one.byHand,
     preconditions: one.preconditions,
     injects: one.injects,
     ...(notApplicable === undefined ? { scenario: scenarioOf(one) } : { notApplicable }),
