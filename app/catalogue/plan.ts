@@ -113,7 +113,7 @@ function withoutRepeats(steps: PreviewStep[], printed: Printed): { step: Preview
 
 function scopeOf({ limits, checks, notChecked, exemptions }: ScenarioPreview, printed: Printed): string[] {
   const before = printed.before({ limits, checks, notChecked, exemptions })
-  if (before) return [`limits and checks: ${before}`]
+  if (before) return [`checks: ${before}, with the same limits and omissions`]
   const { fresh = [], explained = [] } = Object.groupBy(notChecked, one =>
     printed.before(one) ? 'explained' : 'fresh',
   )
