@@ -16,7 +16,10 @@ test('a changed or lost file is named', async () => {
   expect((await files?.check())?.state).toBe('found')
   writeFileSync(join(root, 'a font'), '')
   rmSync(join(root, 'library'))
-  expect(await files?.check()).toMatchObject({ state: 'missing', what: `changed or lost in ${root}: a font and 1 more` })
+  expect(await files?.check()).toMatchObject({
+    state: 'missing',
+    what: `changed or lost in ${root}: a font and 1 more`,
+  })
 })
 
 test('a missing package is only advice', async () => {
