@@ -29,6 +29,13 @@ export class PlanProgress {
     return this.#cases.filter(one => one.scenario === scenario).map(caseName)
   }
 
+  /** Those of each case that the scenario runs, after its id. */
+  preconditionsOf(scenario: string): string[] {
+    return this.#cases.flatMap(({ id, scenario: own, preconditions }) =>
+      own === scenario && preconditions ? `${id} assumes: ${preconditions}` : [],
+    )
+  }
+
   /** Returns the numbered step that this event begins or ends. */
   take(event: HistoryEvent): NumberedStep | undefined {
     if (event.type === 'test-plan') this.#cases = event.cases

@@ -7,7 +7,7 @@ import { textOf } from './table.ts'
 /** No other key is ever made from a document's text. */
 export type ManualStep = Pick<Step, 'manual' | 'task' | 'expected'>
 
-/** `expected` is what the document expects of the case as a whole. It is also the last step. */
+/** `expected` is what the document expects of the case as a whole, or its only result. A step asks for it too. */
 export function stepsOf(entries: Entry[]): { steps: ManualStep[]; expected?: string | undefined } {
   const blocks = blocksOf(entries)
   const hasHead = blocks.length > 1 && textIn(blocks[0] ?? [], 'steps') === ''
@@ -16,7 +16,7 @@ export function stepsOf(entries: Entry[]): { steps: ManualStep[]; expected?: str
   const overall = textIn(head, 'expected')
   if (overall !== '') return { steps: [...steps, { manual: overall }], expected: overall }
   const [only, other] = steps.filter(({ manual }) => manual)
-  return { steps, expected: other || only?.expected || steps.length === 1 ? undefined : only?.manual }
+  return { steps, expected: other ? undefined : (only?.expected ?? only?.manual) }
 }
 
 export function textIn(entries: Entry[], field: 'preconditions' | 'steps' | 'data' | 'expected'): string {

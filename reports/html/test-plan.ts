@@ -64,11 +64,12 @@ ${reason && html`<small>${wrong ? html`<a href="#c${index + 1}-${wrong.number}">
 }
 
 function caseSection(one: CaseResults, index: number, shown: Map<StepResults, Exhibit[]>, folder: string): Markup {
-  const { result, expected, covers, reasons, steps, attempts } = one
+  const { result, preconditions, expected, covers, reasons, steps, attempts } = one
   const anchor = `c${index + 1}`
   const made = attempts.filter(({ scenario }) => scenario.to > scenario.from)
   return html`<section class="card case ${resultTones[result]}" id="${anchor}">
 <header>${resultWord(result, one)}<h2>${caseName(one)}</h2><a class="back" href="#scenarios">All cases</a></header>
+${preconditions && html`<p class="told"><b>Preconditions:</b> ${preconditions}</p>`}
 ${expected && html`<p class="told"><b>Expected:</b> ${expected}</p>`}
 ${covers.length > 0 && html`<p><b>Requirements:</b> ${covers.join(', ')}</p>`}
 ${reasons.length > 0 && html`<ul class="reasons">${reasons.map(reason => html`<li>${reason}</li>`)}</ul>`}

@@ -119,7 +119,9 @@ export function take(state: LiveState, event: HistoryEvent, presentation: Presen
       state.hasEnded ||= event.phase === 'end'
       const title = state.plan.casesOf(event.scenario)[0] ?? event.title ?? event.scenario
       state.scenario = event.phase === 'begin' ? { title } : undefined
-      return state.scenario ? line(paint('bold', oneLine(state.scenario.title))) : heldSoFar(state, paint)
+      if (!state.scenario) return heldSoFar(state, paint)
+      const assumed = state.plan.preconditionsOf(event.scenario).map(text => ' '.repeat(11) + indented(text))
+      return [...line(paint('bold', oneLine(title))), ...assumed]
     }
     case 'step':
       if (event.repair) return line(`${paint('yellow', 'repair:')} ${oneLine(event.title)}`)

@@ -5,7 +5,7 @@ import { longForm } from '../../../harness/source.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { Injections, type Action, type Findings, type Setting } from './injections.ts'
 import { atKey, oneOf, PlanMistake, spelt, unknownName } from './mistake.ts'
-import { showPreconditions } from './preconditions.ts'
+import { confirmPreconditions } from './preconditions.ts'
 import type { Case, Step, TestPlan } from './schema.ts'
 import { titleOf } from './titles.ts'
 import { TimedSteps } from './timed-steps.ts'
@@ -29,7 +29,7 @@ export async function perform(
   if (chain.some(({ steps: all }) => all?.some(({ fault }) => fault))) await t.expectServed(t.cluster.nodes)
   for (const testCase of chain) {
     const { id, steps: all = [] } = testCase
-    await showPreconditions(t.story, testCase)
+    await confirmPreconditions(t.story, testCase)
     for (const [index, step] of all.entries()) {
       const options = { expected: step.expected, planStep: { case: id, number: index + 1 } }
       try {

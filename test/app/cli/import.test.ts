@@ -66,7 +66,15 @@ test('columns are named by letter or heading, and can be joined', async () => {
   const { out } = await run('Abnahme\nFall;Schritt;GUI;CLI\nF1;Stop;Red;Down', ...columns)
   expect(readTestPlan(out).plan).toEqual({
     plan: 'Abnahme',
-    cases: [{ id: 'F1', title: 'Stop', byHand: true, steps: [{ manual: 'Stop', expected: 'Red\nDown' }] }],
+    cases: [
+      {
+        id: 'F1',
+        title: 'Stop',
+        expected: 'Red\nDown',
+        byHand: true,
+        steps: [{ manual: 'Stop', expected: 'Red\nDown' }],
+      },
+    ],
   })
 })
 

@@ -58,6 +58,15 @@ test.for([
   expect(textsOf(await pageOf([{ id: '1' }, { id: '2', ...other }]), /<h1>.*<\/h1>/g)).toEqual([headline])
 })
 
+test('the console and the page show preconditions as text', async () => {
+  const planned = [{ id: '1', preconditions: '<i>Licensed</i>' }]
+  const state = emptyState()
+  const events = readHistory(join(recordPlanRun(planned), 'history.jsonl'))
+  const lines = events.flatMap(event => take(state, event, presentation, (_, text) => text))
+  expect(lines).toContain('           1 assumes: <i>Licensed</i>')
+  expect(await pageOf(planned)).toContain('<b>Preconditions:</b> &lt;i&gt;Licensed')
+})
+
 test('the console prints each numbered step once', () => {
   const state = emptyState()
   const events = readHistory(join(recordPlanRun(cases), 'history.jsonl'))
