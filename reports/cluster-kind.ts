@@ -1,4 +1,5 @@
 // Says what was tested: which version, and whether it was simulated, real software in containers, or real machines.
+import { message } from '../harness/message.ts'
 import type { History, RunEvent } from '../harness/history/history.ts'
 
 export type ClusterKind = 'simulator' | 'twin' | 'containers' | 'real'
@@ -42,3 +43,8 @@ export function sayTested({ target, presentation, productVersions, versions: { b
     places[clusterKindOf(target)],
   ].join(', ')
 }
+
+export const onSimulator = message(
+  'reason.on-simulator',
+  'this run was on a simulator; the real product was not tested',
+)

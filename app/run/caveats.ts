@@ -3,10 +3,9 @@ import type { ScenarioView } from '../../harness/check.ts'
 import { endpointCaveats } from '../../harness/endpoints/caveats.ts'
 import { powerOffKind } from '../../harness/faults/node/power-off.ts'
 import { caveatsOfChecks } from '../../harness/systems/checks.ts'
+import { onSimulator } from '../../reports/cluster-kind.ts'
 import { throttledPods } from './throttled-pods.ts'
 import { unobservedPods } from './unobserved-pods.ts'
-
-const onSimulator = 'this run was on a simulator; the real product was not tested'
 
 export function caveatsOf(view: ScenarioView): string[] {
   return [

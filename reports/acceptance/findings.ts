@@ -1,5 +1,6 @@
 // Says why a cluster is not accepted outright: on the first page, in the terminal and on the dashboard.
 import { small, type Block, type Cell } from './blocks.ts'
+import { attemptsByHand } from './by-hand.ts'
 import { cut, sayChecks, sayShortfall, type AcceptanceReport, type ReportWording } from './report.ts'
 import { severityPhrase, type AcceptancePhrase } from './phrases.ts'
 import type { DecisionReason } from './decision.ts'
@@ -37,12 +38,14 @@ export function findingLine(finding: DecisionReason, words: ReportWording): stri
 }
 
 /** No later section lists incomplete runs, so none of them is left off. */
-export function findingList({ verdict: { findings }, words }: AcceptanceReport): Block[] {
+export function findingList({ verdict: { findings }, plan, words }: AcceptanceReport): Block[] {
   const shown = findings.filter(({ kind }, index) => index < shownFindings || findingLabels[kind] === 'incomplete-run')
   const more = findings.length - shown.length
+  const cases = cut([...new Set(attemptsByHand(plan).map(({ planned }) => planned.id))].join(', '))
   const items = shown.map((finding): Cell => {
     const { label, text, scenario } = partsOf(finding, words)
-    return [{ label: `${label}:`, text }, small(scenario)]
+    const byHand = finding.kind === 'not checked' && cases !== '' && small(words.t('cases-by-hand', { cases }))
+    return [{ label: `${label}:`, text }, small(scenario), byHand]
   })
   if (more > 0) items.push([words.t('more-in-sections-below', { number: more })])
   return items.length === 0 ? [] : [{ kind: 'list', items }]

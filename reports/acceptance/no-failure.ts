@@ -1,5 +1,5 @@
 // Says why a report has no figures of a failure.
-import { counts, hasRun } from '../test-plan/results.ts'
+import { attemptsByHand } from './by-hand.ts'
 import type { AcceptanceReport } from './report.ts'
 import { countingIn } from './runs.ts'
 
@@ -7,9 +7,7 @@ import { countingIn } from './runs.ts'
 export function whyNoFailure({ tested, plan, words: { t } }: AcceptanceReport): { label: string; text: string }[] {
   const faults = countingIn(tested).flatMap(({ scenario }) => scenario.faults)
   if (faults.some(({ graceful }) => !graceful)) return []
-  const byHand = plan?.cases.some(({ attempts }) =>
-    attempts.some(one => one.planned.byHand && hasRun(one) && counts(one)),
-  )
+  const byHand = attemptsByHand(plan).length > 0
   const text = t(faults.length > 0 ? 'only-graceful' : byHand ? 'only-attested' : 'no-fault-injected')
   return [{ label: t(byHand ? 'no-failure-measured' : 'no-failure-tested'), text }]
 }

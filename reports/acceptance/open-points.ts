@@ -4,6 +4,7 @@ import { stableTarget } from '../ci/stable-names.ts'
 import { resultWords, type PlanResult } from '../test-plan/words.ts'
 import { lacking, notCheckedTitle, sayNoLimit } from '../verdict/scope.ts'
 import { orBlank, paragraph, small, type Block, type Cell } from './blocks.ts'
+import { attemptsByHand } from './by-hand.ts'
 import { whyNoFailure } from './no-failure.ts'
 import { severityPhrase } from './phrases.ts'
 import { cut, momentIn, type AcceptanceReport } from './report.ts'
@@ -37,9 +38,10 @@ export function deviations(report: AcceptanceReport): Block[] {
     )
   const quoted = (title: string): string => t('quoted', { text: translate(title) })
   const skipped = tested.filter(({ decisive }) => decisive.scenario.ending === 'skipped')
+  const byHand = attemptsByHand(plan).map(({ scenario }) => scenario)
   // On a generic cluster the reason is a key that the target file lacks, which means nothing to those who sign.
-  const inBrief = (why: string, { run }: Attempt): string =>
-    run.report.target.system === 'described' ? t('not-in-test-setup') : why
+  const inBrief = (why: string, { run, scenario }: Attempt): string =>
+    run.report.target.system === 'described' && !byHand.includes(scenario) ? t('not-in-test-setup') : why
   const outOfScope = outOfScopeIn(scope, runs)
   const notChecked = countingIn(tested).flatMap(attempt =>
     lacking(attempt.scenario.scope.notChecked)

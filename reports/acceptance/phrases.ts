@@ -218,6 +218,7 @@ const english = {
   'no-fault-injected': 'No fault was injected, so all checks, including those of outages, saw only normal operation.',
   'no-failure-measured': 'No failure was measured.',
   'only-attested': 'Haywire injected no fault. What a person did and saw is only attested.',
+  'cases-by-hand': 'Done by hand, without the standard checks: {cases}. Results of those checks are from other cases.',
   'only-graceful': 'The outage and data loss figures come only from graceful stops and planned switchovers.',
   'planned-not-failure': 'planned operation, not a failure',
   'limit-of-preset': 'set by the preset',

@@ -1,4 +1,5 @@
 // The scope of a verdict: what was checked, what was not, which limits were missing and which tolerances were applied.
+import { message } from '../../harness/message.ts'
 import { customChecksIn, type Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
 import type { HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
@@ -93,7 +94,13 @@ export function sayLeftOut(scope: Scope & Partial<RunScope>): string {
 /** `no limit set for the 540 s outage` */
 export function sayNoLimit({ noLimit }: Scope): string {
   const longest = roughly(Math.max(0, ...noLimit.map(({ ms }) => ms)))
-  return `no limit set for ${noLimit.length === 1 ? `the ${longest} outage` : `${noLimit.length} outages of up to ${longest}`}`
+  const number = noLimit.length
+  return number === 1
+    ? message('reason.no-limit-for-one', 'no limit set for the {longest} outage', { longest })
+    : message('reason.no-limit-for-several', 'no limit set for {number} outages of up to {longest}', {
+        number,
+        longest,
+      })
 }
 
 /** What was not checked although it applies. */
