@@ -19,7 +19,8 @@ test.for<[string, string, Partial<Case>, string, string?]>([
   ['moves', 'without a failover', { timing: quick, limits: { outage: 30_000 } }, 'fail', 'primary-takes-over'],
 ])('%s, %s', async ([plan, , changes, expected, check]) => {
   const { verdict, results } = await simulate(plainCase(`plans/reboot/${plan}`, changes))
-  const decisive = results[0]?.checks.flatMap(({ name, outcome }) => (outcome === expected ? name : []))
+  const wanted = expected === 'inconclusive' ? 'unknown' : expected
+  const decisive = results[0]?.checks.flatMap(({ name, outcome }) => (outcome === wanted ? name : []))
   expect(verdict).toBe(expected)
   expect(decisive).toContain(check ?? 'cluster-converges')
 })
