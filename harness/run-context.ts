@@ -27,6 +27,8 @@ export interface RunContext {
   excused?: ExpectedFailure[]
   /** the number of this run's lock on the cluster, if several test hosts share it */
   epoch?: number
+  /** `--budget`: when the last scenario must end, as `Date.now()` gives it, and how long each should take */
+  budget?: { stopAt: number; expectedMs: Record<string, number> }
   /** the run pauses for a presenter */
   paced?: boolean
   /** a person can answer, on the console or the dashboard */

@@ -69,8 +69,13 @@ export async function writeReports(
 }
 
 /** Writes the reports again for a run that has several parts, so that they show the verdict of all parts together. */
-export async function writeConcludedReports(runDir: string, glossary: Glossary): Promise<void> {
-  const allureReport = existsSync(join(runDir, 'allure-report'))
+export async function writeConcludedReports(
+  runDir: string,
+  glossary: Glossary,
+  allureReport = existsSync(join(runDir, 'allure-report')),
+): Promise<void> {
+  // An earlier Allure report would show an outdated verdict.
+  rmSync(join(runDir, 'allure-report'), { recursive: true, force: true })
   const { allure } = await writeReports(runDir, { glossary, allureReport })
   // CI servers look for all files of these names, and would count each part twice.
   for (const file of globSync('retakes/**/{junit.xml,summary.md,metrics.prom}', { cwd: runDir }))
@@ -101,17 +106,32 @@ function read(
       ? [{ report: from, scenario: { ...scenario, flaky }, path: from === report ? '.' : path }]
       : []
   })
-  const { ending, exitCode, reasons, scope, damage, runChecks, made } = report
+  const { ending, exitCode, reasons, scope, damage, runChecks, made, again, versions } = report
+  const productVersions = [...new Set(counting.flatMap(one => one.report.productVersions))]
   const requirements =
     plan?.requirements ??
     requirementResults([
       ...counting.flatMap(({ scenario }) => scenario.rows),
       ...own.requirements.map(one => ({ ...one, outcome: undefined })),
     ])
-  const shown = { ...own, plan, ending, exitCode, reasons, scope, damage, runChecks, made, requirements }
+  const shown = {
+    ...own,
+    plan,
+    ending,
+    exitCode,
+    reasons,
+    scope,
+    damage,
+    runChecks,
+    made,
+    requirements,
+    again,
+    versions,
+    productVersions,
+  }
   return {
     run,
-    report: { ...report, requirements },
+    report: { ...report, requirements, productVersions },
     counting,
     page: options => htmlReport(shown, new Exhibits(runDir), { ...options, concluded: run }),
   }

@@ -59,6 +59,12 @@ export interface RunFile {
   strict?: boolean
   /** the command that reruns it */
   again?: string
+  /** the ids of the scenarios that have not run to their end */
+  left?: string[]
+  /** the command that runs those */
+  resume?: string
+  /** the run is being resumed, or was killed during that, so this is how it stood before */
+  resuming?: true
   /** what each node used at the end of the run; only `--soak` measures it */
   nodeUsage?: NodeUsage[]
   /** by scenario, the relative folder of the attempt that counts; absent if the run has only one part */
@@ -87,6 +93,10 @@ export interface ScenarioEnd {
   why?: string
   /** how the test host was overloaded, if that is the only reason why there is no result */
   spoiled?: string
+  /** the time budget or a kill kept it from its end, or its result is outdated */
+  unfinished?: true
+  /** in a resumed suite: each attempt that began, oldest first, with its relative folder */
+  attempts?: { folder: string; verdict: Ending }[]
   /** the checks that did not pass */
   failures?: Failure[]
   /** the error that ended it early */

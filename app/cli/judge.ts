@@ -15,7 +15,7 @@ import type { CheckVerdict } from '../../reports/verdict/recorded.ts'
 import type { RunVerdict } from '../../reports/verdict/verdict.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { findRun } from '../run/folder.ts'
-import { rejudge } from '../run/rejudge.ts'
+import { rejudge, rejudgeSuite } from '../run/rejudge.ts'
 import { strictHelp } from './help.ts'
 import { knownChecks, systemIn } from '../../harness/systems/checks.ts'
 import { systems } from '../../harness/systems/index.ts'
@@ -23,6 +23,7 @@ import { displayIds, storedId } from '../../harness/history/stored-ids.ts'
 import { jsonText, withPlainIds } from '../../reports/plain-ids.ts'
 import { expectedLines } from '../../reports/verdict/qualified.ts'
 import { showedWrongResult } from '../../reports/verdict/conclusion.ts'
+import { runAt } from '../../reports/test-plan/earlier-runs.ts'
 
 export function judgeCommand(): Command {
   return new Command('judge')
@@ -66,7 +67,9 @@ export function judgeCommand(): Command {
           `${path}: unknown system ${JSON.stringify(unknownSystem)}. ` +
             `This version supports ${displayIds('system', Object.keys(systems)).join(', ')}.`,
         )
-      const { rejudged, run } = rejudge(record, { only: names.length > 0 ? names : undefined, strict })
+      const judging = { only: names.length > 0 ? names : undefined, strict }
+      const isSuite = record.stored && runAt(dirname(path))?.run.suite
+      const { rejudged, run } = isSuite ? rejudgeSuite(dirname(path), judging) : rejudge(record, judging)
       process.stdout.write(`${jsonText([...rejudged, ...run.damage.map(asVerdict)])}\n`)
       const repeated = custom.filter(name => rejudged.some(({ check }) => check === name))
       if (repeated.length > 0)

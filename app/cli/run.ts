@@ -25,7 +25,7 @@ import { buildName, collect, minutes, resolveChecks, positiveInteger, nonNegativ
 import { isAttended } from './run/attendance.ts'
 import { wantsDashboard, type Options } from './run/options.ts'
 import { runRepeatedly } from './run/repeatedly.ts'
-import { requirePlanToResume, ResumablePlan } from './run/resume.ts'
+import { namesToRun, ResumablePlan, say } from './run/resume.ts'
 import { casesAskedFor, type PlanArguments } from './run/test-plan.ts'
 import { buildHelp, rerunHelp, strictHelp, yesHelp } from './help.ts'
 import { displayId, storedId } from '../../harness/history/stored-ids.ts'
@@ -35,6 +35,10 @@ import { footprintOf } from '../catalogue/preview/footprint.ts'
 import { surveyed } from '../targets/kubernetes/survey.ts'
 import type { ExpectedFailure } from '../../harness/history/history.ts'
 import { readExpectedFailures } from '../catalogue/expected-failures.ts'
+import { endText } from '../../reports/terminal/end-text.ts'
+import { Budget } from '../run/budget.ts'
+import { glossary } from '../run/glossary.ts'
+import { ResumableSuite } from './run/suite.ts'
 
 export function runCommand(): Command {
   const command = new Command('run')
@@ -56,12 +60,17 @@ export function runCommand(): Command {
       '--variant <name>',
       'variant of the twin: addresses, version, number of nodes (default: the first that suits the scenarios)',
     )
-    .option('--case <id...>', 'run only these cases of the test plan')
+    .option('--case <id...>', 'run only these cases of the test plan; with --resume, repeat these cases or scenarios')
     .addOption(
       new Option(
         '--resume [run]',
-        'continue this run of the test plan (default: its latest) with the cases that have no result',
+        'continue this run (default: the latest of this suite or plan) with the scenarios or cases that have no result',
       ).conflicts(['repeat', 'soak']),
+    )
+    .addOption(
+      new Option('--budget <time>', 'end within this time, such as 45min, and leave what does not fit for --resume')
+        .argParser(minutes)
+        .conflicts(['repeat', 'soak']),
     )
     .option('--defect <dir>', 'plant this defect in the twin first (repeatable)', collect, [])
     .option('--without <check>', 'disable this check (repeatable)', collect, [])
@@ -105,8 +114,7 @@ export function runCommand(): Command {
 }
 
 async function run(typed: string[], asked: Options): Promise<void> {
-  requirePlanToResume(typed, asked)
-  const resolved = await resolveArguments(typed, asked)
+  const resolved = await resolveArguments(namesToRun(typed, asked), asked)
   const { options, usual, names, defects, withheld, without, expectedFailures } = resolved
   const plan = ResumablePlan.of(resolved)
   const all = plan?.choose() ?? resolved.all
@@ -119,7 +127,11 @@ async function run(typed: string[], asked: Options): Promise<void> {
   const { shard: part, earlier } = options
   if (earlier !== undefined && !part)
     throw new ExitError(exitCodes.usage, '--earlier needs --shard: it balances the shards by earlier durations')
-  const scenarios = part ? shareOf(all, part, earlier === undefined ? new Map() : earlierTimes(earlier)) : all
+  const share =
+    part && !options.case ? shareOf(all, part, earlier === undefined ? new Map() : earlierTimes(earlier)) : all
+  const suite = plan ? undefined : await ResumableSuite.of(resolved, share)
+  const scenarios = suite?.choose() ?? share
+  if (suite && scenarios.length === 0) return printStanding(suite, options)
   const parts = partsOf(scenarios, usual, options, names.length > 0)
   const { target } = parts[0]
   if (defects.length > 0 && options.handBack)
@@ -139,6 +151,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
   if (!options.plan) requireYes(target, options)
   // This calls the user's code for a dry run, so it comes after the confirmation.
   for (const part of parts) await requireSound(part.target.described, part.scenarios)
+  const budget = await budgetFor(parts, options, (plan ?? suite)?.tookMs)
   if (options.plan && options.json) {
     const previews = parts.map(async part =>
       previewOf(await surveyed(part.target.described), part.scenarios, { ...options, without, expectedFailures }),
@@ -150,7 +163,9 @@ async function run(typed: string[], asked: Options): Promise<void> {
     const print = (line: string): void => void process.stdout.write(`${line}\n`)
     const clusters = parts.map(async part => ({ ...part, target: await surveyed(part.target.described) }))
     const elsewhere = all.flatMap(one =>
-      scenarios.includes(one) ? [] : { id: one.id, why: 'which another shard runs' },
+      scenarios.includes(one)
+        ? []
+        : { id: one.id, why: share.includes(one) ? 'which ran earlier' : 'which another shard runs' },
     )
     await printPlans(await Promise.all(clusters), print, {
       ...options,
@@ -169,7 +184,9 @@ async function run(typed: string[], asked: Options): Promise<void> {
     signal: interrupts.interrupted,
   })
   const { runs, cutShort, trouble } = await runRepeatedly({
-    parts,
+    parts: budget?.ordered(parts) ?? parts,
+    suite,
+    budget,
     leftOut: others,
     askedByName: names.length > 0,
     defects,
@@ -196,6 +213,27 @@ export function printLeftOut(others: { id: string; why: string }[]): void {
     const ids = left.map(({ id }) => displayId('scenario', id))
     process.stderr.write(`left out: ${ids.length > 5 ? `${ids.length} scenarios` : ids.join(', ')}, ${why}\n`)
   }
+}
+
+/** For a resumed suite that has nothing to run. */
+async function printStanding(suite: ResumableSuite, { plan, json }: Options): Promise<void> {
+  if (plan) return void (json && process.stdout.write(`${jsonText({ clusters: [] })}\n`))
+  const { runDir, result } = await suite.asItStands()
+  say(endText(runDir, result, glossary()))
+  if (json) process.stdout.write(`${jsonText(result)}\n`)
+  process.exitCode = result.exitCode
+}
+
+/** Says how much should fit. Throws ExitError 2 if nothing does. */
+async function budgetFor(
+  parts: [Part, ...Part[]],
+  { budget: minutes, strict, workers }: Options,
+  tookMs = new Map<string, number>(),
+): Promise<Budget | undefined> {
+  if (minutes === undefined) return undefined
+  const budget = await Budget.of(parts, { minutes, strict, tookMs })
+  say(`${budget.forecast(budget.ordered(parts))}${workers === 1 ? '' : ' on each worker'}`)
+  return budget
 }
 
 function printWarnings({ described: target }: OpenTarget, scenarios: CatalogueEntry[]): void {

@@ -5,9 +5,10 @@ import { HistoryWriter, type RunPlan } from '../../harness/history/history.ts'
 import { writeRunContext, type RunContext } from '../../harness/run-context.ts'
 import { systemOf } from '../../harness/systems/index.ts'
 import type { RunClock } from '../../harness/time/clock.ts'
-import type { PlanRun } from '../../reports/test-plan/earlier-runs.ts'
+import type { StartedRun } from '../../reports/test-plan/earlier-runs.ts'
 import { heldEpoch } from '../fleet/held.ts'
 import { lackedBy } from '../catalogue/capabilities.ts'
+import type { Suite } from '../../reports/verdict/resumed.ts'
 
 export interface BegunRun {
   context: RunContext
@@ -15,12 +16,13 @@ export interface BegunRun {
   history: HistoryWriter
 }
 
-/** What a run of a test plan records so that it can be resumed. */
+/** What a run records so that it can be resumed. */
 export interface Lineage {
   cluster: string[]
   targetDigests: Record<string, string>
+  suite?: Suite
   /** the runs that it continues, oldest first */
-  earlier: PlanRun[]
+  earlier: StartedRun[]
 }
 
 /** Throws if the run's folder cannot be written. */
@@ -36,12 +38,13 @@ export function beginRun(
     | 'until'
     | 'defects'
     | 'paced'
+    | 'budget'
     | 'attended'
     | 'needPerson'
     | 'expectedFailures'
   >,
   plan?: RunPlan,
-  { cluster, targetDigests, earlier = [] }: Partial<Lineage> = {},
+  { cluster, targetDigests, suite, earlier = [] }: Partial<Lineage> = {},
 ): BegunRun {
   const { runDir, target, seed } = run
   const epoch = heldEpoch(target.name)
@@ -92,6 +95,7 @@ export function beginRun(
     seed,
     clock: { monotonicNs: context.startNs, utc: clock.startUtc },
     ...(plan && { plan }),
+    ...(suite && { suite }),
     ...(cluster && { cluster, targetDigests }),
     ...(resumes.length > 0 && { resumes }),
   })

@@ -31,7 +31,14 @@ export function endRun(
     t: now(writer.clock),
     type: 'end',
     events: countedEvents(history),
-    scenarios: results.map(({ id, verdict, why, spoiled, doubt }) => ({ id, ending: verdict, why, spoiled, doubt })),
+    scenarios: results.map(({ id, verdict, why, spoiled, doubt, unfinished }) => ({
+      id,
+      ending: verdict,
+      why,
+      spoiled,
+      doubt,
+      unfinished,
+    })),
   }
   writer.append(end)
   history.add(end)

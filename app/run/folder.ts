@@ -1,11 +1,12 @@
 // Creates and finds run folders, and never overwrites one.
-import { existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, dirname, join, resolve } from 'node:path'
 import { HistoryError } from '../../harness/history/history.ts'
 import { hasResult, readConcluded } from '../../reports/index.ts'
 import type { RunFile } from '../../reports/run-file.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { runsDir } from '../project.ts'
+import { jsonText } from '../../reports/plain-ids.ts'
 
 /** Creates `out`, or `runs/<UTC>-<name>/` by default. Throws ExitError 2 if `out` is not empty. */
 export function makeRunFolder({ name, out, at = new Date() }: { name: string; out?: string; at?: Date }): string {
@@ -78,6 +79,18 @@ export function requireEmpty(out: string): void {
 export function unused(dir: string, n = 1): string {
   const candidate = n === 1 ? dir : `${dir}-${n}`
   return existsSync(candidate) ? unused(dir, n + 1) : candidate
+}
+
+/** Writes the whole file or nothing, even if Haywire is killed. */
+export function writeResult(runDir: string, name: 'run.json' | 'conclusion.json', result: object): void {
+  const path = join(runDir, name)
+  writeFileSync(`${path}.new`, `${jsonText(result)}\n`)
+  renameSync(`${path}.new`, path)
+}
+
+/** Makes a resumed run `runs/latest`, if it is in that folder. */
+export function markLatest(dir: string): void {
+  if (dirname(dir) === runsDir()) linkLatest(dir)
 }
 
 function linkLatest(dir: string): void {

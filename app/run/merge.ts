@@ -1,5 +1,6 @@
 // Merges the runs of several machines into one folder, one verdict and one report.
 import { cpSync } from 'node:fs'
+import { join, relative } from 'node:path'
 import { stableTarget } from '../../reports/ci/stable-names.ts'
 import { isRunFolder, writeConcludedReports } from '../../reports/index.ts'
 import { openConcluded } from '../../reports/verdict/open-run.ts'
@@ -9,6 +10,9 @@ import { asUsage, findRun, makeRunFolder } from './folder.ts'
 import { glossary } from './glossary.ts'
 import { conclude, rerunFolder, writeConclusion, type ConcludedRun, type RunAttempt } from './reruns.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
+import { suiteScenarios } from '../../reports/verdict/resumed.ts'
+import { nextCommands } from './next-commands.ts'
+import { startedParts } from './resumed-suite.ts'
 
 /** Throws ExitError 2 if the runs are not the shards of one test run. */
 export async function mergeRuns(
@@ -22,12 +26,20 @@ export async function mergeRuns(
     const [first, ...others] = earlier
     const there = first ? rerunFolder([first, ...others]) : runDir
     cpSync(folder, there, { recursive: true })
-    return [...earlier, { runDir: there, result }]
+    const scenarios = result.scenarios.map(one => ({
+      ...one,
+      attempts: one.attempts?.map(attempt => ({ ...attempt, folder: join(relative(runDir, there), attempt.folder) })),
+    }))
+    return [...earlier, { runDir: there, result: { ...result, scenarios } }]
   }, [])
   const [first, ...others] = attempts
   if (!first) throw new ExitError(exitCodes.usage, 'there is nothing to merge')
   const atBest = gravestEnding(runs.map(({ result }) => result.verdict))
-  const { shard: _, ...concluded } = conclude([first, ...others], false, { strict, atBest })
+  const { shard: _, resuming: _unended, ...merged } = conclude([first, ...others], false, { strict, atBest })
+  const heads = startedParts(runDir).map(({ run }) => run)
+  const command = merged.planted?.length ? undefined : heads[0]?.suite?.command
+  const next = command && nextCommands(merged.scenarios, runDir, { command, scenarios: suiteScenarios(heads) })
+  const concluded = { ...merged, ...next }
   writeConclusion(runDir, concluded)
   await writeConcludedReports(runDir, glossary())
   return { runDir, concluded }

@@ -23,12 +23,18 @@ import { cut } from '../../reports/acceptance/report.ts'
 import { expectedLines, qualified } from '../../reports/verdict/qualified.ts'
 import { combinedScope } from '../../reports/verdict/scope.ts'
 import { withPlainIds } from '../../reports/plain-ids.ts'
+import { isLeft as isUnfinished } from '../../reports/verdict/left.ts'
+import { longestTimes } from './budget.ts'
 
 export interface PlanStanding {
   /** the ids of the cases that have no result as they are written now */
   left: string[]
+  /** those of them that have never run to their end */
+  unfinished: string[]
+  /** by scenario, how long its longest attempt took */
+  tookMs: Map<string, number>
   /** for `--json` */
-  cases: Pick<CaseResults, 'id' | 'title' | 'result' | 'attested' | 'reasons'>[]
+  cases: Pick<CaseResults, 'id' | 'title' | 'result' | 'attested' | 'reasons' | 'flaky'>[]
   exitCode: ExitCode
   /** the verdict, and every case */
   summary: string
@@ -45,6 +51,11 @@ const endings = {
 /** `current` is the plan as its file is now. Throws ExitError 2 if a history cannot be read. */
 export function standingOf(folders: string[], current: TestPlanEvent): PlanStanding {
   const runs = runsIn(folders)
+  const hasFinished = ({ attempts }: CaseResults): boolean =>
+    attempts.some(({ run, scenario, outdated }) => {
+      const ended = runs.find(one => one === run)?.judged.scenarios.find(({ id }) => id === scenario.id)
+      return !outdated && ended?.tookMs !== undefined && !isUnfinished(ended)
+    })
   const { cases = [] } = planResultsOf(runs, [], current) ?? {}
   const between = runs.flatMap(({ concluded }) => concluded?.runChecks ?? []).filter(one => one.verdict === 'fail')
   const ending = gravestEnding([...cases.map(one => endings[countedResult(one)]), between.length > 0 ? 'fail' : 'pass'])
@@ -59,7 +70,16 @@ export function standingOf(folders: string[], current: TestPlanEvent): PlanStand
   ]
   return {
     left: cases.filter(isLeft).map(({ id }) => id),
-    cases: cases.map(({ id, title, result, attested, reasons }) => ({ id, title, result, attested, reasons })),
+    unfinished: cases.filter(one => isLeft(one) && !hasFinished(one)).map(({ id }) => id),
+    tookMs: longestTimes(runs.flatMap(({ judged }) => judged.scenarios)),
+    cases: cases.map(({ id, title, result, attested, reasons, flaky }) => ({
+      id,
+      title,
+      result,
+      attested,
+      reasons,
+      flaky,
+    })),
     exitCode: exitCodeOf[ending],
     summary: [
       `${word}: the whole plan after ${count(folders.length, 'run')}, ${sayCases({ cases })}`,

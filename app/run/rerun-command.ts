@@ -16,6 +16,8 @@ interface RerunArguments {
   expectedFailures?: string | undefined
   build?: string | undefined
   seed?: number | undefined
+  /** in minutes */
+  budget?: number | undefined
 }
 
 /** Without names, the command runs all scenarios that the options select. */
@@ -38,6 +40,7 @@ export function rerunCommand(names: readonly string[], options: RerunArguments):
     ...given('--expected-failures', options.expectedFailures),
     ...given('--build', build),
     ...given('--seed', seed),
+    ...given('--budget', options.budget && `${options.budget}min`),
   ])
 }
 

@@ -1,6 +1,6 @@
 // Reruns scenarios that were inconclusive because the test host was overloaded, and never any others.
 import { textOf } from '../../harness/text/error-text.ts'
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { milliseconds, type Duration } from '../../harness/time/duration.ts'
 import { waitForIdleHost } from '../../harness/host/host-pace.ts'
@@ -10,7 +10,7 @@ import { whileWaiting } from '../../reports/terminal/waiting.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
 import { ExitError } from '../exit.ts'
 import { headOf, type RunResult, type ScenarioResult } from '../scenario/result.ts'
-import { jsonText } from '../../reports/plain-ids.ts'
+import { writeResult } from './folder.ts'
 
 export interface RunAttempt {
   result: ConcludedRun
@@ -104,9 +104,9 @@ export async function withReruns(
 export function notRun(
   { result, runDir }: RunAttempt,
   scenarios: CatalogueEntry[],
-  { verdict, why }: Pick<ScenarioResult, 'why'> & { verdict: 'unfit' | 'interrupted' },
+  ending: Pick<ScenarioResult, 'verdict' | 'why' | 'unfinished'>,
 ): RunAttempt {
-  const ended = scenarios.map(scenario => ({ ...headOf(scenario), verdict, why, clusterInDoubt: false }))
+  const ended = scenarios.map(scenario => ({ ...headOf(scenario), ...ending, clusterInDoubt: false }))
   return { runDir, result: withoutHistory(result, ended) }
 }
 
@@ -136,5 +136,5 @@ export function rerunFolder([first, ...others]: [Pick<RunAttempt, 'runDir'>, ...
 
 /** Saves the combined result next to the first attempt's run.json, for summaries and coverage. */
 export function writeConclusion(runDir: string, run: ConcludedRun): void {
-  writeFileSync(join(runDir, 'conclusion.json'), `${jsonText(run)}\n`)
+  writeResult(runDir, 'conclusion.json', run)
 }

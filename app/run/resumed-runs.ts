@@ -1,13 +1,19 @@
 // Chooses the earlier runs that `--resume` continues, and refuses those whose results say nothing about this run.
-import { dirname } from 'node:path'
+import { basename, dirname, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import type { GenericTarget } from '../../harness/systems/generic/target.ts'
 import { oneLine } from '../../reports/redact.ts'
-import { earlierRuns, planRunAt, planRunsIn, type PlanRun } from '../../reports/test-plan/earlier-runs.ts'
+import {
+  earlierRuns,
+  planRunAt,
+  planRunsIn,
+  type PlanRun,
+  type StartedRun,
+} from '../../reports/test-plan/earlier-runs.ts'
 import { digestOf } from '../catalogue/test-plan/chains.ts'
 import { ExitError, exitCodes } from '../exit.ts'
-import { runsDir } from '../project.ts'
+import { projectRoot, runsDir } from '../project.ts'
 import type { OpenTarget } from '../targets/open-target.ts'
 import { findTwin } from '../targets/twins.ts'
 import { asUsage, findRun } from './folder.ts'
@@ -46,10 +52,21 @@ export function clusterIdentity(
 }
 
 /** The digests are too short to confirm a guess at a password in a command. */
-export function targetDigestsOf({ described }: OpenTarget): Record<string, string> {
+export function targetDigestsOf({ described }: Pick<OpenTarget, 'described'>): Record<string, string> {
   const { bounds, onNodes, checks, inSync, faults, ...rest } = described as GenericTarget
   const parts = { commands: [onNodes, checks, inSync, faults], limits: bounds, settings: rest }
   return Object.fromEntries(Object.entries(parts).map(([part, value]) => [part, digestOf(value).slice(0, 4)]))
+}
+
+/** The same on another machine: without SSH logins, passwords and the folders that the files are in. */
+export function portableDigestsOf({ name, described }: OpenTarget): Record<string, string> {
+  const folders = [process.cwd(), dirname(resolve(name)), projectRoot]
+  const portable = (key: string, value: unknown): unknown => {
+    if (['ssh', 'password', 'folder', 'kubeconfig'].includes(key)) return ''
+    const isLocal = typeof value === 'string' && folders.some(one => value.replace(/^file:/, '').startsWith(`${one}/`))
+    return isLocal ? basename(value) : value
+  }
+  return targetDigestsOf({ described: JSON.parse(JSON.stringify(described, portable)) as GenericTarget })
 }
 
 /** Oldest first. `asked` is a run's folder or name, or true for the latest. Throws ExitError 2 if it does not fit. */
@@ -62,9 +79,9 @@ export function resumedRuns(asked: string | true, next: NextRun): PlanRun[] {
     .filter(({ run }) => run.resumes?.some(({ startedAt }) => own.some(one => startOf(one) === startedAt)))
   const all = new Map([...later.flatMap(withEarlier), ...own].map(one => [startOf(one), one]))
   for (const earlier of all.values()) {
-    const why = differenceOf(earlier, next)
-    if (why !== undefined)
-      refuse(`cannot resume ${earlier.folder}: ${oneLine(why)}. Run without --resume to start anew.`)
+    const { title } = earlier.plan
+    const why = title === next.title ? differenceOf(earlier, next) : `it ran the plan "${title}", not "${next.title}"`
+    if (why !== undefined) cannotResume(earlier.folder, why)
   }
   return [...all.values()].toSorted(byStart)
 }
@@ -91,8 +108,7 @@ function withEarlier(run: PlanRun): PlanRun[] {
   }
 }
 
-function differenceOf({ run, plan }: PlanRun, next: NextRun): string | undefined {
-  if (plan.title !== next.title) return `it ran the plan "${plan.title}", not "${next.title}"`
+export function differenceOf({ run }: StartedRun, next: Omit<NextRun, 'title'>): string | undefined {
   if (!isDeepStrictEqual(run.cluster, next.cluster))
     return `it tested [${run.cluster?.join(', ') ?? 'an unknown cluster'}], not [${next.cluster.join(', ')}]`
   const disabled = run.plan?.without.find(check => !next.without.includes(check))
@@ -100,14 +116,18 @@ function differenceOf({ run, plan }: PlanRun, next: NextRun): string | undefined
   return next.strict && !run.plan?.strict ? 'it ran without --strict' : undefined
 }
 
-function startOf({ run }: PlanRun): string {
+export function startOf({ run }: StartedRun): string {
   return run.clock.utc
 }
 
-function byStart(a: PlanRun, b: PlanRun): number {
+export function byStart(a: StartedRun, b: StartedRun): number {
   return startOf(a).localeCompare(startOf(b))
 }
 
-function refuse(why: string): never {
+export function cannotResume(folder: string, why: string): never {
+  refuse(`cannot resume ${folder}: ${oneLine(why)}. Run without --resume to start anew.`)
+}
+
+export function refuse(why: string): never {
   throw new ExitError(exitCodes.usage, why)
 }

@@ -1,7 +1,5 @@
 // Performs one run with its lock, guardian, probes, scenarios and reports, and cleans up however it ends.
 import { messageOf } from '../../harness/text/error-text.ts'
-import { writeFile } from 'node:fs/promises'
-import { join } from 'node:path'
 import type { Dashboard } from '../../reports/dashboard/serve.ts'
 import { writeReports } from '../../reports/index.ts'
 import { followLive } from '../../reports/terminal/live.ts'
@@ -40,7 +38,8 @@ import { Webhook } from './webhook.ts'
 import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
 import { redactRun } from '../targets/redaction.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
-import { jsonText } from '../../reports/plain-ids.ts'
+import { writeResult } from './folder.ts'
+import type { NextCommands } from './next-commands.ts'
 import { readHistory, type ExpectedFailure } from '../../harness/history/history.ts'
 import { outlineOf } from '../../harness/history/outline.ts'
 import { changeLines } from '../../reports/terminal/change-lines.ts'
@@ -68,6 +67,9 @@ export interface RunOptions {
   runDir: string
   /** the command that runs it again */
   again: string
+  /** the commands that depend on how the scenarios ended, in place of `again` */
+  commandsAfter?(scenarios: RunResult['scenarios']): NextCommands
+  budget?: RunContext['budget']
   /** whether to generate the Allure HTML report; the Allure results are always written */
   allureReport?: boolean
   /** whether to measure what the nodes use at the end */
@@ -139,6 +141,7 @@ export async function runOnce(options: RunOptions): Promise<{
         until,
         ...(presenter && { attended: true, paced: options.paced }),
         needPerson,
+        budget: options.budget,
         defects: defects.map(({ name }) => name),
         expectedFailures: defects.flatMap(({ breaks = [] }) => breaks),
       },
@@ -235,8 +238,9 @@ export async function runOnce(options: RunOptions): Promise<{
     ...(options.measureNodes && { nodeUsage: await nodeUsageOf(target, access, interrupted) }),
   }
   try {
-    const result: RunResult = { ...endRun(context, history, results), ...about }
-    await writeFile(join(runDir, 'run.json'), `${jsonText(result)}\n`)
+    const ended = endRun(context, history, results)
+    const result: RunResult = { ...ended, ...about, ...options.commandsAfter?.(ended.scenarios) }
+    writeResult(runDir, 'run.json', result)
     await shown?.end()
     const redacted = redactRun(runDir)
     const writing = writeReports(runDir, { glossary: glossary(), allureReport, alone: true })

@@ -7,6 +7,7 @@ import type { OpenTarget } from '../targets/open-target.ts'
 import { makeRunFolder } from './folder.ts'
 import { inParallel } from './in-parallel.ts'
 import { notRun, rerunFolder, withReruns, type RerunOptions, type RunAttempt, type Attempts } from './reruns.ts'
+import { OutOfTime } from './budget.ts'
 
 /** Scenarios that can share one cluster. */
 export interface Part {
@@ -19,6 +20,8 @@ export interface Part {
 export interface PartsRun extends Omit<RerunOptions, 'mayGoOn'> {
   name: string
   out: string | undefined
+  /** creates the folder of each part instead, if they are added to an earlier run */
+  addPart?: () => string
   workers: number
   mayGoOn(part: Part, done: RunAttempt): boolean
   /** Runs the part on that worker. `begin` creates the run folder once the cluster is up. */
@@ -44,6 +47,7 @@ async function runEachPart(parts: [Part, ...Part[]], options: PartsRun): Promise
   const { name, out, workers, signal, say } = options
   const begun: { runDir: string }[] = []
   const begin = (): string => {
+    if (options.addPart) return options.addPart()
     const [first, ...more] = begun
     const folder = first ? rerunFolder([first, ...more]) : out
     const runDir = makeRunFolder({ name, ...(folder === undefined ? {} : { out: folder }) })
@@ -91,11 +95,14 @@ async function runInSequence(
     } catch (error) {
       const [first] = attempts
       if (!first || endsAll(error, signal)) throw error
-      attempts.push(
-        notRun(first, part.scenarios, { verdict: signal.aborted ? 'interrupted' : 'unfit', why: textOf(error) }),
-      )
+      attempts.push(notRun(first, part.scenarios, endingAfter(error, signal)))
     }
   return attempts as Attempts
+}
+
+function endingAfter(error: unknown, signal: AbortSignal): Parameters<typeof notRun>[2] {
+  if (error instanceof OutOfTime) return { verdict: 'inconclusive', why: error.message, unfinished: true }
+  return { verdict: signal.aborted ? 'interrupted' : 'unfit', why: textOf(error) }
 }
 
 /** An internal error or an unhealed fault ends the run. Other errors affect only their own scenarios. */
@@ -113,7 +120,7 @@ async function runInParallel(
   let stood = false
   let first: RunAttempt | undefined
   const others: RunAttempt[] = []
-  const failed: { part: Part; why: string }[] = []
+  const failed: { part: Part; error: unknown }[] = []
   const waiting = new Set(piecesOf(parts, workers))
   const jobs = [...waiting].map(piece => async (worker: number) => {
     waiting.delete(piece)
@@ -130,7 +137,7 @@ async function runInParallel(
       else others.push(attempt)
     } catch (error) {
       if (isFirst || !stood || endsAll(error, signal)) throw error
-      failed.push({ part: piece, why: textOf(error) })
+      failed.push({ part: piece, error })
     }
   })
   await inParallel(jobs, { workers, others: stands.promise, signal })
@@ -139,12 +146,11 @@ async function runInParallel(
     throw new Error('no run was started')
   }
   const base = first
-  const verdict = signal.aborted ? 'interrupted' : 'unfit'
   return [
     base,
     ...others,
-    ...failed.map(({ part, why }) => notRun(base, part.scenarios, { verdict, why })),
-    ...[...waiting].map(({ scenarios }) => notRun(base, scenarios, { verdict, why: textOf(signal.reason) })),
+    ...failed.map(({ part, error }) => notRun(base, part.scenarios, endingAfter(error, signal))),
+    ...[...waiting].map(({ scenarios }) => notRun(base, scenarios, endingAfter(signal.reason, signal))),
   ]
 }
 

@@ -9,6 +9,7 @@ import { unfinished } from '../scenario/result.ts'
 import { openSession } from '../scenario/session.ts'
 import { told } from './thread.ts'
 import { Timing } from '../catalogue/timing.ts'
+import { withinBudget } from '../scenario/within-budget.ts'
 
 const context = readRunContext(inject('contextPath'))
 const scenarios = [
@@ -21,7 +22,8 @@ afterAll(() => session.close())
 
 for (const scenario of scenarios) {
   test(scenario.title, async ({ task, skip }) => {
-    const result = await conduct(scenario, session, await Timing.of(session.context.target, scenario)).catch(
+    const timing = await Timing.of(session.context.target, scenario)
+    const result = await withinBudget(scenario, session, () => conduct(scenario, session, timing)).catch(
       (error: unknown) => unfinished(scenario, messageOf(error)),
     )
     task.meta.haywire = result

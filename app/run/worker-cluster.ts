@@ -19,9 +19,12 @@ export class WorkerCluster {
     return this.#up?.target
   }
 
-  async for({ target, wanted }: { target: OpenTarget; wanted: string[] }): Promise<UpTarget> {
+  async for(
+    { target, wanted }: { target: OpenTarget; wanted: string[] },
+    signal = this.#options.signal,
+  ): Promise<UpTarget> {
     if (this.#up && !target.real && (this.inDoubt || this.#up.of !== target)) await this.remove()
-    this.#up ??= { target: await bringUp(target, { ...this.#options, wanted }), of: target }
+    this.#up ??= { target: await bringUp(target, { ...this.#options, wanted, signal }), of: target }
     this.inDoubt = false
     return this.#up.target
   }

@@ -222,7 +222,12 @@ async function settle(healed: Healed): Promise<void> {
 async function watchRecovery(healed: Healed): Promise<void> {
   const { scenario, session, opened, facts, recovery, decided, problems, settling: within, fetching } = healed
   using _confirming = doing(session.history, 'recovery')
-  const steadyAfterMs = await isSteady(opened, session, { within, signal: fetching.signal })
+  // The recovery limit may be many minutes. A scenario that is interrupted already waits only briefly.
+  using waiting = either(
+    fetching.signal,
+    session.interrupted.aborted && problems.hasEndedEarly ? undefined : session.interrupted,
+  )
+  const steadyAfterMs = await isSteady(opened, session, { within, signal: waiting.signal })
   if (!problems.hasEndedEarly) {
     using _ = fetching.stopClock()
     // A failback that began during the watch has to end before it can be judged.

@@ -25,6 +25,8 @@ export interface ScenarioResult {
   spoiled?: string
   /** why the probes may have missed a failure besides the expected ones */
   doubt?: string | undefined
+  /** the time budget or a kill kept it from running to its end */
+  unfinished?: true
   /** whether the cluster may be used for the next scenario */
   clusterInDoubt: boolean
 }
@@ -50,7 +52,7 @@ export function unfinished(scenario: Head, why: string): ScenarioResult {
 export interface RunResult
   extends
     RunVerdict,
-    Required<Omit<RunFile, keyof RunVerdict | 'takes' | 'shard' | 'nodeUsage'>>,
-    Pick<RunFile, 'shard' | 'nodeUsage'> {
+    Required<Omit<RunFile, keyof RunVerdict | 'takes' | 'shard' | 'nodeUsage' | 'resume' | 'resuming'>>,
+    Pick<RunFile, 'shard' | 'nodeUsage' | 'resume' | 'resuming'> {
   scenarios: (JudgedScenario & Pick<ScenarioResult, 'clusterInDoubt'>)[]
 }

@@ -38,7 +38,9 @@ export interface Session {
   watchedReturns?: WatchedReturns
   /** every version that the product has reported in this run */
   productVersions: Set<string>
-  /** aborted when the run is interrupted */
+  /** the time budget has left a scenario for a later run */
+  hasPostponed?: true
+  /** aborted when the run is interrupted, or when the current scenario overruns the time budget */
   interrupted: AbortSignal
   close(): Promise<void>
 }

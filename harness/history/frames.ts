@@ -33,6 +33,15 @@ export function viewOf({ from, to, ...head }: ScenarioFrame, history: HistoryRea
   return { ...head, events: history.between(from, to).filter(({ type }) => type !== 'run') }
 }
 
+/** The guardian may heal a killed scenario minutes after its clients have died, which is no stall of the cluster. */
+export function untilKilled(view: ScenarioView): ScenarioView {
+  if (!view.begin || view.end) return view
+  const last = view.events.findLast(
+    event => event.type === 'sample' || event.type === 'op' || (event.type === 'step' && event.check !== undefined),
+  )
+  return last ? { ...view, events: view.events.filter(({ t }) => t <= last.t) } : view
+}
+
 /** Reads one scenario after the other. */
 export function* viewsIn(history: HistoryReader): Generator<ScenarioView> {
   for (const frame of framesOf(history.outline)) yield viewOf(frame, history)

@@ -148,7 +148,7 @@ export function momentIn(run: ReportedRun, t: number): string {
   return startOf(run, t).slice(11, 19)
 }
 
-export function sayReplaced({ by, reason }: Replaced, { t, translate }: ReportWording): string {
+export function sayReplaced({ by, note, reason = note }: Replaced, { t, translate }: ReportWording): string {
   const why = reason === undefined ? t('only-host-had-spoiled') : translate(reason)
   return `${t('counts-in-its-place', { run: by })} ${why}`
 }

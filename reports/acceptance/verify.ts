@@ -8,6 +8,7 @@ import { parseHistory } from '../../harness/history/history.ts'
 import { sayFirst } from '../say.ts'
 import { filesIn, listedFile, sha256, type Listed } from './evidence-list.ts'
 import { fingerprint, isSignedBy, sealedSchema, digestOfRecord, withoutDigest, type Sealed } from './digest.ts'
+import { filesBeforeResume } from '../before-resume.ts'
 
 export interface Verified {
   document: string
@@ -96,6 +97,7 @@ export async function verifyAcceptanceReport(
     problems.push({ path: 'book.json', what: 'lacks its original signature' })
   const notLookedAt: string[] = []
   const laterRemarks: Verified['laterRemarks'] = []
+  const resumed: string[] = []
   for (const run of record.runs) {
     const at = runsFolders.map(runs => folderIn(runs, run.path)).find(found => found !== undefined)
     if (at === undefined) {
@@ -105,6 +107,7 @@ export async function verifyAcceptanceReport(
     const found = await inspect(at, run)
     problems.push(...found.problems)
     laterRemarks.push(...found.laterRemarks)
+    if (found.isResumed) resumed.push(`${run.path} was resumed after this report, which lacks its later attempts`)
   }
   return {
     document: record.document,
@@ -116,7 +119,7 @@ export async function verifyAcceptanceReport(
     notLookedAt,
     laterRemarks,
     files: record.runs.reduce((sum, { files }) => sum + files.length, 0),
-    notCovered: notCovered(folder, sealed, expected),
+    notCovered: [...resumed, ...notCovered(folder, sealed, expected)],
   }
 }
 
@@ -209,26 +212,28 @@ function folderIn(runs: string, path: string): string | undefined {
 async function inspect(
   folder: string,
   run: { path: string; files: Listed[] },
-): Promise<Pick<Verified, 'problems' | 'laterRemarks'>> {
+): Promise<Pick<Verified, 'problems' | 'laterRemarks'> & { isResumed: boolean }> {
   const { files, others } = filesIn(folder)
-  const there = new Set(files)
   const known = new Set(run.files.map(({ path }) => path))
+  const before = filesBeforeResume(files, [...known])
+  const there = before ?? new Map(files.map(path => [path, path]))
   const problems: Problem[] = []
   const laterRemarks: Verified['laterRemarks'] = []
   const say = (path: string, what: Problem['what']): number => problems.push({ path: `${run.path}/${path}`, what })
   for (const { path, bytes, sha256: wanted } of run.files) {
     if (others.includes(path)) continue
-    if (!there.has(path)) {
+    const today = there.get(path)
+    if (today === undefined) {
       say(path, 'is missing')
       continue
     }
-    const remarks = await remarksAfter(join(folder, path), bytes)
-    if (remarks === undefined || (await listedFile(folder, path, bytes)).sha256 !== wanted) say(path, 'differs')
+    const remarks = await remarksAfter(join(folder, today), bytes)
+    if (remarks === undefined || (await listedFile(folder, today, bytes)).sha256 !== wanted) say(path, 'differs')
     else if (remarks > 0) laterRemarks.push({ path: `${run.path}/${path}`, remarks })
   }
   for (const path of others) say(path, 'is no file of its own')
-  for (const path of files) if (!known.has(path)) say(path, 'was added')
-  return { problems, laterRemarks }
+  for (const path of there.keys()) if (!known.has(path)) say(path, 'was added')
+  return { problems, laterRemarks, isResumed: before !== undefined }
 }
 
 /** The most that comments can plausibly add to a history, in bytes. */

@@ -20,6 +20,7 @@ export function prometheusText(run: JudgedRun, target: string): string {
   return [
     gauge('run_exit_code', 'The exit code of the run; 0 is a pass.', [[{}, run.exitCode]]),
     gauge('run_start_timestamp_seconds', 'When the run started.', [[{}, seconds(Date.parse(run.startedAt))]]),
+    gauge('scenarios_left', 'The number of scenarios that have not run to their end.', [[{}, run.left?.length]]),
     gauge('checks', 'The number of checks, by result.', [
       [{ result: 'passed' }, scope.passed],
       [{ result: 'failed' }, scope.failed],

@@ -76,9 +76,10 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
     ),
     ...section('Scope', [...planted, ...scopeLines(run.scope)]),
     // An indented block has no fence that its content could close.
-    ...(run.verdict === 'pass' || run.again === undefined
+    ...(run.verdict === 'pass' || run.again === undefined || run.again === run.resume
       ? []
       : ['To run it again:', `    ${withPlainIds(oneLine(run.again))}`]),
+    ...(run.resume === undefined ? [] : ['To run what is left:', `    ${withPlainIds(oneLine(run.resume))}`]),
   ]
   return `${blocks.join('\n\n')}\n`
 }

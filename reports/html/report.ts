@@ -25,6 +25,7 @@ import { endingWords, icon, icons, reasonList, sayDate, sayLength, sayDataLoss, 
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { remainingTitle, sayChange, type RemainingChange, changesToShow } from '../verdict/remaining-changes.ts'
 import { expectedLines, qualified } from '../verdict/qualified.ts'
+import { resumedNotice } from './resumed.ts'
 
 export interface PageOptions {
   /** the result of all parts of the run */
@@ -122,7 +123,7 @@ ${testedLine(report)}
 ${plan && html`<p class="lead"><b>${sentence(plan.title)} ${sayCases(plan)}.</b></p>`}
 <p class="lead"><b>${sentence(sayScope(report.scope))}</b></p>
 <p class="lead">${leadOf(report, concluded?.takes !== undefined || plan !== undefined)}</p>
-${concluded?.takes && rerunNotice(report, concluded.takes)}
+${concluded?.takes && (resumedNotice(concluded) || rerunNotice(report, concluded.takes))}
 ${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
 ${knownNotice(listed, known)}${reasonList(expectedLines(report.scope).map(line => ({ why: capitalized(line) })))}

@@ -25,6 +25,7 @@ import { changesToShow } from '../verdict/remaining-changes.ts'
 import { countedEnding } from '../verdict/expected-failures.ts'
 import { expectedLines, qualified, withLabels } from '../verdict/qualified.ts'
 import { draftEntries, draftsIntro } from '../ci/draft-entries.ts'
+import { hasBegun } from '../verdict/left.ts'
 
 export const words: Record<Ending, string> = {
   pass: 'PASSED',
@@ -56,7 +57,11 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
   ]
   // An unfinished plan is resumed instead, which keeps its results.
   const again = passed || (plan && run.verdict !== 'fail' && !run.planted?.length) ? undefined : run.again
-  const links = [...reportLines(runDir, run), ...(again === undefined ? [] : [`rerun   ${again}`])]
+  const links = [
+    ...reportLines(runDir, run),
+    ...(again === undefined || again === run.resume ? [] : [`rerun   ${again}`]),
+    ...(run.resume === undefined ? [] : [`resume  ${run.resume}`]),
+  ]
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length
   const logs = glossary && new LogQuotes(runDir, run, glossary)
   const why = plan
@@ -164,12 +169,22 @@ function whyLines({ verdict, reasons, scenarios }: RunVerdict, room: number, log
   return [
     ...linesOf(verdict, ofRun),
     ...scenarios
-      .filter(scenario => countedEnding(scenario) !== 'pass')
+      .filter(scenario => countedEnding(scenario) !== 'pass' && !isMerelyLeft(scenario))
       .flatMap(scenario => [
         `${withLabels(words[countedEnding(scenario)], scenario)}  ${titleOf(scenario)}`,
         ...linesOf(scenario.verdict, reasonsOf(scenario), scenario.id).map(indented),
       ]),
+    ...[...Map.groupBy(scenarios.filter(isMerelyLeft), ({ why }) => why)].flatMap(([why, left]) => [
+      oneLine(`${count(left.length, 'scenario')} left (${why}):`),
+      ...left.map(({ id }) => indented(oneLine(id))),
+    ]),
   ]
+}
+
+function isMerelyLeft(scenario: ScenarioEnd): boolean {
+  return scenario.verdict === 'interrupted'
+    ? !hasBegun(scenario)
+    : scenario.verdict === 'inconclusive' && scenario.unfinished === true
 }
 
 function indented(line: string): string {
@@ -179,8 +194,9 @@ function indented(line: string): string {
 /** More reports than this are found through the links of the first. */
 const mostReports = 3
 
-function reportLines(runDir: string, { takes = { all: '.' } }: JudgedRun): string[] {
-  const all = [...new Set(Object.values(takes))]
+function reportLines(runDir: string, { takes = { all: '.' }, scenarios }: JudgedRun): string[] {
+  const isResumed = scenarios.some(({ attempts }) => attempts)
+  const all = [...new Set(isResumed ? ['.'] : Object.values(takes))]
     .map(folder => join(runDir, folder, 'report.html'))
     .filter(path => existsSync(path))
   const first = join(runDir, 'report.html')

@@ -8,6 +8,7 @@ import { sayEdited } from './edits.ts'
 import { withoutAttempt, type StepResults } from './steps.ts'
 import type { PlanResult } from './words.ts'
 import { revisedCases, type RevisedCase } from './revisions.ts'
+import { sayFlaky } from '../verdict/resumed.ts'
 
 /** The report of a whole run, with the results of its test plan if it followed one. */
 export interface RunReport extends Report {
@@ -92,8 +93,10 @@ const fromDecisive: PlanResult[] = ['fail', 'inconclusive', 'pass', 'not run']
 function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retest[]): CaseResults {
   const { id, title, preconditions, expected, covers, notApplicable, injects, dropped, shortened } = planned
   const ran = made.filter(hasRun)
-  // A case that an interrupted run never reached was not attempted. The last such entry says why it is still open.
-  const listed = made.filter(one => hasRun(one) || one.scenario.ending !== 'interrupted' || one === made.at(-1))
+  // A case that a stopped run never reached was not attempted. The last such entry says why it is still open.
+  const listed = made.filter(
+    one => hasRun(one) || !['interrupted', 'inconclusive'].includes(one.scenario.ending) || one === made.at(-1),
+  )
   const attempts = listed.map(attempt => ({
     ...attempt,
     replaced: replacementOf(attempt, ran, retests) ?? repetitionOf(attempt, ran, planned),
@@ -113,7 +116,27 @@ function caseResultsOf(planned: RevisedCase, made: CaseAttempt[], retests: Retes
   const reasons = decisive?.reasons ?? [notApplicable ?? whyNot]
   const attested = steps.some(step => step.attested !== undefined)
   const head = { id, title, preconditions, expected, covers, notApplicable, injects, dropped, shortened }
-  return { ...head, result, attested, reasons, steps, attempts, decisive }
+  return {
+    ...head,
+    result,
+    attested,
+    reasons,
+    steps,
+    attempts,
+    decisive,
+    ...flakiness(decisive, attempts.filter(hasRun)),
+  }
+}
+
+function flakiness(
+  decisive: CaseAttempt | undefined,
+  ran: CaseAttempt[],
+): Partial<Pick<CaseResults, 'flaky' | 'reasons'>> {
+  if (decisive?.result !== 'fail' || decisive.scenario.countsAs) return {}
+  const buildOf = ({ run: { report }, planned }: CaseAttempt): string =>
+    [planned.digest, report.versions.build, ...report.productVersions.toSorted()].join()
+  const passed = ran.filter(one => one.result === 'pass' && buildOf(one) === buildOf(decisive)).length
+  return passed > 0 ? { flaky: true, reasons: decisive.reasons.toSpliced(1, 0, sayFlaky(passed, ran.length)) } : {}
 }
 
 /** Repeating a case replaces an attempt without a result. It replaces a failure only if the case was edited. */

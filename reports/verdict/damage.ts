@@ -21,7 +21,10 @@ export function damageIn(history: HistoryReader, { fromRun, countLines }: Expect
   const end = outline.find(event => event.type === 'end')
   const lost = end && countLines ? end.events - countedEvents(history) : 0
   const stops = `the history stops at ${precise(history.lastT)}`
-  const unended = views.filter(view => view.begin && !view.end).map(({ scenario }) => scenario)
+  const unended = views
+    .filter(view => view.begin && !view.end)
+    .map(({ scenario }) => scenario)
+    .filter(scenario => !end?.scenarios.some(({ id, unfinished }) => unfinished && id === scenario))
   const outside = outline
     .filter(event => event.type === 'fault' && event.phase === 'requested')
     .filter(fault => !views.some(frame => isIn(frame, fault)))

@@ -1,7 +1,7 @@
 // Opens a run's folder and judges it by its history, whatever its run.json claims.
 import { existsSync, readdirSync } from 'node:fs'
-import { join } from 'node:path'
-import { hasTornLastLine, type History } from '../../harness/history/history.ts'
+import { join, resolve } from 'node:path'
+import { hasTornLastLine, type Ending, type History, type RunEvent } from '../../harness/history/history.ts'
 import { HistoryFile, type HistoryReader } from '../../harness/history/reader.ts'
 import { Exhibits } from '../evidence.ts'
 import type { Glossary } from '../glossary.ts'
@@ -10,6 +10,9 @@ import { count, sayFirst } from '../say.ts'
 import { concluded, type JudgedRun, type RunPart } from './conclusion.ts'
 import { combinedScope } from './scope.ts'
 import { verdictOf, type JudgedScenario, type Judging, type RunRecord } from './verdict.ts'
+import { missingParts, resumedParts, suiteScenarios, type Conditions, type Suite } from './resumed.ts'
+import { runAt } from '../test-plan/earlier-runs.ts'
+import { message } from '../../harness/message.ts'
 
 export interface OpenRun {
   history: HistoryReader
@@ -25,7 +28,13 @@ export interface FileRecord extends RunRecord {
 export interface Opening extends Pick<Judging, 'strict'> {
   /** leave out the other parts, because they may still be running */
   alone?: boolean
+  /** gives the verdicts to use in place of those that a part has recorded */
+  rejudge?(path: string): Judging['rejudged']
+  /** Concludes a resumed suite anew: before its `next` part, or after the `last` command, which added some. */
+  concluding?: { next?: Conditions; last?: Pick<RunFile, 'verdict' | 'scenarios'> }
 }
+
+type OpenPart = OpenRun & RunPart
 
 /** One folder, without its reruns. A folder without run.json opens too, and is never a pass. */
 export function openRun(folder: string, glossary: Glossary, judging: Judging = {}): OpenRun {
@@ -34,35 +43,97 @@ export function openRun(folder: string, glossary: Glossary, judging: Judging = {
   return { history, run: { ...(stored ?? headOf(history.outline)), ...verdictOf(record, glossary, judging) } }
 }
 
-/** A run with its reruns, workers and shards: each part, and their common verdict. */
+/** A run with its reruns, workers, shards and resumed parts: each part, and their common verdict. */
 export function openConcluded(
   folder: string,
   glossary: Glossary,
-  { strict, alone = false }: Opening = {},
-): { parts: [OpenRun & RunPart, ...(OpenRun & RunPart)[]]; run: JudgedRun } {
-  const open = (path: string): OpenRun & RunPart => ({ path, ...openRun(join(folder, path), glossary, { strict }) })
-  const [first, others] = [open('.'), alone ? [] : partsIn(folder).map(open)]
+  opening: Opening = {},
+): { parts: [OpenPart, ...OpenPart[]]; run: JudgedRun } {
+  const { strict, alone = false, concluding } = opening
   const stored = existsSync(join(folder, 'conclusion.json')) ? readRun(folder, 'conclusion.json') : undefined
-  if (!stored && others.length === 0) return { parts: [first], run: first.run }
-  // Scenarios whose cluster never came up are recorded only in conclusion.json.
-  const absent = (stored?.scenarios ?? []).filter(
-    ({ id }) =>
-      ![first, ...others].some(
-        ({ path, run }) => path === (stored?.takes?.[id] ?? '.') && run.scenarios.some(one => one.id === id),
-      ),
-  )
-  const lost = absent.filter(({ verdict }) => verdict !== 'unfit' && verdict !== 'interrupted')
-  const run = concluded([first, ...others, { path: '.', run: withoutHistory(first.run, absent) }], {
-    askedByName: false,
+  const hasEnded = stored !== undefined && !stored.resuming
+  const open = (path: string): OpenPart => ({
+    path,
+    ...openRun(join(folder, path), glossary, { strict, rejudged: opening.rejudge?.(path) }),
+  })
+  const first = open('.')
+  const parts = [first, ...(alone ? [] : partsIn(folder, { withKilled: !hasEnded && !concluding }).map(open))]
+  const heads = alone || wholeRunOf(folder) !== resolve(folder) ? [] : parts.flatMap(suiteHeadOf)
+  const asked = suiteScenarios([...heads, concluding?.next ?? {}])
+  const unreached = asked
+    .filter(({ id }) => !parts.some(({ run }) => has(run, id)))
+    .map(one => notStarted(one, concluding ? concluding.last : stored))
+  if (!stored && !concluding && parts.length === 1 && unreached.length === 0) return { parts: [first], run: first.run }
+
+  const absent = absentFrom(parts, stored)
+  const isResumed = concluding !== undefined || heads.some(({ resumes }) => resumes)
+  const resumed = isResumed ? resumedParts(parts, concluding?.next) : undefined
+  const [counted = first, ...more] = resumed?.counting ?? parts
+  const rest = withoutHistory(first.run, [...(resumed ? [] : absent), ...unreached])
+  const run = concluded([counted, ...more, { path: '.', run: rest }], {
+    askedByName: heads[0]?.plan?.askedByName ?? false,
     strict: strict === true || stored?.strict === true,
-    atBest: stored?.verdict,
+    atBest: concluding || opening.rejudge ? ofCommand(concluding?.last) : stored?.verdict,
     damage: [
-      ...(stored ? [] : ['the run has no end: it has several parts but no conclusion.json']),
-      ...lost.map(({ id }) => `the folder ${stored?.takes?.[id]} with the scenario ${id} is missing`),
+      ...(hasEnded || concluding ? [] : [`the run has no end: ${stored ? notEnded.resumed : notEnded.first}`]),
+      ...absent
+        .filter(
+          ({ verdict, unfinished }) =>
+            verdict !== 'unfit' && verdict !== 'interrupted' && !(unfinished && verdict === 'inconclusive'),
+        )
+        .map(({ id }) => `the folder ${stored?.takes?.[id]} with the scenario ${id} is missing`),
+      ...missingParts(heads),
     ],
   })
-  const { again = run.again, endedAt = run.endedAt, shard } = stored ?? run
-  return { parts: [first, ...others], run: { ...run, again, endedAt, shard } }
+  const { again = run.again, endedAt = run.endedAt, resume, shard } = stored ?? run
+  const [shown = first, ...others] = resumed?.shown ?? parts
+  const place = ({ id }: ScenarioEnd): number => asked.findIndex(one => one.id === id)
+  const latest = resumed && {
+    versions: heads.at(-1)?.suite?.versions ?? run.versions,
+    endedAt: parts.at(-1)?.run.endedAt,
+    scenarios: run.scenarios.toSorted((a, b) => place(a) - place(b)),
+    leftOut: run.leftOut?.filter(({ id }) => !has(run, id)),
+  }
+  return { parts: [shown, ...others], run: { ...run, again, resume, endedAt, shard, ...latest } }
+}
+
+const notEnded = {
+  first: 'it has several parts but no conclusion.json',
+  resumed: 'it was resumed, and that command has not ended',
+}
+
+/** The folder of the run that this one is a part of, or else itself. */
+export function wholeRunOf(folder: string): string {
+  return resolve(folder).replace(/(\/retakes\/\d+)+$/, '')
+}
+
+function suiteHeadOf({ history }: OpenRun): RunEvent[] {
+  return history.outline.filter(event => event.type === 'run').filter(({ suite }) => suite)
+}
+
+function has({ scenarios }: JudgedRun, id: string): boolean {
+  return scenarios.some(one => one.id === id)
+}
+
+/** Scenarios whose cluster never came up are recorded only in conclusion.json. */
+function absentFrom(parts: OpenPart[], stored: RunFile | undefined): ScenarioEnd[] {
+  return (stored?.scenarios ?? []).filter(
+    ({ id }) => !parts.some(({ path, run }) => path === (stored?.takes?.[id] ?? '.') && has(run, id)),
+  )
+}
+
+function notStarted(
+  { id, title, covers, onlyWith }: Suite['scenarios'][number],
+  told: Pick<RunFile, 'scenarios'> | undefined,
+): ScenarioEnd {
+  const why = message('suite.not-started', 'the run ended before it began')
+  const unexplained = { id, title, covers, onlyWith, verdict: 'inconclusive', why, unfinished: true } as const
+  return told?.scenarios.find(one => one.id === id) ?? unexplained
+}
+
+/** These endings are those of a command, whichever attempts count. */
+function ofCommand(last: Pick<RunFile, 'verdict'> | undefined): Ending | undefined {
+  return (['interrupted', 'unfit', 'unhealed'] as const).find(ending => ending === last?.verdict)
 }
 
 /** A history file. If `folder` is given, also its run.json and what is missing of its evidence. */
@@ -76,13 +147,13 @@ export function readRecord(path: string, folder?: string): FileRecord {
 }
 
 /** The folders of a run's other parts, relative to its own, in the order in which they were made. */
-function partsIn(folder: string): string[] {
+export function partsIn(folder: string, { withKilled = false } = {}): string[] {
   if (!existsSync(join(folder, 'retakes'))) return []
   return readdirSync(join(folder, 'retakes'))
     .toSorted((a, b) => Number(a) - Number(b))
     .map(name => `retakes/${name}`)
-    .filter(part => isRunFolder(join(folder, part)))
-    .flatMap(part => [part, ...partsIn(join(folder, part)).map(own => `${part}/${own}`)])
+    .filter(part => isRunFolder(join(folder, part)) || (withKilled && runAt(join(folder, part))?.run.suite))
+    .flatMap(part => [part, ...partsIn(join(folder, part), { withKilled }).map(own => `${part}/${own}`)])
 }
 
 /** A part that lists scenarios of which there is no history. None of them counts as passed. */

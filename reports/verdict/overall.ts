@@ -9,6 +9,7 @@ import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
 import { countedEnding } from './expected-failures.ts'
 import { expectedThat } from './qualified.ts'
+import { isLeft } from './left.ts'
 
 export interface Overall {
   verdict: Exclude<Ending, 'skipped'>
@@ -22,6 +23,8 @@ export interface Overall {
   damage: string[]
   /** anything that was not checked makes this run inconclusive */
   strict: boolean
+  /** the ids of the scenarios that have not run to their end */
+  left?: string[]
 }
 
 interface Parts extends Pick<Overall, 'runChecks' | 'damage' | 'strict'> {
@@ -65,6 +68,7 @@ export function overall({ scenarios, runChecks, damage, strict, askedByName, atB
     runChecks,
     damage,
     strict,
+    left: scenarios.filter(isLeft).map(({ id }) => id),
   }
 }
 

@@ -40,6 +40,7 @@ export function reasonsOf(scenario: ScenarioEnd): Reason[] {
   const late = unknown('late host')
   const host = spoiled === undefined || late.length > 0 ? late : [{ why: spoiled }]
   if (verdict !== 'fail' && verdict !== 'inconclusive') return [...first, ...own, ...host]
+  if (scenario.unfinished && verdict === 'inconclusive') return own
   const cutShort = unknown('ended early').length
   const because = cutShort === 0 ? '' : `${count(cutShort, 'check')} inconclusive because `
   // The polls below the first line repeat the assertion that failed.

@@ -2,6 +2,7 @@
 import type { HistoryReader } from '../../harness/history/reader.ts'
 import { clusterKindOf } from '../cluster-kind.ts'
 import type { Report, ScenarioReport } from '../model.ts'
+import { message } from '../../harness/message.ts'
 
 /** One of the runs that are reported together. */
 export interface ReportedRun {
@@ -27,6 +28,8 @@ export interface Replaced {
   by: string
   /** absent for an automatic rerun */
   reason?: string
+  /** what to say instead, if a suite was resumed */
+  note?: string
 }
 
 /** A later run that the signatories count in place of an earlier one. */
@@ -44,12 +47,26 @@ export function replacementOf(
 ): Replaced | undefined {
   const take = run.takes[scenario.id]
   const counts = all.find(other => other.run.path === take)
-  if (counts && counts.run !== run) return { by: counts.run.label }
+  const byPart = counts && counts.run !== run && replacementBy(counts, scenario)
+  if (byPart) return byPart
   for (const { run: later, replaces, reason } of retests) {
     const better = all.findLast(other => isIn(later, other.run) && canReplace(other, run))
     if (better && isIn(replaces, run)) return { by: better.run.label, reason }
   }
   return undefined
+}
+
+/** The other results of a flaky scenario stand beside its failure, so that a retest can be agreed on. */
+function replacementBy({ run, scenario }: ScenarioAttempt, { ending, countsAs }: ScenarioReport): Replaced | undefined {
+  const by = run.label
+  if (scenario.ending === 'fail' && !scenario.countsAs && (ending === 'pass' || ending === 'fail')) return undefined
+  if (!run.history.outline.some(event => event.type === 'run' && event.suite && event.resumes)) return { by }
+  return ending === 'fail' && !countsAs
+    ? {
+        by,
+        reason: message('suite.retested', 'it was run again after the build, the version or the scenario had changed'),
+      }
+    : { by, note: message('suite.resumed', 'the suite was resumed, and it was run again') }
 }
 
 /** Whether it is the run of that name, or one of its further parts. */

@@ -143,6 +143,7 @@ function recordedEnd(id: string, end: EndEvent | undefined, stored: RunRecord['s
 
 /** Whether the recorded verdicts alone explain that ending. If so, new verdicts replace it. */
 function followsFrom(ended: Ended | undefined, recorded: CheckVerdict[]): boolean {
+  if (ended?.unfinished) return false
   return ended?.ending === 'fail' || (recorded.length > 0 && ended?.ending === endingOf(recorded))
 }
 
@@ -186,6 +187,7 @@ function judged(
     why: asRecorded?.why || whyOf(verdict, failures, doubt),
     failures: view ? withTitles(failures, checksFor(view, glossary)) : failures,
     ...(asRecorded?.spoiled === undefined ? {} : { spoiled: asRecorded.spoiled }),
+    ...(ended?.unfinished && { unfinished: ended.unfinished }),
     ...(endedEarly === undefined ? {} : { endedEarly }),
     ...(causes.length > 0 ? { causes } : {}),
     ...(view?.begin && view.end ? { tookMs: Math.round(view.end.t - view.begin.t) } : {}),

@@ -18,6 +18,8 @@ export interface Case {
   expectedFailures?: string
   /** counted from the start of the run */
   interruptAtMs?: number
+  /** when `--budget` stops the scenarios, counted from the start of the run, and how long each should take */
+  budget?: { stopAtMs: number; expectedMs: number[] }
   defect?: Defect
 }
 

@@ -6,9 +6,9 @@ import type { DashboardFlags } from '../dashboard-server.ts'
 export interface Options extends DashboardFlags {
   target?: string
   variant?: string
-  /** the ids of a test plan's cases */
+  /** the ids of a test plan's cases, or the scenarios that a resumed suite repeats */
   case?: string[]
-  /** a run's folder or name, or true for the plan's latest run */
+  /** a run's folder or name, or true for the latest run */
   resume?: string | true
   defect: string[]
   without: string[]
@@ -18,6 +18,8 @@ export interface Options extends DashboardFlags {
   repeat: number
   /** in minutes */
   soak?: number
+  /** in minutes */
+  budget?: number
   rerun: number
   strict?: boolean
   pause?: boolean

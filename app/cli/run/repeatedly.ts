@@ -33,6 +33,10 @@ import type { ExpectedFailure } from '../../../harness/history/history.ts'
 import { countedEnding } from '../../../reports/verdict/expected-failures.ts'
 import type { Progress } from '../../../reports/terminal/progress.ts'
 import { progressOf } from '../../run/suite-progress.ts'
+import type { ResumableSuite } from './suite.ts'
+import type { Budget } from '../../run/budget.ts'
+import { waitForIdleHost } from '../../../harness/host/host-pace.ts'
+import { milliseconds } from '../../../harness/time/duration.ts'
 
 interface Asked {
   parts: [Part, ...Part[]]
@@ -40,6 +44,9 @@ interface Asked {
   leftOut: RunResult['leftOut']
   askedByName: boolean
   plan: ResumablePlan | undefined
+  /** set unless there is a plan */
+  suite: ResumableSuite | undefined
+  budget: Budget | undefined
   defects: Defect[]
   /** stored ids, while `options.without` is as it was typed */
   without: string[]
@@ -66,10 +73,11 @@ interface Worker {
 export async function runRepeatedly(
   asked: Asked,
 ): Promise<{ runs: ConcludedRun[]; cutShort: boolean; trouble: ExitCode }> {
-  const { parts, leftOut, defects, options, screen, interrupts } = asked
+  const { parts, suite, budget, leftOut, defects, options, screen, interrupts } = asked
   const { say } = screen
   const signal = interrupts.interrupted
   const series = seriesOf(options)
+  const resumed = suite?.folder === undefined ? undefined : suite
   // A soak never replaces its twin. Each scenario checks that the cluster is healthy before its first fault.
   const soaking = options.soak !== undefined
   const presenter = asked.attended ? new Presenter() : undefined
@@ -121,9 +129,11 @@ export async function runRepeatedly(
     ...[part, number, begin]: Parameters<PartsRun['runPart']>
   ): Promise<RunAttempt> => {
     const { cluster, screen } = workers[number] ?? workers[0]
-    const { target } = await cluster.for(part)
+    const { target } = await (budget?.starting(firstDir ? [part] : parts, limit => cluster.for(part, limit), signal) ??
+      cluster.for(part))
+    if (!firstDir) budget?.requireProgress(parts)
     const runDir = begin()
-    firstDir ??= runDir
+    const wholeDir = (firstDir ??= resumed?.folder ?? runDir)
     if (series.several) screen.say(`${series.titleOf(runs.length + 1)}: ${runDir}`)
     await starting({ target, runDir })
     // Assume the worst until the result is known.
@@ -133,7 +143,9 @@ export async function runRepeatedly(
       scenarios: part.scenarios,
       leftOut,
       askedByName: asked.askedByName,
-      lineage: asked.plan,
+      lineage: asked.plan ?? suite,
+      commandsAfter: ended => suite?.commandsAfter(ended, wholeDir) ?? {},
+      budget: budget?.times,
       strict: options.strict,
       ...(options.shard ? { shard: `${options.shard.number}/${options.shard.of}` } : {}),
       defects,
@@ -143,12 +155,13 @@ export async function runRepeatedly(
       ...(options.build === undefined ? {} : { build: options.build }),
       runDir,
       again:
-        asked.plan?.repeatCommand(firstDir, part.scenarios) ??
+        asked.plan?.repeatCommand(wholeDir, part.scenarios) ??
         rerunCommandOf(part.scenarios, byName || part.scenarios.length < scenarios.length),
       screen,
       progress,
       // Generating the Allure report would take CPU time from the other workers.
       ...(several ? { brief: true, allureReport: false } : {}),
+      ...(budget || resumed ? { allureReport: false } : {}),
       ...(soaking ? { measureNodes: true, allureReport: false } : {}),
       ...(presenter ? { presenter, paced: options.pause } : {}),
       ...(dashboard && { dashboard }),
@@ -164,6 +177,11 @@ export async function runRepeatedly(
     name: asked.plan ? 'plan' : only && more.length === 0 ? only.id.replace('/', '-') : parts[0].target.system,
     workers: asked.workers,
     reruns: options.rerun,
+    addPart: resumed && (() => resumed.addPart()),
+    ...(budget && {
+      calm: async ({ within, signal }) =>
+        budget.leftMs > 0 && waitForIdleHost({ within: `${Math.min(milliseconds(within), budget.leftMs)}ms`, signal }),
+    }),
     mayGoOn: ({ target, scenarios }, done) =>
       handedBack(done, options) &&
       !scenarios.some(
@@ -180,28 +198,30 @@ export async function runRepeatedly(
     firstDir = undefined
     progress = await progressOf(parts, { ...asked, strict: options.strict })
     const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
-    const result = conclude(attempts, asked.askedByName)
+    const runDir = resumed?.folder ?? attempts[0].runDir
+    const own = conclude(attempts, asked.askedByName)
+    const result = resumed?.conclude(own) ?? own
     const open = scenarios.filter(({ id }) =>
       result.scenarios.some(one => one.id === id && countedEnding(one) !== 'pass'),
     )
-    const again = asked.plan?.repeatCommand(attempts[0].runDir, open) ?? rerunCommandOf(scenarios, byName)
-    const concluded = { ...result, again }
-    if (attempts.length > 1) {
-      writeConclusion(attempts[0].runDir, concluded)
+    const again = asked.plan?.repeatCommand(runDir, open) ?? rerunCommandOf(scenarios, byName)
+    const concluded = { ...result, again, ...suite?.commandsAfter(result.scenarios, runDir) }
+    if (attempts.length > 1 || resumed) {
+      writeConclusion(runDir, concluded)
       // Allure may still be reading the results that are about to be rewritten.
       await allureDone()
-      await writeConcludedReports(attempts[0].runDir, glossary())
+      await writeConcludedReports(runDir, glossary(), resumed && !budget)
     }
-    say(endText(attempts[0].runDir, concluded, glossary()))
-    ofPlan = asked.plan?.conclude(attempts[0].runDir) ?? ofPlan
-    return { ...concluded, ...(options.json && asked.plan && { cases: asked.plan.casesAfter(attempts[0].runDir) }) }
+    say(endText(runDir, concluded, glossary()))
+    ofPlan = asked.plan?.conclude(runDir) ?? ofPlan
+    return { ...concluded, ...(options.json && asked.plan?.casesAfter(runDir)) }
   }
 
   try {
     // Stop if --hand-back failed: the next run would mistake the current primary for the original one.
     while (series.wantsMore(runs.length) && !signal.aborted && (!last || handedBack(last, options))) {
       const out = series.folderOf(runs.length + 1)
-      if (out !== undefined) requireEmpty(out)
+      if (out !== undefined && !resumed) requireEmpty(out)
       const planned = { target: parts[0].target.described, scenarios: scenarios.map(({ id }) => id) }
       runs.push(await announced(new Webhook(say), planned, starting => runWhole(out, starting)))
       // Written after each run, so that it can be read meanwhile and survives a crash.

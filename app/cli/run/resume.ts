@@ -1,5 +1,5 @@
 // `haywire run PLAN --resume`: which cases are run, the result of the whole plan, and the command that continues it.
-import type { TestPlanEvent } from '../../../harness/history/history.ts'
+import type { ExpectedFailure, TestPlanEvent } from '../../../harness/history/history.ts'
 import { oneLine } from '../../../reports/redact.ts'
 import type { PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
 import { targetEdits } from '../../../reports/test-plan/edits.ts'
@@ -13,22 +13,25 @@ import { commandLine, rerunCommand } from '../../run/rerun-command.ts'
 import { clusterIdentity, resumedRuns, targetDigestsOf } from '../../run/resumed-runs.ts'
 import type { OpenTarget } from '../../targets/open-target.ts'
 import type { Options } from './options.ts'
+import { hasResult } from '../../../reports/run-file.ts'
+import { recordLastFailures } from '../../run/killed.ts'
+import { isActive } from '../../run/resumed-suite.ts'
 
-interface Asked {
+export interface Asked {
   options: Options
   names: string[]
   usual: OpenTarget
   all: CatalogueEntry[]
   defects: Defect[]
   without: string[]
+  expectedFailures?: ExpectedFailure[] | undefined
 }
 
-/** Throws ExitError 2 for --resume without a test plan, or with a defect. */
-export function requirePlanToResume(typed: string[], { resume, defect }: Options): void {
-  if (resume !== undefined && !typed.some(isPlanFile))
-    throw new ExitError(exitCodes.usage, '--resume needs a test plan before it: haywire run plan.yaml --resume [RUN]')
+/** The scenarios that a resumed suite is to repeat, or else what was typed. Throws ExitError 2 with a defect. */
+export function namesToRun(typed: string[], { resume, defect, case: repeated }: Options): string[] {
   if (resume !== undefined && defect.length > 0)
     throw new ExitError(exitCodes.usage, '--resume cannot be used with --defect: no earlier pass applies to that twin')
+  return resume !== undefined && repeated && !typed.some(isPlanFile) ? repeated : typed
 }
 
 /** A run of a test plan, with the earlier runs that it continues, if any. */
@@ -36,6 +39,8 @@ export class ResumablePlan implements Lineage {
   readonly cluster: string[]
   readonly targetDigests: Record<string, string>
   readonly earlier: PlanRun[]
+  /** by scenario, how long its longest earlier attempt took; known after `choose` */
+  tookMs = new Map<string, number>()
   readonly #asked: Asked
   readonly #plan: TestPlanEvent
 
@@ -61,8 +66,12 @@ export class ResumablePlan implements Lineage {
     const { all, options } = this.#asked
     const last = this.earlier.at(-1)
     if (!last) return all
+    for (const { folder } of options.plan ? [] : this.earlier.filter(isKilled)) recordLastFailures(folder)
     const standing = this.#standing()
-    const wanted = options.case ? this.#chosen : standing.left
+    this.tookMs = standing.tookMs
+    // A case that is always inconclusive must not use up every budget.
+    const open = options.budget && standing.unfinished.length > 0 ? standing.unfinished : standing.left
+    const wanted = options.case ? this.#chosen : open
     const scenarios = all.filter(({ testPlan }) => testPlan?.cases.some(id => wanted.includes(id)) ?? wanted.length > 0)
     const cases = testPlanOf(scenarios)?.cases.join(', ')
     say(
@@ -95,9 +104,11 @@ export class ResumablePlan implements Lineage {
     return this.#resumeCommand(runDir, testPlanOf(scenarios)?.cases ?? this.#chosen)
   }
 
-  /** Each case's result after this run and the earlier ones. */
-  casesAfter(runDir: string): PlanStanding['cases'] {
-    return this.#standing(runDir).cases
+  /** For `--json`: each case's result after this run and the earlier ones, and the cases that are left. */
+  casesAfter(runDir: string): Pick<PlanStanding, 'cases' | 'left'> & { resume?: string } {
+    const { cases, unfinished: left } = this.#standing(runDir)
+    const canResume = left.length > 0 && this.#asked.defects.length === 0
+    return { cases, left, ...(canResume && { resume: this.#resumeCommand(runDir, undefined) }) }
   }
 
   get #chosen(): string[] {
@@ -123,6 +134,10 @@ export class ResumablePlan implements Lineage {
   }
 }
 
-function say(line: string): void {
+function isKilled(run: PlanRun): boolean {
+  return !hasResult(run.folder) && !isActive(run)
+}
+
+export function say(line: string): void {
   process.stderr.write(`${line}\n`)
 }

@@ -10,17 +10,19 @@ import { variantFor } from '../../targets/variant.ts'
 import type { Options } from './options.ts'
 
 export type PlanArguments = Partial<
-  Pick<Options, 'target' | 'variant' | 'case' | 'shard' | 'workers' | 'short' | 'plan'>
+  Pick<Options, 'target' | 'variant' | 'case' | 'shard' | 'workers' | 'short' | 'plan' | 'resume'>
 >
 
 /** The chosen cases, and the one cluster that runs them all. Undefined if no plan is named. Throws ExitError 2. */
 export async function casesAskedFor(
   typed: string[],
-  { target, variant, case: asked = [], shard, workers = 1, short, plan }: PlanArguments,
+  { target, variant, case: asked = [], shard, workers = 1, short, plan, resume }: PlanArguments,
 ): Promise<{ usual: OpenTarget; scenarios: CatalogueEntry[] } | undefined> {
   const path = typed.find(isPlanFile)
   if (path === undefined)
-    return asked.length > 0 ? refuse('--case needs a test plan: haywire run plan.yaml --case ID') : undefined
+    return asked.length > 0 && resume === undefined
+      ? refuse('--case needs a test plan or --resume: haywire run plan.yaml --case ID')
+      : undefined
   if (typed.length > 1) refuse(`a test plan runs by itself: name only ${path}, and choose its cases with --case`)
   const { loadTestPlan } = await import('../../catalogue/test-plan/load.ts')
   if (target === undefined) refuse(`a test plan needs --target. If ${path} is the target file, write --target ${path}`)

@@ -108,6 +108,19 @@ const plan = z.object({
 })
 export type RunPlan = ObjectOf<typeof plan>
 
+const suite = z.object({
+  scenarios: z.array(
+    plan.shape.scenarios.element.extend({
+      file: z.string().optional().describe("The path of a user's own scenario."),
+      digest: z.string().optional().describe('A digest of that file.'),
+      expected: z.array(z.string()).optional().describe('The checks that are expected to fail.'),
+    }),
+  ),
+  versions: z.record(z.string(), z.string()).describe('As in run.json.'),
+  command: z.string().describe('The command that runs scenarios with the same options.'),
+  shard: z.string().optional(),
+})
+
 export const runEvent = z
   .strictObject({
     t,
@@ -121,14 +134,17 @@ export const runEvent = z
     plan: plan
       .optional()
       .describe('What the run was asked to do. A history that has a plan is complete only with its end event.'),
+    suite: suite
+      .optional()
+      .describe('What `haywire run` was asked for, in all parts of the run. A test plan has none.'),
     cluster: z
       .array(z.string())
       .optional()
-      .describe('Identifies the cluster of a test plan, which resumes only on the same one.'),
+      .describe('Identifies the cluster, because a run resumes only on the same one.'),
     targetDigests: z
       .record(z.string(), z.string())
       .optional()
-      .describe('For a test plan: a digest of each part of the target, which shows edits between its runs.'),
+      .describe('A digest of each part of the target, which shows edits before a run is resumed.'),
     resumes: z
       .array(
         z.object({
@@ -137,7 +153,7 @@ export const runEvent = z
         }),
       )
       .optional()
-      .describe('All earlier runs of the test plan that this run continues, oldest first.'),
+      .describe('All earlier runs of the test plan, or parts of the suite, that this run continues, oldest first.'),
   })
   .describe('The first event of a history, which describes the run.')
 export type RunEvent = ObjectOf<typeof runEvent>
@@ -157,6 +173,7 @@ export const endEvent = z
         id: z.string(),
         ending,
         why: z.string(),
+        unfinished: z.literal(true).optional().describe('The time budget or a kill kept it from running to its end.'),
         spoiled: z
           .string()
           .optional()

@@ -24,6 +24,7 @@ import type { Case } from '../case.ts'
 import { accessToModel } from './access.ts'
 import type { World } from './world.ts'
 import type { ExpectedFailure } from '../../../harness/history/history.ts'
+import { withinBudget } from '../../../app/scenario/within-budget.ts'
 
 export interface Run {
   given: Case
@@ -43,12 +44,18 @@ export interface Ended extends RunVerdict {
 export async function runOn(world: World, run: Run): Promise<Ended> {
   const session = begin(world, run)
   const { context, access, history, journal } = session
+  const { budget } = run.given
+  context.budget = budget && {
+    stopAt: Date.now() + budget.stopAtMs,
+    expectedMs: Object.fromEntries(run.scenarios.map(({ id }, index) => [id, budget.expectedMs[index] ?? 0])),
+  }
   const stopProbes = startProbes(session)
   const results: ScenarioResult[] = []
   for (const scenario of run.scenarios) {
     world.cluster.beginScenario()
     const timing = await Timing.of(context.target, scenario)
-    results.push(await conduct(scenario, session, timing).catch(error => unfinished(scenario, messageOf(error))))
+    const conducted = withinBudget(scenario, session, () => conduct(scenario, session, timing))
+    results.push(await conducted.catch(error => unfinished(scenario, messageOf(error))))
   }
   await stopProbes()
   const leftByRunner = [...leftOpen(journal.read()), ...world.changes()]

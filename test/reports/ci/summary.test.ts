@@ -65,6 +65,7 @@ describe('the metrics', () => {
     expect(samplesOf(passedAndFailed()).join('\n')).toMatchInlineSnapshot(`
       "haywire_run_exit_code{target="literal"} 1
       haywire_run_start_timestamp_seconds{target="literal"} 1795184708
+      haywire_scenarios_left{target="literal"} 0
       haywire_checks{target="literal",result="passed"} 3
       haywire_checks{target="literal",result="failed"} 1
       haywire_checks{target="literal",result="inconclusive"} 0

@@ -1,0 +1,54 @@
+// Keeps a run's scenarios within `--budget`: starts only those that fit, and stops one that overruns.
+import { message } from '../../harness/message.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
+import type { Target } from '../../harness/target/target.ts'
+import { either } from '../../harness/time/deadline.ts'
+import { longestMs } from '../../harness/time/duration.ts'
+import { upgradesForGood } from '../catalogue/capabilities.ts'
+import { unfinished, type ScenarioResult } from './result.ts'
+import type { Session } from './session.ts'
+
+export function sayNoTime(): string {
+  return message('budget.not-started', 'not started, to keep the time budget')
+}
+
+/** Whether it may not run before a scenario that was left for later. */
+export function waitsForOthers(scenario: Scenario, target: Target): boolean {
+  return target.testPlan !== undefined || isIrreversible(scenario, target)
+}
+
+function isIrreversible(scenario: Scenario, target: Target): boolean {
+  return !target.twin && (scenario.destroys !== undefined || upgradesForGood(target, scenario))
+}
+
+export async function withinBudget(
+  scenario: Scenario,
+  session: Session,
+  conduct: () => Promise<ScenarioResult>,
+): Promise<ScenarioResult> {
+  const { context, interrupted, stoppedBy } = session
+  const { budget, target } = context
+  const expectedMs = budget?.expectedMs[scenario.id] ?? 0
+  // A skipped scenario takes no time, and time is set aside for a closing one.
+  if (!budget || expectedMs === 0 || scenario.onlyWith || interrupted.aborted || stoppedBy) return conduct()
+  const leftMs = budget.stopAt - Date.now()
+  if (expectedMs > leftMs || (session.hasPostponed && waitsForOthers(scenario, target))) {
+    session.hasPostponed = true
+    return { ...unfinished(scenario, sayNoTime()), unfinished: true, clusterInDoubt: false }
+  }
+  // No heal would rebuild a cluster that is half taken apart or half upgraded.
+  if (isIrreversible(scenario, target)) return conduct()
+
+  const why = message('budget.stopped', 'stopped and healed, to keep the time budget')
+  const overrun = new AbortController()
+  // Not a `Deadline`, whose clock the holds of a scenario would stop.
+  const timer = setTimeout(() => overrun.abort(new Error(why)), Math.min(leftMs, longestMs))
+  using stop = either(interrupted, overrun.signal)
+  session.interrupted = stop.signal
+  const result = await conduct().finally(() => {
+    clearTimeout(timer)
+    session.interrupted = interrupted
+  })
+  if (result.verdict !== 'interrupted' || interrupted.aborted) return result
+  return { ...result, verdict: 'inconclusive', why, doubt: why, unfinished: true }
+}

@@ -1,0 +1,33 @@
+// `--budget` says when it is too small, and learns from an overrun.
+import { expect, test } from 'vitest'
+import { loadNamed } from '../../../app/catalogue/catalogue.ts'
+import { Budget } from '../../../app/run/budget.ts'
+import type { Part } from '../../../app/run/run-parts.ts'
+import { openTarget } from '../../../app/targets/open-target.ts'
+import { aborted } from '../../../harness/time/deadline.ts'
+
+const target = openTarget('keepalived')
+const scenarios = await loadNamed(['any/primary-power-loss', 'any/primary-isolated'], target.system)
+const parts = scenarios.map((one): Part => ({ target, wanted: [], scenarios: [one] })) as [Part, Part]
+
+function budgetOf(minutes: number, tookMinutes: number[]): Promise<Budget> {
+  const tookMs = new Map(scenarios.map(({ id }, index) => [id, (tookMinutes[index] ?? 0) * 60_000]))
+  return Budget.of(parts, { minutes, tookMs, startedAt: Date.now() })
+}
+
+test('a scenario that overran the whole budget gives way to the others', async () => {
+  const budget = await budgetOf(10, [8])
+  expect(budget.ordered(parts)).toEqual(parts.toReversed())
+  expect(budget.forecast(parts)).toBe('--budget 10min should be enough for 1 of 2 scenarios')
+})
+
+test('a budget that is too small names one that is enough', async () => {
+  const small = await budgetOf(10, [8, 20])
+  expect(() => small.ordered(parts)).toThrow('any/primary-power-loss needs --budget 13min')
+  expect((await budgetOf(13, [8, 20])).ordered(parts)).toEqual(parts)
+})
+
+test('a cluster that does not start in time is given up', async () => {
+  const spent = await budgetOf(1, [])
+  await expect(spent.starting([], aborted, new AbortController().signal)).rejects.toThrow('the time budget ran out')
+})
