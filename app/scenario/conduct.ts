@@ -193,11 +193,7 @@ async function heal(running: Running): Promise<Healed> {
   problems.ofRunner.push(...lapsed)
   if (problems.hasEndedEarly && unhealed.length === 0) unhealed.push(...(await leases.putInForce()))
   unhealed.push(...(await steps.undo()))
-  // After a failure that may be expected, the data must be read back and the next scenario must find a healthy cluster.
-  const settling = settlesWithin(
-    problems.hasFailed && decisive.excused?.length ? undefined : problems.bodyError,
-    limits,
-  )
+  const settling = settlesWithin(settlesInFull(running) ? undefined : problems.bodyError, limits)
   const fetching = cleanup.use(limited(milliseconds(settling) + milliseconds(afterwards)))
   // Judge again, since a heal may excuse an earlier failure.
   const mayBeDecided = problems.hasEndedEarly && earlyStop.checks.length > 0
@@ -205,12 +201,17 @@ async function heal(running: Running): Promise<Healed> {
   return { ...running, unhealed, settling, fetching, isDecided }
 }
 
+/** A failure that may be expected must not hide another in the recovery, or leave the next scenario a sick cluster. */
+function settlesInFull({ problems, decisive: { excused = [] } }: Running): boolean {
+  return !problems.hasEndedEarly || (problems.hasFailed && excused.length > 0)
+}
+
 async function settle(healed: Healed): Promise<void> {
   const { scenario, session, story, clients, live, limits, problems, unhealed, fetching, isDecided } = healed
   if (unhealed.length > 0 || scenario.destroys === 'for good' || scenario.byHand || isDecided) return
   story.stage('settle')
   await problems.attempt('settle', () => watchRecovery(healed))
-  if (problems.hasEndedEarly) return
+  if (!settlesInFull(healed)) return
   // The clients are still running: stopping them at the last heal would cut a write stall short of its limit.
   using _ = fetching.stopClock()
   using _writing = doing(session.history, 'writes')
@@ -220,15 +221,15 @@ async function settle(healed: Healed): Promise<void> {
 }
 
 async function watchRecovery(healed: Healed): Promise<void> {
-  const { scenario, session, opened, facts, recovery, decided, problems, settling: within, fetching } = healed
+  const { scenario, session, opened, facts, recovery, decided, settling: within, fetching } = healed
   using _confirming = doing(session.history, 'recovery')
   // The recovery limit may be many minutes. A scenario that is interrupted already waits only briefly.
   using waiting = either(
     fetching.signal,
-    session.interrupted.aborted && problems.hasEndedEarly ? undefined : session.interrupted,
+    session.interrupted.aborted && !settlesInFull(healed) ? undefined : session.interrupted,
   )
   const steadyAfterMs = await isSteady(opened, session, { within, signal: waiting.signal })
-  if (!problems.hasEndedEarly) {
+  if (settlesInFull(healed)) {
     using _ = fetching.stopClock()
     // A failback that began during the watch has to end before it can be judged.
     if (await recovery.atTheEnd(decided.signal))

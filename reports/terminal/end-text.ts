@@ -131,7 +131,7 @@ function expectedFailureLines(run: JudgedRun, plan: PlanResults | undefined): st
   const drafts = run.scope.expectedFailures ? draftEntries(run, plan) : []
   return [
     ...expectedLines(run.scope),
-    ...cutShort.map(({ id, scope }) => oneLine(`${id} ended at its expected failure: ${sayLeftOut(scope)}`)),
+    ...cutShort.map(({ id, scope }) => oneLine(`an expected failure ended ${id} early: ${sayLeftOut(scope)}`)),
     ...(drafts.length > 0 ? [draftsIntro, ...drafts.map(indented)] : []),
   ]
 }

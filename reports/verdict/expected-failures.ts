@@ -6,6 +6,7 @@ import { withTitles, type TitledCheck } from './check-titles.ts'
 import type { ObservedScenario } from './observed.ts'
 import type { CheckVerdict } from './recorded.ts'
 import type { JudgedScenario } from './verdict.ts'
+import { overloadedHost } from '../../harness/checks/tolerances/overloaded-host.ts'
 
 /** An entry of the file, and what its check did in this run. */
 export interface ExpectedResult extends ExpectedFailure {
@@ -46,7 +47,7 @@ export function withExpectedFailures(scenario: JudgedScenario, judged: Judged): 
     return { ...marked, countsAs: 'inconclusive', causes }
   }
   const unknown = failures.filter(({ verdict }) => verdict === 'unknown')
-  return unknown.every(failure => wasCutShort(failure, view))
+  return unknown.every(failure => wasCutShort(failure, judged))
     ? { ...asNotChecked(unknown, marked), countsAs: 'pass' }
     : { ...marked, countsAs: 'inconclusive' }
 }
@@ -90,8 +91,15 @@ function covers(entry: ExpectedFailure, place: Place): boolean {
   return entry.case === place.case && (entry.step ?? place.number) === place.number
 }
 
-function wasCutShort({ undecided }: Failure, view: ObservedScenario): boolean {
-  return view.end?.error !== undefined && undecided === 'ended early'
+/** Their evidence is collected however early a scenario ends. */
+const alwaysObserved: Failure['topic'][] = ['fault injection', 'data loss', 'split brain']
+
+/** Whether the early end explains an inconclusive check, which may have needed any of the steps that never ran. */
+function wasCutShort({ check, topic, undecided }: Failure, { view, verdicts }: Judged): boolean {
+  if (view.end?.error === undefined) return false
+  if (undecided) return undecided === 'ended early'
+  const isLate = verdicts.some(one => one.check === check && one.tolerances?.includes(overloadedHost.name))
+  return !isLate && !alwaysObserved.includes(topic)
 }
 
 function asNotChecked(cutShort: Failure[], scenario: JudgedScenario): JudgedScenario {

@@ -42,6 +42,10 @@ describe('the summary', () => {
 
       - ssm/loses: No data loss: expected every acknowledged account; 1 of 2 lost: 18 (acknowledged at 18 s by primary-node, 5.9 s after cut on primary-node was proven healed at 12.1 s); read back through vip at 19 s, primary-node at 19 s, secondary-node at 19 s
 
+      If a failure is a known weakness, add it with a reason to the file of \`--expected-failures\`:
+
+          - { scenario: ssm/loses, check: no-data-loss, reason: "" }
+
       To run it again:
 
           again

@@ -76,6 +76,10 @@ test('the summary', async () => {
     - 5.10: Step 1 failed: Action 1
     - 1: It was not selected
 
+    If a failure is a known weakness, add it with a reason to the file of \`--expected-failures\`:
+
+        - { case: "5.10", step: 1, check: scenario-steps, reason: "" }
+
     To run it again:
 
         npx haywire run ssm/power-loss --target lab

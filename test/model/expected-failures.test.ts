@@ -1,0 +1,41 @@
+// The runner goes on testing after an expected failure, so that it hides no other.
+import { expect, test } from 'vitest'
+import { markExpected } from '../../reports/verdict/expected-failures.ts'
+import { plainCase } from './case.ts'
+import { simulate } from './simulate.ts'
+
+const failingStep = plainCase('plans/failing-step', {
+  limits: { recoveryWatch: 20_000 },
+  expectedFailures: '- { case: 2, step: 2, check: scenario-steps, reason: OPS-9 }',
+})
+
+test('an expected step ends its chain, what is left is named, and no other step is excused', async () => {
+  const { exitCode, scope, notChecked, events } = await simulate(failingStep)
+  expect({ exitCode, ...scope }).toMatchObject({ exitCode: 0, failed: 1, undecided: 0 })
+  expect(notChecked).toContain('no-data-loss')
+  expect(scope.notChecked).toContainEqual(expect.objectContaining({ assertion: 'The remaining steps' }))
+  const failures = [{ check: 'scenario-steps', verdict: 'fail' as const, why: '' }]
+  const others = scope.expectedFailures!.flatMap(entry => [
+    { ...entry, step: 1 },
+    { ...entry, case: '1', step: undefined },
+  ])
+  expect(markExpected(failures, others, events)).toEqual(failures)
+})
+
+test('a write that is lost after the expected step fails the run', async () => {
+  const defect = { kind: 'loses-a-write', phase: 'recovered', afterMs: 10_000 } as const
+  const { exitCode, reasons } = await simulate({ ...failingStep, defect })
+  expect({ exitCode, topic: reasons[0]?.topic }).toEqual({ exitCode: 1, topic: 'data loss' })
+})
+
+test('an expected split brain does not end its scenario', async () => {
+  const scenario = 'any/primary-isolated'
+  const check = ['no-split-brain', 'no-automatic-failback', 'gives-up-before-takeover']
+  const { exitCode, results } = await simulate(
+    plainCase(scenario, {
+      defect: { kind: 'second-primary', phase: 'degraded', afterMs: 15_000, lengthMs: 8000 },
+      expectedFailures: JSON.stringify([{ scenario, check, reason: 'OPS-9' }]),
+    }),
+  )
+  expect([exitCode, results[0]?.verdict, results[0]?.endedEarly]).toEqual([0, 'fail', undefined])
+})
