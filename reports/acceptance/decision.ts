@@ -112,7 +112,7 @@ export function acceptanceDecisionOf(
           ? []
           : [{ kind: kindOf[ending], about: title, why: '', shortfall: shortfallOf(scenario) }]
       }),
-    ...tested.flatMap(expectedFailures),
+    ...tested.flatMap(one => expectedFailures(one, cases)),
     ...flakyIn(tested, runs, cases),
     ...tested.flatMap(testedAgain),
     ...runs.flatMap(run => damageOf(run, isRetested(run, tested, runs))),
@@ -132,7 +132,10 @@ export function acceptanceDecisionOf(
       .filter(({ closed }) => closed === undefined)
       .map(({ text, severity }): DecisionReason => ({ kind: 'reservation', about: text, why: '', severity })),
   ]
-  const passed = tested.some(({ decisive: { scenario } }) => (scenario.countsAs ?? scenario.ending) === 'pass')
+  const passed = tested.some(
+    ({ decisive: { scenario } }) =>
+      scenario.ending === 'pass' || (scenario.countsAs === 'pass' && scenario.scope.passed > 0),
+  )
   const refused = !passed || findings.some(refuses)
   const deciding = [...tested, ...cases].flatMap(({ decisive }) => decisive?.run ?? [])
   const counting = deciding.map(({ report }) => clusterKindOf(report.target) !== 'real')
@@ -150,7 +153,7 @@ export function acceptanceDecisionOf(
 }
 
 /** A known weakness is a reservation even if it did not show this time, because many are intermittent. */
-function expectedFailures({ title, attempts }: Tested): DecisionReason[] {
+function expectedFailures({ title, attempts }: Tested, cases: PlanResults['cases']): DecisionReason[] {
   const entries = attempts.flatMap(({ scenario }) => scenario.scope.expectedFailures ?? [])
   return Array.from(
     Map.groupBy(entries, ({ reason }) => reason),
@@ -159,7 +162,11 @@ function expectedFailures({ title, attempts }: Tested): DecisionReason[] {
       const checks = [...new Set((failed.length > 0 ? failed : those).map(one => one.title))]
       return {
         kind: failed.length > 0 ? 'expected failure' : 'known weakness',
-        about: those[0]?.case ?? title,
+        about:
+          cases
+            .filter(({ id }) => those.some(one => one.case === id))
+            .map(caseName)
+            .join('; ') || title,
         why,
         checks,
       }

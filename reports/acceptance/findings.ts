@@ -63,8 +63,7 @@ function partsOf(
 ): { label: string; text: string; scenario?: string } {
   const { t, translate } = words
   const label = severity ? `${t(findingLabels[kind])} (${t(severityPhrase[severity])})` : t(findingLabels[kind])
-  if (checks && why)
-    return { label, text: `${sayChecks(checks, words)} – ${cut(why, 400)}`, scenario: translate(about) }
+  if (checks && why) return { label, text: `${sayChecks(checks, words)} ${cut(why, 400)}`, scenario: translate(about) }
   if (checks) return { label, text: sayChecks(checks, words) }
   const open = shortfall && sayShortfall(shortfall, words)
   if (open) return { label, text: open, scenario: translate(about) }

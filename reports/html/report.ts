@@ -126,7 +126,7 @@ ${plan && html`<p class="lead"><b>${sentence(plan.title)} ${sayCases(plan)}.</b>
 ${concluded?.takes && (resumedNotice(concluded) || rerunNotice(report, concluded.takes))}
 ${report.planted.map(({ name, what }) => html`<p class="lead"><b>Planted defect: <span class="mono">${name}</span>.</b> ${what}</p>`)}
 ${report.without.length > 0 && html`<p class="lead"><b>Checks disabled with --without:</b> ${report.without.map((check, index) => html`${index > 0 && ', '}<span class="mono">${check}</span>`)}. Failures that only these checks detect would go unnoticed.</p>`}
-${knownNotice(listed, known)}${reasonList(expectedLines(report.scope).map(line => ({ why: capitalized(line) })))}
+${knownNotice(listed, known)}${expectedNotice(report)}
 ${reasonsFirst(report, shown)}
 ${keyFigures(report, concluded?.takes ? concluded : undefined)}
 </div></header>`
@@ -149,6 +149,11 @@ function headlineOf({ ending, plan, scope }: RunReport): { tone: RunReport['endi
     return { tone: 'inconclusive', text: 'This run passed, but the plan is incomplete' }
   const text = qualified(endingWords[ending], { verdict: ending, scope })
   return { tone: text === endingWords[ending] ? ending : 'inconclusive', text }
+}
+
+/** Above any other verdict, they would look like its cause. The scope section always lists them. */
+function expectedNotice({ ending, scope }: RunReport): Markup | false {
+  return ending === 'pass' && reasonList(expectedLines(scope).map(line => ({ why: capitalized(line) })))
 }
 
 function knownNotice(scenarios: ListedScenario[], known: KnownFailure[]): Markup | false {
@@ -199,7 +204,8 @@ function leadOf({ ending, scenarios, damage, scope }: RunReport, isList: boolean
   const check = scope.failed > 0 ? 'other check' : 'check'
   switch (ending) {
     case 'pass':
-      return `${tested}Every ${check} that ran passed, and every fault took effect and was healed.`
+      if (scope.failed > 0) return `${tested}No other check failed, and every fault took effect and was healed.`
+      return `${tested}Every check that ran passed, and every fault took effect and was healed.`
     case 'fail':
       return `${tested}At least one check failed.`
     case 'inconclusive':

@@ -2,7 +2,8 @@ import { expect, test } from 'vitest'
 import { withRunProblems } from '../../../app/run/run-problems.ts'
 import type { ScenarioResult } from '../../../app/scenario/result.ts'
 
-const results = (...verdicts: string[]) => verdicts.map(verdict => ({ verdict, why: '' }) as ScenarioResult)
+const blank: Partial<ScenarioResult> = { why: '', failures: [] }
+const results = (...verdicts: string[]) => verdicts.map(verdict => ({ ...blank, verdict }) as ScenarioResult)
 const open = ['still active on db-1']
 
 test.for([
@@ -16,7 +17,7 @@ test.for([
 })
 
 test('an active fault forbids the rerun that an overloaded host would allow', () => {
-  const spoiled = [{ verdict: 'inconclusive', spoiled: 'overloaded' }, { verdict: 'unhealed' }] as ScenarioResult[]
+  const spoiled = results('inconclusive', 'unhealed').map(one => ({ ...one, spoiled: 'overloaded' }))
   expect(withRunProblems(spoiled, { blind: undefined, open: [] })[0]?.spoiled).toBe('overloaded')
   expect(withRunProblems(spoiled, { blind: undefined, open })[0]?.spoiled).toBeUndefined()
 })
