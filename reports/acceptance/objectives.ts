@@ -89,7 +89,7 @@ export function checkOf(outage: OutageReport): string {
 export function withOtherKind(outage: OutageReport, scenario: ScenarioReport): OutageReport[] {
   const kind = isOfWrites(outage) ? 'reads' : 'writes'
   const [other] = outage.sightings.filter(({ affects }) => affects === kind).toSorted((a, b) => b.ms - a.ms)
-  if (!other) return [outage]
+  if (!other || outage.exempt) return [outage]
   const { ms, errorMs, affects, countedFrom, limitName, ownLimit } = other
   return [
     outage,

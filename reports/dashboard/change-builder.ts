@@ -24,6 +24,7 @@ import { checkedIn } from '../verdict/scope.ts'
 import { isRecord } from '../../harness/checks/analysis/evidence.ts'
 import { scheduleProbe } from '../../harness/history/activity.ts'
 import { Underway } from '../underway.ts'
+import { exemptionOf } from '../verdict/figures.ts'
 
 export interface DashboardSystem extends Pick<Presentation, 'present' | 'allWrites'> {
   checks: readonly Pick<Check, 'name' | 'title' | 'statement'>[]
@@ -292,15 +293,17 @@ export class ChangeBuilder {
   }
 
   /** Dated by its start. An outage of 0 ms is dated now. */
-  #outage({ id, ms, from, to, countedFrom, limitName }: Outage, lasting: boolean): OutageChange & { t: number } {
+  #outage(outage: Outage, lasting: boolean): OutageChange & { t: number } {
+    const { id, ms, from, to, countedFrom, limitName, endedByHeal } = outage
     const open = lasting && this.#t - to < measureEveryMs
+    const isExempt = (open || endedByHeal) && exemptionOf(this.#begin)
     return {
       t: ms > 0 ? from : this.#t,
       of: 'outage',
       id,
       ms,
       countedFrom,
-      limitMs: outageLimit(this.#run, this.#begin, limitName),
+      limitMs: isExempt ? undefined : outageLimit(this.#run, this.#begin, limitName),
       ...(open ? {} : { toT: ms > 0 ? to : this.#t }),
     }
   }

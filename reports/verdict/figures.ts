@@ -7,6 +7,7 @@ import type { InScenario } from '../run-file.ts'
 import { precise } from '../say.ts'
 import type { ObservedScenario } from './observed.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
+import { exemptionsOf } from '../../harness/scenario/exemption.ts'
 
 export interface Figures {
   outages: (Outage & InScenario)[]
@@ -26,7 +27,11 @@ export function figuresOf(views: ObservedScenario[]): Figures {
   }))
   return {
     outages: measured.flatMap(({ outages = [], where, view }) =>
-      outages.map(one => ({ ...where, ...one, ...limitOf(one, view), ...exemptionOf(one, view) })),
+      outages.map(one => ({
+        ...where,
+        ...one,
+        ...((one.endedByHeal && exemptionOf(view.begin)) ?? limitOf(one, view)),
+      })),
     ),
     sightings: measured.flatMap(({ sightings = [], where }) => sightings.map(one => ({ ...where, ...one }))),
     convergences: measured.flatMap(({ convergences = [], where }) => convergences.map(one => ({ ...where, ...one }))),
@@ -34,11 +39,12 @@ export function figuresOf(views: ObservedScenario[]): Figures {
   }
 }
 
-function exemptionOf({ endedByHeal }: Outage, { exemptions }: ObservedScenario): Pick<InScenario, 'exempt'> {
-  const exemption = exemptions.find(
+/** Set if the scenario expects an outage until the heal, to which no limit applies. */
+export function exemptionOf(begin: ScenarioHead['begin']): Pick<InScenario, 'exempt'> | undefined {
+  const exemption = exemptionsOf(begin).find(
     ({ check, during }) => check === storedId('check', 'outage-within-limit') && during !== 'preparation',
   )
-  return endedByHeal && exemption ? { exempt: exemption.why } : {}
+  return exemption && { exempt: exemption.why }
 }
 
 /** If no limit is set, the history records a default timeout in its place, which must not be shown as a limit. */

@@ -83,7 +83,7 @@ const shownAfterMs = 1000
 function describeActivity({ task, faults, nowT }) {
   const isChanging = [...faults.values()].some(({ phase }) => phase === 'requested' || phase === 'healed')
   if (!task?.activity || isChanging || nowT - task.t < shownAfterMs) return undefined
-  const detail = [sayMs(nowT - task.t, 0), sayObserved(task)].filter(Boolean).join(' · ')
+  const detail = [sayMs(nowT - task.t, 1), sayObserved(task)].filter(Boolean).join(' · ')
   return { sentence: say(`activity-${task.activity}`), detail }
 }
 

@@ -167,9 +167,9 @@ test.each([
 })
 
 test.each([
-  [{}, {}, 'about 6 min, of which 2 min'],
-  [{ outageMs: 2_700_000 }, {}, 'about 6 min, of which 2 min'],
-  [{}, { strict: true }, 'about 15 min, of which 10 min'],
+  [{}, {}, 'about 8 min, of which 2 min'],
+  [{ outageMs: 2_700_000 }, {}, 'about 11 min, of which 2 min'],
+  [{}, { strict: true }, 'about 16 min, of which 10 min'],
 ])('the plan has its total time: %o, %o', async (bounds, options, total) => {
   const scenario = scenarios.find(({ id, system }) => id === 'any/ten-failovers' && system === pair.system)!
   const target = { ...pair, twin: true, promises: ['no-automatic-failback'], bounds }

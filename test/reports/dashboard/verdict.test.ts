@@ -97,7 +97,7 @@ test('the dashboard has the number of the scenario, and says what the runner wai
   expect(moment.scenario?.position).toEqual({ number: 2, all: 2 })
   expect(describe(moment, '')).toMatchObject({
     sentence: 'waiting for a healthy cluster',
-    detail: expect.stringMatching(/^8\ss · Observed: a fails its health check$/),
+    detail: expect.stringMatching(/^8\.0\ss · Observed: a fails its health check$/),
   })
 })
 
