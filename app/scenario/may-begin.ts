@@ -10,7 +10,6 @@ import { faultKinds } from '../../harness/systems/index.ts'
 import type { Reading } from '../../harness/systems/contract/reading.ts'
 import type { Opened } from '../../harness/systems/contract/system.ts'
 import { now } from '../../harness/time/clock.ts'
-import { eventually } from '../../harness/time/eventually.ts'
 import { doing } from '../../harness/history/activity.ts'
 import type { Writer } from '../../harness/workload/workload.ts'
 import { asksFor, lackingFor } from '../catalogue/capabilities.ts'
@@ -174,11 +173,8 @@ export async function readIfHealthy(
 ): Promise<ScenarioResult | undefined> {
   if (session.context.target.twin || session.readInPeace || session.waitedByHand) return undefined
   session.waitedByHand = true
-  const health = await eventually('the cluster is healthy', until => opened.health(until), {
-    within: steadyWithinFor(scenario, session),
-    every: '500ms',
-    signal,
-  }).catch(() => undefined)
+  const waiting = { within: steadyWithinFor(scenario, session), signal }
+  const health = await untilHealthy('the cluster is healthy', opened, session, waiting).catch(() => undefined)
   return health && readInPeace(scenario, session, signal)
 }
 

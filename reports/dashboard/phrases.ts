@@ -10,7 +10,8 @@ const english = {
   'scenario-of': 'scenario {number} of {all}',
   'no-result': '? No result: the test host could not measure reliably',
   'run-it-again':
-    'The computer that runs the tests was overloaded, or its network changed. No check failed. Repeat the run before accepting the cluster.',
+    'The computer that runs the tests was overloaded, or its network changed. No check failed. ' +
+    'Repeat the run before accepting the cluster.',
   lost: 'lost',
   'no-connection': 'no connection',
   simulator: 'simulator (not the real product)',

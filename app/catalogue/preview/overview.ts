@@ -71,7 +71,8 @@ function totalOf(clusters: ClusterPreview[], { repeat = 1, soak, workers = 1 }: 
   return [
     `\nexpected total time: about ${total(({ times, startMs }) => times.expectedMs + startMs)}, ` +
       `of which ${total(({ times }) => times.fixedMs)} are fixed waits.`,
-    `The rest depends on how fast the cluster recovers. The timeouts add up to ${total(({ times }) => times.timeoutMs)}.`,
+    'The rest depends on how fast the cluster recovers. ' +
+      `The timeouts add up to ${total(({ times }) => times.timeoutMs)}.`,
     ...(needsPerson ? ['The time that a person takes to answer is not included.'] : []),
     ...(repeat > 1 ? [`That is for all ${repeat} runs.`] : []),
     ...(soak === undefined ? [] : [`That is for one round; --soak starts rounds for ${sayMinutes(soak * 60_000)}.`]),

@@ -129,7 +129,7 @@ test('a cut is undone where it is made: on the node, or at its ports', async () 
 test("a system's name stands for all of its scenarios, on its own twin", { timeout: 60_000 }, async () => {
   const main = join(import.meta.dirname, '../../../app/cli/main.ts')
   const { stdout } = spawnSync(process.execPath, [main, 'run', 'zstack', '--plan'], { encoding: 'utf8' })
-  const planned = [...stdout.matchAll(/^([a-z]+\/[\w-]+): /gm)].map(([, id = '']) => id)
+  const planned = [...stdout.matchAll(/^(?:- )?([a-z]+\/[\w-]+)(?:: |$)/gm)].map(([, id = '']) => id)
   const known = (await catalogue()).flatMap(({ id }) => (id.startsWith('zstack/') ? [displayId('scenario', id)] : []))
   // What takes the cluster apart comes last.
   expect(planned.toSorted()).toEqual(known.toSorted())

@@ -107,7 +107,7 @@ test('setup comes before the scenario, which does not begin if the cluster is th
   run.context.target = { ...target, workload: { prefix: 'hw', perSecond: 1 } }
   run.system.writer = () => ({ setUp: async () => done.push('setup') > 0, close: async () => done.push('close') })
   await conduct(
-    scenario(async () => done.push('body'), { uses: ['workload'] }),
+    scenario(async ({ story }) => story.dryRun || done.push('body'), { uses: ['workload'] }),
     run,
   )
   expect(done).toEqual(['setup', 'close'])
@@ -131,7 +131,7 @@ test('a body that breaks off: its fault is healed, and it is no pass', async () 
 test('a body that hangs is ended by its limit', async () => {
   simulateTime()
   const result = await conduct(
-    scenario(() => new Promise(() => undefined), { limit: '50ms' }),
+    scenario(async ({ story }) => story.dryRun || new Promise(() => undefined), { limit: '50ms' }),
     session(),
   )
   expect(result.verdict).toBe('inconclusive')

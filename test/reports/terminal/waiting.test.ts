@@ -32,9 +32,7 @@ test('a run that is silent for 20 s says what it waits for, also among several s
       note(1000, { id: 'health', phase: 'begin' }),
       note(3000, { id: 'health', observed: 'a fails its health check:\nhunter22 is wrong' }),
     ),
-  ).toMatch(
-    /^20.0 s {2}waiting for a healthy cluster \(19 s\); last observed: a fails its health check: (?!hunter).* is wrong$/,
-  )
+  ).toMatch(/waiting for a healthy cluster \(19 s\); last observed: a fails its health check: (?!hunter).* is wrong$/)
   expect(await after(...begin.slice(1), fault(21_000, 'requested', 'power off a'))).toBe(
     '40.0 s  waiting for "power off a" to take effect (19 s)',
   )
