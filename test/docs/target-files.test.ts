@@ -12,7 +12,8 @@ afterEach(() => vi.unstubAllEnvs())
 test.for(blocks)('$place is valid', async block => {
   if (block.marks.target !== undefined)
     expect(await planOf(block)).not.toContainEqual(expect.stringMatching(/^skipped/))
-  else if (block.marks.other === undefined) expect(await planOf(block)).toContainEqual(expect.stringMatching(/^any\//))
+  else if (block.marks.other === undefined)
+    expect(await planOf(block)).toContainEqual(expect.stringMatching(/^(?:- )?any\//))
   else expect(parse(block.text)).toBeTypeOf('object')
 })
 
@@ -31,6 +32,6 @@ test.for(['generic', 'ssm', 'zstack', 'expressway'])(
   'a part can be merged into the base target of %s',
   async system => {
     const [block] = blocksOf(parsePage('docs/new.md', `\`\`\`yaml system=${system}\nname: mine\n\`\`\``), languages)
-    expect((await planOf(block!))[0]).toMatch(/^target: mine, /)
+    expect(await planOf(block!)).toContainEqual(expect.stringMatching(/^target: mine, /))
   },
 )

@@ -232,7 +232,12 @@ test('every phrase is used', () => {
   const page = globSync(join(folder, '*.js'))
     .map(file => readFileSync(file, 'utf8'))
     .join('')
-  expect(Object.keys(phrases.english).filter(key => !page.includes(`'${key}'`))).toEqual([])
+  const runner = globSync(join(import.meta.dirname, '../../../app/scenario/*.ts'))
+    .map(file => readFileSync(file, 'utf8'))
+    .join('')
+  const isUsed = (key: string): boolean =>
+    key.startsWith('activity-') ? runner.includes(`'${key.replace('activity-', '')}'`) : page.includes(`'${key}'`)
+  expect(Object.keys(phrases.english).filter(key => !isUsed(key))).toEqual([])
 })
 
 test('only the presenter can answer, and only the open question', async () => {
