@@ -168,7 +168,8 @@ export async function runRepeatedly(
       ...interrupts,
     })
     tell(messages)
-    allureReports.push(allure)
+    // A resumed suite gets one Allure report for all its parts.
+    if (!resumed || budget) allureReports.push(allure)
     cluster.inDoubt &&= result.scenarios.some(({ clusterInDoubt }) => clusterInDoubt)
     last = { result, runDir }
     return last

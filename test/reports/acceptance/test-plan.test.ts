@@ -53,7 +53,7 @@ test.for<[string, LiteralCase[][], string[]]>([
   ['interrupted', [[a, { ...b, ending: 'interrupted' }]], ['refused', 'not proven']],
   ['interrupted, then resumed', [[a, { ...b, ending: 'interrupted' }], resumed], ['accepted']],
   ['unhealed, then resumed', [[a, { ...b, ending: 'unhealed' }], resumed], ['refused', 'not healed']],
-  ['failed, then passed', [[a, { ...b, splitBrain: true }], resumed], ['refused', 'failed case']],
+  ['failed, then passed', [[a, { ...b, splitBrain: true }], resumed], ['refused', 'failed case', 'flaky']],
   ['failed, then removed', [[a, { ...b, steps: ['fail'] }], [a]], ['refused', 'failed case', 'dropped case']],
   ['failed, then edited', [[a, { ...b, steps: ['fail'], digest: 'old' }], resumed], [reserved, 'tested again']],
   ['timed out, then passed', [[a, { ...b, steps: ['timeout'] }], resumed], ['accepted', 'tested again']],
