@@ -15,8 +15,8 @@ test.for([
   [undefined, 4],
   [{ kind: 'second-primary', phase: 'degraded', afterMs: 2000, lengthMs: 8000 }, 1],
 ] as const)('a scenario that overruns is stopped and healed in time: %j', async ([defect, exitCode]) => {
-  const run = await simulate(plainCase('', { scenarios, defect, budget: { stopAtMs: 25_000, expectedMs: [1, 1] } }))
+  const run = await simulate(plainCase('', { scenarios, defect, budget: { stopAtMs: 18_000, expectedMs: [1, 1] } }))
   expect(run).toMatchObject({ exitCode, openJournal: [] })
   expect(run.left).toHaveLength(2)
-  expect(run.virtualMs).toBeLessThan(25_000 + 45_000)
+  expect(run.virtualMs).toBeLessThan(18_000 + 45_000)
 })
