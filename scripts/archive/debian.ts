@@ -17,7 +17,7 @@ const defaultSources = [
   'deb http://deb.debian.org/debian-security bookworm-security main',
 ]
 
-/** Apt is told that these are installed. They only serve a desktop or package scripts, and would bring LLVM and Mesa. */
+/** Apt is told that these are installed. They only serve a desktop or package scripts, and bring LLVM and Mesa. */
 const unneeded = ['x11-utils', 'xdg-utils', 'perl', 'adduser', 'passwd', 'debconf']
 const installed = 'Status: install ok installed\nArchitecture: amd64\nMulti-Arch: allowed\nVersion: 99:0\n'
 
