@@ -4,7 +4,7 @@ import { markExpected } from '../../reports/verdict/expected-failures.ts'
 import { plainCase } from './case.ts'
 import { simulate } from './simulate.ts'
 
-const failingStep = plainCase('plans/failing-step', {
+const failingStep = plainCase('plans/failing/step', {
   limits: { recoveryWatch: 20_000 },
   expectedFailures: '- { case: 2, step: 2, check: scenario-steps, reason: OPS-9 }',
 })

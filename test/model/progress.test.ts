@@ -33,9 +33,8 @@ test('every wait has a name, and one for health says what fails', () => {
     if (underway.current !== spans.at(-1)?.task) spans.push({ t: event.t, task: underway.current })
   }
   const lasting = spans.filter(({ t }, index) => (spans[index + 1]?.t ?? t) - t > plainTiming.bootMs + 1000)
-  expect(
-    lasting.map(({ task }) => [task?.activity ?? task?.step.title, task?.observed ?? []].flat().join(': ')),
-  ).toMatchInlineSnapshot(`
+  expect(lasting.map(({ task }) => [task?.activity ?? task?.step.title, task?.observed ?? []].flat().join(': ')))
+    .toMatchInlineSnapshot(`
     [
       "find the primary: not n2 or n3",
       "degraded",

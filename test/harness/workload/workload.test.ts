@@ -94,12 +94,16 @@ describe('the workload', () => {
     open.forEach((answer, index) => answer(answers[index] as CreateAnswer))
     await stopped
     const told = operations()
+    // After a stall of this process, the clients that are due start in any order.
+    const clients = told.slice(0, 4).map(({ client }) => client)
+    expect(new Set(clients).size).toBe(4)
+    expect(clients.join()).toMatch(/^(?:accounts-\d+,?){4}$/)
     expect(told.map(({ client, id, phase, node, error }) => ({ client, id, phase, node, error }))).toEqual([
-      ...[1, 2, 3, 4].map(id => ({ client: `accounts-${id}`, id, phase: 'invoke', node: undefined, error: undefined })),
-      { client: 'accounts-1', id: 1, phase: 'ok', node: 'primary-node', error: undefined },
-      { client: 'accounts-2', id: 2, phase: 'fail', node: undefined, error: 'refused' },
-      { client: 'accounts-3', id: 3, phase: 'info', node: undefined, error: 'timeout' },
-      { client: 'accounts-4', id: 4, phase: 'ok', node: undefined, error: undefined },
+      ...[1, 2, 3, 4].map(id => ({ client: clients[id - 1], id, phase: 'invoke', node: undefined, error: undefined })),
+      { client: clients[0], id: 1, phase: 'ok', node: 'primary-node', error: undefined },
+      { client: clients[1], id: 2, phase: 'fail', node: undefined, error: 'refused' },
+      { client: clients[2], id: 3, phase: 'info', node: undefined, error: 'timeout' },
+      { client: clients[3], id: 4, phase: 'ok', node: undefined, error: undefined },
     ])
     expect(told.map(({ value }) => String(value).replace(/-[0-9a-z]+-(\d+)$/, '-…-$1'))).toEqual(
       [1, 2, 3, 4, 1, 2, 3, 4].map(number => `hw-20261121T031500Z-a-run-…-00000${number}`),
