@@ -12,3 +12,13 @@ export interface Tolerance {
   /** why a healthy cluster needs it, as a sentence */
   reason: string
 }
+
+/** The only tolerance that every check may apply. */
+export const overloadedHost: Tolerance = {
+  name: 'overloaded-host',
+  allows:
+    'a missed time limit counts as unknown if it was missed by no more than the time for which the probes, ' +
+    'or a node on the test host, stood still meanwhile; so does an error that is not fatal and was logged then',
+  reason:
+    'Probes and twins run late on an overloaded host. This never produces a pass, and never explains a wrong result.',
+}

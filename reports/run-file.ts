@@ -132,6 +132,11 @@ export function readRun(runDir: string, file = 'run.json'): RunFile {
   return run as RunFile
 }
 
+/** What a scenario adds to the verdict of its run. */
+export function countedEnding({ verdict, countsAs }: Pick<ScenarioEnd, 'verdict' | 'countsAs'>): Ending {
+  return countsAs ?? verdict
+}
+
 /** The name of the build under test. The default is Haywire's own version, which includes the twins. */
 export function buildOf({ versions: { build, haywire = 'of unknown version' } }: Pick<RunFile, 'versions'>): string {
   return build === undefined ? `haywire ${haywire}` : `build ${build}`

@@ -1,5 +1,4 @@
 // Tracks the steps and the runner's activities that are in progress, for the live terminal view and the dashboard.
-import { isRecord } from '../harness/checks/analysis/evidence.ts'
 import { activityProbe, activityTitles, type Activity } from '../harness/history/activity.ts'
 import type { HistoryEvent, StepEvent } from '../harness/history/history.ts'
 import { cutAtWord } from '../harness/text/gist.ts'
@@ -31,8 +30,8 @@ export class Underway {
     if (event.type === 'scenario') this.#tasks = []
     // A test plan's numbered step only encloses others.
     else if (event.type === 'step' && !event.planStep) this.#change({ id: event.step, t, step: event }, event.phase)
-    else if (event.type === 'sample' && event.probe === activityProbe && isRecord(event.value)) {
-      const { id, phase, observed } = event.value
+    else if (event.type === 'sample' && event.probe === activityProbe) {
+      const { id, phase, observed } = (event.value ?? {}) as Record<string, unknown>
       if (typeof observed === 'string')
         this.#tasks = this.#tasks.map(one => (one.id === id ? { ...one, observed } : one))
       else if (isActivity(id)) this.#change({ id, t, activity: id }, phase)

@@ -1,8 +1,7 @@
 // The commands that follow a run of a suite: one repeats what did not pass, and one continues with what is left.
 import { relative } from 'node:path'
 import { displayId } from '../../harness/history/stored-ids.ts'
-import type { RunFile, ScenarioEnd } from '../../reports/run-file.ts'
-import { countedEnding } from '../../reports/verdict/expected-failures.ts'
+import { countedEnding, type RunFile, type ScenarioEnd } from '../../reports/run-file.ts'
 import { isLeft } from '../../reports/verdict/left.ts'
 import type { Suite } from '../../reports/verdict/resumed.ts'
 import { commandLine } from './rerun-command.ts'

@@ -7,7 +7,7 @@ import { sayMs } from '../../harness/time/duration.ts'
 import { stableTarget } from '../../reports/ci/stable-names.ts'
 import { plain, redactor } from '../../reports/redact.ts'
 import type { RunFile } from '../../reports/run-file.ts'
-import type { ExpectedResult } from '../../reports/verdict/expected-failures.ts'
+import type { ExpectedResult } from '../../reports/verdict/scope.ts'
 
 /** Chat services answer within a second. A run waits this long at most, at its start and at its end. */
 export const webhookLimitMs = 5000

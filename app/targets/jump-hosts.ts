@@ -1,8 +1,8 @@
 // Refuses a cluster whose jump host is one of its nodes: a fault there would cut Haywire off from the others.
 import type { Access } from '../../harness/access.ts'
-import { isIndirect, routeTo } from '../../harness/access/ssh/openssh/host.ts'
+import { routeTo } from '../../harness/access/ssh/openssh/host.ts'
 import { systemOf } from '../../harness/systems/index.ts'
-import type { OpenSshHost, TargetNode } from '../../harness/target/target.ts'
+import { isIndirect, type OpenSshHost, type TargetNode } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { sessionOf } from './node-addresses.ts'
 

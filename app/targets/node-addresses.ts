@@ -2,9 +2,8 @@
 import { lookup } from 'node:dns/promises'
 import { isIP } from 'node:net'
 import { quote, type Access } from '../../harness/access.ts'
-import { isIndirect } from '../../harness/access/ssh/openssh/host.ts'
 import { lacksShell, nodeOf, shellOn } from '../../harness/own-commands.ts'
-import type { Target, TargetNode } from '../../harness/target/target.ts'
+import { isIndirect, type Target, type TargetNode } from '../../harness/target/target.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 
 const limitMs = 20_000

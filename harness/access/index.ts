@@ -8,6 +8,7 @@ import {
   deviceOf,
   hasConsole,
   powerOf,
+  isIndirect,
   type SshAccess,
   type SshNode,
   type Target,
@@ -17,7 +18,6 @@ import { confirmedShell } from './confirmed-shell.ts'
 import { commandPorts } from './ports.ts'
 import { withAnyLoginShell } from './ssh/login-shell.ts'
 import { notedShell } from './noted-shell.ts'
-import { isIndirect } from './ssh/openssh/host.ts'
 import { knockAt, knockAtPort } from './ssh/knock.ts'
 import { openPower } from './power/index.ts'
 import { completionsAtPrompt, promptShell, terminalShell } from './console/products.ts'

@@ -2,9 +2,8 @@
 import { checkTitle, type Check, type Convergence, type Measures, type Outage, type ScenarioView } from '../check.ts'
 import { judgeBy, type NamedVerdict } from '../checks/judge.ts'
 import { memoized } from '../checks/analysis/evidence.ts'
-import { overloadedHost } from '../checks/tolerances/overloaded-host.ts'
 import type { Tally } from '../presentation.ts'
-import type { Tolerance } from '../tolerance.ts'
+import { overloadedHost, type Tolerance } from '../tolerance.ts'
 import { systems } from './index.ts'
 
 export interface KnownCheck extends Pick<Check, 'name' | 'statement' | 'bounds'> {

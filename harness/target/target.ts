@@ -29,6 +29,11 @@ export interface SshRoute {
   proxied?: true
 }
 
+/** Whether the host is reached through a jump host or a ProxyCommand. */
+export function isIndirect(route: SshRoute | undefined): boolean {
+  return route?.jumpHost !== undefined || route?.proxied === true
+}
+
 export interface SshAccess extends OpenSshHost {
   port: number
   user: string

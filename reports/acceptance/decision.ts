@@ -26,7 +26,7 @@ import type { Details } from './details.ts'
 import type { AcceptancePhrase } from './phrases.ts'
 import { countingIn, type AcceptanceRun, type Tested } from './runs.ts'
 import { outOfScopeIn } from './out-of-scope.ts'
-import { countedEnding } from '../verdict/expected-failures.ts'
+import { countedEnding } from '../run-file.ts'
 import { caseName } from '../test-plan/words.ts'
 
 export type Decision = 'accepted' | 'accepted with reservations' | 'refused'

@@ -21,7 +21,6 @@ import { WriteStall } from './stall.ts'
 import type { Change, EvidenceChange, MadeChange, OutageChange, RunChange, StepChange, ThingChange } from './change.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { checkedIn } from '../verdict/scope.ts'
-import { isRecord } from '../../harness/checks/analysis/evidence.ts'
 import { scheduleProbe } from '../../harness/history/activity.ts'
 import { Underway } from '../underway.ts'
 import { exemptionOf } from '../verdict/figures.ts'
@@ -57,7 +56,7 @@ export class ChangeBuilder {
   readonly #plan = new PlanProgress()
   readonly #underway = new Underway()
   /** the scenarios of the whole suite */
-  #schedule: unknown[] = []
+  #schedule: ({ id?: unknown } | null)[] = []
   readonly #faults: Faults = new Map()
   readonly #words: LatestStates = new Map()
   readonly #silent: Silent = new Map()
@@ -185,7 +184,7 @@ export class ChangeBuilder {
     this.#begin = event
     this.#events = [event]
     this.#made.clear()
-    const number = this.#schedule.findIndex(one => isRecord(one) && one.id === event.scenario) + 1
+    const number = this.#schedule.findIndex(one => one?.id === event.scenario) + 1
     const position = number > 0 && this.#schedule.length > 1 ? { number, all: this.#schedule.length } : undefined
     return [{ t, of: 'scenario', phase, title, position, limitMs: outageLimit(this.#run, event), version }]
   }

@@ -1,10 +1,10 @@
 // Compares two builds: new failures, new data loss, and times that are significantly longer.
 import { chancesOf, mostChance, type Chance, type Figure } from './chance.ts'
-import { madeIn, type RunFile, type ScenarioEnd } from '../run-file.ts'
+import { madeIn, countedEnding, type RunFile, type ScenarioEnd } from '../run-file.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { spreadOf, timesIn, type MeasuredTimes, type Spread, type Time } from './spread.ts'
 import { sayEndings, scenariosIn } from './summary.ts'
-import { countedEnding, type ExpectedResult } from '../verdict/expected-failures.ts'
+import type { ExpectedResult } from '../verdict/scope.ts'
 
 /** One build, with one or more runs. */
 export interface Side {

@@ -1,11 +1,10 @@
 // One verdict for a run that has several parts: reruns, workers or shards. A rerun never replaces a wrong result.
 import { join } from 'node:path'
 import type { Ending } from '../../harness/history/history.ts'
-import type { RunFile, ScenarioEnd } from '../run-file.ts'
+import { countedEnding, type RunFile, type ScenarioEnd } from '../run-file.ts'
 import { madeInAll } from './figures.ts'
 import { overall } from './overall.ts'
 import type { RunVerdict } from './verdict.ts'
-import { countedEnding } from './expected-failures.ts'
 
 /** A run.json whose verdict, scenarios and figures come from `verdictOf`. */
 export type JudgedRun = Omit<RunFile, keyof RunVerdict> & RunVerdict

@@ -1,25 +1,13 @@
 // Applies `--expected-failures`. A scenario keeps its verdict, and only what it counts as for the run can change.
-import type { Ending, ExpectedFailure, History, StepEvent } from '../../harness/history/history.ts'
+import type { ExpectedFailure, History, StepEvent } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
-import type { Failure, ScenarioEnd } from '../run-file.ts'
+import type { Failure } from '../run-file.ts'
 import { withTitles, type TitledCheck } from './check-titles.ts'
 import type { ObservedScenario } from './observed.ts'
 import type { CheckVerdict } from './recorded.ts'
+import type { ExpectedResult } from './scope.ts'
 import type { JudgedScenario } from './verdict.ts'
-import { overloadedHost } from '../../harness/checks/tolerances/overloaded-host.ts'
-
-/** An entry of the file, and what its check did in this run. */
-export interface ExpectedResult extends ExpectedFailure {
-  /** the check's short name */
-  title: string
-  topic?: Failure['topic']
-  result: 'failed' | 'passed' | 'undecided'
-}
-
-/** What a scenario adds to the verdict of its run. */
-export function countedEnding({ verdict, countsAs }: Pick<ScenarioEnd, 'verdict' | 'countsAs'>): Ending {
-  return countsAs ?? verdict
-}
+import { overloadedHost } from '../../harness/tolerance.ts'
 
 interface Judged {
   view: ObservedScenario

@@ -2,13 +2,19 @@
 import { exitCodes, gravest, type ExitCode } from '../../harness/exit-codes.ts'
 import type { Ending } from '../../harness/history/history.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
-import type { ScenarioEnd } from '../run-file.ts'
+import { countedEnding, type ScenarioEnd } from '../run-file.ts'
 import { failuresIn, reasonsOfScenarios, type Reason } from './reasons.ts'
-import { combinedScope, countedScope, withUntestedNodes, leavesOut, sayLeftOut, type RunScope } from './scope.ts'
+import {
+  combinedScope,
+  countedScope,
+  withUntestedNodes,
+  leavesOut,
+  sayLeftOut,
+  expectedThat,
+  type RunScope,
+} from './scope.ts'
 import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
-import { countedEnding } from './expected-failures.ts'
-import { expectedThat } from './qualified.ts'
 import { isLeft } from './left.ts'
 
 export interface Overall {

@@ -2,8 +2,7 @@
 import type { Ending, ExpectedFailure } from '../../harness/history/history.ts'
 import { oneLine } from '../redact.ts'
 import { sayCheck } from './check-titles.ts'
-import type { ExpectedResult } from './expected-failures.ts'
-import type { Scope } from './scope.ts'
+import { expectedThat, type ExpectedResult, type Scope } from './scope.ts'
 import type { ScenarioEnd } from '../run-file.ts'
 import type { CaseResults } from '../test-plan/results.ts'
 
@@ -21,10 +20,6 @@ export function withLabels(word: string, { countsAs, flaky }: Pick<ScenarioEnd, 
 /** The other cases of a chain are excused too, but they have not failed. */
 export function labelsOf({ result, decisive, flaky }: CaseResults): Pick<ScenarioEnd, 'countsAs' | 'flaky'> {
   return result === 'fail' ? { countsAs: decisive?.scenario.countsAs, flaky } : {}
-}
-
-export function expectedThat(result: ExpectedResult['result'], { expectedFailures = [] }: Scope): ExpectedResult[] {
-  return expectedFailures.filter(one => one.result === result)
 }
 
 const expectedWords: Record<ExpectedResult['result'], string> = {

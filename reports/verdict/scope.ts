@@ -2,7 +2,7 @@
 import { message } from '../../harness/message.ts'
 import { customChecksIn, type Outage } from '../../harness/check.ts'
 import type { ScenarioHead } from '../../harness/history/frames.ts'
-import type { HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
+import type { ExpectedFailure, HistoryEvent, Outcome, StepEvent } from '../../harness/history/history.ts'
 import { retiredTolerances } from '../../harness/history/retired-tolerances.ts'
 import type { Tolerance } from '../../harness/tolerance.ts'
 import type { Glossary, GlossaryCheck } from '../glossary.ts'
@@ -15,8 +15,6 @@ import type { CheckVerdict } from './recorded.ts'
 import type { Topic } from '../../harness/topic.ts'
 import { isServiceId, untestedIn } from '../../harness/target/untested.ts'
 import type { Exemption } from '../../harness/scenario/exemption.ts'
-import type { ExpectedResult } from './expected-failures.ts'
-import { expectedThat } from './qualified.ts'
 
 export interface Scope {
   /** numbers of checks; a check counts once in each scenario */
@@ -36,6 +34,14 @@ export interface Scope {
   neverPrimary?: string[]
   /** what the checks saw and deliberately did not count */
   tolerances: (Tolerance & { check: string })[]
+}
+
+/** An entry of the file, and what its check did in this run. */
+export interface ExpectedResult extends ExpectedFailure {
+  /** the check's short name */
+  title: string
+  topic?: Topic
+  result: 'failed' | 'passed' | 'undecided'
 }
 
 export interface RunScope extends Scope {
@@ -101,6 +107,10 @@ export function sayNoLimit({ noLimit }: Scope): string {
         number,
         longest,
       })
+}
+
+export function expectedThat(result: ExpectedResult['result'], { expectedFailures = [] }: Scope): ExpectedResult[] {
+  return expectedFailures.filter(one => one.result === result)
 }
 
 /** What was not checked although it applies. */

@@ -3,7 +3,6 @@ import type { MissedLimit, ScenarioView, Verdict } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import { message, nested } from '../../message.ts'
-import type { Tolerance } from '../../tolerance.ts'
 import { isRecord, memoized, readingsOf } from '../analysis/evidence.ts'
 import { finding, type Finding } from '../analysis/findings.ts'
 import { atTime, limitOf, fromTo, type AppliedLimit } from '../analysis/format.ts'
@@ -58,15 +57,6 @@ export function lateWithHost(view: ScenarioView, moments: readonly number[]): Fi
         }),
         ...moments.slice(0, 1),
       )
-}
-
-export const overloadedHost: Tolerance = {
-  name: 'overloaded-host',
-  allows:
-    'a missed time limit counts as unknown if it was missed by no more than the time for which the probes, ' +
-    'or a node on the test host, stood still meanwhile; so does an error that is not fatal and was logged then',
-  reason:
-    'Probes and twins run late on an overloaded host. This never produces a pass, and never explains a wrong result.',
 }
 
 /** Why the host explains all of these missed limits; undefined if one was missed by more than the measured stall. */

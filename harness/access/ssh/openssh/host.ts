@@ -35,11 +35,6 @@ export function routeTo(to: OpenSshHost): { user: string; port: number; route: S
   return { user, port: Number(port), route: { hostName, ...(jumpHost && { jumpHost }), ...(proxied && { proxied }) } }
 }
 
-/** Whether the host is reached through a jump host or a ProxyCommand. */
-export function isIndirect(route: SshRoute | undefined): boolean {
-  return route?.jumpHost !== undefined || route?.proxied === true
-}
-
 function settingsOf(to: OpenSshHost): Record<string, string | undefined> {
   const { error, status, stdout, stderr } = spawnSync(
     'ssh',

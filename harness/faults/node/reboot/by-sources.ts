@@ -1,11 +1,10 @@
 // Reboots a node through its console, API or web UI. An uptime that is shorter than the fault proves the new boot.
 import { lookup } from 'node:dns/promises'
-import { isIndirect } from '../../../access/ssh/openssh/host.ts'
 import { isOwnAddress } from '../../kubernetes/refusals.ts'
 import { nodeOf } from '../../../own-commands.ts'
 import { describeSource, readSource } from '../../../source.ts'
 import type { SourceLike } from '../../../target/keys/source.ts'
-import { addressOf, type Target } from '../../../target/target.ts'
+import { addressOf, isIndirect, type Target } from '../../../target/target.ts'
 import {
   acceptsLogins,
   requestBy,
