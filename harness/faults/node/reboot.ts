@@ -18,7 +18,7 @@ import type { Before, BootState, RebootMethod, RebootSources } from './reboot/me
 
 /** A wait gets this long even after its limit, which is enough for a slow login. */
 const lastLookMs = 25_000
-/** A node that still answers this long after an interrupted request has not received it. */
+/** A node that still answers this long after the request has not accepted it. */
 const beginsWithinMs = 120_000
 
 interface Reboot {
@@ -73,9 +73,11 @@ export function rebootKindWith(ofProduct: (target: Target) => RebootSources | un
 
     async heal(parameters, node, context) {
       if (!parameters.before) return
-      if (context.unproven) await methodFor(node, context.access.target).finish?.(parameters.before, node, context)
-      if (context.unproven === 'interrupted')
+      if (context.unproven) {
+        await methodFor(node, context.access.target).finish?.(parameters.before, node, context)
+        // Even a request that seemed to fail may have been accepted.
         await until(['down', 'rebooted'], parameters, node, { ...context, limitMs: beginsWithinMs })
+      }
       const back = await until(['rebooted', 'unchanged'], parameters, node, context)
       if (!back.proven) throw new Error(back.why)
     },

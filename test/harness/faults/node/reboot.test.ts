@@ -15,7 +15,7 @@ import { machineTarget, ScriptedMachine } from '../scripted-machine.ts'
 
 const node = 'primary-node'
 
-type Behaviour = 'reboots' | 'refuses' | 'ignores' | 'pretends' | 'stays down'
+type Behaviour = 'reboots' | 'complains' | 'refuses' | 'ignores' | 'pretends' | 'stays down'
 
 class Machine extends ScriptedMachine {
   requests = 0
@@ -51,6 +51,7 @@ class Machine extends ScriptedMachine {
     this.requests += 1
     if (this.#behaviour === 'refuses') return 'Operation inhibited'
     if (this.#behaviour !== 'ignores') void this.#goDown()
+    if (this.#behaviour === 'complains') return 'Unexpected words'
     throw new AccessError('broken', 'the connection was closed')
   }
 
@@ -59,7 +60,7 @@ class Machine extends ScriptedMachine {
     this.crashed.add(node)
     await pause(200_000)
     if (this.#behaviour === 'pretends') this.crashed.delete(node)
-    if (this.#behaviour !== 'reboots') return
+    if (!['reboots', 'complains'].includes(this.#behaviour)) return
     this.#bootedAt = Date.now() - 120_000
     this.reboot(node)
   }
@@ -103,6 +104,14 @@ for (const [title, target] of Object.entries({ machine: machineTarget, appliance
       expect([machine.requests, machine.done]).toEqual([1, []])
     }),
   )
+
+  test(`${title}: a request that seems to fail is not healed until its reboot is over`, () =>
+    inVirtualTime(async () => {
+      const files = runFiles()
+      const machine = new Machine('complains', target)
+      await expect(inject(machine, gracefulRebootKind, reboot(node), files)).rejects.toThrow('Unexpected words')
+      expect(readFileSync(files.journal.path, 'utf8')).toContain('answers in a new boot')
+    }))
 }
 
 test('an interrupt just after the command waits for the reboot that is still to come', () =>
