@@ -16,6 +16,12 @@ test.for<[string, string, Partial<Case>, string, string?]>([
     'inconclusive',
     'write-stall-within-limit',
   ],
+  [
+    'primary',
+    'no failover within a limit for writes',
+    { timing: { ...slow, failoverMs: 90_000 }, endpoints: 'per-node', limits: { writeStall: 60_000 } },
+    'pass',
+  ],
   ['moves', 'without a failover', { timing: quick, limits: { outage: 30_000 } }, 'fail', 'primary-takes-over'],
 ])('%s, %s', async ([plan, , changes, expected, check]) => {
   const { verdict, results } = await simulate(plainCase(`plans/reboot/${plan}`, changes))

@@ -11,7 +11,7 @@ import { isNormalIn, partialOutagesOf } from './interruption-groups.ts'
 import { evidenceOf } from './evidence.ts'
 import { ended, healBegan, describeFault, type FaultTimeline, isReboot } from './faults.ts'
 import { finding, violation, type Finding, type Findings } from './findings.ts'
-import { atTime, isStated } from './format.ts'
+import { atTime, isSetByTarget, isStated } from './format.ts'
 import { probeStreams, type Stream } from './streams.ts'
 import { usualGapMs } from './endpoint-probes.ts'
 import type { TimeWindow } from './windows.ts'
@@ -113,8 +113,8 @@ interface HealedOutage extends ClientOutage {
 function endedByHeals(view: ScenarioView, outages: ClientOutage[]): HealedOutage[] {
   return lastingFaultsOf(view)
     .filter(fault => !fault.cutShort && ended(fault) < Infinity)
-    .filter(fault => !isReboot(fault) || !isStated(view, 'outageMs'))
     .flatMap(fault => outages.map(outage => ({ ...outage, fault, healed: healBegan(fault) })))
+    .filter(({ fault, limit }) => !isReboot(fault) || !(isStated(view, 'outageMs') || isSetByTarget(view, limit)))
     .filter(one => beganBeforeHeal(one) && (lastedUntilHeal(view, one) || lastedThroughReboot(view, one)))
     .filter(({ from, healed }) => couldHaveServed(view, { from, to: healed }))
 }
