@@ -8,7 +8,6 @@ import { projectRoot } from '../project.ts'
 import type { OpenQuestion } from '../scenario/pauses.ts'
 import type { ScenarioResult } from '../scenario/result.ts'
 import type { FromRunner, ToRunner, WhileRunning } from './runner.ts'
-import { withoutProxies } from '../../harness/host/proxies.ts'
 
 export interface Runner {
   tell(message: ToRunner): void
@@ -27,7 +26,6 @@ export function startRunner(contextPath: string, runDir: string): Runner {
   // In its own process group, the runner does not get the terminal's Ctrl-C. This process asks it to heal and stop.
   const runner = spawn(process.execPath, [join(import.meta.dirname, `runner${codeEnding}`), contextPath], {
     cwd: projectRoot,
-    env: withoutProxies(),
     detached: true,
     stdio: ['ignore', log, log, 'ipc'],
   })

@@ -2,6 +2,7 @@
 import { createSocket } from 'node:dgram'
 import { isIPv6 } from 'node:net'
 import { AccessError, type Access, type Peripheral, type NetworkCard, type Power, type Shell } from '../access.ts'
+import { bypassProxyFor } from '../host/proxies.ts'
 import { note } from '../scenario/steps/notes.ts'
 import {
   addressOf,
@@ -9,6 +10,8 @@ import {
   hasConsole,
   powerOf,
   isIndirect,
+  machinesOf,
+  namesOf,
   type SshAccess,
   type SshNode,
   type Target,
@@ -48,6 +51,7 @@ export function openAccess<T extends Target>(
     unixLogin?: true | undefined
   } = {},
 ): Access<T> {
+  bypassProxyFor(machinesOf(target).flatMap(hostsOf), textsIn(target))
   const connections = new Map<string, Transport>()
   const shells = new Map<string, Shell>()
   const powers = new Map<string, Power>()
@@ -226,4 +230,8 @@ function sendPacket(address: string): Promise<void> {
       socket.close(() => reject(error))
     }
   })
+}
+
+function hostsOf(node: TargetNode): string[] {
+  return [namesOf(node), node.ssh?.host ?? [], node.ssh?.openSsh?.hostName ?? []].flat()
 }

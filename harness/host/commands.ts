@@ -37,12 +37,12 @@ interface RunningCommand {
   kill(): void
 }
 
-/** Runs `command` with `sh`. Pass data in `env`, never in the command's text. */
+/** Runs `command` with `sh`. Pass data in `env`, never in the command's text. A client gets no proxy. */
 export async function runHere(
   command: string,
-  { env, folder, ...limits }: CommandLimits & { env: NodeJS.ProcessEnv; folder: string },
+  { env, folder, isClient, ...limits }: CommandLimits & { env: NodeJS.ProcessEnv; folder: string; isClient?: boolean },
 ): Promise<CommandExit> {
-  const group = startGroup(['sh', '-c', command], { env, folder, keepsInput: limits.pipes !== undefined })
+  const group = startGroup(['sh', '-c', command], { env, folder, isClient, keepsInput: limits.pipes !== undefined })
   const { child } = group
   const write = (input: Buffer): void => void child.stdin?.write(input)
   return untilExit(

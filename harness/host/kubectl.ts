@@ -7,7 +7,6 @@ import type { KubernetesAccess } from '../target/target.ts'
 import { aborted, limited } from '../time/deadline.ts'
 import { sayMs } from '../time/duration.ts'
 import { kubeconfigStamp } from './kubeconfig.ts'
-import { withoutProxies } from './proxies.ts'
 
 export type KubectlAccess = Pick<KubernetesAccess, 'context' | 'namespace' | 'kubeconfig'>
 
@@ -155,7 +154,7 @@ function routed(words: readonly string[], access: KubectlAccess): readonly strin
 
 /** A kuberc file could change the defaults of any command. */
 function environmentFor({ kubeconfig }: KubectlAccess): NodeJS.ProcessEnv {
-  return { ...withoutProxies(), KUBERC: 'off', ...(kubeconfig !== undefined && { KUBECONFIG: kubeconfig }) }
+  return { ...process.env, KUBERC: 'off', ...(kubeconfig !== undefined && { KUBECONFIG: kubeconfig }) }
 }
 
 function notStarted(cause: unknown): KubectlError {

@@ -18,17 +18,19 @@ interface GroupOptions {
   stdin?: string | undefined
   /** the caller writes to `child.stdin` instead */
   keepsInput?: boolean
+  /** it talks only to the cluster, so it gets no proxy */
+  isClient?: boolean | undefined
 }
 
 /** The program has no terminal, so it cannot prompt for a password. */
 export function startGroup(
   [program, ...options]: [string, ...string[]],
-  { env, folder, stdin, keepsInput }: GroupOptions,
+  { env, folder, stdin, keepsInput, isClient }: GroupOptions,
 ): ProcessGroup {
   const child = spawn(program, options, {
     detached: true,
     stdio: [stdin === undefined && !keepsInput ? 'ignore' : 'pipe', 'pipe', 'pipe'],
-    env: { ...withoutProxies(), ...env },
+    env: { ...(isClient ? withoutProxies() : process.env), ...env },
     cwd: folder,
   }) as ProcessGroup['child']
   // The program may exit without reading it.

@@ -88,6 +88,7 @@ export async function readOnThisHost(
       target,
     ),
     folder: folderOf(target),
+    isClient: true,
     limitMs: limitS * 1000,
     characters: mostCharacters,
     signal,

@@ -45,7 +45,7 @@ async function runWhereClientsAre(
     return relayOf({ kubernetes, nodes }).run(command, { ...options, env })
   return clientContainer
     ? runInClient(clientContainer, command, { ...options, env })
-    : runHere(command, { ...options, env: forTestHost(env, { nodes }), folder: onThisHost.folder })
+    : runHere(command, { ...options, env: forTestHost(env, { nodes }), folder: onThisHost.folder, isClient: true })
 }
 
 export function needsClientContainer({ nodes = [], onThisHost }: Partial<GenericTarget>): boolean {

@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { get } from 'node:http'
 import { resolve } from 'node:path'
 import { Webhook } from '../../../app/run/webhook.ts'
+import { openAccess } from '../../../harness/access/index.ts'
 import { askBmc } from '../../../harness/access/power/bmc-request.ts'
 import { ownCommand } from '../../../harness/access/power/own-command.ts'
 import { runHere } from '../../../harness/host/commands.ts'
@@ -18,9 +19,13 @@ const limitMs = 60_000
 
 await responseAt({ host, port: Number(port) }, { secure: false, path: '/probe', everyMs: 1000 }, limitMs)
 await askBmc(new URL('/bmc', origin), { called: 'the BMC', signal })
-await ownCommand(`curl -qs ${origin}/power-command`, { called: 'power', env: {}, folder: '.', signal })
-await runHere(`curl -qs ${origin}/client-command`, { env: {}, folder: '.', limitMs })
-await runHere(`curl -qs ${origin}/chosen`, { env: { http_proxy: process.env.http_proxy }, folder: '.', limitMs })
+await runHere(`curl -qs ${origin}/client-command`, { env: {}, folder: '.', limitMs, isClient: true })
+await runHere(`env http_proxy=${process.env.http_proxy} curl -qs ${origin}/chosen`, {
+  env: {},
+  folder: '.',
+  limitMs,
+  isClient: true,
+})
 
 writeFileSync(
   'workload.mjs',
@@ -39,5 +44,9 @@ first[Symbol.dispose]()
 await fetch(`${origin}/module-fetch`)
 await new Promise(done => get(`${origin}/module-get`, response => done(response.resume())))
 second[Symbol.dispose]()
+
+openAccess({ name: 'lab', nodes: [], power: { off: `curl -qs ${origin}/power-command` } } as unknown as Target)
+for (const url of [`${origin}/power-command`, 'http://cloud.invalid/api'])
+  await ownCommand(`curl -qs ${url}`, { called: 'power', env: {}, folder: '.', signal })
 
 await new Webhook(() => undefined).started({ target: { name: 'lab', nodes: [] } as unknown as Target }, [])

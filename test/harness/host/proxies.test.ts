@@ -7,31 +7,43 @@ import { join } from 'node:path'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { $ } from 'zx/core'
 import { KeptBrowser } from '../../../harness/access/browser/browser.ts'
-import { kubectl } from '../../../harness/host/kubectl.ts'
+import { bypassProxyFor, withoutProxies } from '../../../harness/host/proxies.ts'
 import { missingPrograms } from '../../../scripts/test-programs.ts'
 import { noBrowser } from '../../no-browser.ts'
 import { startRecordingProxy } from '../../recording-proxy.ts'
 import { temporaryFolder } from '../../reports/literal.ts'
-import { fakeKubectl } from '../kubernetes/fake-kubectl.ts'
 
 afterEach(() => void vi.unstubAllEnvs())
 
-test.skipIf(missingPrograms(['curl']))('only the webhook, and a command that asks for it, use the proxy', async () => {
-  using proxy = await startRecordingProxy()
-  const { host, paths } = await startCluster()
-  const env = { ...process.env, ...proxy.env, HAYWIRE_WEBHOOK: `https://${host}/hook` }
-  const clients = join(import.meta.dirname, 'proxied-clients.ts')
-  await $({ env, cwd: temporaryFolder(), quiet: true })`${process.execPath} ${clients} http://${host}`
-  expect(proxy.requests).toEqual([`GET http://${host}/chosen HTTP/1.1`, `CONNECT ${host} HTTP/1.1`])
-  expect(paths.join(' ')).toBe('/probe /bmc /power-command /client-command /workload /module-fetch /module-get')
+test.skipIf(missingPrograms(['curl']))(
+  'the proxy gets only requests for others, and those that ask for it',
+  async () => {
+    using proxy = await startRecordingProxy()
+    const { host, paths } = await startCluster()
+    const env = { ...process.env, ...proxy.env, HAYWIRE_WEBHOOK: 'https://chat.invalid/hook' }
+    const clients = join(import.meta.dirname, 'proxied-clients.ts')
+    await $({ env, cwd: temporaryFolder(), quiet: true })`${process.execPath} ${clients} http://${host}`
+    expect(proxy.requests).toEqual([
+      `GET http://${host}/chosen HTTP/1.1`,
+      'GET http://cloud.invalid/api HTTP/1.1',
+      'CONNECT chat.invalid:443 HTTP/1.1',
+    ])
+    expect(paths.join(' ')).toBe('/probe /bmc /client-command /workload /module-fetch /module-get /power-command')
+  },
+)
+
+test.for([
+  [{ no_proxy: '', NO_PROXY: '.corp' }, '.corp,db-1,shop.lab,192.0.2.9,2001:db8::1'],
+  [{ no_proxy: '*', NO_PROXY: '' }, '*'],
+] as const)('the cluster is added to %o', ([given, expected]) => {
+  stubAll({ https_proxy: 'http://proxy.invalid', ...given })
+  const command = 'curl https://cloud.invalid/ http://192.0.2.9/off http://[2001:db8::1]/; check 300.1.2.3'
+  bypassProxyFor(['db-1', 'no host'], ['https://shop.lab/login', command, 'env:PASSWORD'])
+  expect([process.env.no_proxy, process.env.NO_PROXY]).toEqual([expected, expected])
 })
 
-// kubectl never uses a proxy for loopback, so a request would prove nothing.
-test('kubectl gets no proxy variable, but keeps others with a similar name', async () => {
-  const { access, on } = fakeKubectl()
-  stubAll({ HTTPS_PROXY: 'a', https_proxy: 'b', DB_PROXY: 'pgpool' })
-  on('version', { script: 'printf %s "$HTTPS_PROXY$https_proxy$DB_PROXY"' })
-  expect(await kubectl(access, ['version'])).toBe('pgpool')
+test('a client keeps a variable whose name only ends in _PROXY', () => {
+  expect(withoutProxies({ HTTPS_PROXY: 'a', https_proxy: 'b', DB_PROXY: 'pgpool' })).toEqual({ DB_PROXY: 'pgpool' })
 })
 
 test.skipIf(noBrowser).for(['variables', 'desktop'])('the browser ignores the proxy of the %s', async source => {

@@ -9,7 +9,6 @@ import type { OpenSshHost } from '../../../target/target.ts'
 import { fileOf, readSecret } from '../../secrets.ts'
 import type { AnsweringLogin } from '../session.ts'
 import { hostArguments } from './host.ts'
-import { withoutProxies } from '../../../host/proxies.ts'
 
 export type OpenSshLogin = OpenSshHost &
   Pick<AnsweringLogin, 'answers' | 'hostKey' | 'privateKey' | 'passphrase' | 'password' | 'openSsh'>
@@ -89,13 +88,7 @@ export function startClient(to: OpenSshLogin, optionsIn: (folder: string) => str
   // Its own session has no terminal to prompt at, and no Ctrl-C reaches it while Haywire heals.
   const child = spawn('sh', ['-c', supervisor, 'haywire-ssh', folder, ...words], {
     detached: true,
-    env: {
-      ...withoutProxies(),
-      ...secrets,
-      HAYWIRE_SSH_FOLDER: folder,
-      SSH_ASKPASS: askpass,
-      SSH_ASKPASS_REQUIRE: 'force',
-    },
+    env: { ...process.env, ...secrets, HAYWIRE_SSH_FOLDER: folder, SSH_ASKPASS: askpass, SSH_ASKPASS_REQUIRE: 'force' },
   })
   let said = ''
   child.on('error', ({ message }) => (said = message))
