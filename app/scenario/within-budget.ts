@@ -36,8 +36,8 @@ export async function withinBudget(
     session.hasPostponed = true
     return { ...unfinished(scenario, sayNoTime()), unfinished: true, clusterInDoubt: false }
   }
-  // No heal would rebuild a cluster that is half taken apart or half upgraded.
-  if (isIrreversible(scenario, target)) return conduct()
+  // No heal would rebuild a cluster that is half taken apart or half upgraded, or undo what a person has done.
+  if (scenario.byHand || isIrreversible(scenario, target)) return conduct()
 
   const why = message('budget.stopped', 'stopped and healed, to keep the time budget')
   const overrun = new AbortController()
