@@ -13,16 +13,6 @@ import { untestedLines } from '../../harness/target/untested.ts'
 import { sayExemption } from '../../harness/scenario/exemption.ts'
 import { sayPlace } from '../../reports/verdict/qualified.ts'
 
-/** For a run on one cluster. */
-export function printPlan(
-  target: Target,
-  scenarios: CatalogueEntry[],
-  say: (line: string) => void,
-  options: PreviewOptions = {},
-): Promise<void> {
-  return printPlans([{ target, scenarios }], say, options)
-}
-
 /** A suite may need several twins, one after another. */
 export async function printPlans(
   parts: { target: Target; scenarios: CatalogueEntry[] }[],

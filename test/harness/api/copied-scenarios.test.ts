@@ -11,7 +11,7 @@ import {
   type CatalogueEntry,
 } from '../../../app/catalogue/catalogue.ts'
 import { mistakesOn } from '../../../app/catalogue/mistakes.ts'
-import { printPlan } from '../../../app/catalogue/plan.ts'
+import { printPlan } from '../../app/catalogue/print-plan.ts'
 import { projectRoot } from '../../../app/project.ts'
 import { displayId } from '../../../harness/history/stored-ids.ts'
 import { targetFor } from '../../app/catalogue/target-for.ts'

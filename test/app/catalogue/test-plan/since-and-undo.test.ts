@@ -1,6 +1,6 @@
 // What the dry run says about `since` and `undo`.
 import { expect, test } from 'vitest'
-import { printPlan } from '../../../../app/catalogue/plan.ts'
+import { printPlan } from '../print-plan.ts'
 import { loadTestPlan } from '../../../../app/catalogue/test-plan/load.ts'
 import { caseWith, lab } from './plans.ts'
 
