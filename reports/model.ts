@@ -241,7 +241,10 @@ export function reportOf(source: HistorySource, run: JudgedRun, glossary: Glossa
     seed: run.seed,
     startedAt: begin?.clock.utc ?? run.startedAt,
     lengthMs: history.lastT,
-    again: run.again ?? `${haywireCommand()} run ${run.scenarios.map(({ id }) => id).join(' ')} --target ${run.target}`,
+    again:
+      run.rerun ??
+      run.again ??
+      `${haywireCommand()} run ${run.scenarios.map(({ id }) => id).join(' ')} --target ${run.target}`,
     planted: run.planted ?? [],
     without: run.without ?? [],
     leftOut: run.leftOut ?? [],

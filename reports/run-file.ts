@@ -57,8 +57,10 @@ export interface RunFile {
   shard?: string
   /** anything that was not checked makes it inconclusive */
   strict?: boolean
-  /** the command that reruns it */
+  /** the command that reruns it, as a new run */
   again?: string
+  /** the command that repeats only what did not pass; in a suite, it adds attempts to this run */
+  rerun?: string | undefined
   /** the ids of the scenarios that have not run to their end */
   left?: string[]
   /** the command that runs those */
@@ -135,6 +137,11 @@ export function readRun(runDir: string, file = 'run.json'): RunFile {
 /** What a scenario adds to the verdict of its run. */
 export function countedEnding({ verdict, countsAs }: Pick<ScenarioEnd, 'verdict' | 'countsAs'>): Ending {
   return countsAs ?? verdict
+}
+
+/** The rerun command that reports show, unless `resume` already does the same. */
+export function rerunOf({ again, rerun = again, resume }: RunFile): string | undefined {
+  return rerun === resume ? undefined : rerun
 }
 
 /** The name of the build under test. The default is Haywire's own version, which includes the twins. */

@@ -6,7 +6,7 @@ import { isLeft } from '../../reports/verdict/left.ts'
 import type { Suite } from '../../reports/verdict/resumed.ts'
 import { commandLine } from './rerun-command.ts'
 
-export type NextCommands = Pick<RunFile, 'again' | 'resume'>
+export type NextCommands = Pick<RunFile, 'rerun' | 'resume'>
 
 /** `same` is the command as it was typed, if that selects all that is left. */
 export function nextCommands(
@@ -21,8 +21,7 @@ export function nextCommands(
   const tests = scenarios.filter(({ onlyWith }) => !onlyWith)
   const [left, open] = [tests.filter(isLeft), notPassed(tests).filter(one => !isLeft(one))]
   const resume = left.length > 0 ? resuming(same ?? repeating(left)) : undefined
-  const again = open.length > 0 ? resuming(repeating(open)) : resume
-  return { resume, ...(again !== undefined && { again }) }
+  return { resume, rerun: open.length > 0 ? resuming(repeating(open)) : resume }
 }
 
 /** Repeating a skipped scenario or an expected failure would change nothing. */

@@ -3,7 +3,7 @@ import type { Tally } from '../../harness/presentation.ts'
 import { sayMs } from '../../harness/time/duration.ts'
 import { sayTested } from '../cluster-kind.ts'
 import { oneLine } from '../redact.ts'
-import { countedEnding, type Ending, type RecordedOutage } from '../run-file.ts'
+import { countedEnding, rerunOf, type Ending, type RecordedOutage } from '../run-file.ts'
 import { count, inShort, precise, sayCounted } from '../say.ts'
 import { headline, words } from '../terminal/end-text.ts'
 import { scopeLines } from '../terminal/scope-lines.ts'
@@ -55,6 +55,7 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
     ...(run.verdict === 'pass' ? [] : reasons.filter(({ expected }) => !expected).map(sayReason)),
   ]
   const drafts = draftEntries(run, plan).slice(0, mostLines)
+  const rerun = run.verdict === 'pass' ? undefined : rerunOf(run)
   const blocks = [
     `## ${signs[endingOfAll(run, cases)]} ${text(`${plan?.title ?? 'Haywire'} on ${stableTarget(report.target)}`)}`,
     text(`Tested: ${sayTested(report)}`),
@@ -75,9 +76,7 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
     ),
     ...section('Scope', [...planted, ...scopeLines(run.scope)]),
     // An indented block has no fence that its content could close.
-    ...(run.verdict === 'pass' || run.again === undefined || run.again === run.resume
-      ? []
-      : ['To run it again:', `    ${withPlainIds(oneLine(run.again))}`]),
+    ...(rerun === undefined ? [] : ['To run it again:', `    ${withPlainIds(oneLine(rerun))}`]),
     ...(run.resume === undefined ? [] : ['To run what is left:', `    ${withPlainIds(oneLine(run.resume))}`]),
   ]
   return `${blocks.join('\n\n')}\n`

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Glossary } from '../glossary.ts'
 import { oneLine, plain } from '../redact.ts'
-import { countedEnding, type Ending, type ScenarioEnd } from '../run-file.ts'
+import { countedEnding, rerunOf, type Ending, type ScenarioEnd } from '../run-file.ts'
 import { count, inShort } from '../say.ts'
 import { planRunAt } from '../test-plan/earlier-runs.ts'
 import { openPlan } from '../test-plan/open-plan.ts'
@@ -55,10 +55,10 @@ export function endText(runDir: string, run: JudgedRun, glossary?: Glossary): st
     ...plantedLine(run),
   ]
   // An unfinished plan is resumed instead, which keeps its results.
-  const again = passed || (plan && run.verdict !== 'fail' && !run.planted?.length) ? undefined : run.again
+  const again = passed || (plan && run.verdict !== 'fail' && !run.planted?.length) ? undefined : rerunOf(run)
   const links = [
     ...reportLines(runDir, run),
-    ...(again === undefined || again === run.resume ? [] : [`rerun   ${again}`]),
+    ...(again === undefined ? [] : [`rerun   ${again}`]),
     ...(run.resume === undefined ? [] : [`resume  ${run.resume}`]),
   ]
   const room = (passed ? mostLines.pass : mostLines.other) - head.length - facts.length - links.length

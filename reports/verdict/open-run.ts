@@ -85,7 +85,7 @@ export function openConcluded(
       ...missingParts(heads),
     ],
   })
-  const { again = run.again, endedAt = run.endedAt, resume, shard } = stored ?? run
+  const { again = run.again, endedAt = run.endedAt, rerun, resume, shard } = stored ?? run
   const [shown = first, ...others] = resumed?.shown ?? parts
   const place = ({ id }: ScenarioEnd): number => asked.findIndex(one => one.id === id)
   const latest = resumed && {
@@ -94,7 +94,7 @@ export function openConcluded(
     scenarios: run.scenarios.toSorted((a, b) => place(a) - place(b)),
     leftOut: run.leftOut?.filter(({ id }) => !has(run, id)),
   }
-  return { parts: [shown, ...others], run: { ...run, again, resume, endedAt, shard, ...latest } }
+  return { parts: [shown, ...others], run: { ...run, again, rerun, resume, endedAt, shard, ...latest } }
 }
 
 const notEnded = {

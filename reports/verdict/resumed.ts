@@ -85,12 +85,15 @@ function changesSince(
   const entryIn = ({ suite }: Conditions): Suite['scenarios'][number] | undefined =>
     suite?.scenarios.find(one => one.id === id)
   const withVersion = all.filter(({ productVersions }) => productVersions.length > 0)
+  const [before, now] = [new Set(then.productVersions), new Set(withVersion.at(-1)?.productVersions)]
   const fixes = {
     '--build': differs(({ suite }) => suite?.versions.build),
-    "the product's version": differs(({ productVersions }) => productVersions.toSorted(), withVersion),
+    // If one list only lacks some versions, a reading may have failed.
+    "the product's version": !before.isSubsetOf(now) && !now.isSubsetOf(before),
     "the scenario's file": differs(one => entryIn(one)?.digest, all.filter(entryIn)),
   }
   const others = {
+    "the product's version": differs(({ productVersions }) => productVersions.toSorted(), withVersion),
     "Haywire's version": differs(({ suite }) => suite?.versions.haywire),
     'the expected failures': countsAs !== undefined && differs(one => entryIn(one)?.expected, all.filter(entryIn)),
   }

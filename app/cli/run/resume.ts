@@ -1,38 +1,19 @@
 // `haywire run PLAN --resume`: which cases are run, the result of the whole plan, and the command that continues it.
-import type { ExpectedFailure, TestPlanEvent } from '../../../harness/history/history.ts'
+import type { TestPlanEvent } from '../../../harness/history/history.ts'
 import { oneLine } from '../../../reports/redact.ts'
 import type { PlanRun } from '../../../reports/test-plan/earlier-runs.ts'
 import { targetEdits } from '../../../reports/test-plan/edits.ts'
 import type { CatalogueEntry } from '../../catalogue/catalogue.ts'
-import type { Defect } from '../../catalogue/defect.ts'
-import { isPlanFile, testPlanOf } from '../../catalogue/test-plan/in-run.ts'
-import { ExitError, exitCodes, type ExitCode } from '../../exit.ts'
+import { testPlanOf } from '../../catalogue/test-plan/in-run.ts'
+import { exitCodes, type ExitCode } from '../../exit.ts'
 import type { Lineage } from '../../run/begin.ts'
 import { standingOf, type PlanStanding } from '../../run/plan-standing.ts'
 import { commandLine, rerunCommand } from '../../run/rerun-command.ts'
 import { clusterIdentity, resumedRuns, targetDigestsOf } from '../../run/resumed-runs.ts'
-import type { OpenTarget } from '../../targets/open-target.ts'
-import type { Options } from './options.ts'
+import { say, type Asked } from './asked.ts'
 import { hasResult } from '../../../reports/run-file.ts'
 import { recordLastFailures } from '../../run/killed.ts'
 import { isActive } from '../../run/resumed-suite.ts'
-
-export interface Asked {
-  options: Options
-  names: string[]
-  usual: OpenTarget
-  all: CatalogueEntry[]
-  defects: Defect[]
-  without: string[]
-  expectedFailures?: ExpectedFailure[] | undefined
-}
-
-/** The scenarios that a resumed suite is to repeat, or else what was typed. Throws ExitError 2 with a defect. */
-export function namesToRun(typed: string[], { resume, defect, case: repeated }: Options): string[] {
-  if (resume !== undefined && defect.length > 0)
-    throw new ExitError(exitCodes.usage, '--resume cannot be used with --defect: no earlier pass applies to that twin')
-  return resume !== undefined && repeated && !typed.some(isPlanFile) ? repeated : typed
-}
 
 /** A run of a test plan, with the earlier runs that it continues, if any. */
 export class ResumablePlan implements Lineage {
@@ -136,8 +117,4 @@ export class ResumablePlan implements Lineage {
 
 function isKilled(run: PlanRun): boolean {
   return !hasResult(run.folder) && !isActive(run)
-}
-
-export function say(line: string): void {
-  process.stderr.write(`${line}\n`)
 }

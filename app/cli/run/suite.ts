@@ -23,7 +23,7 @@ import { rerunFolder, writeConclusion, type ConcludedRun } from '../../run/rerun
 import { cannotResume, clusterIdentity, portableDigestsOf, refuse } from '../../run/resumed-runs.ts'
 import { endKilledParts, startedParts, suiteToResume } from '../../run/resumed-suite.ts'
 import { headOf } from '../../scenario/result.ts'
-import { say, type Asked } from './resume.ts'
+import { say, type Asked } from './asked.ts'
 
 /** A run of scenarios, with the earlier parts that it continues, if any. */
 export class ResumableSuite implements Lineage {
@@ -123,7 +123,7 @@ export class ResumableSuite implements Lineage {
     const isAlone = suite.scenarios.filter(({ onlyWith }) => !onlyWith).length === 1 && !suite.shard && !this.#resumed
     if (isAlone || defects.length > 0 || options.repeat > 1 || options.soak !== undefined) {
       const open = namesOf(notPassed(ended), suite)
-      return isAlone || open.length === 0 ? {} : { again: rerunCommand(open, options) }
+      return { rerun: isAlone || open.length === 0 ? undefined : rerunCommand(open, options) }
     }
     const selectsAll =
       !options.case && ended.every(one => !isLeft(one) || this.#selected.some(({ id }) => id === one.id))

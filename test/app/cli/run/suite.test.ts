@@ -26,7 +26,7 @@ interface Command extends Happened {
   options?: Partial<Options>
   selected?: string[]
   target?: object
-  version?: string
+  versions?: string[]
   file?: string
   killed?: boolean
 }
@@ -78,14 +78,14 @@ async function after(commands: Command[], out = join(temporaryFolder(), 'run')):
 function withLineage(
   text: string,
   { suite, cluster, targetDigests, earlier }: ResumableSuite,
-  { version = '1' }: Command,
+  { versions = ['1'] }: Command,
 ): string {
   const resumes = earlier.length > 0 ? earlier.map(({ run }) => ({ path: '', startedAt: run.clock.utc })) : undefined
   const clock = { monotonicNs: '0', utc: new Date(Date.UTC(2026, 10, 1, 0, minute++)).toISOString() }
   return text
     .replace(/.*/, head => JSON.stringify({ ...JSON.parse(head), clock, suite, cluster, targetDigests, resumes }))
     .replace('"twin":true', '"twin":false')
-    .replace('{"t":20000,"type":"scenario"', `$&,"productVersions":["${version}"]`)
+    .replace('{"t":20000,"type":"scenario"', `$&,"productVersions":${JSON.stringify(versions)}`)
 }
 
 function kill(part: string): void {
@@ -113,7 +113,9 @@ test.for<[string, Command[], number, string[], string[]]>([
   ['failed, then begun on another build', [failed, {}, build2], 4, [b], []],
   ['failed, then passed on another build', [failed, {}, build2, build2], 0, [], []],
   ['failed, and not repeated on another build', [failed, { ...build2, selected: [b] }], 1, [a], []],
-  ['continued on another version', [{}, { version: '2' }], 4, [a], []],
+  ['continued on another version', [{}, { versions: ['2'] }], 4, [a], []],
+  ['failed, then passed on another version', [failed, {}, { ...repeatA, versions: ['2'] }], 4, [b], []],
+  ['failed, then passed with a version unread', [{ ...failed, versions: ['1', '1 build 7'] }, {}, repeatA], 1, [], [a]],
   ['failed, then passed with other limits', [failed, {}, tighter], 1, [b], [a]],
 ])('a suite that was %s', async ([, commands, exitCode, left, flaky]) => {
   const folder = await after(commands)
@@ -134,7 +136,7 @@ test.for<[string, Command[], number, string[], string[]]>([
 test('one command repeats what failed, and one continues with the rest', async () => {
   const folder = await after([{ ...failed, options: { budget: 9 } }])
   expect(readRun(folder, 'conclusion.json')).toMatchObject({
-    again: `npx haywire run --target lab.yaml --budget 9min --case ssm/a --resume ${folder}`,
+    rerun: `npx haywire run --target lab.yaml --budget 9min --case ssm/a --resume ${folder}`,
     resume: `npx haywire run --target lab.yaml --budget 9min --resume ${folder}`,
   })
 })
