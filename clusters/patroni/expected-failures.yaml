@@ -1,5 +1,5 @@
 # The known weaknesses of this cluster, for `haywire run --target patroni --expected-failures FILE`.
-# Each depends on timing, so a run can miss it.
+# Most depend on timing, so a run can miss them.
 
 # Writes fail as soon as a table must grow. If a checkpoint comes first, PostgreSQL logs a PANIC and restarts.
 - scenario: any/disk-full
@@ -14,3 +14,8 @@
 - scenario: any/primary-partitioned
   check: nodes-stay-in-sync
   reason: Patroni 3.0 drops a change of settings that it reads just as it stops PostgreSQL for pg_rewind
+
+# The leader keeps renewing its lock, so Haywire waits the full 10 minutes for a failover.
+- scenario: any/disk-stall
+  check: [primary-takes-over, write-stall-within-limit]
+  reason: Patroni does not notice that the primary's disk hangs, https://github.com/patroni/patroni/pull/1331
