@@ -52,6 +52,8 @@ export function parseSource(bytes: Uint8Array, path: string): YamlSource {
     if (source.document.errors.length === 0) return source
   }
   const line = first.lineAt(error.pos[0])
+  if (error.code === 'MULTIPLE_DOCS')
+    throw new ExitError(exitCodes.usage, `${path} has a second YAML document at line ${line}. Remove that \`---\`.`)
   throw new ExitError(
     exitCodes.usage,
     `${path} is not YAML: ${error.message.slice(0, 200)} at line ${line}\n` +

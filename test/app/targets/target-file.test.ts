@@ -181,6 +181,7 @@ test.each([
     /line 11: workload\.perSecond: must be at least 0\.00002, which is two a day/,
   ],
   ['another system', 'system: ssm', 'system: sms', /line 2: system/],
+  ['two documents', 'nodes:', '---\nnodes:', /has a second YAML document at line \d+/],
   ['no YAML', 'nodes:', 'nodes: [', /is not YAML: .* at line \d+/],
 ])('%s', (_, part, instead, message) => {
   expect(() => read(good.replace(part, instead))).toThrow(message)
