@@ -59,7 +59,10 @@ export async function writeReports(
   // Java runs while the other reports are written.
   const allure = allureReport
     ? generateAllureReport(runDir)
-    : Promise.resolve({ generated: false, message: 'no Allure report was requested; `haywire report` generates it' })
+    : Promise.resolve({
+        generated: false,
+        message: 'the Allure report was left out to save time; `haywire report` generates it',
+      })
   writeFileSync(html, page({ nights: earlier.length > 0 ? [...earlier, run] : [], baselines, known }))
   writeFileSync(junit, junitXml(report, counting))
   const target = stableTarget(report.target)

@@ -119,7 +119,7 @@ export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {
   topic?: Topic
   verdict: 'fail' | 'unknown'
   /** the reason that `--expected-failures` gives for it */
-  expected?: string
+  expected?: string | undefined
   why: string
   /** `why` in one line, if that is shorter */
   short?: string

@@ -11,7 +11,7 @@ import { glossary } from './glossary.ts'
 import { conclude, rerunFolder, writeConclusion, type ConcludedRun, type RunAttempt } from './reruns.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { suiteScenarios } from '../../reports/verdict/resumed.ts'
-import { nextCommands } from './next-commands.ts'
+import { nextCommands, strictlyAnew } from './next-commands.ts'
 import { startedParts } from './resumed-suite.ts'
 
 /** Throws ExitError 2 if the runs are not the shards of one test run. */
@@ -38,7 +38,8 @@ export async function mergeRuns(
   const { shard: _, resuming: _unended, ...merged } = conclude([first, ...others], false, { strict, atBest })
   const heads = startedParts(runDir).map(({ run }) => run)
   const command = merged.planted?.length ? undefined : heads[0]?.suite?.command
-  const next = command && nextCommands(merged.scenarios, runDir, { command, scenarios: suiteScenarios(heads) })
+  const commandsFor = strict && !heads[0]?.plan?.strict ? strictlyAnew : nextCommands
+  const next = command && commandsFor(merged.scenarios, runDir, { command, scenarios: suiteScenarios(heads) })
   const concluded = { ...merged, ...next }
   writeConclusion(runDir, concluded)
   await writeConcludedReports(runDir, glossary())

@@ -24,6 +24,12 @@ export function nextCommands(
   return { resume, rerun: open.length > 0 ? resuming(repeating(open)) : resume }
 }
 
+/** For a run that only `merge --strict` has judged strictly, and that therefore cannot be resumed. */
+export const strictlyAnew: typeof nextCommands = (scenarios, _runDir, suite) => ({
+  resume: undefined,
+  rerun: `${suite.command} ${commandLine(['--strict', ...namesOf(notPassed(scenarios), suite)])}`,
+})
+
 /** Repeating a skipped scenario or an expected failure would change nothing. */
 export function notPassed(scenarios: ScenarioEnd[]): ScenarioEnd[] {
   return scenarios.filter(one => !one.onlyWith && one.verdict !== 'skipped' && countedEnding(one) !== 'pass')

@@ -27,6 +27,8 @@ export function suiteToResume(asked: string | true, next: NextPart): string | un
   const shard = shardOf(named)
   if (shard !== next.suite.shard && !next.repeats)
     cannotResume(folder, shard === undefined ? 'it ran without --shard' : `it ran with --shard ${shard}`)
+  if (!next.strict && hasResult(folder) && readConcluded(folder).strict)
+    cannotResume(folder, 'its verdict was given with --strict')
   for (const part of startedParts(folder)) {
     const why = whyNot(part, next)
     if (why !== undefined) cannotResume(folder, why)
@@ -92,7 +94,20 @@ function whyNot(part: StartedRun, next: NextPart): string | undefined {
   if (!suite) return 'it ran a test plan, or was made by another command or an older Haywire'
   if (plan?.strict && !next.strict) return 'it ran with --strict'
   if (next.without.some(check => !plan?.without.includes(check))) return 'it ran checks that --without now disables'
-  return differenceOf(part, next)
+  // Otherwise a forgotten flag would count as a new build, whose pass replaces a failure.
+  if (suite.versions.build !== undefined && next.suite.versions.build === undefined)
+    return `it ran with --build ${suite.versions.build}; name the build that is tested now`
+  return namesakeIn(suite, next.suite) ?? differenceOf(part, next)
+}
+
+/** A scenario's id is its file's name. That file may be edited or moved, but with both it is another scenario. */
+function namesakeIn(earlier: Suite, next: Suite): string | undefined {
+  for (const { id, file, digest } of next.scenarios) {
+    const other = earlier.scenarios.find(one => one.id === id && one.file !== file && one.digest !== digest)
+    if (other)
+      return `it ran ${other.file ?? 'a built-in scenario'} under the same id as ${file ?? 'a built-in scenario'}`
+  }
+  return undefined
 }
 
 /** Its command or its guardian is alive on this machine. */

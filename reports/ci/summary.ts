@@ -16,6 +16,7 @@ import type { JudgedScenario } from '../verdict/verdict.ts'
 import { withPlainIds } from '../plain-ids.ts'
 import { attemptLines, endingOf } from './case-entries.ts'
 import { stableTarget } from './stable-names.ts'
+import { expectedThat } from '../verdict/scope.ts'
 import { expectedLines, labelsOf, withLabels } from '../verdict/qualified.ts'
 import { draftEntries, draftsIntro } from './draft-entries.ts'
 
@@ -56,8 +57,10 @@ export function markdownSummary(run: JudgedRun, report: RunReport): string {
   ]
   const drafts = draftEntries(run, plan).slice(0, mostLines)
   const rerun = run.verdict === 'pass' ? undefined : rerunOf(run)
+  const ending = endingOfAll(run, cases)
+  const sign = signs[ending === 'pass' && expectedThat('failed', run.scope).length > 0 ? 'inconclusive' : ending]
   const blocks = [
-    `## ${signs[endingOfAll(run, cases)]} ${text(`${plan?.title ?? 'Haywire'} on ${stableTarget(report.target)}`)}`,
+    `## ${sign} ${text(`${plan?.title ?? 'Haywire'} on ${stableTarget(report.target)}`)}`,
     text(`Tested: ${sayTested(report)}`),
     ...(plan ? [`**${sayCases(plan)}**`, text(`This run: ${headline(run)}`)] : [text(headline(run))]),
     ...(requirements.length > 0 ? [`Requirements verified: ${verified} of ${requirements.length}`] : []),

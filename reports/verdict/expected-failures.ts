@@ -57,8 +57,14 @@ export function markExpected(failures: Failure[], entries: ExpectedFailure[], ev
 
 function resultOf(entry: ExpectedFailure, verdicts: CheckVerdict[], events: History): ExpectedResult['result'] {
   const { verdict } = verdicts.find(({ check }) => check === entry.check) ?? {}
-  if (verdict === 'pass') return 'passed'
-  return verdict === 'fail' && placesOf(entry.check, events).some(one => covers(entry, one)) ? 'failed' : 'undecided'
+  if (verdict === 'fail' && placesOf(entry.check, events).some(one => covers(entry, one))) return 'failed'
+  return verdict === 'pass' || (verdict === 'fail' && hasStepPassed(entry, events)) ? 'passed' : 'undecided'
+}
+
+/** A numbered step has an outcome only if it did not pass. */
+function hasStepPassed(entry: ExpectedFailure, events: History): boolean {
+  const ends = events.filter(event => event.type === 'step').filter(({ phase }) => phase === 'end')
+  return entry.step !== undefined && ends.some(({ planStep, outcome }) => covers(entry, planStep) && !outcome)
 }
 
 /** A numbered step of a test plan, or undefined for the scenario as a whole. */

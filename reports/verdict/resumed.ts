@@ -3,7 +3,7 @@ import { isDeepStrictEqual } from 'node:util'
 import type { RunEvent } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import type { RunPart } from './conclusion.ts'
-import { countedEnding } from '../run-file.ts'
+import { countedEnding, type Failure } from '../run-file.ts'
 import { hasBegun, isLeft } from './left.ts'
 import type { JudgedScenario } from './verdict.ts'
 import type { HistoryReader } from '../../harness/history/reader.ts'
@@ -46,7 +46,11 @@ export function resumedParts<P extends SuitePart>(parts: P[], next?: Conditions)
   const described = parts.map(part => ({ ...part, conditions: conditionsOf(part) }))
   const all = described.map(({ conditions }) => conditions).concat(next ?? [])
   const attempts = described.flatMap(({ path, run, conditions }) =>
-    run.scenarios.map((scenario): Attempt => ({ path, scenario, ...changesSince(conditions, all, scenario) })),
+    run.scenarios.map((scenario): Attempt => ({
+      path,
+      scenario: unlessStillExpected(scenario, all),
+      ...changesSince(conditions, all, scenario),
+    })),
   )
   const chosen = [...Map.groupBy(attempts, ({ scenario }) => scenario.id).values()].flatMap(each => counted(each) ?? [])
   const keeping = (isKept: (other: JudgedScenario) => boolean): P[] =>
@@ -73,6 +77,16 @@ export function missingParts(heads: RunEvent[]): string[] {
 function conditionsOf({ history: { outline } }: SuitePart): Conditions {
   const head = outline.find(event => event.type === 'run')
   return { ...head, productVersions: head && clusterKindOf(head.target) !== 'twin' ? productVersionsIn(outline) : [] }
+}
+
+/** A failure counts again once its entry is gone from the expected failures. */
+function unlessStillExpected(scenario: JudgedScenario, all: Conditions[]): JudgedScenario {
+  const { expected: listed = [] } = suiteScenarios(all).find(({ id }) => id === scenario.id) ?? {}
+  const isDropped = ({ check, expected }: Failure): boolean => expected !== undefined && !listed.includes(check)
+  if (!scenario.failures.some(isDropped)) return scenario
+  const failures = scenario.failures.map(one => (isDropped(one) ? { ...one, expected: undefined } : one))
+  const expectedFailures = scenario.scope.expectedFailures?.filter(({ check }) => listed.includes(check))
+  return { ...scenario, countsAs: undefined, failures, scope: { ...scenario.scope, expectedFailures } }
 }
 
 function changesSince(
@@ -116,11 +130,14 @@ function counted(all: Attempt[]): CountedAttempt | undefined {
   const { fixed = [], wrong = [] } = Object.groupBy(all.filter(wentWrong), ({ mayBeFixed }) =>
     mayBeFixed && isRetested ? 'fixed' : 'wrong',
   )
-  const chosen =
-    wrong.at(-1) ?? finished.findLast(one => begun.includes(one)) ?? finished.at(-1) ?? current.at(-1) ?? all.at(-1)
+  const last = finished.findLast(one => begun.includes(one)) ?? finished.at(-1) ?? current.at(-1) ?? all.at(-1)
+  // A pass hides no expected failure either.
+  const excused =
+    last?.scenario.verdict === 'pass' ? finished.findLast(one => one.scenario.countsAs === 'pass') : undefined
+  const chosen = wrong.at(-1) ?? excused ?? last
   if (!chosen) return undefined
   const hasPassed = all.some(({ scenario, mayBeFixed }) => scenario.verdict === 'pass' && !mayBeFixed)
-  const isFlaky = hasPassed && wrong.some(({ mayBeFixed }) => !mayBeFixed)
+  const isFlaky = hasPassed && (chosen.scenario.countsAs === 'pass' || wrong.some(({ mayBeFixed }) => !mayBeFixed))
   const ended = wrong.length > 0 ? asFailed(chosen, begun) : unlessOutdated(chosen)
   const scenario = isFlaky ? asFlaky(ended, begun) : ended
   const caveats = fixed.map(({ changes }) => `“${scenario.title}” failed before ${changes.join(' and ')} changed`)

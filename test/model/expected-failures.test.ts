@@ -22,6 +22,12 @@ test('an expected step ends its chain, what is left is named, and no other step 
   expect(markExpected(failures, others, events)).toEqual(failures)
 })
 
+test('a listed step that passes is reported as such, although the next one fails', async () => {
+  const expectedFailures = '- { case: 2, step: 1, check: scenario-steps, reason: OPS-9 }'
+  const run = await simulate({ ...failingStep, expectedFailures })
+  expect(run).toMatchObject({ exitCode: 1, scope: { expectedFailures: [{ step: 1, result: 'passed' }] } })
+})
+
 test('a write that is lost after the expected step fails the run', async () => {
   const defect = { kind: 'loses-a-write', phase: 'recovered', afterMs: 10_000 } as const
   const { exitCode, reasons } = await simulate({ ...failingStep, defect })

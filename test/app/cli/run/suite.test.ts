@@ -48,11 +48,15 @@ function lab(more = {}, path = 'lab.yaml'): OpenTarget {
 
 function open(
   out: string,
-  { options, selected = [a, b], target, file = 'built-in' }: Command = {},
+  { options, selected = [a, b], target, file = 'built-in', expected }: Command = {},
 ): Promise<ResumableSuite> {
   const all = selected.map(id => ({ id, title: id, covers: [] as string[], file }) as CatalogueEntry)
   const given = { target: 'lab.yaml', resume: true, workers: 1, out, ...options } as Options
-  return ResumableSuite.of({ options: given, names: [], usual: lab(target), all, defects: [], without: [] }, all)
+  const expectedFailures = expected?.map(check => ({ scenario: a, check, reason: 'OPS-7' }))
+  return ResumableSuite.of(
+    { options: given, names: [], usual: lab(target), all, defects: [], without: [], expectedFailures },
+    all,
+  )
 }
 
 /** Each command gets through the first scenario that it chooses. */
@@ -94,6 +98,7 @@ function kill(part: string): void {
 }
 
 const build2 = { options: { build: '2' } }
+const listed = { expected: ['no-acknowledged-account-lost'] }
 const tighter = { target: { limits: { outage: '9s' } } }
 test.for<[string, Command[], number, string[], string[]]>([
   ['half done', [{}], 4, [b], []],
@@ -116,6 +121,14 @@ test.for<[string, Command[], number, string[], string[]]>([
   ['continued on another version', [{}, { versions: ['2'] }], 4, [a], []],
   ['failed, then passed on another version', [failed, {}, { ...repeatA, versions: ['2'] }], 4, [b], []],
   ['failed, then passed with a version unread', [{ ...failed, versions: ['1', '1 build 7'] }, {}, repeatA], 1, [], [a]],
+  [
+    'failed as expected, then passed',
+    [{ ...failed, ...listed }, { selected: [b] }, { ...repeatA, ...listed }],
+    0,
+    [],
+    [a],
+  ],
+  ['failed as expected, then passed without that entry', [{ ...failed, ...listed }, {}, {}], 1, [], [a]],
   ['failed, then passed with other limits', [failed, {}, tighter], 1, [b], [a]],
 ])('a suite that was %s', async ([, commands, exitCode, left, flaky]) => {
   const folder = await after(commands)
@@ -198,6 +211,23 @@ test.for<[Command, string | undefined, string]>([
   const folder = await after([{}, { found: null }, {}])
   if (removed) rmSync(join(folder, removed), { recursive: true })
   await expect(open(folder, command)).rejects.toThrow(why)
+})
+
+test('it is not resumed without its build, or with a scenario that only has the same name', async () => {
+  await expect(open(await after([{ ...failed, ...build2 }]), repeatA)).rejects.toThrow('it ran with --build 2')
+  const [db, web] = ['db', 'web'].map(text => {
+    const file = join(temporaryFolder(), 'smoke.ts')
+    writeFileSync(file, text)
+    return { selected: [a], file }
+  })
+  await expect(open(await after([{ ...failed, ...db }]), web)).rejects.toThrow(`under the same id as ${web.file}`)
+})
+
+test('a strict merge is rerun strictly, and is not resumed with a weaker verdict', async () => {
+  const out = join(temporaryFolder(), 'merged')
+  const { concluded } = await mergeRuns([await after([{ selected: [a], ...failed, ...listed }])], { out, strict: true })
+  expect(concluded).toMatchObject({ exitCode: 1, rerun: 'npx haywire run --target lab.yaml --strict ssm/a' })
+  await expect(open(out, repeatA)).rejects.toThrow('its verdict was given with --strict')
 })
 
 test('a dry run leaves a killed run as it is', async () => {
