@@ -68,7 +68,14 @@ function inspect(entry: Entry, note: Note): void {
     }
 }
 
-const savedAsDate = /^\d\d?(?:-(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)|月\d\d?日|\/\d\d?\/\d{4})$/
+/** As Excel shortens them in English, French and Italian. */
+const months =
+  'jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|janv|févr|mars|avr|mai|juin|juil|août|sept|déc|' +
+  'gen|mag|giu|lug|ago|set|ott|dic'
+const savedAsDate = new RegExp(
+  String.raw`^(?:\d\d?(?:-(?:${months})\.?|月\d\d?日|/\d\d?/\d{4})|20\d\d/\d\d?/\d\d?)$`,
+  'i',
+)
 
 class Ids {
   readonly #written: string[]
@@ -101,7 +108,13 @@ class Ids {
       return `no-id-${index + 1}`
     }
     const [, section, number] = /^(\d+[.,])(\d+)$/.exec(id) ?? []
-    if (!section || this.#written[index - 1] !== `${section}${Number(number) * 10 - 1}`) return id
+    if (!section) return id
+    const [before = NaN, after] = [index - 1, index + 1].map(at =>
+      this.#written[at]?.startsWith(section) ? Number(this.#written[at].slice(section.length)) : undefined,
+    )
+    const restored = Number(number) * 10
+    const fitsBetween = before > Number(number) && before < restored && after === restored + 1
+    if (before !== restored - 1 && !fitsBetween) return id
     this.#note('Ids got back the 0 that a spreadsheet drops from a number', `${place} is ${id}0, not ${id}`)
     return `${id}0`
   }

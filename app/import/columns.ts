@@ -1,5 +1,15 @@
 // Decides which column holds which part of a case, and refuses to choose between equally likely ones.
-import { fields, isHeading, keyOf, meaningsOf, ranks, type Field, type Meaning } from './headings.ts'
+import {
+  fields,
+  isHeading,
+  keyOf,
+  looksLikeId,
+  mayMeanExpected,
+  meaningsOf,
+  ranks,
+  type Field,
+  type Meaning,
+} from './headings.ts'
 import { filled, letterOf, NotImportable, quoted, type Cell, type Row } from './table.ts'
 
 /** From `--column`: a letter, a heading, or `none`. */
@@ -84,12 +94,19 @@ export class Columns {
 
   /** Throws if the steps or their results may be in a column whose heading is unknown. */
   requireSteps(choice: Choice, unused: Column[], place: string): void {
+    const withValues = unused.filter(({ values }) => values.length > 0)
+    const unknown = withValues.filter(({ heading }) => !isHeading(heading))
+    const [mayBeTitle] =
+      choice.entries().find(([column, { meaning, rank }]) => meaning === 'steps' && fits(column, 'title', rank)) ?? []
+    if (mayBeTitle && unknown.length > 0 && this.#lacks(choice, 'title'))
+      throw ambiguity([mayBeTitle, ...unknown], 'steps', place)
     const field = (['steps', 'expected'] as const).find(one => this.#lacks(choice, one))
-    const possible = unused.filter(({ heading, values }) => values.length > 0 && !isHeading(heading))
+    const results = withValues.filter(({ heading }) => field === 'expected' && mayMeanExpected(heading))
+    const possible = [...results, ...unknown]
     if (field && possible.length > 0)
       throw new NotImportable(
         `in ${place}, no heading means "${field}". If it is one of ${possible.map(sayColumn).join(', ')}, ` +
-          `add --column ${field}=LETTER. Otherwise add --column ${field}=none`,
+          `add --column ${field}=LETTER. Otherwise add --column ${field}=none, or choose other tables with --table`,
       )
   }
 
@@ -124,7 +141,7 @@ function numbersSteps({ heading, values }: Column): boolean {
 
 /** "Test case" may head ids as well as titles. */
 function fits({ heading, values }: Column, field: Field, wanted: number): boolean {
-  const areIds = values.length > 0 && values.every(value => /^[\w.-]*\d$/.test(value))
+  const areIds = values.length > 0 && values.every(looksLikeId)
   return meaningsOf(heading).some(
     ({ meaning, rank }) =>
       rank === wanted && field === (meaning === 'title' && rank === ranks.vague && areIds ? 'id' : meaning),

@@ -4,7 +4,7 @@ import type { Meaning } from './headings.ts'
 import { filled, letterOf, quoted, textOf, type Cell, type Note, type Row } from './table.ts'
 
 /** A row of a list, or all labelled values of a form. */
-export type Entry = Pick<Row, 'place' | 'omitted'> & Partial<Record<Meaning, Cell[]>>
+export type Entry = Omit<Row, 'cells'> & Partial<Record<Meaning, Cell[]>>
 
 /** The first has the id and the title. */
 export type CaseEntries = [Entry, ...Entry[]]
@@ -42,6 +42,7 @@ export function entriesBelow(
       cell => (isAlike && inOrder[distinct.indexOf(cell)]) || columnAt(cells.indexOf(cell)),
     )
     for (const [column, own] of parts) column.values.push(textOf(own))
+    if (!other && spanned.size > 1) reading.note('Merged rows were kept, but may be section titles', row.place)
     return { row, parts }
   })
   const all = [...new Set(byPosition.flat())]
@@ -63,8 +64,12 @@ export function chosenAmong(all: Column[], place: string, { columns, note, used 
   return choice
 }
 
-export function entryOf({ place, omitted }: Omit<Row, 'cells'>, parts: Map<Column, Cell[]>, choice: Choice): Entry {
-  const entry: Entry = { place, omitted }
+export function entryOf(
+  { place, omitted, followsEmptyRow }: Omit<Row, 'cells'>,
+  parts: Map<Column, Cell[]>,
+  choice: Choice,
+): Entry {
+  const entry: Entry = { place, omitted, followsEmptyRow }
   for (const [column, { meaning }] of choice) (entry[meaning] ??= []).push(...(parts.get(column) ?? []))
   return entry
 }

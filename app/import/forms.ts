@@ -40,6 +40,18 @@ export function labelledIn(row: Row, columns: Columns): Labelled[] {
   return found
 }
 
+/** The labels of one row, with their values from the row below. Empty unless each cell of the first is a label. */
+export function labelledAbove(labels: Row, values: Row, columns: Columns): Labelled[] {
+  const all = filled(labels.cells)
+  const isLabel = ({ text }: Cell): boolean => columns.meaningsOf(text).length > 0
+  if (all.length < 2 || !all.every(isLabel) || filled(values.cells).slice(0, 1).some(isLabel)) return []
+  return all.map(label => ({
+    label: label.text,
+    row: labels,
+    cells: filled(values.cells.filter((_, index) => labels.cells[index] === label)),
+  }))
+}
+
 /** The values of a repeated label are joined. */
 export function entryOfForm(form: Labelled[], place: string, reading: Reading): Entry {
   const parts = new Map<Column, Cell[]>()

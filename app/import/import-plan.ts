@@ -38,6 +38,8 @@ export async function importPlan(
   const reading = { columns: new Columns(column), note, used: new Set<string>() }
   const { title = parse(path).name, cases: found } = casesIn(tables, reading)
   const [missing] = reading.columns.missing
+  if (found.length === 0 && reading.used.size > 0 && column.length === 0)
+    throw new NotImportable('it has no test cases below its headings')
   if (found.length === 0) throw withHeadings('no test cases were found', tables)
   if (missing) throw withHeadings(`no table of cases has the column ${quoted(missing.column)}`, tables)
   if (found.length > mostCases)

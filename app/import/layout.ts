@@ -1,10 +1,10 @@
 // Finds the cases in a document's tables: lists below a header, and forms, which may have a list of steps.
 import type { Choice } from './columns.ts'
 import { entriesBelow, leaveOut, type CaseEntries, type Entry, type Reading } from './entries.ts'
-import { entryOfForm, labelledIn, type Labelled } from './forms.ts'
-import { keyOf, ranks, type Meaning } from './headings.ts'
+import { entryOfForm, labelledAbove, labelledIn, type Labelled } from './forms.ts'
+import { fields, keyOf, looksLikeId, nameIn, ranks, type Meaning } from './headings.ts'
 import { casesInList } from './lists.ts'
-import { filled, quoted, textOf, type Cell, type Row, type Table } from './table.ts'
+import { filled, NotImportable, quoted, textOf, type Cell, type Row, type Table } from './table.ts'
 
 interface Found {
   /** from the title row, if only one table has cases */
@@ -61,15 +61,25 @@ class Layout {
     const firstLabel = lines.findIndex(line => labelledIn(line, columns).length > 0)
     if (firstLabel >= 0) for (const line of lines.slice(firstLabel)) this.#readFormRow(line)
     for (const row of all.filter(({ omitted }) => omitted === 'deleted')) note('Deleted rows were left out', row.place)
+    for (const [at, row] of all.entries()) row.followsEmptyRow = isEmpty(all[at - 1])
     const rows = all.filter(({ cells }) => filled(cells).length > 0)
     const headers = new Set(rows.filter(row => columns.isHeader(row)))
     const isForm = rows.some(row => labelledIn(row, columns).length === 1 && this.#startsWith(row, 'steps'))
     const named = headers.size > 0 || isForm ? undefined : columns.firstNamedRow(rows)
     if (named) headers.add(named)
+    if (headers.size === 0 && this.#isTransposed(rows))
+      throw new NotImportable(`${place} has one case in each column. Transpose it, so that each case has a row`)
     for (const [at, row] of rows.entries()) {
       if (this.#taken.has(row)) continue
+      const [below, third] = rows.slice(at + 1, at + 3)
+      // More rows of values would make it a list.
+      const formGoesOn = third && (headers.has(third) || this.#startsWith(third, ...fields))
+      const stacked = below && formGoesOn && !headers.has(below) ? labelledAbove(row, below, columns) : []
       if (headers.has(row)) this.#readList(row, rows.slice(at + 1), headers)
-      else this.#readFormRow(row)
+      else if (below && stacked.length > 0) {
+        this.#readFormRow(row, stacked)
+        this.#taken.add(below)
+      } else this.#readFormRow(row)
     }
   }
 
@@ -90,6 +100,13 @@ class Layout {
   get #hasSteps(): boolean {
     const isStep = (label: string): boolean => this.#means(label, 'steps', 'expected') && !this.#means(label, 'title')
     return this.#steps.length > 0 || this.#form.some(({ label, cells }) => cells.length > 0 && isStep(label))
+  }
+
+  #isTransposed(rows: Row[]): boolean {
+    const valuesOf = (meaning: Meaning): Cell[] =>
+      filled(rows.find(row => this.#startsWith(row, meaning))?.cells ?? []).slice(1)
+    const ids = valuesOf('id')
+    return ids.length > 1 && ids.every(({ text }) => looksLikeId(text)) && valuesOf('steps').length === ids.length
   }
 
   /** Takes those of the following rows that belong to it. */
@@ -113,18 +130,16 @@ class Layout {
       filled(row.cells)[0] !== filled(header.cells)[0] &&
       this.#startsWith(row, 'id', 'title', 'preconditions', 'expected', 'other')
     const steps = upTo(row => !repeats(row) && (headers.has(row) || isLabelled(row)))
-    const trial = entriesBelow(
-      header,
-      steps.filter(row => !repeats(row)),
-      { columns, note: () => undefined, used: new Set() },
-    )
+    const entriesOf = (rows: Row[], reading: Reading): ReturnType<typeof entriesBelow> =>
+      entriesBelow(
+        header,
+        rows.filter(row => !repeats(row)),
+        reading,
+      )
+    const trial = entriesOf(steps, { columns, note: () => undefined, used: new Set() })
     const isOneCase = this.#isOneCase(trial.choice, header)
     const rows = isOneCase ? steps : upTo(row => headers.has(row) && !repeats(row))
-    const { entries, choice, unused } = entriesBelow(
-      header,
-      rows.filter(row => !repeats(row)),
-      this.#reading,
-    )
+    const { entries, choice, unused } = entriesOf(rows, this.#reading)
     columns.requireSteps(choice, unused, header.place)
     for (const row of rows) this.#taken.add(row)
     if (isOneCase)
@@ -146,12 +161,11 @@ class Layout {
     return true
   }
 
-  #readFormRow(row: Row): void {
+  #readFormRow(row: Row, found: Labelled[] = labelledIn(row, this.#reading.columns)): void {
     if (row.omitted) {
       this.#taken.add(row)
       return this.#reading.note('Hidden rows were left out', row.place)
     }
-    const found = labelledIn(row, this.#reading.columns)
     const repeatsName = ({ label }: Labelled): boolean =>
       this.#means(label, 'id', 'title') && this.#form.some(other => keyOf(other.label) === keyOf(label))
     if (found.some(repeatsName)) this.#endForm()
@@ -188,6 +202,10 @@ class Layout {
   }
 }
 
+function isEmpty(row: Row | undefined): boolean {
+  return row !== undefined && !row.omitted && filled(row.cells).length === 0
+}
+
 /** Below the name of a case, a column "No." that counts from 1 numbers its steps. */
 function namesCases(choice: Choice): boolean {
   return choice.entries().some(([{ values }, { meaning, rank }]) => {
@@ -198,7 +216,7 @@ function namesCases(choice: Choice): boolean {
 
 /** A heading such as "5.1 Failover" supplies what the form lacks. */
 function withHeading(entry: Entry, heading = ''): Entry {
-  const [, id = '', title = heading] = /^([A-Z_-]*\d[\w.-]*?)[.:：]?\s+(?:[-–—:]\s+)?(.+)/s.exec(heading) ?? []
+  const { id, title } = nameIn(heading)
   const or = (cells: Cell[] = [], text = ''): Cell[] => (cells.length > 0 || text === '' ? cells : [{ text }])
   return { ...entry, ...(heading && { id: or(entry.id, id), title: or(entry.title, title) }) }
 }

@@ -8,8 +8,15 @@ export function casesInList(entries: Entry[], note: Note): CaseEntries[] {
   for (const entry of entries) {
     const last = cases.at(-1)
     const isStep = isNamed || Number(written(entry.number)) > 1
-    if (last && isStep && continues(entry, last)) last.push(entry)
-    else cases.push([entry])
+    if (last && isStep && continues(entry, last)) {
+      if (entry.followsEmptyRow && !written(entry.id) && hasSteps(entry))
+        note('Rows below an empty row were added to the case above it', entry.place)
+      last.push(entry)
+      continue
+    }
+    if (entry.title?.some(cell => last?.[0].title?.includes(cell)))
+      note('Rows with one merged title became separate cases (for steps, use --column id=none)', entry.place)
+    cases.push([entry])
   }
   return cases.filter((rows, index) => {
     if (!isSection(rows, cases[index + 1]?.[0])) return true

@@ -4,6 +4,7 @@ import { Document, isMap, visit } from 'yaml'
 import { oneLine } from '../../reports/redact.ts'
 import { readTestPlan } from '../catalogue/test-plan/read.ts'
 import type { TestPlan } from '../catalogue/test-plan/schema.ts'
+import { ExitError } from '../exit.ts'
 import { sizeLimitBytes } from '../input/source.ts'
 import { NotImportable } from './table.ts'
 
@@ -25,7 +26,17 @@ export function planText(plan: TestPlan, comments: string[]): string {
   const bytes = Buffer.from(text)
   if (bytes.length > sizeLimitBytes)
     throw new NotImportable(`a plan may have ${sizeLimitBytes / 1024} KiB. Split the document, or use --table`)
-  if (!isDeepStrictEqual(readTestPlan('the result', bytes).plan, plan))
+  if (!isDeepStrictEqual(readBack(bytes), plan))
     throw new NotImportable('a plan would not keep its texts exactly. This is a bug in Haywire')
   return text
+}
+
+function readBack(bytes: Buffer): TestPlan {
+  try {
+    return readTestPlan('the result', bytes).plan
+  } catch (cause) {
+    if (!(cause instanceof ExitError)) throw cause
+    // No file is written, so its line numbers would not help.
+    throw new NotImportable(cause.message.replace(/^ *line \d+: /gm, '  '), { cause })
+  }
 }

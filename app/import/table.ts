@@ -19,6 +19,7 @@ export interface Row {
   /** A merged cell is the same object in each position that it covers. */
   cells: Cell[]
   omitted?: 'hidden' | 'deleted'
+  followsEmptyRow?: boolean
 }
 
 export interface Table {
@@ -54,6 +55,11 @@ export function tidied(text: string): string {
     .split('\n')
     .flatMap(line => line.trim() || [])
     .join('\n')
+}
+
+/** 10³ must not become 103. */
+export function asSuperscript(text: string): string {
+  return /^-?\d/.test(text) ? `^${text}` : text
 }
 
 /** Each merged cell once. */

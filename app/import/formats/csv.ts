@@ -1,23 +1,22 @@
 // Reads a CSV file in the encodings and with the delimiters that spreadsheets save.
 import { CsvError, parse } from 'csv-parse/sync'
 import { decoded } from '../../../harness/text/saved-text.ts'
-import { isHeading } from '../headings.ts'
+import { isHeading, looksLikeId } from '../headings.ts'
 import { mostColumns, mostRows, NotImportable, quoted, tidied, tooManyCells, type Note, type Table } from '../table.ts'
 
 const delimiters = [',', ';', '\t', '|']
+/** How far to look for the end of a row with line breaks outside quotes. */
+const mostLinesOfRow = 30
 const lenient = { relax_column_count: true, relax_quotes: true, record_delimiter: '\n' }
 
 export function readCsv(bytes: Uint8Array, encoding: string | undefined, note: Note): Table {
   const saved = textIn(bytes, encoding, note).replace(/\r+\n?/g, '\n')
   const [hint = '', stated] = /^"?sep=(.)"?\n/i.exec(saved) ?? []
-  const text = saved.slice(hint.length)
+  const text = withoutEmptyEnd(saved.slice(hint.length))
   const records = recordsIn(text, stated ?? delimiterOf(text))
   if (records.length > mostRows || records.some(record => record.findLastIndex(Boolean) >= mostColumns))
     throw new NotImportable(`it ${tooManyCells}`)
-  const width = records.find(record => record.filter(isHeading).length > 1)?.length ?? Infinity
-  const shifted = records.findIndex(record => record.slice(width).join('').trim() !== '' && !record.some(isHeading))
-  if (shifted >= 0)
-    throw new NotImportable(`row ${shifted + 1} has more cells than there are headings. Put its texts in double quotes`)
+  requireWholeCells(records)
   const rows = records.map((record, index) => ({
     place: `row ${index + 1}`,
     // `="5.10"` is how exports keep Excel from reading a number.
@@ -28,7 +27,8 @@ export function readCsv(bytes: Uint8Array, encoding: string | undefined, note: N
 
 function textIn(bytes: Uint8Array, encoding: string | undefined, note: Note): string {
   const [text, chinese, western] = decoded(bytes, encoding)
-  if (text.includes('\0')) throw new NotImportable('it is neither an .xlsx, a .docx nor a CSV file')
+  if (text.includes('\0'))
+    throw new NotImportable('it is no .xlsx or .docx file, and has NUL characters, which CSV may not. Check --encoding')
   if (chinese === undefined || western === undefined) return text
   // An accent and the letter after it are valid GBK too, but give only single Chinese characters.
   const inWords = chinese.match(/\P{ASCII}{2,}/gu)?.join('').length ?? 0
@@ -37,6 +37,14 @@ function textIn(bytes: Uint8Array, encoding: string | undefined, note: Note): st
   const sample = /\w{0,20}\P{ASCII}.{0,20}/u.exec(guess)?.[0] ?? ''
   note(`The file was read as ${name}. If ${quoted(sample)} looks wrong, use --encoding`)
   return guess
+}
+
+/** Excel also saves the empty rows that are formatted. */
+function withoutEmptyEnd(text: string): string {
+  let last = text.length - 1
+  while (last >= 0 && /[\s,;|]/.test(text.charAt(last))) last--
+  const end = text.indexOf('\n', last + 1)
+  return end < 0 ? text : text.slice(0, end)
 }
 
 /** The one that gives the most known headings, or else the most rows of equal length. */
@@ -66,4 +74,32 @@ function recordsIn(text: string, delimiter: string): string[][] {
     if (records && row < 0) return records
     throw new NotImportable(`row ${row + 1} has a double quote that does not enclose its cell`)
   }
+}
+
+/** Throws if a delimiter or a line break seems to have split a cell. */
+function requireWholeCells(records: string[][]): void {
+  const header = records.findIndex(record => record.filter(isHeading).length > 1)
+  const width = records[header]?.length ?? Infinity
+  for (const [index, record] of records.entries()) {
+    const refusal = (what: string): Error =>
+      new NotImportable(`row ${index + 1} ${what}. Put its texts in straight double quotes (")`)
+    if (record.some(value => /^\s*“[^“”"]*$/.test(value)))
+      throw refusal('has a cell that opens a typographic quote and does not close it')
+    if (record.some(isHeading)) continue
+    if (record.slice(width).join('').trim() !== '') throw refusal('has more cells than there are headings')
+    if (index > header && isBroken(records.slice(index, index + mostLinesOfRow), width))
+      throw refusal('seems to continue on the next line')
+  }
+}
+
+/** Whether the first lines are each too short, and together have exactly the cells of one row. */
+function isBroken([first = [], ...rest]: string[][], width: number): boolean {
+  if (first.length < 2 || first.length >= width || !first.at(-1)) return false
+  let cells = first.length
+  for (const line of rest) {
+    if (!line[0] || looksLikeId(line[0]) || isHeading(line[0])) return false
+    cells += line.length - 1
+    if (cells >= width) return cells === width
+  }
+  return false
 }

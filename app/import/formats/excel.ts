@@ -2,7 +2,16 @@
 import type { Cell as ExcelCell, Sheet } from 'hucre'
 import { parseCellRef, readXlsx } from 'hucre/xlsx'
 import { format } from 'numfmt'
-import { letterOf, mostColumns, mostRows, NotImportable, quoted, tidied, tooManyCells } from '../table.ts'
+import {
+  asSuperscript,
+  letterOf,
+  mostColumns,
+  mostRows,
+  NotImportable,
+  quoted,
+  tidied,
+  tooManyCells,
+} from '../table.ts'
 import type { Cell, Note, Row, Table } from '../table.ts'
 
 /** Excel replaces these with the date format of the reader's country. */
@@ -46,14 +55,18 @@ function tableOf(sheet: Sheet, note: Note): Table {
   return { place, name: sheet.name, rows, isHidden: sheet.hidden || sheet.veryHidden }
 }
 
-function cellOf({ value = null, type, style, formula, richText, comment }: Partial<ExcelCell>): Cell {
+function cellOf({ value = null, type, style, formula, richText, comment, hyperlink }: Partial<ExcelCell>): Cell {
   if (type === 'error') return { text: '', unreadable: `the error ${String(value)}. Correct its formula` }
   if (formula !== undefined && value === null)
     return { text: '', unreadable: 'a formula without a saved result. Open the file in Excel, and save it' }
-  const runs = richText ?? [{ text: displayed(value, style?.numFmt) }]
+  const runs = richText?.map(({ text, font }) => ({
+    text: font?.vertAlign === 'superscript' ? asSuperscript(text) : text,
+    font,
+  })) ?? [{ text: displayed(value, style?.numFmt), font: style?.font }]
   const joined = (isStruck: boolean): string =>
     tidied(runs.map(({ text, font = style?.font }) => (Boolean(font?.strikethrough) === isStruck ? text : '')).join(''))
-  return { text: joined(false), removed: joined(true), isDate: value instanceof Date, extra: comment && 'a comment' }
+  const extra = [comment && 'a comment', hyperlink && 'a link'].filter(Boolean).join(' and ')
+  return { text: joined(false), removed: joined(true), isDate: value instanceof Date, extra }
 }
 
 function displayed(value: ExcelCell['value'], pattern = ''): string {

@@ -1,10 +1,13 @@
 // Reads the tables of a .docx file as Word displays them once all tracked changes are accepted.
 import { DomUtils } from 'htmlparser2'
-import { mostColumns, mostRows, NotImportable, textOf, tidied, tooManyCells } from '../table.ts'
+import { isHeading, nameIn } from '../headings.ts'
+import { asSuperscript, mostColumns, mostRows, NotImportable, textOf, tidied, tooManyCells } from '../table.ts'
 import type { Cell, Note, Row, Table } from '../table.ts'
 import { Numbering } from './word-numbering.ts'
 import { at, byAttribute, childrenOf, isOn, nameOf, rootOf, valueAt, within, type Element } from './word-xml.ts'
 
+/** Word's outline level for text that is no heading. */
+const bodyLevel = 9
 const characters: Record<string, string> = { br: '\n', cr: '\n', tab: ' ', ptab: ' ', noBreakHyphen: '-', sym: '□' }
 const extras: Record<string, string> = {
   drawing: 'a picture',
@@ -16,9 +19,13 @@ const extras: Record<string, string> = {
   footnoteReference: 'a footnote',
   endnoteReference: 'a footnote',
   commentReference: 'a comment',
+  hyperlink: 'a link',
 }
 
 export function readWord(xml: string, parts: Map<string, string>, note: Note): Table[] {
+  // Parsing a table that is far too long would take seconds, and a gigabyte.
+  if (xml.split('</w:tbl>').some(part => part.split('</w:tr>').length - 1 > mostRows))
+    throw new NotImportable(`a table ${tooManyCells}`)
   const body = at(rootOf(xml), 'body')
   if (within(body, 'ins', 'del', 'moveTo').length > 0) note('Tracked changes were read as if they were all accepted')
   return new Reader(parts, note).tablesIn(body)
@@ -38,6 +45,7 @@ class Reader {
   tablesIn(body: Element | undefined): Table[] {
     const tables: Table[] = []
     let above: { heading?: string; paragraphs: string[] } = { paragraphs: [] }
+    let headingLevel = 0
     for (const block of within(body, 'p', 'tbl')) {
       if (nameOf(block) === 'tbl') {
         const name = String(tables.length + 1)
@@ -48,8 +56,14 @@ class Reader {
       if (within(block, 'tbl').length > 0) this.#note('A table in a text box was left out')
       const text = tidied(this.#paragraph(block).text)
       if (text === '') continue
-      if (this.#isHeading(block)) above = { heading: text, paragraphs: [] }
-      else {
+      const level = this.#levelOf(block, text)
+      const label = text.replace(/^[\d.]+ /, '')
+      // A subheading such as "Preconditions" labels a part of the case.
+      if (level !== undefined && above.heading && level > headingLevel && isHeading(label)) above.paragraphs.push(label)
+      else if (level !== undefined) {
+        above = { heading: text, paragraphs: [] }
+        headingLevel = level
+      } else {
         above.paragraphs.push(text)
         this.#note('Text outside the tables was left out, unless it is the heading or a labelled part of a case')
       }
@@ -105,17 +119,23 @@ class Reader {
     }
     // Without its mark, a paragraph runs on into the next one.
     if (within(at(paragraph, 'pPr', 'rPr'), 'del', 'moveFrom').length > 0) return read
-    const numbered = (name: string): string | undefined => valueAt(first([paragraph, ...styles], 'pPr', 'numPr', name))
+    const numbered = (name: string): string | undefined =>
+      valueAt(firstAt([paragraph, ...styles], 'pPr', 'numPr', name))
     const { label = '', isExact = true } = this.#numbering.next(numbered('numId'), Number(numbered('ilvl') ?? 0)) ?? {}
     if (!isExact) this.#note('Automatic numbers in unusual numerals are written in digits')
     const isGone = read.text.trim() === '' && (read.removed !== '' || isStruckOrHidden([at(paragraph, 'pPr')]))
     return isGone ? { text: '', removed: `${label} ${read.removed}` } : { ...read, text: `${label} ${read.text}\n` }
   }
 
-  #isHeading(paragraph: Element): boolean {
+  /** Undefined if it is no heading. People also make one by typing "TC-1 Failover" in bold. */
+  #levelOf(paragraph: Element, text: string): number | undefined {
     const styles = this.#stylesOf(valueAt(paragraph, 'pPr', 'pStyle'))
-    const level = Number(valueAt(first([paragraph, ...styles], 'pPr', 'outlineLvl')))
-    return level < 9 || styles.some(style => /^heading \d/i.test(valueAt(style, 'name') ?? ''))
+    const level = Number(valueAt(firstAt([paragraph, ...styles], 'pPr', 'outlineLvl')))
+    if (level < bodyLevel) return level
+    const [named] = styles.flatMap(style => /^heading (\d)/i.exec(valueAt(style, 'name') ?? '')?.[1] ?? [])
+    if (named) return Number(named) - 1
+    const isBold = (run: Element): boolean => textIn(run).trim() === '' || isOn(firstAt([run, ...styles], 'rPr', 'b'))
+    return /\D/.test(nameIn(text).id) && within(paragraph, 'r').every(isBold) ? bodyLevel : undefined
   }
 
   /** The style, and those that it is based on. */
@@ -130,14 +150,13 @@ function textIn(run: Element): string {
   const text = childrenOf(run)
     .map(part => (nameOf(part) === 't' ? DomUtils.textContent(part) : (characters[nameOf(part)] ?? '')))
     .join('')
-  // 10³ must not become 103.
-  return valueAt(run, 'rPr', 'vertAlign') === 'superscript' && /^-?\d/.test(text) ? `^${text}` : text
+  return valueAt(run, 'rPr', 'vertAlign') === 'superscript' ? asSuperscript(text) : text
 }
 
 function isStruckOrHidden(formats: (Element | undefined)[]): boolean {
-  return ['strike', 'dstrike', 'vanish'].some(name => isOn(first(formats, 'rPr', name)))
+  return ['strike', 'dstrike', 'vanish'].some(name => isOn(firstAt(formats, 'rPr', name)))
 }
 
-function first(formats: (Element | undefined)[], ...path: string[]): Element | undefined {
+function firstAt(formats: (Element | undefined)[], ...path: string[]): Element | undefined {
   return formats.map(format => at(format, ...path)).find(Boolean)
 }

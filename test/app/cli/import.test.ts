@@ -88,6 +88,12 @@ test.for<[string, string | Buffer]>([
   ['it is empty', ''],
   ['it has the old format', oldFormat],
   ['it is encrypted', Buffer.concat([oldFormat, Buffer.from('EncryptedPackage', 'utf16le')])],
+  ['it is no .xlsx or .docx file, and has NUL characters', 'ID,Steps,Expected\n1,Stop\0,Down'],
+  ['it has no test cases below its headings', 'ID,Steps,Expected\n'],
+  [
+    'the result is not a valid test plan:\n  case 1, steps: may have at most 200 steps',
+    `ID,Steps,Expected${'\n1,Stop,Down'.repeat(201)}`,
+  ],
   ['it is a PDF', '%PDF-1.7'],
   ['it has another format', archive],
   ['it is damaged', archive.subarray(0, 40)],

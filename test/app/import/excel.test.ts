@@ -44,6 +44,31 @@ test('a merged result is asked for after all its steps', async () => {
   expect(await imported(file)).toEqual({ cases: ['1 | A | Stop | Start | Up?'], notes: [] })
 })
 
+test('an exponent stays one, and a link is named', async () => {
+  const richText = [{ text: '10' }, { text: '3', font: { vertAlign: 'superscript' } }] as const
+  const link = { value: 'Open it', hyperlink: { target: 'https://example.com/' } }
+  expect(await imported(await workbook(sheet([['1', 'A', link, { richText: [...richText] }]])))).toEqual({
+    cases: ['1 | A | Open it => 10^3'],
+    notes: ['Only the text of these cells was imported: sheet "HA" row 2 has a link'],
+  })
+})
+
+test('merged cells that can be read in two ways are named', async () => {
+  const merges = [
+    { startRow: 1, endRow: 2, startCol: 1, endCol: 1 },
+    { startRow: 3, endRow: 3, startCol: 2, endCol: 3 },
+  ]
+  const rows = [
+    ['1', 'A', 'Stop', 'Down'],
+    ['2', '', 'Start', 'Up'],
+    ['', '', 'Network'],
+  ]
+  expect((await imported(await workbook(sheet(rows, { merges })))).notes).toEqual([
+    'Merged rows were kept, but may be section titles: sheet "HA" row 4',
+    'Rows with one merged title became separate cases (for steps, use --column id=none): sheet "HA" row 3',
+  ])
+})
+
 test('what is hidden or struck out is named, and no other case gets its steps', async () => {
   const rows = [
     ['1', 'A', 'Stop', { richText: [{ text: 'Up in ' }, { text: '30', font }, { text: '60 s' }] }],

@@ -11,6 +11,9 @@ test.for<[string, string, string]>([
   ['Codice\tTitolo\tPrecondizioni\tPassi\tRisultato atteso', 'utf16', 'Unità'],
   ['用例编号,用例名称,预置条件,测试步骤,预期结果', 'gbk', '关闭节点'],
   ['ID|Title|Prerequisites|Steps|Expected', 'windows-1252', 'Vérifier'],
+  ['Cod.,Descrizione,Prerequisiti,Operazioni,Risultati attesi', 'utf8', 'Spegnere'],
+  ['ID,Title,Preconditions,Steps (Step),Steps (Expected Result)', 'utf8', 'Stop'],
+  ['ID,Test Summary,Preconditions,Step Action,Step Expected', 'utf8', 'Stop'],
   ['Case ID 编号,Titre / Title,前置条件(必填),Action,Expected', 'utf8', 'Say "stop"'],
 ])('%s in %s', async ([headings, encoding, action]) => {
   const row = ['5.10', 'Loss', 'Healthy', action, 'Served'].join(/[,;\t|]/.exec(headings)?.[0])
@@ -25,6 +28,10 @@ test.for<[string, string, string]>([
   ['1. A\n2. B\n3. C', '1. X\n2. Y', 'A | B | C | 1. X\n2. Y?'],
   ['1. Stop\n1) a\n2) b\n2. Start', '', 'Stop\n1) a\n2) b | Start?'],
   ['1. Power off node 2. Wait', 'Up', '1. Power off node 2. Wait => Up'],
+  ['1. A\n2. B\n3. C', '1. X\n2) Y\n3. Z', 'A => X | B => Y | C => Z'],
+  ['1.A\n2.B\n3.C', '1.X\n2.30 s\n3.Z', 'A => X | B => 30 s | C => Z'],
+  ['①停止\n②启动', '预期1：离线\n预期2：在线', '停止 => 离线 | 启动 => 在线'],
+  ['1、2号节点关机', '1.5 s\n2. Up', '1、2号节点关机 => 1.5 s\n2. Up'],
   ['10.0.0.1 is pinged', '1.5 s at most', '10.0.0.1 is pinged => 1.5 s at most'],
 ])('the steps %j with the results %j', async ([steps, results, expected]) => {
   expect((await imported(`${header}1,T,"${steps}","${results}"`)).cases).toEqual([`1 | T | ${expected}`])
@@ -84,6 +91,26 @@ test('each form is a case, with or without a list of steps', async () => {
   })
 })
 
+test('labels may be above their values', async () => {
+  const { cases } = await imported('Test ID,Title,Priority\nT1,Loss,High\nStep,Action,Expected\n1,Stop,Down')
+  expect(cases).toEqual(['T1 | Loss | Stop => Down'])
+})
+
+test('5.1 between 5.8 and 5.11 is 5.10', async () => {
+  const { cases } = await imported(header + ['5.1', '5.8', '5.1', '5.11'].map(id => `${id},T,a,b`).join('\n'))
+  expect(cases.map(one => one.split(' ')[0])).toEqual(['5.1', '5.8', '5.10', '5.11'])
+})
+
+test('a footer that may be a step is named, and empty rows at the end do not count', async () => {
+  const { notes } = await imported(`${header}1,T,Stop,Down\n,,,\n,,Signed:,Date:\n${',,,\n'.repeat(10_000)}`)
+  expect(notes).toEqual(['Rows below an empty row were added to the case above it: row 4'])
+})
+
+test('rows may omit their last cells', async () => {
+  const { cases } = await imported('ID,Title,Steps,Expected,Notes\n1,A,Stop\n2,B,Start')
+  expect(cases).toEqual(['1 | A | Stop?', '2 | B | Start?'])
+})
+
 test('a warning among the step numbers is named', async () => {
   const { notes } = await imported('ID,Title,Step,Action,Expected\n1,A,1,Stop,Down\n,,Back up first\n,,2,Wipe,Gone')
   expect(notes).toEqual(['Text in place of a step number was left out: row 3 "Back up first"'])
@@ -102,6 +129,13 @@ test.for<[string, string]>([
   [`${header}1,T,"Stop,Up\n2,U,"Start",Up`, 'row 2 has a double quote that does not enclose its cell'],
   [`${header}1,19" rack,Look,Up\n2,T,"Stop,Up\n3,U,"Start",Up`, 'row 3 has a double quote'],
   [`${header}10-May,T,Stop,Up`, 'in row 2, the column "id" has the date 10-May'],
+  [`${header}10-mag,T,Stop,Up`, 'has the date 10-mag'],
+  [`${header}05-févr,T,Stop,Up`, 'has the date 05-févr'],
+  [`${header}1,T,“Stop, then start”`, 'row 2 has a cell that opens a typographic quote'],
+  [`${header}1,T,1. Stop\n2. Wait\n3. Start,Up`, 'row 2 seems to continue on the next line'],
+  ['ID,Description,To do,Expected\n1,a,b,c', 'B "Description" and C "To do" could each be the column "steps"'],
+  ['ID,Steps,Result\n1,a,b', 'no heading means "expected". If it is one of C "Result"'],
+  ['ID,T1,T2\nSteps,Stop,Pull\nExpected,Down,Alarm', 'has one case in each column'],
 ])('%j is refused', async ([text, message]) => {
   await expect(imported(text)).rejects.toThrow(message)
 })

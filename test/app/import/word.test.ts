@@ -76,6 +76,28 @@ test('a heading names the case below it', async () => {
   ])
 })
 
+test('subheadings label the parts of a case, and a bold line with an id names one', async () => {
+  const steps = (): Table => table(['Action', 'Expected'], ['Stop', 'Down'])
+  const file = await document(
+    new Paragraph({ text: 'Test 1: Loss', heading: 'Heading1' }),
+    new Paragraph({ text: '1.1 Preconditions', heading: 'Heading2' }),
+    new Paragraph('Healthy'),
+    new Paragraph({ text: '1.2 Procedure', heading: 'Heading2' }),
+    steps(),
+    new Paragraph({ children: [new TextRun({ text: 'TC-2 Cut', bold: true })] }),
+    steps(),
+  )
+  expect((await imported(file)).cases).toEqual([
+    'Test 1 | Loss | given Healthy | Stop => Down',
+    'TC-2 | Cut | Stop => Down',
+  ])
+})
+
+test('a table beyond the limit is refused before it is parsed', async () => {
+  const file = zipped({ 'word/document.xml': `<w:tbl>${'<w:tr></w:tr>'.repeat(10_001)}` })
+  await expect(imported(file)).rejects.toThrow('a table has more than 10000 rows')
+})
+
 test('a document that is cut off is refused', async () => {
   await expect(imported(zipped({ 'word/document.xml': '<w:document><w:body><w:tbl>' }))).rejects.toThrow(
     'it is damaged',
