@@ -60,7 +60,7 @@ export interface RunFile {
   /** the command that reruns it, as a new run */
   again?: string
   /** the command that repeats only what did not pass; in a suite, it adds attempts to this run */
-  rerun?: string | undefined
+  rerun?: string
   /** the ids of the scenarios that have not run to their end */
   left?: string[]
   /** the command that runs those */
@@ -119,7 +119,7 @@ export interface Failure extends Pick<VerdictEvent, 'undecided' | 'details'> {
   topic?: Topic
   verdict: 'fail' | 'unknown'
   /** the reason that `--expected-failures` gives for it */
-  expected?: string | undefined
+  expected?: string
   why: string
   /** `why` in one line, if that is shorter */
   short?: string

@@ -52,7 +52,9 @@ export function unfinished(scenario: Head, why: string): ScenarioResult {
 export interface RunResult
   extends
     RunVerdict,
-    Required<Omit<RunFile, keyof RunVerdict | 'takes' | 'shard' | 'nodeUsage' | 'resume' | 'resuming'>>,
-    Pick<RunFile, 'shard' | 'nodeUsage' | 'resume' | 'resuming'> {
+    Required<Omit<RunFile, keyof RunVerdict | 'takes' | OptionalField>>,
+    Pick<RunFile, OptionalField> {
   scenarios: (JudgedScenario & Pick<ScenarioResult, 'clusterInDoubt'>)[]
 }
+
+type OptionalField = 'shard' | 'nodeUsage' | 'rerun' | 'resume' | 'resuming'
