@@ -24,9 +24,8 @@ export async function endKilledPart({ folder, run: head }: StartedRun): Promise<
   const history = new HistoryFile(historyPath)
   if (!history.outline.some(({ type }) => type === 'end')) {
     const writer = writerAfter(history, historyPath)
-    writer.append(...unrecordedVerdicts(history).map(asEvent))
-    const results = (head.plan?.scenarios ?? []).map(scenario => resultOf(scenario, history))
-    endRun({ historyPath, runDir: folder }, writer, results)
+    const resultOf = judgeKilled(history, writer, message('case.run-killed', 'Haywire was stopped abruptly'))
+    endRun({ historyPath, runDir: folder }, writer, (head.plan?.scenarios ?? []).map(resultOf))
   }
   const { versions, shard } = head.suite ?? {}
   const endedAt = new Date(Date.parse(head.clock.utc) + history.lastT).toISOString()
@@ -35,6 +34,14 @@ export async function endKilledPart({ folder, run: head }: StartedRun): Promise<
   redactRun(folder)
   const { run } = await writeReports(folder, { glossary: glossary(), allureReport: false, alone: true })
   writeResult(folder, 'run.json', run)
+}
+
+type Head = Parameters<typeof unfinished>[0]
+
+/** Records the verdicts of the scenario that was running. The returned function gives any scenario's result. */
+export function judgeKilled(history: HistoryFile, writer: HistoryWriter, why: string): (one: Head) => ScenarioResult {
+  writer.append(...unrecordedVerdicts(history).map(asEvent))
+  return scenario => recordedResult(scenario, history, why)
 }
 
 /** The run of a test plan keeps its finished cases without an end, so only a failure is added to it. */
@@ -83,10 +90,10 @@ function endOfLines(path: string): number {
 }
 
 /** The recorded verdicts decide a finished scenario: an ending never makes them better. */
-function resultOf(scenario: Parameters<typeof unfinished>[0], { outline }: HistoryFile): ScenarioResult {
+function recordedResult(scenario: Head, { outline }: HistoryFile, why: string): ScenarioResult {
   const frame = framesOf(outline).find(one => one.scenario === scenario.id)
   const outcomes = recordedVerdicts(outline).flatMap(one => (one.scenario === scenario.id ? one.verdict : []))
-  const result = unfinished(scenario, message('case.run-killed', 'Haywire was stopped abruptly'))
+  const result = unfinished(scenario, why)
   const hasFailed = outcomes.includes('fail')
   // An error without a failure may be a Ctrl-C just before the kill.
   const isFinished = frame?.end && outcomes.length > 0 && (hasFailed || frame.end.error === undefined)

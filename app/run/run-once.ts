@@ -31,11 +31,11 @@ import { guardianProgram } from './healing.ts'
 import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
-import { stillOpen, withRunProblems } from './run-problems.ts'
+import { resultsOf, stillOpen, withRunProblems } from './run-problems.ts'
 import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
-import { headOf, unfinished, type RunResult } from '../scenario/result.ts'
+import { headOf, type RunResult } from '../scenario/result.ts'
 import { redactRun } from '../targets/redaction.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { writeResult } from './folder.ts'
@@ -213,16 +213,8 @@ export async function runOnce(options: RunOptions): Promise<{
   }
 
   const { crash } = await probes.ended
-  // An error outside the scenarios may have hidden something from them.
-  const blind = crash ?? (answer.errors.length > 0 ? answer.errors.join('\n') : undefined)
-  const results = withRunProblems(
-    scenarios.map(
-      scenario =>
-        answer.results.find(({ id }) => id === scenario.id) ??
-        unfinished(scenario, answer.errors.join('\n') || 'the runner exited without a result for this scenario'),
-    ),
-    { blind, open: stillOpen(journal) },
-  )
+  const { results: own, blind } = resultsOf(scenarios, answer, { path: context.historyPath, writer: history })
+  const results = withRunProblems(own, { blind: crash ?? blind, open: stillOpen(journal) })
   const about = {
     run: context.run,
     target: target.name,

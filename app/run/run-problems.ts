@@ -1,15 +1,40 @@
 // Applies the problems of a whole run to the results of its scenarios.
+import type { HistoryWriter } from '../../harness/history/history.ts'
+import { HistoryFile } from '../../harness/history/reader.ts'
 import { sayAfterBootByHand } from '../../harness/leases/after-boot.ts'
 import { openLeases, owedAfterBoot, type Journal, type JournalLease } from '../../harness/leases/journal.ts'
+import type { Scenario } from '../../harness/scenario/scenario.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import { configurationText } from '../scenario/configuration.ts'
-import type { ScenarioResult } from '../scenario/result.ts'
+import { unfinished, type ScenarioResult } from '../scenario/result.ts'
+import { judgeKilled } from './killed.ts'
+import type { FromRunner } from './runner.ts'
 
 interface RunProblems {
   /** why the probes may have missed something */
   blind: string | undefined
   /** what is still not undone at the end of the run */
   open: string[]
+}
+
+/**
+ * Each scenario's result, and any error outside the scenarios, which may have hidden something from them. If the
+ * runner died within a scenario, those before it keep their results.
+ */
+export function resultsOf(
+  scenarios: Scenario[],
+  { results, errors, died }: FromRunner,
+  history: { path: string; writer: HistoryWriter },
+): Pick<RunProblems, 'blind'> & { results: ScenarioResult[] } {
+  const why = errors.join('\n')
+  const isCutShort = died && results.length < scenarios.length
+  const missing = isCutShort
+    ? judgeKilled(new HistoryFile(history.path), history.writer, why)
+    : (scenario: Scenario) => unfinished(scenario, why || 'the runner exited without a result for this scenario')
+  return {
+    results: scenarios.map(scenario => results.find(({ id }) => id === scenario.id) ?? missing(scenario)),
+    blind: isCutShort || why === '' ? undefined : why,
+  }
 }
 
 /**

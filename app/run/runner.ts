@@ -10,8 +10,11 @@ import { tell } from './thread.ts'
 export type ToRunner = 'begin' | 'interrupt' | { goOn: FromPresenter }
 /** Sent to the command as soon as a scenario ends or has a question. */
 export type WhileRunning = { ended: ScenarioResult } | ToPresenter
-/** Sent to the command at the end: each scenario's result, and any errors outside the scenarios. */
-export type FromRunner = { results: ScenarioResult[]; errors: string[] }
+/**
+ * Sent to the command at the end: each scenario's result, and any errors outside the scenarios. If the runner has
+ * `died` before that, these are the results that it had sent, and the way it ended.
+ */
+export type FromRunner = { results: ScenarioResult[]; errors: string[]; died?: true }
 
 declare module 'vitest' {
   interface TaskMeta {

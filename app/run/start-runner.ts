@@ -31,13 +31,16 @@ export function startRunner(contextPath: string, runDir: string): Runner {
   })
   closeSync(log)
   let answer: FromRunner | undefined
+  const results: ScenarioResult[] = []
   runner.on('message', (message: WhileRunning | FromRunner) => {
+    if ('ended' in message) results.push(message.ended)
     if ('results' in message) answer = message
   })
   const ended = once(runner, 'exit').then(
-    ([code, killedBy]) =>
+    ([code, killedBy]): FromRunner =>
       answer ?? {
-        results: [],
+        results,
+        died: true,
         errors: [
           `the runner exited with ${(killedBy as string | null) ?? `exit code ${String(code)}`}; its log: ${logPath}`,
         ],
