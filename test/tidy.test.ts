@@ -87,7 +87,7 @@ const mayImport: Record<string, string[]> = {
   app: ['harness core'],
   'app/input': ['app', 'harness core'],
   'app/catalogue': ['app/input', 'harness/compat', ...underApp],
-  'app/import': ['app/input', 'app/catalogue', 'harness core', 'reports'],
+  'app/import': ['app', 'app/input', 'app/catalogue', 'harness core', 'reports'],
   'app/fleet': underApp,
   'app/targets': ['app/input', 'app/catalogue', 'app/fleet', ...underApp],
   'app/scenario': ['app/catalogue', 'app/fleet', ...underApp],
