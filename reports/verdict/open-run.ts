@@ -70,8 +70,13 @@ export function openConcluded(
   const resumed = isResumed ? resumedParts(parts, concluding?.next) : undefined
   const [counted = first, ...more] = resumed?.counting ?? parts
   const rest = withoutHistory(first.run, [...(resumed ? [] : absent), ...unreached])
+  // One command may have named its scenarios, and another one asked for all.
+  const named = suiteScenarios(heads.filter(({ plan }) => plan?.askedByName))
+  const skipped = [counted, ...more].flatMap(({ run }) => run.scenarios.filter(one => one.verdict === 'skipped'))
   const run = concluded([counted, ...more, { path: '.', run: rest }], {
-    askedByName: heads[0]?.plan?.askedByName ?? false,
+    askedByName: resumed
+      ? skipped.some(({ id }) => named.some(one => one.id === id))
+      : (heads[0]?.plan?.askedByName ?? false),
     strict: strict === true || stored?.strict === true,
     atBest: concluding || opening.rejudge ? ofCommand(concluding?.last) : stored?.verdict,
     damage: [

@@ -4,6 +4,7 @@ import type { RunEvent } from '../../harness/history/history.ts'
 import { message } from '../../harness/message.ts'
 import type { RunPart } from './conclusion.ts'
 import { countedEnding, type Failure } from '../run-file.ts'
+import { madeInAll } from './figures.ts'
 import { hasBegun, isLeft } from './left.ts'
 import type { JudgedScenario } from './verdict.ts'
 import type { HistoryReader } from '../../harness/history/reader.ts'
@@ -57,7 +58,7 @@ export function resumedParts<P extends SuitePart>(parts: P[], next?: Conditions)
     parts.map(part => {
       const own = chosen.filter(({ path }) => path === part.path).map(({ scenario }) => scenario)
       const scenarios = part.run.scenarios.flatMap(one => own.find(({ id }) => id === one.id) ?? [one].filter(isKept))
-      return { ...part, run: { ...part.run, scenarios } }
+      return { ...part, run: { ...part.run, scenarios, ...madeInAll(scenarios.flatMap(({ made = [] }) => made)) } }
     })
   return { shown: keeping(hasBegun), counting: keeping(() => false) }
 }

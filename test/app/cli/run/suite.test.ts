@@ -154,6 +154,26 @@ test('one command repeats what failed, and one continues with the rest', async (
   })
 })
 
+test.for([
+  [true, 4],
+  [false, 0],
+])('a skipped scenario counts by the command that added it: named %s, exit %s', async ([askedByName, exitCode]) => {
+  const id = 'ssm/c'
+  const folder = await after([{ selected: [a] }, { selected: [a, b, id] }])
+  rewrite(join(folder, 'retakes/1'), text =>
+    text
+      .replace('"askedByName":true', `"askedByName":${askedByName}`)
+      .replace(/"plan":\{"scenarios":\[/, `$&${JSON.stringify({ id, title: id, covers: [] })},`)
+      .replace(/"type":"end".*?"scenarios":\[/, `$&${JSON.stringify({ id, ending: 'skipped', why: 'no power' })},`),
+  )
+  expect(openConcluded(folder, glossary(), { concluding: {} }).run).toMatchObject({ exitCode, left: [] })
+})
+
+test('the writes of a killed attempt, which nobody read back, are not among the figures', async () => {
+  const { made } = openConcluded(await after([{ found: null, killed: true }, {}, {}]), glossary()).run
+  expect(made).toMatchObject([{ acknowledged: 4, lost: [] }])
+})
+
 test('every report says that a scenario is flaky', async () => {
   const folder = await after([failed, {}, repeatA])
   await writeConcludedReports(folder, glossary())
