@@ -22,6 +22,20 @@ test.for<[string, string, Partial<Case>, string, string?]>([
     { timing: { ...slow, failoverMs: 90_000 }, endpoints: 'per-node', limits: { writeStall: 60_000 } },
     'pass',
   ],
+  [
+    'primary',
+    'no failover, just over the limit for writes',
+    { timing: { ...slow, failoverMs: 90_000 }, endpoints: 'per-node', limits: { writeStall: 40_000 } },
+    'fail',
+    'write-stall-within-limit',
+  ],
+  [
+    'primary',
+    'no failover, and a limit only for writes behind a VIP',
+    { timing: { ...slow, failoverMs: 90_000 }, limits: { writeStall: 60_000 } },
+    'inconclusive',
+    'outage-within-limit',
+  ],
   ['moves', 'without a failover', { timing: quick, limits: { outage: 30_000 } }, 'fail', 'primary-takes-over'],
 ])('%s, %s', async ([plan, , changes, expected, check]) => {
   const { verdict, results } = await simulate(plainCase(`plans/reboot/${plan}`, changes))

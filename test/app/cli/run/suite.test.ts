@@ -129,6 +129,7 @@ test.for<[string, Command[], number, string[], string[]]>([
     [a],
   ],
   ['failed as expected, then passed without that entry', [{ ...failed, ...listed }, {}, {}], 1, [], [a]],
+  ['failed, then failed with a new entry', [failed, {}, { ...repeatA, ...failed, ...listed }], 1, [], []],
   ['failed, then passed with other limits', [failed, {}, tighter], 1, [b], [a]],
 ])('a suite that was %s', async ([, commands, exitCode, left, flaky]) => {
   const folder = await after(commands)
