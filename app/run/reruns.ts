@@ -26,7 +26,7 @@ export interface ConcludedRun extends RunResult {
   takes?: Record<string, string>
 }
 
-/** How long a rerun waits for the load to drop, and how long after the first attempt it may still start. */
+/** How long a rerun waits for the load to drop, and how long after the end of the first attempt it may still start. */
 const calmWithin: Duration = '5min'
 const rerunsWithin: Duration = '60min'
 
@@ -50,8 +50,8 @@ export async function withReruns(
   run: (scenarios: CatalogueEntry[], earlier?: Attempts) => Promise<RunAttempt>,
   { reruns, mayGoOn = () => true, signal, say, calm = waitForIdleHost }: RerunOptions,
 ): Promise<Attempts> {
-  const began = performance.now()
   const attempts: Attempts = [await run(scenarios)]
+  const firstEnded = performance.now()
   for (;;) {
     const last = attempts.at(-1)
     const affected = last?.result.scenarios.filter(mayBeRerun) ?? []
@@ -77,8 +77,8 @@ export async function withReruns(
   function whyNot(last: RunAttempt): string | undefined {
     if (last.result.scenarios.some(({ verdict }) => verdict === 'unhealed')) return 'some faults are not healed'
     if (!mayGoOn(last)) return 'the cluster is not in its original state'
-    return performance.now() - began > milliseconds(rerunsWithin)
-      ? `the first attempt started more than ${rerunsWithin} ago`
+    return performance.now() - firstEnded > milliseconds(rerunsWithin)
+      ? `the first attempt ended more than ${rerunsWithin} ago`
       : undefined
   }
 

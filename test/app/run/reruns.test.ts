@@ -1,5 +1,5 @@
 // Only scenarios affected by an overloaded host are rerun, and the result uses the attempt that counts for each.
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { CatalogueEntry } from '../../../app/catalogue/catalogue.ts'
 import { ExitError, exitCodes } from '../../../app/exit.ts'
 import type { RunResult, ScenarioResult, ScenarioVerdict } from '../../../app/scenario/result.ts'
@@ -33,12 +33,14 @@ const resultOf = (ended: Ended[], n: number): RunResult =>
 
 interface Taking extends Partial<RerunOptions> {
   scenarios?: CatalogueEntry[]
+  /** is called during each run */
+  meanwhile?: () => void
 }
 
 /** Fake runs with scripted results, which record the scenarios that they were asked to run. */
 async function taken(
   runs: (Ended[] | Error)[],
-  { scenarios = chosen('a', 'b', 'c'), ...rerunOptions }: Taking = {},
+  { scenarios = chosen('a', 'b', 'c'), meanwhile, ...rerunOptions }: Taking = {},
 ): Promise<{ asked: string[][]; said: string; takes: Attempts }> {
   const asked: string[][] = []
   let said = ''
@@ -46,6 +48,7 @@ async function taken(
     scenarios,
     async (again, earlier) => {
       asked.push(again.map(({ id }) => id))
+      meanwhile?.()
       const ended = runs[asked.length - 1] ?? []
       if (ended instanceof Error) throw ended
       return { result: resultOf(ended, asked.length), runDir: earlier ? rerunFolder(earlier) : '/runs/x' }
@@ -229,4 +232,15 @@ test('a closing scenario also closes a rerun', async () => {
     ['a', 'b', 'back'],
     ['a', 'back'],
   ])
+})
+
+test('a suite of hours gets its rerun, and reruns stop an hour after it', async () => {
+  vi.useFakeTimers({ toFake: ['performance'] })
+  onTestFinished(() => void vi.useRealTimers())
+  const spoiled: Ended[] = [['a', 'inconclusive', late]]
+  const { asked, said } = await taken([spoiled, spoiled, spoiled], {
+    meanwhile: () => vi.advanceTimersByTime(2 * 60 * 60_000),
+  })
+  expect(asked).toHaveLength(2)
+  expect(said).toContain('no rerun: the first attempt ended more than 60min ago')
 })
