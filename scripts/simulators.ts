@@ -7,7 +7,7 @@ import { startSimulator } from './demo/simulator.ts'
 import { runArguments } from './run-arguments.ts'
 import { say, script, shown } from './stages.ts'
 import { haywire } from './steps.ts'
-import { checksFailedIn, countScenarios, sum, type Counts } from './summary.ts'
+import { checksFailedIn, countOne, countScenarios, sum, type Counts } from './summary.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
 
 /** The runs for one system. The keys of `broken` are arguments for `start --broken`. */
@@ -29,7 +29,7 @@ async function tryAll(systems: string[]): Promise<Counts> {
       const { stdout } = await runOn(system, [scenario], name)
       const caught = checksFailedIn(stdout).includes(displayId('check', check))
       if (!caught) process.stderr.write(`${system} --broken ${name}: expected ${check} to fail in ${scenario}\n`)
-      counts = sum(counts, { passed: caught ? 1 : 0, failed: caught ? 0 : 1, skipped: 0 })
+      counts = sum(counts, countOne(caught))
     }
   }
   return counts

@@ -16,6 +16,14 @@ export async function setUp(...wanted: string[]): Promise<number> {
   return codeOf(fixed) || buildImages(...wanted)
 }
 
+const setUpCodes = new Map<string, number>()
+
+/** Resolves with whether the twin is set up. Only the first call for each twin does the work. */
+export async function setUpOnce(twin: string): Promise<boolean> {
+  if (!setUpCodes.has(twin)) setUpCodes.set(twin, await setUp(twin))
+  return setUpCodes.get(twin) === 0
+}
+
 export async function buildImages(...twins: string[]): Promise<number> {
   return codeOf(await shown(`engine and images: ${twins.join(', ')}`)`${haywire} engine start ${twins}`)
 }

@@ -17,6 +17,17 @@ export function summary({ passed, failed, skipped }: Counts): string {
   return `${passed} passed, ${failed} failed, ${skipped} skipped`
 }
 
+export function countOne(passed: boolean): Counts {
+  return { passed: Number(passed), failed: Number(!passed), skipped: 0 }
+}
+
+/** Reads the last line that `summary` wrote in a script's output. Without one, the script itself counts. */
+export function countsPrinted(output: string, exitCode: number | null): Counts {
+  const line = [...output.matchAll(/^(\d+) passed, (\d+) failed, (\d+) skipped$/gm)].at(-1)
+  if (!line) return countOne(exitCode === 0)
+  return withUncounted({ passed: Number(line[1]), failed: Number(line[2]), skipped: Number(line[3]) }, exitCode)
+}
+
 /** Counts the tests in Vitest's JSON report. A missing report, or a failed run with no failed test, is a failure. */
 export function countUnitTests(report: string, exitCode: number | null): Counts {
   const parsed = parse(report) as Partial<Record<string, number>> | undefined
@@ -80,7 +91,8 @@ function withUncounted(counts: Counts, exitCode: number | null): Counts {
   return exitCode !== 0 && counts.failed === 0 ? { ...counts, failed: 1 } : counts
 }
 
-function parse(text: string): unknown {
+/** Undefined if the text is not JSON. */
+export function parse(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {

@@ -66,12 +66,6 @@ export const testStages: TestStage[] = [
   })),
   { ...scenarios('keepalived', 'any/repeated-power-loss'), tier: 'nightly' },
   { ...scenarios('pacemaker', 'any/primary-partitioned'), tier: 'nightly' },
-  {
-    ...scenarios('examples/plans/ssm-appliance', 'examples/plans/ssm-failover.yaml'),
-    tier: 'nightly',
-    needs: ['containers', 'browser'],
-    image: 'ssm-twin',
-  },
   ...Object.entries({ compose: 'compose-etcd', 'patroni-compose': 'compose-patroni' }).map(
     ([folder, name]): TestStage => ({
       ...scenarios(`examples/${folder}/target.yaml`, 'any/primary-power-loss', '--yes', name),
@@ -100,12 +94,6 @@ export const testStages: TestStage[] = [
     lane: 'alone',
     work: command('node scripts/try-archive.ts'),
     needs: ['root', 'programs'],
-  },
-  {
-    name: "the demo's simulator",
-    tier: 'nightly',
-    lane: 'alone',
-    work: command('node scripts/simulators.ts ssm-loopback'),
   },
   {
     name: 'the demo without containers',

@@ -8,7 +8,7 @@ import { findEngine } from '../harness/engine/open.ts'
 import { runArguments } from './run-arguments.ts'
 import { quiet, say, shown } from './stages.ts'
 import { codeOf, haywire } from './steps.ts'
-import { countScenarios, countUnitTests, skipReasons, slowestFiles, sum, type Counts } from './summary.ts'
+import { countOne, countScenarios, countUnitTests, skipReasons, slowestFiles, sum, type Counts } from './summary.ts'
 import type { TestStage } from './test-plan.ts'
 import { installedVariable, whyNoTestPrograms } from './test-programs.ts'
 import type { StageResult } from './test-schedule.ts'
@@ -42,7 +42,7 @@ export async function perform({ name, work }: TestStage, typed: string[]): Promi
 
 async function command(stage: string, words: string[]): Promise<Counts> {
   const { ok } = await quiet(stage)`${words}`
-  return { passed: ok ? 1 : 0, failed: ok ? 0 : 1, skipped: 0 }
+  return countOne(ok)
 }
 
 async function vitest(stage: string, launcher: string[], selection: string[]): Promise<StageResult> {

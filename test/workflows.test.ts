@@ -1,14 +1,13 @@
 // The GitHub Actions workflows pass actionlint, as they cannot run here, and the scripts that they call exist.
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { basename, join, matchesGlob } from 'node:path'
+import { basename, join } from 'node:path'
 import { createLinter } from 'actionlint'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import { reportCommand } from '../app/cli/report.ts'
 import { allTwins } from '../containers/index.ts'
-import { failuresIn } from '../scripts/failure-table.ts'
-import { defaultTiers, selectTiers, stagesOf, testStages } from '../scripts/test-plan.ts'
+import { defaultTiers, selectTiers } from '../scripts/test-plan.ts'
 import { synthetic } from './reports/synthetic.ts'
 import { ran } from './reports/verdict/commands.ts'
 
@@ -35,7 +34,7 @@ const commandsIn = (file: string): string[] =>
       .flatMap(({ run = '' }) => run.split('\n'))
       .flatMap(line => {
         const [placeholder = '', key = ''] = /\$\{\{ matrix\.(\w+) }}/.exec(line) ?? []
-        return strategy?.matrix[key]?.map(value => line.replaceAll(placeholder, value)) ?? line
+        return [strategy?.matrix[key] ?? ''].flat().map(value => line.replaceAll(placeholder, value))
       }),
   )
 /** The tiers that it runs as root, and so that a skipped stage fails. */
@@ -58,7 +57,7 @@ test.each(files)('%s has nothing that actionlint minds', file => {
 test.each(files)('%s runs scripts of package.json and options that haywire has', file => {
   const { scripts } = JSON.parse(readFileSync('package.json', 'utf8')) as { scripts: Record<string, string> }
   const commands = commandsIn(file)
-  const called = commands.flatMap(command => /npm run (\S+)/.exec(command)?.[1] ?? [])
+  const called = commands.flatMap(command => /npm run (?:--silent )?(\S+)/.exec(command)?.[1] ?? [])
   expect(called.filter(script => !(script in scripts))).toEqual([])
   const options = commands.flatMap(command => {
     const [, verb = '', rest = ''] = /npx haywire (explore report|\S+)(.*)/.exec(command) ?? []
@@ -104,7 +103,7 @@ test('a night that is late ends its run, not its job: a cancelled one keeps no r
 test.each(files)('%s ends its scripts before their job, so that their runs are kept', file => {
   const limits = jobsIn(file).flatMap(({ steps, 'timeout-minutes': job = 0 }) =>
     steps
-      .filter(({ run = '' }) => /npm (?:test|run known-failures|run kubernetes|run presets)|matrix\.command/.test(run))
+      .filter(({ run = '' }) => /npm (?:test|run qualify|run model)/.test(run))
       .map(({ run = '', 'timeout-minutes': step = Infinity }) => {
         const ends = Number(/timeout --signal=INT (\d+)m /.exec(run)?.[1])
         return { healsInTime: ends + 10 <= step, uploadsInTime: step + 10 <= job }
@@ -120,9 +119,10 @@ test('every push to any branch, and every pull request, runs each tier of npm te
   expect(tiersIn(file)).toEqual(defaultTiers)
 })
 
-test('every stage runs either in npm test or every night', () => {
-  const covered = [...stagesOf(selectTiers([]).wanted), ...stagesOf(tiersIn('.github/workflows/nightly.yml'))]
-  expect(covered.map(({ name }) => name).toSorted()).toEqual(testStages.map(({ name }) => name).toSorted())
+test('each night runs the stages that npm run qualify lists', () => {
+  const { stages, qualify } = parse(readFileSync('.github/workflows/nightly.yml', 'utf8')).jobs
+  expect(stages.steps.at(-1).run).toContain('qualify -- --list')
+  expect(qualify.strategy.matrix).toEqual({ stage: '${{ fromJSON(needs.stages.outputs.names) }}' })
 })
 
 test('every night is for every system that has a twin', () => {
@@ -141,17 +141,11 @@ test('what is kept of each night is enough to compare the nights', async () => {
     mkdirSync(join(nights, night))
     const there = { 'run.json': JSON.stringify(synthetic('pass').run), 'history.jsonl': '' }
     for (const [name, content] of Object.entries(there))
-      if (kept?.split('\n').some(pattern => matchesGlob(`runs/tonight/${name}`, pattern)))
+      if (kept?.split('\n').some(pattern => pattern === `\${{ env.SUITE }}/${name}`))
         writeFileSync(join(nights, night, name), content)
   }
   const { stdout, stderr } = await ran(reportCommand(), '--summary', nights)
   expect(stderr).toBe('')
   expect(stdout).toContain('2 runs')
   expect(globSync(`${nights}/*/*`).map(path => basename(path))).toEqual(['run.json', 'run.json'])
-})
-
-test('every cluster with a known failure is in one nightly job', () => {
-  const jobs = jobsIn('.github/workflows/nightly.yml').flatMap(({ strategy }) => strategy?.matrix.clusters ?? [])
-  const clusters = new Set(failuresIn(readFileSync('docs/internals/defects.md', 'utf8')).map(({ cluster }) => cluster))
-  expect(jobs.flatMap(job => job.split(' ')).toSorted()).toEqual([...clusters].toSorted())
 })

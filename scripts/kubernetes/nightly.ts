@@ -2,7 +2,7 @@
 import type { KubernetesLab } from '../../containers/kubernetes/lab.ts'
 import { say, shown } from '../stages.ts'
 import { haywire } from '../steps.ts'
-import { checksFailedIn, countScenarios, sum, type Counts } from '../summary.ts'
+import { checksFailedIn, countOne, countScenarios, sum, type Counts } from '../summary.ts'
 import { contractStage } from '../test-plan.ts'
 import { perform } from '../test-work.ts'
 import { deploy, examples, undeploy, type Example } from './examples.ts'
@@ -61,8 +61,4 @@ async function runStage(name: string, { scenarios, fails }: Stage, target: strin
   const hasFailed = checksFailedIn(stdout).includes(fails)
   say(hasFailed ? `${fails} failed, as expected` : `expected ${fails} to fail`)
   return countOne(hasFailed)
-}
-
-function countOne(passed: boolean): Counts {
-  return { passed: Number(passed), failed: Number(!passed), skipped: 0 }
 }

@@ -1,0 +1,145 @@
+// Every stage of the qualification and of the nightly workflow, and the items that each consists of.
+import { existsSync, globSync, readFileSync } from 'node:fs'
+import { basename } from 'node:path'
+import { parse } from 'yaml'
+import { plantedDefects, shownFolder } from '../../app/catalogue/defect.ts'
+import { twins } from '../../app/targets/twins.ts'
+import { displayId } from '../../harness/history/stored-ids.ts'
+import { caseNames } from '../presets/cases.ts'
+import { runTests } from '../run-tests.ts'
+import { stagesOf, type TestStage } from '../test-plan.ts'
+import { defectsForTheOtherChecks, inventedFailures, publishedFailures, withControls } from './failures.ts'
+import { checkTest, failing, scriptItem, suite, type Item } from './items.ts'
+
+export interface Stage {
+  name: string
+  /** what it runs, for the support page */
+  title: string
+  items: Item[]
+}
+
+/** What a product's suite leaves out, because it needs another variant or a scenario's name. */
+const besideSuite: Record<string, string[][]> = {
+  ssm: [['ssm/failover-and-failback', '--variant', 'B']],
+}
+const clusters = ['keepalived', 'pacemaker', 'patroni', 'etcd']
+const products = Object.entries(twins).map(([twin, { system }]) => ({ twin, system }))
+const forOtherChecks = defectsForTheOtherChecks()
+const simulators = Object.keys(JSON.parse(readFileSync('test/stand-ins/tries.json', 'utf8')) as object)
+
+/** A release needs a result for each of these. */
+export const releaseStages: Stage[] = [
+  ...products.map(({ twin, system }) => ({
+    name: system,
+    title: `Every \`${system}/\` scenario on its twin, in one run`,
+    items: [wholeSuite(twin, system)],
+  })),
+  {
+    name: 'upgrades',
+    title: "The generic upgrades on each product's twin, and SSM's second variant",
+    items: products.flatMap(({ twin, system }) => [
+      suite(twin, twin, ['any/upgrade', 'any/power-loss-during-upgrade', '--target', twin]),
+      ...(besideSuite[system] ?? []).map(words => suite(`${twin}.${words.at(-1)}`, twin, words)),
+    ]),
+  },
+  {
+    name: 'simulators',
+    title: "The products' simulators, healthy and broken",
+    items: simulators.map(name => scriptItem(['simulators', name], 20)),
+  },
+  ...clusters.map(name => ({
+    name,
+    title: `Every \`any/\` scenario that applies to \`${name}\`, in one run`,
+    items: [wholeSuite(name, 'any')],
+  })),
+  {
+    name: 'presets',
+    title: "The [presets' contract](internals/preset-contract.md)",
+    items: caseNames().map(name => scriptItem(['presets', name], 20)),
+  },
+  {
+    name: 'plans',
+    title: 'The demo and the other example plans, without their manual cases',
+    items: globSync('examples/plans/*.yaml').toSorted().map(examplePlan),
+  },
+  { name: 'tutorial', title: "The [tutorial](tutorial.md)'s commands", items: [scriptItem(['try-tutorial'], 10)] },
+  {
+    name: 'known-failures',
+    title: 'Every [published failure](internals/defects.md#known-failures), and the same run without its defect',
+    items: withControls(publishedFailures, clusters),
+  },
+  {
+    name: 'defects',
+    title: 'A planted defect for each check that has one, and that no published failure fails',
+    items: forOtherChecks.map(failing),
+  },
+  {
+    name: 'nightly-tier',
+    title: "Haywire's slow tests, with the installed package and the offline archive",
+    items: stagesOf(['nightly']).map(testItem),
+  },
+  { name: 'hosts', title: 'An ordinary user on Debian testing', items: [scriptItem(['hosts'], 60)] },
+  { name: 'kubernetes', title: 'etcd and Patroni on Kubernetes', items: [scriptItem(['kubernetes'], 60)] },
+  { name: 'demo-vm', title: 'The DRBD pair on virtual machines', items: [scriptItem(['demo-vm'], 40)] },
+  { name: 'crash-test', title: 'Faults in Haywire itself', items: [scriptItem(['crash-test'], 30)] },
+  { name: 'benchmarks', title: 'The [benchmarks](internals/benchmarks.md)', items: [scriptItem(['bench'], 45)] },
+]
+
+const isChosen = (defect?: string): boolean => forOtherChecks.some(chosen => chosen.defect === defect)
+
+/** The nightly workflow also runs these. */
+export const furtherStages: Stage[] = [
+  ...products.map(({ twin, system }) => ({
+    name: `${system}-defects`,
+    title: `The other planted defects of ${displayId('system', system)}`,
+    items: plantedDefects(system)
+      .map(shownFolder)
+      .filter(defect => !isChosen(defect))
+      .map(defect => checkTest(twin, defect)),
+  })),
+  {
+    name: 'cluster-defects',
+    title: 'The other planted defects of the built-in clusters',
+    items: withControls(
+      inventedFailures.filter(({ defect }) => !isChosen(defect)),
+      clusters,
+    ),
+  },
+  {
+    name: 'machine-contracts',
+    title: 'The faults on virtual machines',
+    items: [scriptItem(['contracts', 'machines'], 90)],
+  },
+]
+
+function wholeSuite(twin: string, scenarios: string): Item {
+  const weaknesses = [`clusters/${twin}`, `containers/${scenarios}`]
+    .map(folder => `${folder}/expected-failures.yaml`)
+    .filter(file => existsSync(file))
+  return suite('suite', twin, [
+    scenarios,
+    '--target',
+    twin,
+    ...weaknesses.flatMap(file => ['--expected-failures', file]),
+  ])
+}
+
+/** Runs the command that the plan's opening comment shows. */
+function examplePlan(file: string): Item {
+  if (basename(file) === 'demo.yaml') return scriptItem(['demo'], 10)
+  const text = readFileSync(file, 'utf8')
+  const target = new RegExp(`npx haywire run ${file} --target (\\S+)`).exec(text)?.[1]
+  if (target === undefined) throw new Error(`${file} does not show the command that runs it`)
+  const { cases } = parse(text, { schema: 'failsafe' }) as { cases: { id: string; steps?: object[] }[] }
+  const automated = cases.filter(({ steps = [] }) => !steps.some(step => 'manual' in step || 'task' in step))
+  const only = automated.length < cases.length ? ['--case', ...automated.map(({ id }) => id)] : []
+  return suite(basename(file, '.yaml'), target, [file, '--target', target, ...only])
+}
+
+function testItem(stage: TestStage): Item {
+  return {
+    name: stage.name.replaceAll(/[^\w-]+/g, '-'),
+    minutes: 20,
+    run: async () => ({ counts: (await runTests([stage], { useful: ['programs'] })).counts }),
+  }
+}
