@@ -39,7 +39,7 @@ async function saveOnEach(
   return leases
 }
 
-/** Saves fields on System > Clustering permanently. Unlike `clustered`, it is not a fault and is never undone. */
+/** Saves fields on System > Clustering. Unlike `changeClustering`, it is not a fault and is never undone. */
 export async function save(expressway: Expressway, node: ClusterNode, fields: ClusteringFields): Promise<void> {
   const said = Object.entries(fields).map(([label, value]) => `${label} = ${value}`)
   await expressway.story.step(

@@ -21,7 +21,7 @@ import { expectChanges } from './replicated-changes.ts'
 import { answerOfExit } from '../../../text/no-answer.ts'
 import { AccessError } from '../../../access.ts'
 
-/** The argument of an Expressway scenario's body: the cluster, its consoles and web UI, and common assertions. */
+/** The `t.expressway` of a scenario: the cluster, its consoles and web UI, and common assertions. */
 export class Expressway {
   readonly cluster: Cluster<ExpresswayTarget>
   readonly story: Story

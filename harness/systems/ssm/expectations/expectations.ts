@@ -41,7 +41,7 @@ import { logInAndOut, expectLoggedOut, expectNoStrangers, expectLogIn } from './
 import { expectVipServedBy, expectVipServedByOneOf, expectVipUnserved, expectNoGui } from './vip.ts'
 import type { SsmParts } from './parts.ts'
 
-/** The argument of an SSM scenario's body: the cluster, with the product's actions and assertions. */
+/** The `t.ssm` of a scenario: the cluster, with the product's actions and assertions. */
 export class Ssm {
   readonly cluster: SsmCluster
   readonly story: Story

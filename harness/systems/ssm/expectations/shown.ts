@@ -9,7 +9,7 @@ import { normalSentence } from '../readings/high-availability.ts'
 /** Running and enabled at boot, on both servers (SSM-08). */
 const daemons = { corosync: 'active/enabled', pacemaker: 'active/enabled', pcsd: 'active/enabled' }
 
-/** `ha_status` of the active server while its standby streams (G-SSM-1). */
+/** `ha_status` of the active server while its standby streams. */
 export function masterOf(standby: ClusterNode): Partially<HaStatus> {
   return {
     cluster: 'running',
@@ -36,7 +36,7 @@ export function masterCaughtUp(standby: ClusterNode): Partially<HaStatus> {
   }
 }
 
-/** `ha_status` of the active server while its standby is down: master, no rows (G-SSM-4b). */
+/** `ha_status` of the active server while its standby is down: master, no rows. */
 export function masterAlone(standby: ClusterNode): Partially<HaStatus> {
   return {
     cluster: 'running',
@@ -52,7 +52,7 @@ export function masterBesideDead(active: ClusterNode, lost: ClusterNode): Partia
 /** Matches a PostgreSQL LSN: https://www.postgresql.org/docs/15/datatype-pg-lsn.html */
 export const replayLocation = /^[0-9A-F]+\/[0-9A-F]+$/
 
-/** `ha_status` of the standby (G-SSM-2). */
+/** `ha_status` of the standby. */
 export function slaveOf(active: ClusterNode): Partially<HaStatus> {
   return {
     cluster: 'running',
@@ -66,21 +66,21 @@ export function slaveOf(active: ClusterNode): Partially<HaStatus> {
   }
 }
 
-/** PCSD Status with every node Online. pcsd keeps running when HA is stopped (G-SSM-4b). */
+/** PCSD Status with every node Online. pcsd keeps running when HA is stopped. */
 export function pcsdOf({ nodes }: Pick<SsmCluster, 'nodes'>): Record<string, string> {
   return Object.fromEntries(nodes.map(({ name }) => [name, 'Online']))
 }
 
-/** `ha_status` on a server whose HA is stopped (G-SSM-4). */
+/** `ha_status` on a server whose HA is stopped. */
 export const stopped: Partially<HaStatus> = {
   cluster: 'stopped',
   replication: { role: 'down', peer: null, toStandby: [] },
 }
 
-/** `ha_status` on a server without a cluster (G-SSM-8). */
+/** `ha_status` on a server without a cluster. */
 export const notEnabled: Partially<HaStatus> = { cluster: 'not-enabled', replication: null }
 
-/** The page of a healthy cluster (G-SSM-9). */
+/** The page of a healthy cluster. */
 export function normalPage(cluster: SsmCluster, active: ClusterNode): Partially<HaPage> {
   const standby = cluster.otherThan(active)
   return {
@@ -93,7 +93,7 @@ export function normalPage(cluster: SsmCluster, active: ClusterNode): Partially<
   }
 }
 
-/** The page while one server is down (G-SSM-9). */
+/** The page while one server is down. */
 export function degradedPage(cluster: SsmCluster, active: ClusterNode): Partially<HaPage> {
   const standby = cluster.otherThan(active)
   return {

@@ -35,7 +35,7 @@ interface ZstackParts extends Pick<Parts, 'unique' | 'willMake'> {
   gui: ZstackGui
 }
 
-/** The argument of a ZStack scenario's body: the cluster, and assertions about its state. */
+/** The `t.zstack` of a scenario: the cluster, and assertions about its state. */
 export class Zstack {
   readonly cluster: Cluster<ZstackTarget>
   readonly story: Story
