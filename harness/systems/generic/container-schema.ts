@@ -18,7 +18,7 @@ export const sidecarCapabilities = z
     recorder: z
       .boolean()
       .default(true)
-      .describe("Allows a flight recorder, which keeps a node's state while it is partitioned."),
+      .describe("Allows a flight recorder, which keeps a node's state while it is partitioned. Pods have none."),
   })
   .transform(given => ({ ...given, iptables: false, sql: false }))
   .prefault({})
