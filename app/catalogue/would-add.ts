@@ -54,8 +54,9 @@ export async function additionsTo(
   for (;;) {
     const next = await best(now, scenarios, programs)
     if (!next) return additions
-    additions.push(next.addition)
-    now = next.state
+    const { addition, richer } = next
+    additions.push(addition)
+    now = { target: richer, reach: await reachOf(richer, scenarios), added: [...now.added, ...addition.things] }
   }
 }
 
@@ -64,6 +65,12 @@ interface State {
   reach: RunnableScenarios
   /** names of the remedies applied so far: nodes that a later remedy adds may lack them again */
   added: string[]
+}
+
+interface Candidate {
+  addition: Addition
+  /** the target with that addition */
+  richer: Target
 }
 
 interface Thing extends Remedy {
@@ -189,7 +196,7 @@ async function best(
   { target, reach, added: before }: State,
   scenarios: CatalogueEntry[],
   programs: string[] | undefined,
-): Promise<{ addition: Addition; state: State } | undefined> {
+): Promise<Candidate | undefined> {
   const lacking = thingsFor(target).filter(
     ({ lacks, name, program }) =>
       lacks(target) && !before.includes(name) && (!program || !programs || programs.includes(program)),
@@ -210,21 +217,23 @@ async function best(
   const all = await give(together)
   return isWorth(all) ? all : undefined
 
-  async function give(added: Thing[]): Promise<{ addition: Addition; state: State }> {
+  async function give(added: Thing[]): Promise<Candidate> {
     const richer = added.reduce((target, thing) => thing.apply(target), target)
-    const then = await reachOf(richer, scenarios)
-    const things = added.map(({ name }) => name)
+    // Each scenario costs a dry run, so leave out those that have nothing to gain.
+    const mayGain = (scenario: CatalogueEntry): boolean =>
+      !reach.runs.includes(scenario.id) || checksOn(richer, scenario).some(check => !reach.promises.includes(check))
+    const then = await reachOf(richer, scenarios.filter(mayGain))
     return {
       addition: {
-        things,
+        things: added.map(({ name }) => name),
         scenarios: then.runs.filter(id => !reach.runs.includes(id)),
         promises: then.promises.filter(check => !reach.promises.includes(check)),
       },
-      state: { target: richer, reach: then, added: [...before, ...things] },
+      richer,
     }
   }
 }
 
-function isWorth({ addition: { scenarios, promises: checks } }: { addition: Addition }): boolean {
+function isWorth({ addition: { scenarios, promises: checks } }: Candidate): boolean {
   return scenarios.length + checks.length > 0
 }

@@ -115,8 +115,9 @@ export function displayIds(kind: IdKind, ids: readonly string[]): string[] {
  * depend on the system.
  */
 export function storedId(kind: IdKind, id: string, system = 'generic'): string {
-  const entries = Object.entries({ ...(kind === 'check' && productChecks[system]), ...plainIds[kind] })
-  return entries.find(([, plain]) => plain === id)?.[0] ?? id
+  const find = (table: Record<string, string> = {}): string | undefined =>
+    Object.keys(table).find(stored => table[stored] === id)
+  return (kind === 'check' ? find(productChecks[system]) : undefined) ?? find(plainIds[kind]) ?? id
 }
 
 /**

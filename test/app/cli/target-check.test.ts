@@ -121,6 +121,12 @@ test('each missing thing is worth the scenarios and promises that it brings, the
   ])
 })
 
+test('a scenario that already runs gets no dry run for each thing that is missing', async () => {
+  const body = vi.fn(async () => undefined)
+  expect(await additionsTo(bare, [{ ...scenario('plain', []), body }])).toEqual([])
+  expect(body).toHaveBeenCalledTimes(1)
+})
+
 const zstack = { system: 'zstack', managementVm: { address: '192.0.2.10', username: 'admin' } }
 const machine = name => ({ ...bare.nodes[0], name, addresses: { public: name, management: name } })
 const clusters = [
