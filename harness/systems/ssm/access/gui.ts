@@ -242,7 +242,8 @@ export class SsmGui {
   async #load(signal: AbortSignal): Promise<PageReader> {
     const page = await this.#tab.page()
     const url = new URL(this.#target.gui.url)
-    await this.#tab.goTo(page, url.pathname === '/' ? new URL(workspaceUrl, url).href : url.href, signal)
+    const start = url.pathname === '/' ? new URL(workspaceUrl, url) : url
+    await this.#tab.goTo(page, start.href, signal, pageLimitMs * this.#timeoutFactor)
     return this.#reader(page)
   }
 

@@ -70,6 +70,14 @@ describe.skipIf(findBrowser() === undefined)('the pages', () => {
     expect(server.sessions.size).toBe(0)
   })
 
+  test('the timeout factor also applies to the loading of a page', async () => {
+    await using server = await serve(() => undefined)
+    await expect(guiAt(server, browser, 0.01).workspace(untilEnd())).rejects.toMatchObject({
+      message: 'timeout',
+      cause: { message: expect.stringMatching(/Timeout \d\d?(?:\.\d+)?ms exceeded/) },
+    })
+  })
+
   test.each([
     ['with a word', 1, '<p role=alert>Wrong password</p>'],
     ['without a word', 2, ''],
