@@ -6,7 +6,7 @@ import { PageReader } from '../../../access/browser/page-reader.ts'
 import { contextOptions, freshPageIn } from '../../../access/browser/fresh-page.ts'
 import { fields } from '../../../access/browser/phrases.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
-import { dropped, hostChanged } from '../../../access/browser/tab.ts'
+import { asLongAsItTakes, dropped, hostChanged } from '../../../access/browser/tab.ts'
 import { milliseconds, type Duration } from '../../../time/duration.ts'
 import { giveUpPage } from '../../../scenario/steps/notes.ts'
 import { either, limited } from '../../../time/deadline.ts'
@@ -195,7 +195,11 @@ export class PeerSession {
     const opened = { context, page, reader, failed: whenLoadFails(page) }
     this.#opened = opened
     await context.addCookies(this.#cookies)
-    await page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout: pageLimitMs * this.#timeoutFactor })
+    await asLongAsItTakes(timeout => {
+      // A request that this host dropped is not a failure of the page.
+      if (opened.failed.aborted) opened.failed = whenLoadFails(page)
+      return page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout })
+    }, pageLimitMs * this.#timeoutFactor)
     const isOut = await reader.until(
       'the menus or the login form',
       seen => (seen.field(anyOf(this.#words.password)) ? true : this.#isIn(seen) ? false : undefined),

@@ -3,8 +3,9 @@
 import { once } from 'node:events'
 import type { IncomingMessage } from 'node:http'
 import { createServer } from 'node:https'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { KeptBrowser } from '../../../../../harness/access/browser/browser.ts'
+import { contextOptions } from '../../../../../harness/access/browser/fresh-page.ts'
 import { PeerPages } from '../../../../../harness/systems/expressway/access/pages.ts'
 import { certificate, key } from '../../../probes/misbehaving-server.ts'
 import { noBrowser } from '../../../../no-browser.ts'
@@ -96,6 +97,29 @@ test.skipIf(noBrowser).for([
   cut = fails
   await expect(pages.overview(signal)).rejects.toThrow(/^https:\S+ did not load: net::ERR_/)
   cut = undefined
+  expect(await pages.overview(signal)).toContain('all is well')
+  await pages.close()
+  expect(sessions.size).toBe(0)
+})
+
+test.skipIf(noBrowser)('loads the start page even if an interface of this host appears meanwhile', async () => {
+  const launched = await browser.launched()
+  const context = await launched.newContext(contextOptions)
+  const page = await context.newPage()
+  onTestFinished(() => void vi.restoreAllMocks())
+  vi.spyOn(launched, 'newContext').mockResolvedValueOnce(context)
+  vi.spyOn(context, 'newPage').mockResolvedValueOnce(page)
+  // Only a real interface makes Chromium drop a request, and that would disturb every other browser on this host.
+  vi.spyOn(page, 'goto').mockImplementationOnce(async url => {
+    const errorText = 'net::ERR_NETWORK_CHANGED'
+    page.emit('requestfailed', {
+      url: () => url,
+      failure: () => ({ errorText }),
+      isNavigationRequest: () => true,
+      frame: () => page.mainFrame(),
+    })
+    throw new Error(`page.goto: ${errorText} at ${url}`)
+  })
   expect(await pages.overview(signal)).toContain('all is well')
   await pages.close()
   expect(sessions.size).toBe(0)
