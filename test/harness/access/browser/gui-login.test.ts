@@ -1,7 +1,8 @@
 // No GUI gets a wrong password often enough to lock the account, and none takes a failover for a wrong password.
 import { once } from 'node:events'
 import { createServer } from 'node:http'
-import { afterAll, describe, expect, onTestFinished, test } from 'vitest'
+import { afterAll, afterEach, describe, expect, onTestFinished, test } from 'vitest'
+import { AccessError } from '../../../../harness/access.ts'
 import { KeptBrowser } from '../../../../harness/access/browser/browser.ts'
 import { PeerPages } from '../../../../harness/systems/expressway/access/pages.ts'
 import { PageSession } from '../../../../harness/sources/page/read-page.ts'
@@ -85,7 +86,11 @@ async function visits(system: keyof typeof visitors, sequence: (keyof typeof sta
     results.push(
       await visit().then(
         () => 'in',
-        () => (sent ? 'failed' : 'withheld'),
+        (error: unknown) => {
+          // A failure of the browser or of this host must not count as a password that was withheld.
+          if (error instanceof AccessError) throw error
+          return sent ? 'failed' : 'withheld'
+        },
       ),
     )
   }
@@ -93,6 +98,12 @@ async function visits(system: keyof typeof visitors, sequence: (keyof typeof sta
 }
 
 describe.skipIf(noBrowser)('a GUI login', { timeout: 120_000 }, () => {
+  // A test's servers end with it, so a later logout could only wait for its timeout.
+  afterEach(async () => {
+    browser.farewells.clear()
+    for (const context of (await browser.launched()).contexts()) await context.close()
+  })
+
   test.each(Object.keys(visitors))('%s does not send a rejected password again', async system => {
     expect(await visits(system, ['rejecting', 'rejecting'])).toEqual(['failed', 'withheld'])
   })
