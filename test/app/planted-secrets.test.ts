@@ -1,14 +1,14 @@
 // A password is planted in every place of a generic cluster's target file. No output has one, and the run still heals.
 import { execFile } from 'node:child_process'
 import { createPrivateKey } from 'node:crypto'
-import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { globSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { readdir, readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
 import { unzipSync } from 'fflate'
 import ssh2 from 'ssh2'
-import { expect, onTestFinished, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { projectRoot } from '../../app/project.ts'
 import { findBrowser } from '../../harness/access/browser/browser.ts'
 import type { SshAccess } from '../../harness/target/target.ts'
@@ -17,6 +17,7 @@ import { noSandbox, sandbox, type Sandbox } from '../harness/faults/sandbox.ts'
 import { portOf } from '../harness/probes/listening.ts'
 import { certificate, key } from '../harness/probes/misbehaving-server.ts'
 import { temporaryFolder } from '../reports/literal.ts'
+import { untilEnd } from '../until-end.ts'
 
 /** A `referred` password must appear nowhere. A `written` one is in a command, and so on that command's own line. */
 const planted = /(?:referred|written)-4711-\w+/g
@@ -108,7 +109,43 @@ function otherPlacesAt(url: string): object {
   }
 }
 
-test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`, { timeout: 300_000 }, async () => {
+describe.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`, { timeout: 300_000 }, () => {
+  test('of a check that fails', async () => {
+    const { haywire, expectNoLeak } = await startLab()
+    expect(await haywire('target check other.yaml', 3)).toContain('admin:[redacted] [redacted]')
+    await expectNoLeak()
+  })
+
+  test.each(['target check lab.yaml --json', 'run stuck.ts --target lab.yaml --plan'])('of %s', async words => {
+    const { haywire, expectNoLeak } = await startLab()
+    await haywire(words, 0)
+    await expectNoLeak()
+  })
+
+  test('of a run, its report and its healing', async () => {
+    const { home, node, posts, haywire, commandLines, expectNoLeak } = await startLab()
+    await haywire('run stuck.ts --target lab.yaml --yes lab --out out/run --json', 5)
+    await haywire('acceptance-report out/run --out out/acceptance', 0)
+    await haywire('heal --json', 5)
+    expect(await node.sh('stat -c %a /run/haywire-*.env; sh /run/haywire-*.undo || :')).toBe(
+      '600\nreferred-4711-NODE referred-4711-file written-4711-undo',
+    )
+    await node.sh('touch /run/repaired')
+    await haywire('heal', 0)
+    expect(await node.sh('cat /run/undone; ls /run/vagrant /run/haywire-* 2>&- || :')).toBe('written-4711-undo')
+    expect(globSync('state/haywire/unhealed/*', { cwd: home })).toEqual([])
+
+    const history = readFileSync(join(home, 'out/run/history.jsonl'), 'utf8')
+    expect(history + globSync('out/run/**', { cwd: home }).join()).not.toContain('vagrant')
+    expect(posts.join()).toContain('heal.failed')
+    expect(history).toMatch(/"probe":"flight".*"holds":true/)
+    expect(await commandLines()).toContain('sampler.py')
+    await expectNoLeak()
+  })
+})
+
+/** Each command is a process of its own, because main.ts redacts the console. */
+async function startLab() {
   const home = temporaryFolder()
   const [node, standby] = [await startNode('127.0.0.2'), await startNode('127.0.0.3')]
   await node.sh('touch /run/primary')
@@ -135,16 +172,19 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
     NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE ?? join(home, 'compiled'),
     // Allure's page is slow to generate, and only encodes allure-results/, which is searched.
     JAVA_HOME: join(home, 'no-java'),
+    // `heal` would otherwise search this host's container engine for abandoned twins.
+    DOCKER_HOST: `unix://${home}/none.sock`,
     XDG_STATE_HOME: join(home, 'state'),
     HAYWIRE_WEBHOOK: `${url}hook/referred-4711-hook`,
   }
+  const signal = untilEnd()
   const outputs = new Map<string, string>()
-  const haywire = async (words: string, exitCode: number): Promise<void> => {
+  const haywire = async (words: string, exitCode: number): Promise<string> => {
     const { code, printed } = await new Promise<{ code: unknown; printed: string }>(resolve => {
       execFile(
         process.execPath,
         [join(projectRoot, 'app/cli/main.ts'), ...words.split(' ')],
-        { cwd: home, env },
+        { cwd: home, env, signal, killSignal: 'SIGKILL' },
         (error, stdout, stderr) => resolve({ code: error?.code ?? 0, printed: stderr + stdout }),
       )
     })
@@ -152,36 +192,20 @@ test.skipIf(noSandbox || !findBrowser())(`no output has a password${noSandbox}`,
     outputs.set(words, printed)
     for (const path of globSync('out/**', { cwd: home }))
       outputs.set(`${path} after ${words}`, contentOf(join(home, path)))
+    return printed
   }
   const onThisHost = watchCommandLines()
-
-  await haywire('target check other.yaml', 3)
-  expect(outputs.get('target check other.yaml')).toContain('admin:[redacted] [redacted]')
-  await haywire('target check lab.yaml --json', 0)
-  await haywire('run stuck.ts --target lab.yaml --plan', 0)
-  await haywire('run stuck.ts --target lab.yaml --yes lab --out out/run --json', 5)
-  await haywire('acceptance-report out/run --out out/acceptance', 0)
-  await haywire('heal --json', 5)
-  expect(await node.sh('stat -c %a /run/haywire-*.env; sh /run/haywire-*.undo || :')).toBe(
-    '600\nreferred-4711-NODE referred-4711-file written-4711-undo',
-  )
-  await node.sh('touch /run/repaired')
-  await haywire('heal', 0)
-  expect(await node.sh('cat /run/undone; ls /run/vagrant /run/haywire-* 2>&- || :')).toBe('written-4711-undo')
-  expect(globSync('state/haywire/unhealed/*', { cwd: home })).toEqual([])
-
-  const history = readFileSync(join(home, 'out/run/history.jsonl'), 'utf8')
-  expect(history + globSync('out/run/**', { cwd: home }).join()).not.toContain('vagrant')
-  expect(posts.join()).toContain('heal.failed')
-  expect(history).toMatch(/"probe":"flight".*"holds":true/)
-  const commandLines = `${[...onThisHost].join()} ${await node.sh("tr '\\0' '\\n' </run/ps | sort -u")}`
-  expect(commandLines).toContain('sampler.py')
-  expect(commandLines).not.toMatch(/referred-4711|"holds"/)
-  outputs.set('the webhook', posts.join())
-  expect(
-    [...outputs].flatMap(([name, output]) => [...new Set(output.match(planted))].map(found => `${found} in ${name}`)),
-  ).toEqual([])
-})
+  const commandLines = async (): Promise<string> =>
+    `${[...onThisHost].join()} ${await node.sh("touch /run/ps; tr '\\0' '\\n' </run/ps | sort -u")}`
+  const expectNoLeak = async (): Promise<void> => {
+    expect(await commandLines()).not.toMatch(/referred-4711|"holds"/)
+    outputs.set('the webhook', posts.join())
+    expect(
+      [...outputs].flatMap(([name, output]) => [...new Set(output.match(planted))].map(found => `${found} in ${name}`)),
+    ).toEqual([])
+  }
+  return { home, node, posts, haywire, commandLines, expectNoLeak }
+}
 
 function writeKeys(home: string): void {
   const ssh = ssh2.utils.generateKeyPairSync('ecdsa', {
@@ -239,9 +263,13 @@ async function startSite(posts: string[]): Promise<string> {
 /** Collects the command lines with a planted password until the test ends. */
 function watchCommandLines(): Set<string> {
   const seen = new Set<string>()
+  // A busy host has hundreds of older processes, and none of them is the test's.
+  let older = new Set(readdirSync('/proc'))
   // Reading the command line of a busy process can block, and this process also runs the SSH servers.
   const look = async (): Promise<void> => {
-    for (const pid of (await readdir('/proc')).filter(Number))
+    const pids = new Set((await readdir('/proc')).filter(Number))
+    older = older.intersection(pids)
+    for (const pid of pids.difference(older))
       for (const found of (await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '')).match(planted) ?? [])
         seen.add(found)
     timer.refresh()
