@@ -16,6 +16,8 @@ export interface Item {
   twin?: string
   /** it continues from what an interrupted part left in its folder */
   resumes?: true
+  /** Returns the item with just these scenarios, if it need not pass in one run. */
+  only?(scenarios: string[]): Item
   /** Resolves with nothing if the item could not begin here. */
   run(asked: Asked): Promise<ItemResult | undefined>
 }

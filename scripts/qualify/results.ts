@@ -34,18 +34,21 @@ export interface Session {
   interrupted: AbortSignal
 }
 
-/** Runs the items that have no result and fit the budget. One that failed runs anew once the code has changed. */
+/** Runs the items that have no result and fit the budget. One that failed runs again once the code has changed. */
 export async function continueStage(stage: Stage, session: Session): Promise<void> {
   for (const item of stage.items) {
     const folder = join(session.out, stage.name, item.name)
     const kept = keptIn(folder)
-    const isOutdated = kept !== undefined && kept.counts.failed > 0 && !kept.commits.includes(session.commit)
-    if (kept && !kept.unfinished && !isOutdated) continue
+    const hasEnded = kept !== undefined && !kept.unfinished
+    if (hasEnded && (kept.counts.failed === 0 || kept.commits.includes(session.commit))) continue
     if (session.minutesLeft() < item.minutes) continue
     if (item.twin !== undefined && !(await session.setUp(item.twin))) continue
-    const resumes = item.resumes && (kept === undefined || kept.unfinished)
-    if (!resumes) rmSync(folder, { recursive: true, force: true })
-    await runItem(item, folder, session)
+    if (hasEnded && item.only && kept.wrong?.length) await repeatFailed(item.only(kept.wrong), folder, kept, session)
+    else {
+      if (hasEnded || !item.resumes) rmSync(folder, { recursive: true, force: true })
+      await runItem(item, folder, session)
+    }
+    session.interrupted.throwIfAborted()
   }
 }
 
@@ -55,13 +58,24 @@ async function runItem(item: Item, folder: string, session: Session): Promise<vo
   const began = performance.now()
   const budgetMinutes = Number.isFinite(left) ? left : undefined
   const result = await item.run({ out: join(folder, 'run'), budgetMinutes, earlier })
-  if (result && (result.unfinished || !session.interrupted.aborted)) {
-    const ms = Math.round((earlier?.ms ?? 0) + performance.now() - began)
-    const kept: Kept = { ...result, ms, commits: [...new Set([...(earlier?.commits ?? []), session.commit])] }
-    mkdirSync(folder, { recursive: true })
-    writeFileSync(join(folder, 'result.json'), `${JSON.stringify(kept)}\n`)
-  }
-  session.interrupted.throwIfAborted()
+  if (!result || (session.interrupted.aborted && !result.unfinished)) return
+  const ms = Math.round((earlier?.ms ?? 0) + performance.now() - began)
+  keep(folder, { ...result, ms, commits: [...new Set([...(earlier?.commits ?? []), session.commit])] })
+}
+
+/** The new results replace the failures. The suite keeps its duration. */
+async function repeatFailed(failed: Item, folder: string, earlier: Kept, session: Session): Promise<void> {
+  const own = join(folder, session.commit)
+  await runItem(failed, own, session)
+  const again = keptIn(own)
+  if (!again || again.unfinished) return
+  keep(folder, {
+    ...again,
+    counts: sum({ ...earlier.counts, failed: 0 }, again.counts),
+    expected: (earlier.expected ?? 0) + (again.expected ?? 0),
+    ms: earlier.ms,
+    commits: [...earlier.commits, session.commit],
+  })
 }
 
 export function resultOf({ name, items }: Stage, out: string): StageResult {
@@ -80,4 +94,9 @@ export function resultOf({ name, items }: Stage, out: string): StageResult {
 function keptIn(folder: string): Kept | undefined {
   const file = join(folder, 'result.json')
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Kept) : undefined
+}
+
+function keep(folder: string, result: Kept): void {
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(join(folder, 'result.json'), `${JSON.stringify(result)}\n`)
 }

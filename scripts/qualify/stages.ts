@@ -32,7 +32,7 @@ export const releaseStages: Stage[] = [
   ...products.map(({ twin, system }) => ({
     name: system,
     title: `Every \`${system}/\` scenario on its twin, in one run`,
-    items: [wholeSuite(twin, system)],
+    items: [suiteOn(twin, [system])],
   })),
   {
     name: 'upgrades',
@@ -49,8 +49,8 @@ export const releaseStages: Stage[] = [
   },
   ...clusters.map(name => ({
     name,
-    title: `Every \`any/\` scenario that applies to \`${name}\`, in one run`,
-    items: [wholeSuite(name, 'any')],
+    title: `Every \`any/\` scenario that applies to \`${name}\``,
+    items: [{ ...suiteOn(name, ['any']), only: (scenarios: string[]) => suiteOn(name, scenarios) }],
   })),
   {
     name: 'presets',
@@ -112,16 +112,10 @@ export const furtherStages: Stage[] = [
   },
 ]
 
-function wholeSuite(twin: string, scenarios: string): Item {
-  const weaknesses = [`clusters/${twin}`, `containers/${scenarios}`]
-    .map(folder => `${folder}/expected-failures.yaml`)
-    .filter(file => existsSync(file))
-  return suite('suite', twin, [
-    scenarios,
-    '--target',
-    twin,
-    ...weaknesses.flatMap(file => ['--expected-failures', file]),
-  ])
+function suiteOn(twin: string, scenarios: string[]): Item {
+  const weaknesses = `clusters/${twin}/expected-failures.yaml`
+  const expected = existsSync(weaknesses) ? ['--expected-failures', weaknesses] : []
+  return suite('suite', twin, [...scenarios, '--target', twin, ...expected])
 }
 
 /** Runs the command that the plan's opening comment shows. */

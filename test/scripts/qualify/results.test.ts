@@ -47,6 +47,15 @@ test('a failure stands on the same commit, and runs anew on another', async () =
   expect(result()).toMatchObject({ counts: { passed: 2, failed: 0 }, commits: ['a', 'b'] })
 })
 
+test('a suite that need not pass in one run repeats only its failures', async () => {
+  const only = scenarios => ({ run: async () => ({ counts: countOne(scenarios.join() === 'any/a'), expected: 1 }) })
+  const first = { counts: { passed: 5, failed: 1, skipped: 2 }, wrong: ['any/a'] }
+  const { go, result } = staged({ suite: [first] }, { resumes: true, only })
+  await go()
+  await go({ commit: 'b' })
+  expect(result()).toMatchObject({ counts: { passed: 6, failed: 0, skipped: 2 }, expected: 1, commits: ['a', 'b'] })
+})
+
 test('a suite gets the rest of the budget, and continues in its folder', async () => {
   const { go, result } = staged({ suite: [unfinished, passed] }, { resumes: true })
   expect(await go({ minutesLeft: () => 30.5 })).toEqual([{ name: 'suite', budgetMinutes: 30, continued: false }])
