@@ -22,7 +22,7 @@ export function phaseOf(membership: Membership): Phase {
   if (nodes.every(({ harms }) => harms.length === 0))
     return isServing && nodes.every(node => node.hasJoined && node.restartsAt === undefined) ? 'recovered' : 'rejoining'
   if (isServing) return 'degraded'
-  // The time without quorum ends when the heal that restores it begins (docs/guides/quorum-and-fencing.md).
+  // The time without quorum ends when the heal that restores it begins (docs/reference/failover-rules.md).
   const hasStopped =
     membership.candidates.length === 0 && !nodes.some(node => node.isBooting || membership.isPrimary(node))
   return hasStopped ? 'no-quorum' : 'failing-over'

@@ -78,7 +78,7 @@ function correctCase(drawn: Choices, fits: (scenario: string, topology: Topology
     scenarioIds.filter(id => fitting(id).length > 0),
     drawn.scenario,
   )
-  // A cluster that is slower to step down has to state `limits.demotion` (docs/results/verdicts.md).
+  // A cluster that is slower to step down has to state `limits.demotion` (docs/reference/timing.md).
   const demotionMs = Math.min(failoverMs / 2, hasLimits ? Infinity : 20_000)
   const slackMs = 3000 + 8 * noise.statusMs
   const limits = {

@@ -90,7 +90,7 @@ export const promises: Record<DefectKind, Promised> = {
   'corrupts-a-write': { phases: serving, shape: 'event', checks: ['content-is-intact'] },
 }
 
-/** The full hold, and the default watch after recovery (docs/results/verdicts.md). */
+/** The full hold, and the default watch after recovery (docs/reference/timing.md). */
 export const fullWatchMs = 30_000
 
 /** The longest time between two samples: the role and the health check run in turn, and then rest as long. */
@@ -121,7 +121,7 @@ export function confirmationMs(kind: DefectKind, given: Case): number {
 export function earliestMs({ kind, phase }: Pick<Defect, 'kind' | 'phase'>, given: Case): number {
   if (['loses-a-write', 'corrupts-a-write', 'second-primary', 'fails-back'].includes(kind)) return 0
   if (promises[kind].shape === 'share') return 0
-  // A node may restart within 15 s of its return (docs/concepts.md) or of the failover (docs/clusters/endpoints.md).
+  // A node may restart within 15 s of its return (docs/concepts.md) or of the failover (docs/reference/outages.md).
   const mayBeRestart = kind === 'relapse' || (kind === 'bystander-stops-serving' && phase === 'degraded')
   // Otherwise, a state counts once it has been seen for 5 s.
   return (mayBeRestart ? 16_000 : 5000) + 2 * samplePeriodMs(given)

@@ -12,7 +12,7 @@ const reconnectMs = 15_000
 /** Undefined if Haywire claims to find the defect. docs/internals/benchmarks.md lists each reason. */
 export function whyUnclaimed({ kind, phase }: Defect, given: Case, { scope, cluster }: Simulated): string | undefined {
   if (phase === 'recovered') return undefined
-  // For clients that pick nodes, it takes ten failures in a row to make an outage (docs/clusters/endpoints.md).
+  // For clients that pick nodes, it takes ten failures in a row to make an outage (docs/reference/outages.md).
   const leastOutageMs = given.endpoints === 'per-node' ? 5500 : 1500
   const isFirst =
     phase === 'degraded' && cluster.opportunities.every(({ from, episode }) => from - episode.from < leastOutageMs)
