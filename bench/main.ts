@@ -15,9 +15,9 @@ import { requireFping } from './fping.ts'
 import { knownOutages } from './known-outages.ts'
 import { lateness } from './lateness.ts'
 import { moduleRate } from './module-rate.ts'
-import { ownTime } from './own-time.ts'
 import { powerOff } from './power-off.ts'
 import { start } from './start.ts'
+import { suite } from './suite.ts'
 import { watchedByMany } from './viewers.ts'
 import { watched, type Watched } from './watched.ts'
 import { watchingCost } from './watching.ts'
@@ -30,11 +30,9 @@ const signal = interrupts.interrupted
 
 /** `npm run bench -- checker` measures only that part. */
 const parts: Record<string, () => Promise<Figure[]>> = {
-  async faults() {
-    // This goes first, because it creates the cached images that the next twin starts from.
-    const own = await saying('a run of one scenario', say, () => ownTime(interrupts, say))
-    return [...(await onOneTwin(faultsOnTwin)), ...own]
-  },
+  // This goes first, because it creates the cached images that the next twin starts from.
+  suite: () => suite(signal),
+  faults: () => onOneTwin(faultsOnTwin),
   async outages() {
     await requireFping(say)
     return onOneTwin(bench => saying('outages', say, () => watched(bench, whileWatched)))

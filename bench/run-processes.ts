@@ -1,4 +1,4 @@
-// Finds a run's processes by the path of its context, which each has on its command line.
+// Finds a run's processes in /proc, and reads what they use. Each has the path of its context on its command line.
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { projectRoot } from '../app/project.ts'
@@ -23,6 +23,29 @@ export function childrenOf(parents: number[], name: string): number[] {
   return pids().filter(pid => parents.includes(parentOf(pid)) && commandOf(pid).includes(name))
 }
 
+export interface Usage {
+  /** including that of children that have ended */
+  cpuMs: number
+  /** memory that processes share is divided among them */
+  megabytes: number
+}
+
+/** Linux reports CPU time in these ticks on every architecture that Node supports. */
+const tickMs = 10
+
+/** What a process and all its descendants use. */
+export function usageBelow(root: number): Usage {
+  const children = Map.groupBy(pids(), parentOf)
+  const family = new Set([root])
+  for (const pid of family) for (const child of children.get(pid) ?? []) family.add(child)
+  const usage = { cpuMs: 0, megabytes: 0 }
+  for (const pid of family) {
+    for (const ticks of statOf(pid).slice(11, 15)) usage.cpuMs += Number(ticks) * tickMs
+    usage.megabytes += (Number(/^Pss:\s+(\d+)/m.exec(read(`/proc/${pid}/smaps_rollup`))?.[1] ?? 0) * 1024) / 1e6
+  }
+  return usage
+}
+
 function pids(): number[] {
   return readdirSync('/proc')
     .map(Number)
@@ -34,7 +57,12 @@ export function commandOf(pid: number): string {
 }
 
 function parentOf(pid: number): number {
-  return Number(read(`/proc/${pid}/stat`).split(') ').at(-1)?.split(' ')[1])
+  return Number(statOf(pid)[1])
+}
+
+/** The fields after the program's name, as in proc_pid_stat(5). */
+function statOf(pid: number): string[] {
+  return read(`/proc/${pid}/stat`).split(') ').at(-1)?.split(' ') ?? []
 }
 
 function read(path: string): string {
