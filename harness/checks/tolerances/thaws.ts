@@ -27,7 +27,9 @@ export function thawsOfPrimaries(view: ScenarioView, { held: roles, limitMs }: R
     const reelected = spansOf(roles, limitMs).find(
       ({ notYet, ...span }) => span.node === node && notYet?.value === false && !notYet.error && notYet.t > from,
     )
-    return wasPrimary(roles, node, from) ? { node, from, to: Math.min(to, reelected?.first.t ?? Infinity) } : []
+    // The flight records that show its role are fetched only at the end of the scenario.
+    const mayHaveBeenPrimary = wasPrimary(roles, node, from) ?? view.end === undefined
+    return mayHaveBeenPrimary ? { node, from, to: Math.min(to, reelected?.first.t ?? Infinity) } : []
   })
 }
 

@@ -1,7 +1,7 @@
 // Each tolerance of the checks on who is primary: a run just inside it passes and says so, and one just outside it does not.
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
-import { sample, sampleSeries } from '../literal.ts'
+import { checks, fault, heal, sample, sampleSeries, viewOf } from '../literal.ts'
 import { nodes, until, verdictOn, within, type Period, type Primaries } from '../primaries.ts'
 
 /** n1 is primary until then, and n2 from 14 s on. */
@@ -96,4 +96,31 @@ test('a deposed leader that claims the role again is a split brain', () => {
     },
   }
   expect(verdictOn(splitBrain, again).verdict).toBe('fail')
+})
+
+describe('an SSM server that answers ARP for the VIP once more after a freeze', () => {
+  const arp = (seconds: number, node: string): HistoryEvent =>
+    sample(seconds, 'vip-arp', { mac: node, node, kind: 'reply' }, { from: 'client' })
+  const frame = (seconds: number, phase: 'begin' | 'end'): HistoryEvent =>
+    ({ t: seconds * 1000, type: 'scenario', scenario: 'ssm/freeze-of-the-active', phase }) as HistoryEvent
+  const verdictWith = (seconds: number, ...more: HistoryEvent[]): string | undefined =>
+    checks['one-active-at-a-time']?.judge(
+      viewOf(
+        { letGoMs: 2000 },
+        frame(0, 'begin'),
+        fault(10, 'freeze-node'),
+        sampleSeries(20, 60, 100, at => arp(at, 'secondary-node')),
+        heal(50, 'freeze-node'),
+        arp(seconds, 'primary-node'),
+        more,
+      ),
+    ).verdict
+
+  test('does not end the scenario before the flight records show its role', () => {
+    expect([50.05, 52.55].map(seconds => verdictWith(seconds))).toEqual(['unknown', 'fail'])
+  })
+
+  test('fails at the end if nothing shows that it was active', () => {
+    expect(verdictWith(50.05, frame(60, 'end'))).toBe('fail')
+  })
 })
