@@ -72,7 +72,7 @@ interface Begun extends Equipment {
   historyOffset: number
   checks: string[]
   limits: LimitValues
-  /** the readings of the healthy cluster, if this scenario has just taken them */
+  /** the readings of the healthy cluster that have just been taken */
   found: ReadingFound[] | undefined
 }
 
@@ -96,7 +96,9 @@ async function begin(equipment: Equipment): Promise<Begun | ScenarioResult> {
   const samples = session.calibrated?.samples ?? []
   session.history.append(...samples.map(sample => ({ type: 'sample' as const, ...sample })))
   decisive.checks = checks
-  return { ...equipment, historyOffset, checks, limits, found: known ? undefined : session.readInPeace }
+  const found = (known ? undefined : session.readInPeace) ?? session.unchanged
+  session.unchanged = undefined
+  return { ...equipment, historyOffset, checks, limits, found }
 }
 
 interface Running extends Begun {

@@ -72,17 +72,17 @@ interface Around {
 }
 
 export function participantsIn(around: Around): Participant[] {
-  const { scenario, session, clients, snapshots, power } = around
+  const { scenario, session, clients, power } = around
   const { target } = session.context
   const { log, record } = session.system
   const has = (capability: string): boolean => lackingFor(target, { needs: [capability] }) === undefined
   const compares = isWanted('output-before-and-after', around)
   return [
     ...(target.kubernetes ? [pods(around)] : []),
-    ...(compares ? [snapshotsAfter(snapshots, { testData: false })] : []),
+    ...(compares ? [snapshotsAfter(around, { testData: false })] : []),
     configuration(around),
     ...(around.writer ? [madeThings(around, around.writer)] : []),
-    ...(compares ? [snapshotsAfter(snapshots, { testData: true })] : []),
+    ...(compares ? [snapshotsAfter(around, { testData: true })] : []),
     ...(power ? [{ begins: '', ends: '', start: () => power.start(), stop: () => power.stop() }] : []),
     keptConnections(around),
     probes(around),
@@ -156,14 +156,16 @@ function snapshotsBefore({ scenario, session, snapshots, found }: Around): Parti
   }
 }
 
-function snapshotsAfter(snapshots: StateSnapshots, { testData }: { testData: boolean }): Participant {
+function snapshotsAfter({ scenario, session, snapshots }: Around, { testData }: { testData: boolean }): Participant {
   return {
     begins: '',
     ends: 'cluster state after the last heal',
     async stop({ healed, decided }) {
       if (!healed || decided) return
       using reading = limited(readingLimitMs)
-      await snapshots.after(reading.signal, ({ listsTestData = false }) => listsTestData === testData)
+      const same = await snapshots.after(reading.signal, ({ listsTestData = false }) => listsTestData === testData)
+      // What a scenario changes on purpose may still be settling.
+      if (!testData && !scenario.changes?.length) session.unchanged = same
     },
   }
 }

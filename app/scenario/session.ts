@@ -29,6 +29,8 @@ export interface Session {
   waitedByHand?: true
   /** the readings taken once from the healthy cluster */
   readInPeace?: ReadingFound[]
+  /** the readings that the last scenario left unchanged, which the next one need not take again */
+  unchanged?: ReadingFound[] | undefined
   calibrated?: Calibrated | undefined
   /** the result of all later scenarios, after an unmet precondition or a service that has stayed down */
   stoppedBy?: Pick<ScenarioResult, 'why' | 'spoiled' | 'clusterInDoubt'>

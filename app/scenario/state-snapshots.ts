@@ -52,17 +52,17 @@ export class StateSnapshots {
     this.#options = options
   }
 
-  /** Returns the baseline. `found`: readings that were just taken and can be reused. */
-  async before(signal: AbortSignal, found?: ReadingFound[]): Promise<StateSnapshot[]> {
+  /** Returns the baseline. `found`: readings that were just taken, and are not repeated. */
+  async before(signal: AbortSignal, found: ReadingFound[] = []): Promise<StateSnapshot[]> {
     const { table, read } = this.#options
     const latest = new Map<string, StateSnapshot>()
     const keep = (result: ReadingFound): unknown => latest.set(idOf(result), this.#snapshot('before', result))
-    for (const result of found ?? []) if (entriesOf([result], table).length > 0) keep(result)
-    if (!found) {
-      await read(table, keep, signal)
-      const bad = [...latest.values()].filter(({ facts, contradiction }) => !facts || contradiction !== undefined)
-      if (bad.length > 0) await read(entriesOf(bad, table), keep, signal)
-    }
+    for (const result of found) if (entriesOf([result], table).length > 0) keep(result)
+    const due = table.filter(entry => !latest.has(idOfEntry(entry)))
+    if (due.length > 0) await read(due, keep, signal)
+    const bad = [...latest.values()].filter(({ facts, contradiction }) => !facts || contradiction !== undefined)
+    const again = entriesOf(bad, due)
+    if (again.length > 0) await read(again, keep, signal)
     this.#before = [...latest.values()]
     this.#tell(this.#before)
     return this.#before
@@ -134,12 +134,17 @@ export class StateSnapshots {
     history.append({ type: 'sample', probe: survivorProbe, error })
   }
 
-  /** Does not reject on a difference: the check judges that. */
-  async after(signal: AbortSignal, only: (entry: Entry) => boolean = () => true): Promise<void> {
+  /**
+   * Does not reject on a difference: the check judges that. Returns the readings that are the same as before on all
+   * nodes, except those of a clock.
+   */
+  async after(signal: AbortSignal, only: (entry: Entry) => boolean = () => true): Promise<ReadingFound[]> {
     const { twin, read } = this.#options
     const entries = this.#readable().filter(only)
     const latest = new Map<string, StateSnapshot>()
+    const results = new Map<string, ReadingFound>()
     const keep = (result: ReadingFound): void => {
+      results.set(idOf(result), result)
       const [earlier, snapshot] = [latest.get(idOf(result)), this.#snapshot('after', result)]
       // Only two failures in a row prove that an entry does not answer.
       const repeats = earlier && !result.blind && (snapshot.facts !== undefined || !earlier.facts)
@@ -155,6 +160,8 @@ export class StateSnapshots {
     } finally {
       this.#tell([...latest.values()])
     }
+    const changed = due().map(({ name }) => name)
+    return [...results.values()].filter(({ reading, clock }) => !changed.includes(reading) && !clock)
   }
 
   #readable(): Entry[] {

@@ -4,7 +4,7 @@ import { differencesIn } from '../../../harness/checks/analysis/snapshots.ts'
 import { readHistory } from '../../../harness/history/history.ts'
 import { StateSnapshots, mayDifferIn } from '../../../app/scenario/state-snapshots.ts'
 import { runFiles } from '../../run-files.ts'
-import { timeStandsStill, untilEnd } from '../../until-end.ts'
+import { simulateTime, timeStandsStill, untilEnd } from '../../until-end.ts'
 
 const reading = { reading: 'alarms', called: 'the alarms', source: 'its manual', told: '' }
 
@@ -97,4 +97,26 @@ test('what this run makes may differ', () => {
     differencesIn(snapshot({ Rules: '1 deny' }), snapshot(facts), mayDiffer).map(({ fact }) => fact)
   expect(differ({ Rules: '1 deny\n2 qa.lab-7\n3 TEST mxxrke', 'qa.lab-8': 'Active' })).toEqual([])
   expect(differ({ Rules: '1 deny\n2 qaxlab-7', 'qaxlab-8': 'Active' })).toEqual(['Rules', 'qaxlab-8'])
+})
+
+test("what a scenario left unchanged is the next one's baseline, and a later change differs from it", async () => {
+  const calm = { facts: { Alarms: '' } }
+  const first = watched(calm).faces
+  await first.before(untilEnd())
+  const { faces: next, told, asked } = watched({ facts: { Alarms: 'no peer' } }, calm)
+  await next.before(untilEnd(), await first.after(untilEnd()))
+  expect([asked, told().map(([, , facts]) => facts)]).toEqual([[], [calm.facts, calm.facts]])
+  await next.after(untilEnd())
+  expect(asked).toEqual(['ab', 'ab'])
+})
+
+test.for([
+  ['has changed on one node', { a: { facts: { Alarms: '' } }, b: { facts: { Alarms: 'no peer' } } }],
+  ['no longer answers on one node', { a: { facts: { Alarms: '' } }, b: { differs: 'timeout' } }],
+  ['has a clock', { facts: { Alarms: '' }, clock: { aheadMs: 0, errorMs: 1 } }],
+])('a reading that %s is taken again on all nodes', async ([, after]) => {
+  const { faces: snapshots } = watched({ facts: { Alarms: '' } }, after)
+  await snapshots.before(untilEnd())
+  simulateTime()
+  expect(await snapshots.after(untilEnd())).toEqual([])
 })
