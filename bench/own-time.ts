@@ -10,18 +10,26 @@ import type { ActivityNote } from '../harness/history/schema/progress-samples.ts
 export function scenarioMs(history: HistoryEvent[]): number {
   let total = 0
   let since: number | undefined
-  for (const event of history) {
-    if (event.type !== 'sample' || event.probe !== activityProbe) continue
-    const { id, phase } = event.value as ActivityNote
-    if (id === 'baseline' && phase === 'end') since = event.t
+  for (const { t, id, phase } of activitiesIn(history)) {
+    if (id === 'baseline' && phase === 'end') since ??= t
     if (id !== 'evidence' || since === undefined) continue
-    total += event.t - since
+    total += t - since
     since = undefined
   }
   return total
 }
 
-/** A history's clock starts when the cluster is ready. */
+/** When the first scenario may inject a fault. A history's clock starts when the cluster is ready. */
+export function firstStepMs(history: HistoryEvent[]): number {
+  return activitiesIn(history).find(({ id, phase }) => id === 'baseline' && phase === 'end')?.t ?? Infinity
+}
+
 export function firstFaultMs(history: HistoryEvent[]): number {
   return history.find(({ type }) => type === 'fault')?.t ?? Infinity
+}
+
+function activitiesIn(history: HistoryEvent[]): (ActivityNote & { t: number })[] {
+  return history.flatMap(event =>
+    event.type === 'sample' && event.probe === activityProbe ? { ...(event.value as ActivityNote), t: event.t } : [],
+  )
 }

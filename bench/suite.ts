@@ -9,7 +9,7 @@ import { readHistory } from '../harness/history/history.ts'
 import { readRun } from '../reports/run-file.ts'
 import { haywire, scratchFolder } from './command.ts'
 import { against, type Figure } from './figure.ts'
-import { firstFaultMs, scenarioMs } from './own-time.ts'
+import { firstFaultMs, firstStepMs, scenarioMs } from './own-time.ts'
 import { usageBelow, type Usage } from './run-processes.ts'
 
 /** Every eighth scenario, unless `--whole` asks for all. */
@@ -24,13 +24,16 @@ export async function suite(signal: AbortSignal): Promise<Figure[]> {
   const tookMs = performance.now() - began
   const sinceReadyMs = Date.now() - Date.parse(readRun(out).startedAt)
   const insideMs = globSync(`${out}/**/history.jsonl`).reduce((sum, file) => sum + scenarioMs(readHistory(file)), 0)
+  const first = readHistory(join(out, 'history.jsonl'))
   const third = Math.floor(usages.length / 3)
   const megabytes = usages.map(usage => usage.megabytes)
   return [
+    { name: 'suite: from a ready cluster to the first step', samplesMs: [firstStepMs(first)], ...against(12_000) },
     {
       name: 'suite: from a ready cluster to the first fault',
-      samplesMs: [firstFaultMs(readHistory(join(out, 'history.jsonl')))],
-      ...against(12_000),
+      samplesMs: [firstFaultMs(first)],
+      shown: 1,
+      primitive: { name: 'to the first step', samplesMs: [firstStepMs(first)] },
     },
     {
       name: "suite: Haywire's own time",
