@@ -129,7 +129,6 @@ export async function setUpClients(
   if (!session.context.target.workload || !asksFor(scenario, 'workload')) return undefined
   // The scenario itself reports a failed setup and a silent probe.
   if (!(await writer?.setUp?.(signal).catch(() => false))) return undefined
-  session.unchanged = undefined
   const unfit = await becomesSteady(scenario, session, opened, signal)
   if (unfit) await writer?.close?.()
   else await probesCatchUp(session, facts, signal).catch(() => undefined)

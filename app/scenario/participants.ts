@@ -156,7 +156,10 @@ function snapshotsBefore({ scenario, session, snapshots, found }: Around): Parti
   }
 }
 
-function snapshotsAfter({ scenario, session, snapshots }: Around, { testData }: { testData: boolean }): Participant {
+function snapshotsAfter(
+  { scenario, session, snapshots, writer }: Around,
+  { testData }: { testData: boolean },
+): Participant {
   return {
     begins: '',
     ends: 'cluster state after the last heal',
@@ -164,8 +167,8 @@ function snapshotsAfter({ scenario, session, snapshots }: Around, { testData }: 
       if (!healed || decided) return
       using reading = limited(readingLimitMs)
       const same = await snapshots.after(reading.signal, ({ listsTestData = false }) => listsTestData === testData)
-      // What a scenario changes on purpose may still be settling.
-      if (!testData && !scenario.changes?.length) session.unchanged = same
+      // What a scenario changes on purpose may still be settling, and the clients' teardown is yet to come.
+      if (!testData && !scenario.changes?.length && !writer?.setUp) session.unchanged = same
     },
   }
 }
