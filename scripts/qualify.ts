@@ -60,10 +60,10 @@ function readArguments(): { stages: Stage[]; out: string; budgetMs: number } | {
   }
 }
 
-/** The commit that is checked out, with a `+` if any file but the support page differs from it. */
+/** The commit that is checked out, with a `+` if a tracked file but the support page differs from it. */
 async function commitOfCode(): Promise<string> {
   const commit = await $`git rev-parse --short=8 HEAD`.quiet().text()
-  const changes = await $`git status --porcelain -- ${`:!${page}`}`.quiet().text()
+  const changes = await $`git status --porcelain --untracked-files=no -- ${`:!${page}`}`.quiet().text()
   return `${commit.trim()}${changes === '' ? '' : '+'}`
 }
 
@@ -73,7 +73,7 @@ function endingOf(stages: Stage[], out: string): Ending {
   const left = results.filter(({ left }) => left.length > 0).map(({ name, left }) => `  ${name}: ${left.join(', ')}`)
   const lines = [
     ...(failed.length > 0 ? [`Failed, with their runs in ${out}:`, ...failed] : []),
-    ...(left.length > 0 ? ['Left to run, by the same command:', ...left] : []),
+    ...(left.length > 0 ? ['Left, because they did not fit the budget or could not start here:', ...left] : []),
   ]
   return {
     code: failed.length > 0 ? exitCodes.failed : left.length > 0 ? exitCodes.inconclusive : exitCodes.pass,

@@ -28,7 +28,9 @@ jobs:
       - run: npm ci
       - name: List the stages
         id: list
-        run: echo "names=$(npm run --silent qualify -- --list)" >> "$GITHUB_OUTPUT"
+        run: |
+          names=$(npm run --silent qualify -- --list)
+          echo "names=$names" >> "$GITHUB_OUTPUT"
 
   qualify:
     name: ${{ matrix.stage }}
@@ -51,9 +53,12 @@ jobs:
           cache: npm
       - uses: mamba-org/setup-micromamba@v3
       # Some stages need root.
+      - name: Install the prerequisites
+        timeout-minutes: 10
+        run: sudo env "PATH=$PATH" npm run doctor -- --fix --target ssm-twin
       - name: Run the stage
         timeout-minutes: 335
-        run: sudo env "PATH=$PATH" CI=true timeout --signal=INT 325m npm run qualify -- ${{ matrix.stage }} --budget 5h
+        run: sudo env "PATH=$PATH" CI=true "GITHUB_SHA=$GITHUB_SHA" timeout --signal=INT 325m npm run qualify -- ${{ matrix.stage }} --budget 5h
       - name: Make the files readable
         id: files
         if: ${{ !cancelled() }}

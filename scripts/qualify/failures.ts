@@ -5,7 +5,7 @@ import { twins } from '../../app/targets/twins.ts'
 import { displayId, displayIds } from '../../harness/history/stored-ids.ts'
 import { generic } from '../../harness/systems/generic/system.ts'
 import { failuresIn } from '../failure-table.ts'
-import { failing, passing, type Failure, type Item } from './items.ts'
+import { control, failing, type Failure, type Item } from './items.ts'
 
 const page = readFileSync('docs/internals/defects.md', 'utf8')
 const [published = '', invented = ''] = page.split('### Invented defects')
@@ -19,8 +19,8 @@ export const inventedFailures: Failure[] = rowsOf(invented)
  */
 export function withControls(failures: Failure[], proven: string[] = []): Item[] {
   const items = failures.flatMap(failure => {
-    const { twin, scenario, defect } = failure
-    return [failing(failure), ...(defect === undefined || proven.includes(twin) ? [] : [passing(twin, scenario)])]
+    const { twin, defect } = failure
+    return [failing(failure), ...(defect === undefined || proven.includes(twin) ? [] : [control(failure)])]
   })
   return [...new Map(items.map(item => [item.name, item])).values()]
 }

@@ -43,22 +43,41 @@ export interface ItemResult {
 /** Haywire reruns only what an overloaded host made inconclusive. */
 const options = ['--rerun', '4', '--json']
 
+/** The trends of the nightly runs name the commit. Elsewhere, a new build would outdate the passes of a resumed suite. */
+const build = process.env.GITHUB_SHA === undefined ? [] : ['--build', process.env.GITHUB_SHA.slice(0, 8)]
+
+/** Scenarios or a test plan that must pass. */
+export function passing(name: string, twin: string, words: string[]): Item {
+  return { name, minutes: 10, twin, run: ({ out }) => runToPass(twin, words, ['--out', out]) }
+}
+
 /** Scenarios that must pass, in one run that Haywire resumes when the budget ends it. */
 export function suite(name: string, twin: string, words: string[]): Item {
   return {
     name,
-    minutes: 10,
+    minutes: 20,
     twin,
     resumes: true,
-    async run({ out, budgetMinutes, earlier }) {
+    run({ out, budgetMinutes, earlier }) {
       const budget = budgetMinutes === undefined ? [] : ['--budget', `${budgetMinutes}min`]
-      const { stdout, exitCode } = await shown([name, 'on', twin].join(' '), {
-        stdout: 'pipe',
-      })`${haywire} run ${words} --resume --out ${out} ${budget} ${options}`
-      const run = parse(stdout) as RunFile | undefined
-      return run && suiteResult(run, exitCode, earlier)
+      return runToPass(twin, words, ['--resume', '--out', out, ...budget, ...build], earlier)
     },
   }
+}
+
+async function runToPass(
+  twin: string,
+  words: string[],
+  how: string[],
+  earlier?: ItemResult,
+): Promise<ItemResult | undefined> {
+  const { stdout, exitCode } = await shown(`${words[0]} on ${twin}`, {
+    stdout: 'pipe',
+  })`${haywire} run ${words} --target ${twin} ${how} ${options}`
+  const run = parse(stdout) as RunFile | undefined
+  if (run) return suiteResult(run, exitCode, earlier)
+  // If the same command has run before, it is the budget that Haywire refuses.
+  return earlier && exitCode === exitCodes.usage ? undefined : { counts: countOne(false) }
 }
 
 /** A resume repeats an inconclusive scenario, but its later pass does not undo the first result. */
@@ -67,7 +86,7 @@ export function suiteResult(
   exitCode: number | null,
   earlier?: ItemResult,
 ): ItemResult {
-  const goesOn = left.length > 0 && !scenarios.some(({ verdict }) => verdict === 'unhealed')
+  const goesOn = left.length > 0 && !scenarios.some(({ verdict }) => ['unhealed', 'unfit'].includes(verdict))
   const isPending = ({ verdict, unfinished, spoiled }: ScenarioEnd): boolean =>
     goesOn && (unfinished === true || verdict === 'interrupted' || spoiled !== undefined)
   const isRight = (one: ScenarioEnd): boolean => ['pass', 'skipped'].includes(countedEnding(one))
@@ -127,21 +146,21 @@ export function checkTest(twin: string, defect: string): Item {
   }
 }
 
-/** One scenario without a defect. */
-export function passing(twin: string, scenario: string): Item {
-  return { ...suite([twin, scenario].map(lastWord).join('.'), twin, [scenario, '--target', twin]), minutes: 5 }
+/** A failure's scenario without the defect. */
+export function control({ twin, scenario }: Failure): Item {
+  return passing([twin, scenario].map(lastWord).join('.'), twin, [scenario])
 }
 
 /** A file in `scripts/`. It counts as one, unless it prints its own counts. */
-export function scriptItem(words: string[], minutes: number): Item {
+export function scriptItem(words: string[], minutes: number, flags: string[] = []): Item {
   const [file = '', ...rest] = words
   return {
-    name: words.filter(word => !word.startsWith('-')).join('.'),
+    name: words.join('.'),
     minutes,
     async run() {
       const { stdout, exitCode } = await shown(words.join(' '), {
         stdout: 'pipe',
-      })`node ${join('scripts', `${file}.ts`)} ${rest}`
+      })`node ${join('scripts', `${file}.ts`)} ${rest} ${flags}`
       process.stderr.write(stdout)
       return exitCode === exitCodes.unfit ? undefined : { counts: countsPrinted(stdout, exitCode) }
     },

@@ -9,6 +9,8 @@ interface Kept extends ItemResult {
   ms: number
   /** those of its parts */
   commits: string[]
+  /** the commit of its first failure */
+  failedAt?: string | undefined
 }
 
 export interface StageResult {
@@ -40,7 +42,7 @@ export async function continueStage(stage: Stage, session: Session): Promise<voi
     const folder = join(session.out, stage.name, item.name)
     const kept = keptIn(folder)
     const hasEnded = kept !== undefined && !kept.unfinished
-    if (hasEnded && (kept.counts.failed === 0 || kept.commits.includes(session.commit))) continue
+    if (hasEnded && (kept.counts.failed === 0 || kept.failedAt === session.commit)) continue
     if (session.minutesLeft() < item.minutes) continue
     if (item.twin !== undefined && !(await session.setUp(item.twin))) continue
     if (hasEnded && item.only && kept.wrong?.length) await repeatFailed(item.only(kept.wrong), folder, kept, session)
@@ -60,7 +62,9 @@ async function runItem(item: Item, folder: string, session: Session): Promise<vo
   const result = await item.run({ out: join(folder, 'run'), budgetMinutes, earlier })
   if (!result || (session.interrupted.aborted && !result.unfinished)) return
   const ms = Math.round((earlier?.ms ?? 0) + performance.now() - began)
-  keep(folder, { ...result, ms, commits: [...new Set([...(earlier?.commits ?? []), session.commit])] })
+  const commits = [...new Set([...(earlier?.commits ?? []), session.commit])]
+  const failedAt = earlier?.failedAt ?? (result.counts.failed > 0 ? session.commit : undefined)
+  keep(folder, { ...result, ms, commits, failedAt })
 }
 
 /** The new results replace the failures. The suite keeps its duration. */
@@ -74,7 +78,7 @@ async function repeatFailed(failed: Item, folder: string, earlier: Kept, session
     counts: sum({ ...earlier.counts, failed: 0 }, again.counts),
     expected: (earlier.expected ?? 0) + (again.expected ?? 0),
     ms: earlier.ms,
-    commits: [...earlier.commits, session.commit],
+    commits: [...new Set([...earlier.commits, session.commit])],
   })
 }
 

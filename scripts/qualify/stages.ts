@@ -7,9 +7,10 @@ import { twins } from '../../app/targets/twins.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { caseNames } from '../presets/cases.ts'
 import { runTests } from '../run-tests.ts'
+import { say } from '../stages.ts'
 import { stagesOf, type TestStage } from '../test-plan.ts'
 import { defectsForTheOtherChecks, inventedFailures, publishedFailures, withControls } from './failures.ts'
-import { checkTest, failing, scriptItem, suite, type Item } from './items.ts'
+import { checkTest, failing, passing, scriptItem, suite, type Item } from './items.ts'
 
 export interface Stage {
   name: string
@@ -18,10 +19,6 @@ export interface Stage {
   items: Item[]
 }
 
-/** What a product's suite leaves out, because it needs another variant or a scenario's name. */
-const besideSuite: Record<string, string[][]> = {
-  ssm: [['ssm/failover-and-failback', '--variant', 'B']],
-}
 const clusters = ['keepalived', 'pacemaker', 'patroni', 'etcd']
 const products = Object.entries(twins).map(([twin, { system }]) => ({ twin, system }))
 const forOtherChecks = defectsForTheOtherChecks()
@@ -31,16 +28,16 @@ const simulators = Object.keys(JSON.parse(readFileSync('test/stand-ins/tries.jso
 export const releaseStages: Stage[] = [
   ...products.map(({ twin, system }) => ({
     name: system,
-    title: `Every \`${system}/\` scenario on its twin, in one run`,
+    title: `Every \`${system}/\` scenario on its twin, as one suite`,
     items: [suiteOn(twin, [system])],
   })),
   {
     name: 'upgrades',
     title: "The generic upgrades on each product's twin, and SSM's second variant",
-    items: products.flatMap(({ twin, system }) => [
-      suite(twin, twin, ['any/upgrade', 'any/power-loss-during-upgrade', '--target', twin]),
-      ...(besideSuite[system] ?? []).map(words => suite(`${twin}.${words.at(-1)}`, twin, words)),
-    ]),
+    items: [
+      ...products.map(({ twin }) => passing(twin, twin, ['any/upgrade', 'any/power-loss-during-upgrade'])),
+      passing('ssm-twin.B', 'ssm-twin', ['ssm/failover-and-failback', '--variant', 'B']),
+    ],
   },
   {
     name: 'simulators',
@@ -65,7 +62,8 @@ export const releaseStages: Stage[] = [
   { name: 'tutorial', title: "The [tutorial](tutorial.md)'s commands", items: [scriptItem(['try-tutorial'], 10)] },
   {
     name: 'known-failures',
-    title: 'Every [published failure](internals/defects.md#known-failures), and the same run without its defect',
+    title:
+      'Every [published failure](internals/defects.md#known-failures), and its scenario without the defect, unless a suite above has that',
     items: withControls(publishedFailures, clusters),
   },
   {
@@ -85,7 +83,7 @@ export const releaseStages: Stage[] = [
   { name: 'benchmarks', title: 'The [benchmarks](internals/benchmarks.md)', items: [scriptItem(['bench'], 45)] },
 ]
 
-const isChosen = (defect?: string): boolean => forOtherChecks.some(chosen => chosen.defect === defect)
+const isChosen = (defect: string): boolean => forOtherChecks.some(chosen => chosen.defect === defect)
 
 /** The nightly workflow also runs these. */
 export const furtherStages: Stage[] = [
@@ -99,11 +97,8 @@ export const furtherStages: Stage[] = [
   })),
   {
     name: 'cluster-defects',
-    title: 'The other planted defects of the built-in clusters',
-    items: withControls(
-      inventedFailures.filter(({ defect }) => !isChosen(defect)),
-      clusters,
-    ),
+    title: 'The invented defects of the built-in clusters',
+    items: withControls(inventedFailures, clusters),
   },
   {
     name: 'machine-contracts',
@@ -115,25 +110,30 @@ export const furtherStages: Stage[] = [
 function suiteOn(twin: string, scenarios: string[]): Item {
   const weaknesses = `clusters/${twin}/expected-failures.yaml`
   const expected = existsSync(weaknesses) ? ['--expected-failures', weaknesses] : []
-  return suite('suite', twin, [...scenarios, '--target', twin, ...expected])
+  return suite('suite', twin, [...scenarios, ...expected])
 }
 
 /** Runs the command that the plan's opening comment shows. */
 function examplePlan(file: string): Item {
-  if (basename(file) === 'demo.yaml') return scriptItem(['demo'], 10)
+  // Without a target, the demo could fall back to the simulator.
+  if (basename(file) === 'demo.yaml') return scriptItem(['demo'], 10, ['--target', 'ssm-twin', '--rerun', '4'])
   const text = readFileSync(file, 'utf8')
   const target = new RegExp(`npx haywire run ${file} --target (\\S+)`).exec(text)?.[1]
   if (target === undefined) throw new Error(`${file} does not show the command that runs it`)
   const { cases } = parse(text, { schema: 'failsafe' }) as { cases: { id: string; steps?: object[] }[] }
   const automated = cases.filter(({ steps = [] }) => !steps.some(step => 'manual' in step || 'task' in step))
   const only = automated.length < cases.length ? ['--case', ...automated.map(({ id }) => id)] : []
-  return suite(basename(file, '.yaml'), target, [file, '--target', target, ...only])
+  return passing(basename(file, '.yaml'), target, [file, ...only])
 }
 
 function testItem(stage: TestStage): Item {
   return {
     name: stage.name.replaceAll(/[^\w-]+/g, '-'),
     minutes: 20,
-    run: async () => ({ counts: (await runTests([stage], { useful: ['programs'] })).counts }),
+    async run() {
+      const { counts, skipped } = await runTests([stage], { useful: ['programs'] })
+      for (const why of skipped) say(`could not run here: ${why}`)
+      return skipped.length > 0 ? undefined : { counts }
+    },
   }
 }

@@ -26,6 +26,11 @@ test('what the budget left is no failure', () => {
   expect(suiteResult(run, 4)).toMatchObject({ counts: { passed: 1, failed: 0 }, unfinished: true })
 })
 
+test('an unfit cluster ends the suite, although scenarios are left', () => {
+  const result = suiteResult({ scenarios: [a('pass'), b('unfit', { unfinished: true })], left: ['ssm/b'] }, 3)
+  expect(result).toEqual({ counts: { passed: 1, failed: 1, skipped: 0 }, expected: 0, wrong: ['ssm/b'] })
+})
+
 test('a pass after a resume does not hide an inconclusive first attempt', () => {
   const scenarios = [a('inconclusive'), b('inconclusive', { unfinished: true })]
   const earlier = suiteResult({ scenarios, left: ['ssm/b'] }, 4)

@@ -56,6 +56,14 @@ test('a suite that need not pass in one run repeats only its failures', async ()
   expect(result()).toMatchObject({ counts: { passed: 6, failed: 0, skipped: 2 }, expected: 1, commits: ['a', 'b'] })
 })
 
+test('a suite that failed before the code changed runs anew once it has ended', async () => {
+  const { go, result } = staged({ suite: [{ ...failed, unfinished: true }, failed, passed] }, { resumes: true })
+  await go()
+  expect(await go({ commit: 'b' })).toEqual([{ name: 'suite', continued: true }])
+  expect(await go({ commit: 'b' })).toEqual([{ name: 'suite', continued: false }])
+  expect(result()).toMatchObject({ counts: { passed: 1, failed: 0 }, commits: ['b'] })
+})
+
 test('a suite gets the rest of the budget, and continues in its folder', async () => {
   const { go, result } = staged({ suite: [unfinished, passed] }, { resumes: true })
   expect(await go({ minutesLeft: () => 30.5 })).toEqual([{ name: 'suite', budgetMinutes: 30, continued: false }])
