@@ -94,6 +94,11 @@ export async function chooseScenarios(asked: string[], system: string): Promise<
   return destroyingLast([...new Map(chosen.map(scenario => [scenario.file, scenario])).values()])
 }
 
+/** The names of single scenarios. Like an empty list, `any` means whatever can run. */
+export function namedSingly(names: string[]): string[] {
+  return names.filter(name => name !== 'any')
+}
+
 /**
  * The system that has all of these scenarios (a short name may exist in several): a preferred one, or else the first.
  * If none has all, the systems that have any.

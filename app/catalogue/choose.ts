@@ -1,5 +1,5 @@
 // Chooses and orders the scenarios of a run. Destructive ones and the hand-back run last, and only on request.
-import { catalogue, chooseScenarios, type CatalogueEntry } from './catalogue.ts'
+import { catalogue, chooseScenarios, namedSingly, type CatalogueEntry } from './catalogue.ts'
 import { ExitError, exitCodes } from '../exit.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 
@@ -55,8 +55,7 @@ export async function chooseFor(
       exitCodes.usage,
       `${closing.id} cannot run by itself: add ${closing.onlyWith ?? ''} to a run of other scenarios`,
     )
-  // Like an empty list, `any` means whatever can run.
-  const named = names.filter(name => name !== 'any')
+  const named = namedSingly(names)
   const destroying =
     named.length > 0
       ? (planned ?? (await chooseScenarios(named, system))).findLast(({ destroys }) => destroys)
@@ -101,15 +100,16 @@ async function handingBack(system: string): Promise<CatalogueEntry> {
   )
 }
 
-/** The system's scenarios that were not chosen, each with the reason. */
+/** The system's scenarios that were not chosen, each with the reason. With `names`, only those that they stand for. */
 export async function leftOut(
   chosen: Pick<CatalogueEntry, 'id'>[],
   system: string,
   { short = false }: Pick<ScenarioSelection, 'short'> = {},
+  names: string[] = [],
 ): Promise<{ id: string; why: string }[]> {
-  const others = (await chooseScenarios([], system)).filter(({ id }) => !chosen.some(scenario => scenario.id === id))
+  const others = (await chooseScenarios(names, system)).filter(({ id }) => !chosen.some(scenario => scenario.id === id))
   return others.map(scenario => ({
     id: scenario.id,
-    why: short && !scenario.smoke ? 'which --short leaves out' : `which ${damageOf(scenario)}`,
+    why: short && names.length === 0 && !scenario.smoke ? 'which --short leaves out' : `which ${damageOf(scenario)}`,
   }))
 }

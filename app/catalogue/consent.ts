@@ -2,7 +2,7 @@
 // happens when scenarios are chosen, because shards, queued jobs and rerun commands name each chosen one.
 import { isInContainers } from '../../harness/faults/own-kernel.ts'
 import type { Target } from '../../harness/target/target.ts'
-import { chooseScenarios, type CatalogueEntry } from './catalogue.ts'
+import { chooseScenarios, namedSingly, type CatalogueEntry } from './catalogue.ts'
 
 export const consentNeeded =
   'may crash a kernel or step a clock (name the scenario, or add `capabilities.kernel: true`)'
@@ -19,7 +19,7 @@ export async function byConsent(
   real: Target | undefined,
 ): Promise<{ allowed: CatalogueEntry[]; withheld: { id: string; why: string }[] }> {
   if (!real) return { allowed: chosen, withheld: [] }
-  const single = names.filter(name => name !== 'any')
+  const single = namedSingly(names)
   const named = single.length > 0 ? await chooseScenarios(single, real.system) : []
   const withheld = chosen.filter(one => lacksConsent(real, one) && !named.some(({ file }) => file === one.file))
   return {

@@ -2,7 +2,7 @@
 import { Command, Option } from 'commander'
 import { systemOf } from '../../harness/systems/index.ts'
 import { openScreen } from '../../reports/terminal/screen.ts'
-import { requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
+import { namedSingly, requireKnownLimits, systemsCalled, type CatalogueEntry } from '../catalogue/catalogue.ts'
 import { askedOfTwin } from '../catalogue/capabilities.ts'
 import { chooseFor, leftOut, type ScenarioSelection } from '../catalogue/choose.ts'
 import { byConsent } from '../catalogue/consent.ts'
@@ -145,7 +145,8 @@ async function run(typed: string[], asked: Options): Promise<void> {
     defects,
     scenarios.map(({ id }) => id),
   )
-  const unchosen = names.length === 0 ? await leftOut([...all, ...withheld], target.system, options) : []
+  const unchosen =
+    namedSingly(names).length === 0 ? await leftOut([...all, ...withheld], target.system, options, names) : []
   const others = [...unchosen, ...withheld]
   if (!options.plan || options.json) printLeftOut(others)
   if (!startable.includes(options.target)) printWarnings(target, scenarios)
@@ -189,7 +190,7 @@ async function run(typed: string[], asked: Options): Promise<void> {
     suite,
     budget,
     leftOut: others,
-    askedByName: names.length > 0,
+    names,
     defects,
     without,
     expectedFailures,

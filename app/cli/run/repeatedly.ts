@@ -9,7 +9,7 @@ import { labelled, openScreen, type Screen } from '../../../reports/terminal/scr
 import { repeatSummary } from '../../../reports/trends/summary.ts'
 import { whileWaiting } from '../../../reports/terminal/waiting.ts'
 import { upgradesForGood } from '../../catalogue/capabilities.ts'
-import { argumentsOf, type CatalogueEntry } from '../../catalogue/catalogue.ts'
+import { argumentsOf, namedSingly, type CatalogueEntry } from '../../catalogue/catalogue.ts'
 import type { Defect } from '../../catalogue/defect.ts'
 import { exitCodes, gravest, type ExitCode } from '../../exit.ts'
 import { announced } from '../../run/announcement.ts'
@@ -42,7 +42,8 @@ interface Asked {
   parts: [Part, ...Part[]]
   /** the system's scenarios that were not selected */
   leftOut: RunResult['leftOut']
-  askedByName: boolean
+  /** the scenarios as the command line names them */
+  names: string[]
   plan: ResumablePlan | undefined
   /** set unless there is a plan */
   suite: ResumableSuite | undefined
@@ -105,9 +106,10 @@ export async function runRepeatedly(
   const allureDone = (): Promise<string[][]> => whileWaiting(Promise.all(allureReports), 'the Allure report', say)
   const scenarios = parts.flatMap(part => part.scenarios)
   const [only, ...more] = scenarios
-  const byName = asked.askedByName || options.shard !== undefined
+  const askedByName = namedSingly(asked.names).length > 0
+  const byName = askedByName || options.shard !== undefined
   const rerunCommandOf = (those: CatalogueEntry[], named: boolean): string =>
-    rerunCommand(named ? argumentsOf(those.filter(({ onlyWith }) => !onlyWith)) : [], options)
+    rerunCommand(named ? argumentsOf(those.filter(({ onlyWith }) => !onlyWith)) : asked.names, options)
   const several = asked.workers > 1
   const workerOn = (screen: Screen): Worker => ({
     cluster: new WorkerCluster({ defects, say: screen.say, signal, keep: options.keep ?? false }),
@@ -142,7 +144,7 @@ export async function runRepeatedly(
       target,
       scenarios: part.scenarios,
       leftOut,
-      askedByName: asked.askedByName,
+      askedByName,
       lineage: asked.plan ?? suite,
       commandsAfter: ended => suite?.commandsAfter(ended, wholeDir) ?? {},
       budget: budget?.times,
@@ -200,7 +202,7 @@ export async function runRepeatedly(
     progress = await progressOf(parts, { ...asked, strict: options.strict })
     const attempts = await runParts(parts, { ...shared, out, runPart: (...given) => runPart(starting, ...given) })
     const runDir = resumed?.folder ?? attempts[0].runDir
-    const own = conclude(attempts, asked.askedByName)
+    const own = conclude(attempts, askedByName)
     const result = resumed?.conclude(own) ?? own
     const open = scenarios.filter(({ id }) =>
       result.scenarios.some(one => one.id === id && countedEnding(one) !== 'pass'),

@@ -84,7 +84,7 @@ export async function newFromCompose(
   const place = { compose: head.compose, ...(!isEvident && { nodes }) }
   const keys = shortYaml({ name, ...softwareKeys(answers, head.system, path), ...place, ...own })
   const comments = notes.map(note => `# ${note}\n`).join('')
-  const text = `# Each key is explained in docs/clusters/containers.md.\n${advice}${comments}${keys}${offer}`
+  const text = `# See docs/clusters/containers.md, and docs/reference/target-file.md for each key.\n${advice}${comments}${keys}${offer}`
   const target = await withClients({ ...read(text), nodes: attached.target.nodes, power: attached.target.power })
   say('\nTesting the new target file:')
   // A preset's health check waits for the whole cluster, which may have just started.

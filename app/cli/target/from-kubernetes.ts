@@ -46,7 +46,7 @@ export async function newFromKubernetes(
 
   const { extends: _preset, kubernetes: _place, ...own } = answers.content
   const keys = shortYaml({ name, ...softwareKeys(answers, 'generic', path), kubernetes, ...own })
-  const text = `# Each key is explained in docs/clusters/kubernetes.md.\n${keys}`
+  const text = `# See docs/clusters/kubernetes.md, and docs/reference/target-file.md for each key.\n${keys}`
   for (const line of footprintOf(await surveyed(readTargetText(Buffer.from(text), path)))) say(line)
   writeFileSync(path, schemaComment(path) + text)
   say(`\nwritten  ${resolve(path)}`)
