@@ -204,6 +204,13 @@ const expected: ExpectedLine[] = [
       'lib/ipc_setup.c',
   },
   {
+    program: 'corosync',
+    pattern: String.raw`^ *\[MAIN +\] event_send retuned -32, `,
+    why:
+      'a local client, such as a Pacemaker daemon that was just stopped, exited before Corosync could send it an ' +
+      'event; -32 is EPIPE: corosync, exec/ipc_glue.c, msg_send_or_queue()',
+  },
+  {
     program: 'pacemaker-(based|fenced|attrd)',
     pattern: String.raw`^error: Error in connection setup \(\S+\): (Operation not permitted|Connection refused)`,
     why:

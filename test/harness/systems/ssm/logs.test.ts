@@ -127,6 +127,14 @@ test.each([
   expect(expected.filter(entry => matches(entry, { program, text })).length).toBe(1)
 })
 
+test('an event for a client that has exited is expected, but no other error in sending one', () => {
+  const isExpected = (errno: number): boolean =>
+    expected.some(entry =>
+      matches(entry, { program: 'corosync', text: `  [MAIN  ] event_send retuned -${errno}, expected 990!` }),
+    )
+  expect([32, 12].map(isExpected)).toEqual([true, false])
+})
+
 test('the log is read from the path in the target', () => {
   expect([productLog({}).files, productLog({ databaseLog: '/srv/pg.log' }).files]).toEqual([
     ['/var/log/postgresql/ssm.log'],
