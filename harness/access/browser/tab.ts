@@ -39,6 +39,8 @@ export class Tab {
   #cookies: Cookies = []
   #storage: WebStorage | undefined
   #hasKeptConnection = false
+  /** how many requests the browser has dropped because the test host's interfaces changed */
+  #drops = 0
 
   /** Opens nothing until the first page is requested. `login` is for HTTP authentication. */
   constructor(
@@ -99,6 +101,7 @@ export class Tab {
    */
   async attempt<T>(work: () => Promise<T>, signal: AbortSignal): Promise<T> {
     signal.throwIfAborted()
+    const earlierDrops = this.#drops
     try {
       return await work()
     } catch (error) {
@@ -111,6 +114,8 @@ export class Tab {
       if (died) throw new AccessError('broken', 'the browser died while loading a page', { cause: error })
       if (dropped(error)) throw hostChanged(error)
       if (error instanceof NoPage) throw error
+      // A page whose script or data was dropped stays empty, and a repeated load has less time.
+      if (this.#drops > earlierDrops) throw hostChanged(error)
       const word = wordOf(error as Error)
       throw new NoPage(word.startsWith('SOCKS_') ? (this.#proxy?.lastFailure ?? word) : word, { cause: error })
     }
@@ -126,8 +131,7 @@ export class Tab {
   ): Promise<void> {
     // Changing only the fragment would not reload the page.
     if (url.includes('#')) await page.goto('about:blank', { signal })
-    const load = (timeout: number): Promise<Response | null> =>
-      page.goto(url, { timeout, waitUntil: 'domcontentloaded', signal })
+    const load = (timeout: number): Promise<Response | null> => loadOnce(page, url, { timeout, signal })
     const response = await (once ? load(withinMs) : asLongAsItTakes(load, withinMs))
     const status = response?.status() ?? 0
     if (status >= 400) throw new NoPage(`http ${status}`)
@@ -164,6 +168,9 @@ export class Tab {
     this.#context.on('response', response => {
       this.#hasKeptConnection ||= /keep-alive/i.test(response.headers().connection ?? '')
     })
+    this.#context.on('requestfailed', request => {
+      if (dropped({ message: request.failure()?.errorText })) this.#drops += 1
+    })
     await this.#context.addInitScript(preventRefresh)
     if (this.#storage) await this.#context.addInitScript(restoreStorage, this.#storage)
     await this.#context.addCookies(this.#cookies)
@@ -184,6 +191,23 @@ export class Tab {
     this.#context = undefined
     this.#page = undefined
     await context?.close().catch(() => undefined)
+  }
+}
+
+/**
+ * If Chromium drops the request, this rejects only once its error page is shown. That page would otherwise interrupt a
+ * retry, which would interrupt the next one, and so on.
+ */
+export async function loadOnce(
+  page: Page,
+  url: string,
+  limits: { timeout: number; signal: AbortSignal },
+): Promise<Response | null> {
+  try {
+    return await page.goto(url, { ...limits, waitUntil: 'domcontentloaded' })
+  } catch (error) {
+    if (dropped(error)) await page.waitForURL(/^chrome-error:/, limits).catch(() => undefined)
+    throw error
   }
 }
 

@@ -6,7 +6,7 @@ import { PageReader } from '../../../access/browser/page-reader.ts'
 import { contextOptions, freshPageIn } from '../../../access/browser/fresh-page.ts'
 import { fields } from '../../../access/browser/phrases.ts'
 import type { Seen } from '../../../access/browser/page-query.ts'
-import { asLongAsItTakes, dropped, hostChanged } from '../../../access/browser/tab.ts'
+import { asLongAsItTakes, dropped, hostChanged, loadOnce } from '../../../access/browser/tab.ts'
 import { milliseconds, type Duration } from '../../../time/duration.ts'
 import { giveUpPage } from '../../../scenario/steps/notes.ts'
 import { either, limited } from '../../../time/deadline.ts'
@@ -198,7 +198,7 @@ export class PeerSession {
     await asLongAsItTakes(timeout => {
       // A request that this host dropped is not a failure of the page.
       if (opened.failed.aborted) opened.failed = whenLoadFails(page)
-      return page.goto(this.url, { signal, waitUntil: 'domcontentloaded', timeout })
+      return loadOnce(page, this.url, { signal, timeout })
     }, pageLimitMs * this.#timeoutFactor)
     const isOut = await reader.until(
       'the menus or the login form',

@@ -2,20 +2,22 @@
 import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { expect, test } from 'vitest'
+import type { Page } from 'playwright-core'
+import { expect, test, vi } from 'vitest'
 import { AccessError } from '../../../../harness/access.ts'
 import { findBrowser, KeptBrowser } from '../../../../harness/access/browser/browser.ts'
-import { NoPage, shownAt, Tab } from '../../../../harness/access/browser/tab.ts'
+import { loadOnce, NoPage, shownAt, Tab } from '../../../../harness/access/browser/tab.ts'
 
 const signal = new AbortController().signal
 
 /** A browser whose page is there, until it is killed. */
-function browser(): { kept: KeptBrowser; kill(): void } {
+function browser(): { kept: KeptBrowser; kill(): void; drop(): void } {
   let alive = true
+  const listeners = new Map<string, (request: object) => void>()
   const page = { isClosed: () => !alive, setExtraHTTPHeaders: async () => undefined }
   const context = {
     addInitScript: async () => undefined,
-    on: () => undefined,
+    on: (event: string, listener: (request: object) => void) => listeners.set(event, listener),
     addCookies: async () => undefined,
     newCDPSession: async () => ({ send: async () => undefined }),
     newPage: async () => page,
@@ -24,6 +26,7 @@ function browser(): { kept: KeptBrowser; kill(): void } {
   }
   return {
     kept: { launched: async () => ({ newContext: async () => context }) } as unknown as KeptBrowser,
+    drop: () => listeners.get('requestfailed')?.({ failure: () => ({ errorText: 'net::ERR_NETWORK_CHANGED' }) }),
     kill: () => {
       alive = false
     },
@@ -87,6 +90,35 @@ test('nor does one that drops what is under way, because the host got or lost an
       throw new Error('net::ERR_NETWORK_CHANGED')
     }, signal),
   ).rejects.toMatchObject({ name: 'AccessError', kind: 'host-changed' })
+})
+
+test('a page that stays empty after a dropped request is unknown, but a refusal or a later timeout is not', async () => {
+  const { kept, drop } = browser()
+  const tab = new Tab(kept)
+  const ending = (error: Error, meanwhile = () => {}): Promise<unknown> =>
+    tab
+      .attempt(async () => {
+        await tab.page()
+        meanwhile()
+        throw error
+      }, signal)
+      .catch(({ kind, name }) => kind ?? name)
+  expect(await ending(new Error('not within 4s'), drop)).toBe('host-changed')
+  expect(await ending(new NoPage('http 503'), drop)).toBe('NoPage')
+  expect(await ending(new Error('not within 4s'))).toBe('NoPage')
+})
+
+test('a dropped load ends only when the error page is shown, which would interrupt the next', async () => {
+  const shown = Promise.withResolvers<void>()
+  const waitForURL = vi.fn(() => shown.promise)
+  const page = { goto: () => Promise.reject(new Error('net::ERR_NETWORK_CHANGED')), waitForURL } as unknown as Page
+  const ended = vi.fn()
+  const loading = loadOnce(page, 'https://10.0.0.1/', { timeout: 4000, signal }).catch(ended)
+  await expect.poll(() => waitForURL).toHaveBeenCalled()
+  expect(ended).not.toHaveBeenCalled()
+  shown.resolve()
+  await loading
+  expect(ended).toHaveBeenCalled()
 })
 
 test.skipIf(findBrowser() === undefined)(

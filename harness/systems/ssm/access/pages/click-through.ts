@@ -2,7 +2,7 @@
 import type { Page, Request } from 'playwright-core'
 import { AccessError } from '../../../../access.ts'
 import { sayMs } from '../../../../time/duration.ts'
-import { asLongAsItTakes, dropped, pageLimitMs } from '../../../../access/browser/tab.ts'
+import { asLongAsItTakes, dropped, loadOnce, pageLimitMs } from '../../../../access/browser/tab.ts'
 
 /**
  * Submits a form with `click`, and waits for its response and the resulting page. Ignores reloads that the browser
@@ -42,9 +42,7 @@ export async function clickThrough(
         { cause: error },
       )
     if (lost.method() === 'POST' || !dropped(error)) throw error
-    await asLongAsItTakes(limitMs =>
-      page.goto(lost.url(), { timeout: limitMs, waitUntil: 'domcontentloaded', signal: options.signal }),
-    )
+    await asLongAsItTakes(limitMs => loadOnce(page, lost.url(), { timeout: limitMs, signal: options.signal }))
   }
   await page.waitForFunction(
     () => document.readyState !== 'loading' && document.documentElement.dataset.left === undefined,

@@ -109,6 +109,7 @@ test.skipIf(noBrowser)('loads the start page even if an interface of this host a
   onTestFinished(() => void vi.restoreAllMocks())
   vi.spyOn(launched, 'newContext').mockResolvedValueOnce(context)
   vi.spyOn(context, 'newPage').mockResolvedValueOnce(page)
+  vi.spyOn(page, 'waitForURL').mockResolvedValueOnce()
   // Only a real interface makes Chromium drop a request, and that would disturb every other browser on this host.
   vi.spyOn(page, 'goto').mockImplementationOnce(async url => {
     const errorText = 'net::ERR_NETWORK_CHANGED'
