@@ -60,7 +60,8 @@ async function runItem(item: Item, folder: string, session: Session): Promise<vo
   const began = performance.now()
   const budgetMinutes = Number.isFinite(left) ? left : undefined
   const result = await item.run({ out: join(folder, 'run'), budgetMinutes, earlier })
-  if (!result || (session.interrupted.aborted && !result.unfinished)) return
+  // An interrupt makes a run fail, unless it came too late to stop it.
+  if (!result || (session.interrupted.aborted && !result.unfinished && result.counts.failed > 0)) return
   const ms = Math.round((earlier?.ms ?? 0) + performance.now() - began)
   const commits = [...new Set([...(earlier?.commits ?? []), session.commit])]
   const failedAt = earlier?.failedAt ?? (result.counts.failed > 0 ? session.commit : undefined)

@@ -93,3 +93,9 @@ test('an item that Ctrl-C cuts short has no result, and begins again', async () 
   expect(result()).toMatchObject({ failed: [], left: ['first', 'second'] })
   expect((await go())[0]).toEqual({ name: 'first', continued: false })
 })
+
+test('an item that passes in spite of Ctrl-C keeps its result', async () => {
+  const { go, result } = staged({ first: [passed], second: [passed] })
+  await expect(go({ interrupted: AbortSignal.abort(new Error('interrupted')) })).rejects.toThrow('interrupted')
+  expect(result().left).toEqual(['second'])
+})

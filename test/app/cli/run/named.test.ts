@@ -1,24 +1,14 @@
 // Only a scenario that the command names singly makes the run inconclusive by being skipped.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test, vi } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { runCommand } from '../../../../app/cli/run.ts'
-import { ExitError, exitCodes } from '../../../../app/exit.ts'
-import { runOnce, type RunOptions } from '../../../../app/run/run-once.ts'
+import { WorkerCluster } from '../../../../app/run/worker-cluster.ts'
+import { readHistory } from '../../../../harness/history/history.ts'
 import { temporaryFolder } from '../../../reports/literal.ts'
 import { ran } from '../../../reports/verdict/commands.ts'
 
-vi.mock('../../../../app/run/run-once.ts', () => ({ runOnce: vi.fn() }))
-vi.mock(import('../../../../app/targets/open-target.ts'), async original => {
-  const real = await original()
-  const openTarget: typeof real.openTarget = name => {
-    const opened = real.openTarget(name)
-    return { ...opened, up: async () => ({ target: opened.described, down: async () => undefined }) }
-  }
-  return { ...real, openTarget }
-})
-
-const target = `name: lab
+const target = `name: named-test
 system: generic
 nodes:
   - { name: a, ssh: { host: 127.0.0.1, port: 1, user: root } }
@@ -27,23 +17,27 @@ endpoints: { web: 'http://127.0.0.1:1/' }
 onNodes: { isPrimary: test -e /primary, healthCheck: test -e /healthy }
 `
 
-async function optionsFor(...names: string[]): Promise<RunOptions> {
-  const folder = temporaryFolder()
-  writeFileSync(join(folder, 'lab.yaml'), target)
-  vi.mocked(runOnce).mockReset().mockRejectedValue(new ExitError(exitCodes.unfit, 'no cluster'))
-  const words = [...names, '--target', join(folder, 'lab.yaml'), '--yes', 'lab', '--out', join(folder, 'run')]
-  expect((await ran(runCommand(), ...words)).stderr).toContain('no cluster')
-  return vi.mocked(runOnce).mock.calls[0][0]
+function targetFile(): string {
+  const file = join(temporaryFolder(), 'lab.yaml')
+  writeFileSync(file, target)
+  return file
 }
 
-test('`any` names no scenario, is repeated as `any`, and tells what it leaves out', async () => {
-  expect(await optionsFor('any')).toMatchObject({
-    askedByName: false,
-    again: expect.stringContaining('haywire run any --target'),
-    leftOut: expect.arrayContaining([{ id: 'any/rejoin-with-empty-disk', why: "which deletes a standby's data" }]),
-  })
+test.for([
+  { names: ['any'], askedByName: false },
+  { names: ['any', 'any/link-flaps'], askedByName: true },
+])('run $names records askedByName: $askedByName', async ({ names, askedByName }) => {
+  const out = join(temporaryFolder(), 'run')
+  const up = vi.spyOn(WorkerCluster.prototype, 'for')
+  up.mockImplementation(async part => ({ target: part.target.described, down: async () => undefined }))
+  onTestFinished(() => up.mockRestore())
+  // The run begins its history, and ends when it cannot lock the nodes.
+  const running = ran(runCommand(), ...names, '--target', targetFile(), '--yes', 'named-test', '--out', out)
+  await expect(running).rejects.toMatchObject({ name: 'AccessError' })
+  expect(readHistory(join(out, 'history.jsonl'))[0]).toMatchObject({ plan: { askedByName } })
 })
 
-test('a scenario beside it is named', async () => {
-  expect(await optionsFor('any', 'any/link-flaps')).toMatchObject({ askedByName: true })
+test('`any` tells what it leaves out', async () => {
+  const { stderr } = await ran(runCommand(), 'any', '--target', targetFile(), '--plan', '--json')
+  expect(stderr).toContain('left out: any/rejoin-with-empty-disk')
 })
