@@ -1,5 +1,5 @@
-# Every night: each stage of `npm run qualify` in a job of its own, and searches with new seeds. The results are kept, so
-# that the nights can be compared.
+# Every night: each stage of `npm run qualify` in a job of its own, and searches with new seeds. The results are kept,
+# so that the nights can be compared.
 name: nightly
 
 on:

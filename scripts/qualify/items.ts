@@ -43,7 +43,7 @@ export interface ItemResult {
 /** Haywire reruns only what an overloaded host made inconclusive. */
 const options = ['--rerun', '4', '--json']
 
-/** The trends of the nightly runs name the commit. Elsewhere, a new build would outdate the passes of a resumed suite. */
+/** The nightly trends name the commit. Elsewhere, a new build would outdate the passes of a resumed suite. */
 const build = process.env.GITHUB_SHA === undefined ? [] : ['--build', process.env.GITHUB_SHA.slice(0, 8)]
 
 /** Scenarios or a test plan that must pass. */
