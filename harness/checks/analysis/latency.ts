@@ -10,7 +10,7 @@ import { fromTo } from './format.ts'
 import { againstBaseline, normalAfter } from './shares.ts'
 import { during } from './sorted.ts'
 import { hasFailed, medianMs, type Attempt, type Stream } from './streams.ts'
-import { observationWindowOf, type TimeWindow } from './windows.ts'
+import { mergeWindows, observationWindowOf, type TimeWindow } from './windows.ts'
 import { stalledMsIn } from '../tolerances/overloaded-host.ts'
 import { overlapsPlannedOutage } from '../tolerances/planned-outages.ts'
 
@@ -79,7 +79,7 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
     ...partlySlow.filter(period => comparedIn(period) !== 'normal'),
   ].filter(({ answers }) => answers.length >= fewest)
   const tooSlow = periods.filter(isTooSlow)
-  const certain = tooSlow.find(period => isTooSlow(withoutStalls(view, period)))
+  const certain = tooSlow.find(period => isTooSlow(withoutStalls(view, attempts, period)))
   const period = certain ?? tooSlow[0]
   if (!period) {
     const isSlower = partlySlow.length > 0 || periods.some(({ answers }) => medianMs(answers) > 2 * beforeMs + 50)
@@ -104,9 +104,18 @@ function isTooSlow({ answers, limitMs, allowedShare }: Period): boolean {
   return slowAmong(answers, limitMs).length > allowedShare * answers.length
 }
 
-/** A stall of the test host delays only the answers that were under way. */
-function withoutStalls(view: ScenarioView, period: Period): Period {
-  const answers = period.answers.map(({ t, end }) => ({ t, end: end - stalledMsIn(view, { from: t, to: end }) }))
+/**
+ * A stall of the test host delays the answers that were under way. If slow answers began with a stall, later requests
+ * wait in a queue behind them, so the stalls of the last `slower.forMs` delay those too.
+ */
+function withoutStalls(view: ScenarioView, attempts: Attempt[], period: Period): Period {
+  const slow = slowAmong(attempts, period.limitMs).map(({ t, end }) => ({ from: t, to: end }))
+  const stalled = new Set(slow.filter(answer => stalledMsIn(view, answer) > 0).map(({ from }) => from))
+  const queues = mergeWindows(slow).filter(({ from }) => stalled.has(from))
+  const answers = period.answers.map(({ t, end }) => {
+    const queuedSince = queues.find(({ from, to }) => from <= t && t <= to)?.from ?? t
+    return { t, end: end - stalledMsIn(view, { from: Math.max(queuedSince, t - slower.forMs), to: end }) }
+  })
   return { ...period, answers }
 }
 

@@ -18,6 +18,8 @@ test.each<[string, string, Served]>([
   ['all are slow while the host stalls', 'unknown', { writes: [slow(62, 78)], host: stalled(62, 80) }],
   ['a third is slow while the host stalls', 'unknown', { writes: [slow(62, 78, 3)], host: stalled(62, 80) }],
   ['they are slow again after the stall', 'fail', { writes: [slow(61, 73), slow(76, 88)], host: stalled(61, 75) }],
+  ['a queue outlasts the stall that began it', 'unknown', { writes: [slow(62, 78)], host: stalled(62, 66) }],
+  ['they stay slow long after such a stall', 'fail', { writes: [slow(62, 100)], host: stalled(62, 66) }],
 ])('%s: %s', (_, verdict, served) => {
   expect(verdictOn('no-write-refused-in-service', served).verdict).toBe(verdict)
 })
