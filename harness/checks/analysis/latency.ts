@@ -71,7 +71,8 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
     ...recovered.map(({ from, to }) => ({
       answers: answersIn({ from: Math.min((from + to) / 2, to - slower.forMs), to }).filter(({ t }) => t >= from),
       limitMs: recoveredMs,
-      allowedShare: 0.5,
+      // If the next fault comes this soon, the caches may not have warmed up yet.
+      allowedShare: to < observation.to && to - from <= slower.forMs ? 1 : 0.5,
     })),
     ...(probe ? probed : [...recovered, ...servedWithoutFaultedNode(view, stream)])
       .flatMap(window => slowPeriods(answersIn(window), lateMs, 1))

@@ -1,9 +1,10 @@
 // Slow writes after the heal at 60 s, and how much of them an overloaded test host explains.
 import { expect, test } from 'vitest'
-import { verdictOn, type Served } from '../served.ts'
+import { primaryLost, verdictOn, type Served } from '../served.ts'
 
 const slow = (from, to, every = 1) => ({ from, to, every, slowMs: 1500 })
 const stalled = (from, to) => ({ from, to, lateMs: 1500 })
+const faultAgainAt = from => ({ faults: [...primaryLost, { ...primaryLost[0], from, to: 80 }] })
 
 test.each<[string, string, Served]>([
   ['a third is slow for good', 'fail', { writes: [slow(60, 100, 3)] }],
@@ -20,6 +21,9 @@ test.each<[string, string, Served]>([
   ['they are slow again after the stall', 'fail', { writes: [slow(61, 73), slow(76, 88)], host: stalled(61, 75) }],
   ['a queue outlasts the stall that began it', 'unknown', { writes: [slow(62, 78)], host: stalled(62, 66) }],
   ['they stay slow long after such a stall', 'fail', { writes: [slow(62, 100)], host: stalled(62, 66) }],
+  ['all are slow for the 8 s until the next fault', 'pass', { writes: [slow(60, 68)], ...faultAgainAt(68) }],
+  ['all are slow for the 12 s until the next fault', 'fail', { writes: [slow(60, 72)], ...faultAgainAt(72) }],
+  ['all are slow for the 8 s until the end', 'fail', { writes: [slow(60, 68)], until: 68 }],
 ])('%s: %s', (_, verdict, served) => {
   expect(verdictOn('no-write-refused-in-service', served).verdict).toBe(verdict)
 })
