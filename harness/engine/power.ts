@@ -1,9 +1,17 @@
 // The Docker operations with which containers are powered, frozen and disconnected like machines.
+import { messageOf } from '../text/error-text.ts'
 import { dockerClient } from './client.ts'
 import { endpointSettings, type CardIdentity } from './endpoint.ts'
 
 /** A node that has this program runs it just before it loses power, to drop its unsynced writes. */
 export const losePowerPath = '/usr/lib/haywire/lose-power'
+
+/**
+ * The kernel cannot freeze a process in the middle of some system calls, such as a read from a FUSE daemon that is
+ * already frozen. On cgroup v1, runc then thaws the container and gives up after about half a second, so the pause has
+ * to meet a moment without such a call (https://github.com/opencontainers/runc/pull/2791).
+ */
+const freezeAttempts = 5
 
 /** What the power driver needs from a container engine. */
 export interface Containers {
@@ -59,7 +67,13 @@ export function dockerContainers(socketPath: string): Containers {
       await docker.getContainer(name).start()
     },
     async freeze(name) {
-      await docker.getContainer(name).pause()
+      for (let attempt = 1; ; attempt += 1)
+        try {
+          await docker.getContainer(name).pause()
+          return
+        } catch (error) {
+          if (attempt === freezeAttempts || !messageOf(error).includes('unable to freeze')) throw error
+        }
     },
     async thaw(name) {
       await docker.getContainer(name).unpause()

@@ -52,7 +52,7 @@ export function containerPower(node: ContainerAccess, shell: Shell): Power {
     // The flight recorder must stand still with the node.
     async freeze(id) {
       await plain.freeze(id)
-      await sidecar.pause()
+      await plain.freeze(sidecar.id)
     },
     async thaw(id) {
       if ((await plain.state(id)).frozen) await plain.thaw(id)
