@@ -97,7 +97,8 @@ function target(lab: Lab): ZstackTarget {
     upgrade: upgradeOf(lab),
     capabilities: { nft: true, iptables: true, recorder: true, sql: false },
     bounds: {},
-    workload: { prefix: 'hw', perSecond: 5, cleanUp: 'keep' },
+    // The management VM has memory for about 7,000 zones, and a suite creates more than twice as many.
+    workload: { prefix: 'hw', perSecond: 5, cleanUp: 'remove' },
   }
 }
 

@@ -4,6 +4,8 @@ import json
 import os
 
 BLOCK = 1 << 16
+# Each start reads the whole file, so it is rewritten once this many of its lines are obsolete.
+OBSOLETE = 500
 
 
 class Table:
@@ -23,6 +25,10 @@ class Table:
     def remove(self, uuid):
         if uuid in self.places:
             self.rows[self.places.pop(uuid)] = None
+
+    def shrink(self):
+        self.rows = self.values()
+        self.places = {row['uuid']: place for place, row in enumerate(self.rows)}
 
     def values(self):
         return [row for row in self.rows if row is not None]
@@ -45,7 +51,9 @@ class Table:
 
 class Store:
     def __init__(self, path):
+        self.path = path
         self.tables = {}
+        self.obsolete = 0
         torn = self.replay(path)
         self.file = open(path, 'a')
         if torn:
@@ -70,6 +78,8 @@ class Store:
 
     def remember(self, table, uuid, row):
         rows = self.table(table)
+        if uuid in rows:
+            self.obsolete += 2 if row is None else 1
         if row is None:
             rows.remove(uuid)
         else:
@@ -85,12 +95,31 @@ class Store:
 
     def delete(self, table, uuid):
         self.write(table, uuid, None)
+        # With many zones left, a rewrite would take longer than it saves.
+        if self.obsolete >= max(OBSOLETE, 10 * len(self.table('zones'))):
+            self.rewrite()
+
+    def rewrite(self):
+        """Keeps only the current rows. The rename is atomic, and reaches the disk with the next change."""
+        file = open(self.path + '.new', 'w')
+        for name, table in self.tables.items():
+            for row in table.values():
+                file.write(line_of(name, row['uuid'], row))
+            table.shrink()
+        file.flush()
+        os.rename(self.path + '.new', self.path)
+        self.file.close()
+        self.file, self.obsolete = file, 0
 
     def write(self, table, uuid, row):
-        self.file.write(json.dumps([table, uuid, row]) + '\n')
+        self.file.write(line_of(table, uuid, row))
         # MicroPython's flush is an fsync.
         self.file.flush()
         self.remember(table, uuid, row)
+
+
+def line_of(table, uuid, row):
+    return json.dumps([table, uuid, row]) + '\n'
 
 
 def lines(file):
