@@ -268,7 +268,11 @@ function indented(text: string): string {
 
 /** What the run is doing and since when, with the writes, endpoints and nodes that do not look healthy. */
 function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
-  const bad = [...state.words.values()].filter(({ t, style }) => t > nowT - freshMs && ['bad', 'down'].includes(style))
+  const fresh = [...state.words.values()].filter(({ t }) => t > nowT - freshMs)
+  // The silence of one node says nothing about the cluster while another one answers.
+  const isOutweighed = (word: LatestState): boolean =>
+    word.about === 'cluster' && word !== weightiest(fresh.filter(({ name }) => name === word.name))
+  const bad = fresh.filter(word => word.style === 'bad' || (word.style === 'down' && !isOutweighed(word)))
   const seen = [...new Set(bad.map(({ name, text }) => `${name}: ${text}`))]
   const failed = state.latestWrites.filter(isAcknowledged => !isAcknowledged).length
   if (failed > 0) seen.unshift(`${failed} of the last ${state.latestWrites.length} writes failed`)

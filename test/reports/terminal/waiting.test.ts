@@ -3,7 +3,9 @@ import { appendFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { historyLine, type HistoryEvent } from '../../../harness/history/history.ts'
-import { presentation } from '../../../harness/systems/ssm/presentation.ts'
+import type { Presentation } from '../../../harness/presentation.ts'
+import { presentation as ssm } from '../../../harness/systems/ssm/presentation.ts'
+import { presentation as zstack } from '../../../harness/systems/zstack/presentation.ts'
 import { followLive } from '../../../reports/terminal/live.ts'
 import { openScreen } from '../../../reports/terminal/screen.ts'
 import { sayingWhy, whileWaiting } from '../../../reports/terminal/waiting.ts'
@@ -11,7 +13,8 @@ import { begin, fault, temporaryFolder } from '../literal.ts'
 
 const note = (t: number, value: object): HistoryEvent => ({ t, type: 'sample', probe: 'activity', value })
 
-test('a run that is silent for 20 s says what it waits for, also among several scenarios', async () => {
+/** Returns a function that appends events, lets 20 s pass and resolves with the line that is printed. */
+function following(presentation: Presentation) {
   const path = join(temporaryFolder(), 'history.jsonl')
   writeFileSync(path, '')
   let t = 0
@@ -19,12 +22,31 @@ test('a run that is silent for 20 s says what it waits for, also among several s
   const screen = openScreen({ write: text => printed.resolve(text.trim()) })
   const live = followLive(path, { screen, presentation, several: true, secrets: ['hunter22'], now: () => t })
   onTestFinished(() => live.stop())
-  const after = (...events: HistoryEvent[]): Promise<string> => {
+  return (...events: HistoryEvent[]): Promise<string> => {
     appendFileSync(path, events.map(historyLine).join(''))
     printed = Promise.withResolvers()
     t += 20_000
     return printed.promise
   }
+}
+
+test('a silent node is not reported as a silent cluster while another node answers', async () => {
+  const after = following(zstack)
+  const asked = (t: number, node: string, answer: object): HistoryEvent => ({
+    t,
+    type: 'sample',
+    probe: 'console',
+    node,
+    ...answer,
+  })
+  const runs = { value: { runsOn: ['b'], services: ['b'] } }
+  const silent = { error: 'timeout' }
+  expect(await after(asked(19_000, 'b', runs), asked(19_500, 'a', silent))).not.toContain('management VM')
+  expect(await after(asked(39_000, 'b', silent), asked(39_500, 'a', silent))).toContain('management VM: no answer')
+})
+
+test('a run that is silent for 20 s says what it waits for, also among several scenarios', async () => {
+  const after = following(ssm)
   expect(
     await after(
       ...begin.slice(0, 1),
