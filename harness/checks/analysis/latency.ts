@@ -67,12 +67,16 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
     .map(answers => ({ answers, limitMs: lateMs, allowedShare: recurring.share }))
   // The observation window of an exempt check begins after its last exemption, and so lacks the earlier recoveries.
   const probed = [observation, ...recovered.filter(({ to }) => to <= observation.from)]
+  // The next fault can come before the caches are warm. The time before the recovery counts towards their allowance.
+  const mayBeWarmingUp = ({ from, to }: TimeWindow): boolean =>
+    to < observation.to &&
+    to - from <= slower.forMs &&
+    slowPeriods(answersIn({ from: to - 2 * slower.forMs, to }), recoveredMs, 1).length === 0
   const periods: Period[] = [
     ...recovered.map(({ from, to }) => ({
       answers: answersIn({ from: Math.min((from + to) / 2, to - slower.forMs), to }).filter(({ t }) => t >= from),
       limitMs: recoveredMs,
-      // If the next fault comes this soon, the caches may not have warmed up yet.
-      allowedShare: to < observation.to && to - from <= slower.forMs ? 1 : 0.5,
+      allowedShare: mayBeWarmingUp({ from, to }) ? 1 : 0.5,
     })),
     ...(probe ? probed : [...recovered, ...servedWithoutFaultedNode(view, stream)])
       .flatMap(window => slowPeriods(answersIn(window), lateMs, 1))
@@ -98,7 +102,7 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
   const expected = `${name} to be about as fast as before the first fault, ${sayMs(beforeMs)}`
   const found = violation(expected, `it ${took}`, from, to)
   const byMs = Math.min(...slow.map(({ t, end }) => end - t - limitMs))
-  return { broken: [certain ? found : tooLate({ byMs, from, to: slow.at(-1)?.end ?? to }, found)] }
+  return { broken: [certain ? found : tooLate({ byMs, from: from - slower.forMs, to: slow.at(-1)?.end ?? to }, found)] }
 }
 
 function isTooSlow({ answers, limitMs, allowedShare }: Period): boolean {

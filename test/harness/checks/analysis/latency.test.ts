@@ -20,8 +20,10 @@ test.each<[string, string, Served]>([
   ['a third is slow while the host stalls', 'unknown', { writes: [slow(62, 78, 3)], host: stalled(62, 80) }],
   ['they are slow again after the stall', 'fail', { writes: [slow(61, 73), slow(76, 88)], host: stalled(61, 75) }],
   ['a queue outlasts the stall that began it', 'unknown', { writes: [slow(62, 78)], host: stalled(62, 66) }],
+  ['that stall is before the last 10 s', 'unknown', { writes: [slow(62, 76)], host: stalled(62, 64), until: 76 }],
   ['they stay slow long after such a stall', 'fail', { writes: [slow(62, 100)], host: stalled(62, 66) }],
   ['all are slow for the 8 s until the next fault', 'pass', { writes: [slow(60, 68)], ...faultAgainAt(68) }],
+  ['they were slow before the recovery too', 'fail', { writes: [slow(55, 68)], ...faultAgainAt(68) }],
   ['all are slow for the 12 s until the next fault', 'fail', { writes: [slow(60, 72)], ...faultAgainAt(72) }],
   ['all are slow for the 8 s until the end', 'fail', { writes: [slow(60, 68)], until: 68 }],
 ])('%s: %s', (_, verdict, served) => {
