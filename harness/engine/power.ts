@@ -8,8 +8,8 @@ export const losePowerPath = '/usr/lib/haywire/lose-power'
 
 /**
  * The kernel cannot freeze a process in the middle of some system calls, such as a read from a FUSE daemon that is
- * already frozen. On cgroup v1, runc then thaws the container and gives up after about half a second, so the pause has
- * to meet a moment without such a call (https://github.com/opencontainers/runc/pull/2791).
+ * already frozen. On cgroup v1, runc then thaws the container and gives up after about half a second, so Haywire tries
+ * again (https://github.com/opencontainers/runc/pull/2791).
  */
 const freezeAttempts = 5
 

@@ -269,7 +269,7 @@ function indented(text: string): string {
 /** What the run is doing and since when, with the writes, endpoints and nodes that do not look healthy. */
 function waitingLine(state: LiveState, nowT: number, paint: Paint): string {
   const fresh = [...state.words.values()].filter(({ t }) => t > nowT - freshMs)
-  // The silence of one node says nothing about the cluster while another one answers.
+  // The silence of one node says nothing about the cluster if another one knows its primary.
   const isOutweighed = (word: LatestState): boolean =>
     word.about === 'cluster' && word !== weightiest(fresh.filter(({ name }) => name === word.name))
   const bad = fresh.filter(word => word.style === 'bad' || (word.style === 'down' && !isOutweighed(word)))

@@ -24,7 +24,7 @@ with tempfile.TemporaryDirectory() as folder:
     print(json.dumps({'before': rows(store), 'after': rows(Store(path)), 'lines': len(open(path).readlines())}))`
 
 test('deleted zones leave the file, and a restart finds every other row', async () => {
-  const { before, after, lines } = (await python(program, [software], null)) as any
+  const { before, after, lines } = (await python(program, [software], null)) as Record<string, unknown>
   expect(before).toEqual({ hosts: ['host'], zones: ['first', 'last'] })
   expect(after).toEqual(before)
   expect(lines).toBeLessThan(600)

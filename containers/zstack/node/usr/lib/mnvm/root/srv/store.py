@@ -4,7 +4,7 @@ import json
 import os
 
 BLOCK = 1 << 16
-# Each start reads the whole file, so it is rewritten once this many of its lines are obsolete.
+# Each start reads the whole file, so a deletion rewrites it if at least this many lines are obsolete.
 OBSOLETE = 500
 
 
@@ -100,7 +100,7 @@ class Store:
             self.rewrite()
 
     def rewrite(self):
-        """Keeps only the current rows. The rename is atomic, and reaches the disk with the next change."""
+        """Keeps only the current rows. The rename is atomic, and ext4's journal commits it with the next change."""
         file = open(self.path + '.new', 'w')
         for name, table in self.tables.items():
             for row in table.values():
