@@ -67,7 +67,7 @@ export function latencyOf(view: ScenarioView, stream: Stream): Latency {
     .map(answers => ({ answers, limitMs: lateMs, allowedShare: recurring.share }))
   // The observation window of an exempt check begins after its last exemption, and so lacks the earlier recoveries.
   const probed = [observation, ...recovered.filter(({ to }) => to <= observation.from)]
-  // The next fault can come before the caches are warm. The time before the recovery counts towards their allowance.
+  // The next fault can come before the caches are warm. Slow answers before the recovery count towards the limit too.
   const mayBeWarmingUp = ({ from, to }: TimeWindow): boolean =>
     to < observation.to &&
     to - from <= slower.forMs &&
