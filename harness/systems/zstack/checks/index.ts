@@ -6,6 +6,7 @@ import { sameList } from '../../../checks/recovery/no-leaked-state.ts'
 import { consistentStatus } from '../../../checks/status/consistent-status.ts'
 import { zones } from '../workload/writes.ts'
 import { closed, managementVm } from './endpoints.ts'
+import { withGossipRetries } from './gossip-retries.ts'
 import { oneConfiguration } from './one-configuration.ts'
 import { oneManagementVm } from './one-vm.ts'
 import { startsThatAnswered, vmPrimaries } from './readings.ts'
@@ -80,7 +81,7 @@ const general = generalChecks({
           : 'no node has a flight recorder, and the platform does not report its start time',
     }),
   },
-  consistentStatus: views,
+  consistentStatus: { ...views, adapt: withGossipRetries },
   serviceResponds: { ...running, ...differing({ judges: withoutFlaps }) },
   consoleAnswersInTime: { ...consoles, ...onIntactNetwork },
   lostNodesReported: {

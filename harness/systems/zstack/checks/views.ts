@@ -6,6 +6,7 @@ import { finding, type Finding } from '../../../checks/analysis/findings.ts'
 import { outOfReach } from '../../../checks/analysis/windows.ts'
 import { missingSamples, viewOf, type View, type ViewsFacts } from '../../../checks/status/consistent-status.ts'
 import { questionsOnVms } from './business-vms.ts'
+import { stillAlone } from './gossip-retries.ts'
 import { consolesOf, gapMs, hostsShown, vmPrimaries } from './readings.ts'
 
 /** How long a source's last answer stays valid: a few probe intervals. */
@@ -36,7 +37,7 @@ export const views: ViewsFacts = {
           node,
           viewOf(
             `the console of ${node}`,
-            readings,
+            readings.filter(reading => !stillAlone(view).has(reading)),
             meantMs.console,
             // A node whose own consul does not respond has no view of the other nodes.
             ({ alive }) => alive?.toSorted().join(', ') || null,
