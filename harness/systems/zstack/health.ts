@@ -4,7 +4,7 @@ import { unlike } from '../../scenario/steps/matching.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import type { ZstackApi } from './access/api.ts'
 import { lacking } from './checks/health.ts'
-import { askConsole } from './access/console.ts'
+import { askConsole, type ZshaWord } from './access/console.ts'
 import { hostOf, hostsIn } from './access/hosts.ts'
 import type { ZstackTarget } from './target.ts'
 
@@ -13,17 +13,17 @@ export async function health(
   api: ZstackApi,
   signal: AbortSignal,
 ): Promise<PollResult<string | undefined>> {
-  const words = await Promise.all(nodes.map(async node => ({ node, ...(await askConsole(access, node, signal)) })))
-  const [first, ...others] = words
-  for (const { node, ...word } of words) {
-    const why = lacking(word, nodes.length)
-    if (why) return unlike(undefined, `the console of ${node} ${why}`)
-    if (word.hostIo !== null && word.hostIo !== 'done.')
-      return unlike(
-        undefined,
-        `${node} reports the shared volume as: ${word.hostIo}. If that means that it works, add \`labels: { hostIoWorks: … }\` to the target file`,
-      )
+  const words: (ZshaWord & { node: string })[] = []
+  // A twin's nodes share this host's CPUs. Asking them all at once would stall the management VM for over a second.
+  for (const together of target.twin ? nodes.map(node => [node]) : [nodes]) {
+    const answers = await Promise.all(
+      together.map(async node => ({ node: node.name, ...(await askConsole(access, node, signal)) })),
+    )
+    const why = answers.map(word => objection(word.node, word, nodes.length)).find(Boolean)
+    if (why) return unlike(undefined, why)
+    words.push(...answers)
   }
+  const [first, ...others] = words
   const [primary] = first?.runsOn ?? []
   const other = others.find(({ runsOn }) => runsOn[0] !== primary)
   if (other)
@@ -35,4 +35,14 @@ export async function health(
   const away = nodes.find(({ name }) => !hosts.some(host => host.node === name && host.status === 'Connected'))
   if (away) return unlike(undefined, `the platform does not show ${away} as connected`)
   return { value: primary, satisfied: true, observed: `${primary} runs the management VM, and all hosts are connected` }
+}
+
+function objection(node: string, word: ZshaWord, nodes: number): string | undefined {
+  const why = lacking(word, nodes)
+  if (why) return `the console of ${node} ${why}`
+  if (word.hostIo === null || word.hostIo === 'done.') return undefined
+  return (
+    `${node} reports the shared volume as: ${word.hostIo}. ` +
+    'If that means that it works, add `labels: { hostIoWorks: … }` to the target file'
+  )
 }
