@@ -21,6 +21,7 @@ export async function expectConfiguration(
     {
       check: 'one-configuration',
       expected: say(expected),
+      every: '500ms',
       ...wait,
       look: async signal => {
         const found = await Promise.all(

@@ -40,6 +40,21 @@ test.for(['cut-off', 'frozen', 'off'] as const)('two nodes may miss each other w
   expect(judge([first, { ...second, effect }], aloneUntil(125))).toEqual(['pass', 'gossip-retries'])
 })
 
+test('the third may also go away after the heal', () => {
+  expect(
+    judge([first, { ...second, from: 45 }], (node, seconds) => {
+      if (seconds < 15 || seconds > 110) return nodes
+      return node === 'nfs-1' || seconds > 50 ? [node] : ['nfs-2', 'nfs-3']
+    }),
+  ).toEqual(['pass', 'gossip-retries'])
+})
+
+test('a node must show another that already shows it', () => {
+  const alive: Alive = (node, seconds) =>
+    node === 'nfs-2' && seconds > 45 && seconds < 100 ? ['nfs-1', 'nfs-2'] : aloneUntil(100)(node, seconds)
+  expect(judge([first, second], alive)).toEqual(['fail', 'gossip-retries'])
+})
+
 test('they must meet within the limit once the third is back', () => {
   expect(judge([first, second], aloneUntil(137))).toEqual(['fail', 'gossip-retries'])
 })
