@@ -2,10 +2,11 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
-import { ended, faultsOf, isPartition } from '../analysis/faults.ts'
+import type { ProbeReading } from '../analysis/evidence.ts'
+import { ended, faultsOf, healBegan, isPartition, type FaultTimeline } from '../analysis/faults.ts'
 import type { RoleHistory } from '../analysis/primaries.ts'
 import { allAttemptsOf } from '../analysis/ledger.ts'
-import { spansOf, takeoversIn, type Takeover } from '../analysis/roles.ts'
+import { answersIn, spansOf, takeoversIn, type Takeover } from '../analysis/roles.ts'
 import { limitOf } from '../analysis/format.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
 
@@ -13,11 +14,11 @@ export const deposedLeader: Tolerance = {
   name: 'deposed-leader',
   allows:
     'a faulted leader that still calls itself leader for at most `limits.leaderOverlap` after another took over, ' +
-    'or after the end of a disk stall during which clients wrote, if it acknowledges no write; ' +
+    'or after the end of a hang, or of a disk stall during which clients wrote, if it acknowledges no write; ' +
     'only if the target file sets that limit',
   reason:
     'A Raft leader learns only by a timeout that it has lost its majority, and cannot commit without one. ' +
-    'It has to store the new term before it steps down.',
+    'It has to run, and to store the new term, before it steps down.',
 }
 
 /** The overlaps with its successor that `deposedLeader` allows, each with the node that was deposed. */
@@ -41,15 +42,33 @@ export function deposalsOf(
     // Without writes, the data checks could not show that an overlap as long as the stall was harmless.
     const stalled = fault?.fault === 'disk-stall' && isWrittenDuring(view, writes, takeover)
     const couldStepDown = stalled ? ended(fault) : successor.first.end
-    const isOutlasted = spans.some(({ node, last }) => node !== old.node && last.t > old.last.end)
     // A node that took the role during its partition was never elected.
     const promotedItself =
       fault && isPartition(fault) && old.notYet?.value === false && old.notYet.t > (fault.phases.proven ?? Infinity)
-    const steppedDown = old.last.t - couldStepDown <= stepDownMs && isOutlasted && !promotedItself
-    return fault && steppedDown && !acknowledged(view, writes, takeover, fault.phases.proven ?? fault.began)
-      ? [{ node: old.node, from: successor.first.t, to: old.last.end }]
+    const steppedDown = old.last.t - couldStepDown <= stepDownMs && !promotedItself
+    if (!fault || !steppedDown) return []
+    const last = lastClaimOnResuming(fault, roles.get(old.node), old.last, stepDownMs) ?? old.last
+    const overlapping = { ...takeover, from: { ...old, last } }
+    const isOutlasted = spans.some(span => span.node !== old.node && span.last.t > last.end)
+    return isOutlasted && !acknowledged(view, writes, overlapping, fault.phases.proven ?? fault.began)
+      ? [{ node: old.node, from: successor.first.t, to: last.end }]
       : []
   })
+}
+
+/** A leader that was silent while it hung first answers with the role that it had, perhaps to a much older request. */
+function lastClaimOnResuming(
+  fault: FaultTimeline,
+  readings: ProbeReading<boolean>[] | undefined,
+  before: ProbeReading<unknown>,
+  stepDownMs: number,
+): ProbeReading<unknown> | undefined {
+  if (fault.fault !== 'pause-process') return undefined
+  const later = answersIn(readings).filter(({ t }) => t > before.t)
+  const isStale = ({ t, end, value }: ProbeReading<boolean>): boolean =>
+    value === true && end >= healBegan(fault) && t <= ended(fault) + stepDownMs
+  const until = later.find(reading => !isStale(reading))?.t ?? Infinity
+  return later.findLast(({ t }) => t < until)
 }
 
 function isWrittenDuring(view: ScenarioView, writes: Writes, { from, to }: Takeover): boolean {

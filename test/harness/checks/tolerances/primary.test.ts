@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../../harness/history/history.ts'
 import { checks, fault, heal, sample, sampleSeries, viewOf } from '../literal.ts'
-import { nodes, until, verdictOn, within, type Period, type Primaries } from '../primaries.ts'
+import { nodes, until, verdictOn, within, write, type Period, type Primaries } from '../primaries.ts'
 
 /** n1 is primary until then, and n2 from 14 s on. */
 const overlap = (to: number, limits = { stepDownMs: 2000 }): Primaries => ({
@@ -96,6 +96,38 @@ test('a deposed leader that claims the role again is a split brain', () => {
     },
   }
   expect(verdictOn(splitBrain, again).verdict).toBe('fail')
+})
+
+describe('a leader that hangs from 10 s to 50 s', () => {
+  const hung = (claimsUntil: number, more: Primaries = {}): Primaries => ({
+    ...overlap(claimsUntil),
+    faults: [['hurt', 'n1', 10, 50, 'pause-process']],
+    silent: { n1: [10, 50.2] },
+    ...more,
+  })
+  const claim = (seconds: number, tookMs: number): HistoryEvent[] => [
+    sample(seconds, 'flight', { holds: true }, { node: 'n1', tookMs }),
+  ]
+  const tolerated = { verdict: 'pass', tolerances: expect.arrayContaining(['deposed-leader']) }
+
+  test('may answer an old request with its former role', () => {
+    expect(verdictOn(splitBrain, hung(10, { more: claim(30, 20_100) }))).toMatchObject(tolerated)
+  })
+
+  test('has the limit to step down after it resumes', () => {
+    expect(verdictOn(splitBrain, hung(51.9))).toMatchObject(tolerated)
+    expect(verdictOn(splitBrain, hung(52.5)).verdict).toBe('fail')
+  })
+
+  test.for<[string, Primaries]>([
+    ['the target file sets no limit', { limits: {} }],
+    ['it claims the role during the hang', { more: claim(30, 5) }],
+    ['it acknowledges a write', { more: write(50.3, 'n1') }],
+    ['it was partitioned, and could have stepped down', { faults: [['cut-off', 'n1', 10, 50]] }],
+    ['it takes the role back from its successor', { primary: { n1: [[0, until]], n2: [[14, 51.5]] } }],
+  ])('is in a split brain if %s', ([, more]) => {
+    expect(verdictOn(splitBrain, hung(51, more)).verdict).toBe('fail')
+  })
 })
 
 describe('an SSM server that answers ARP for the VIP once more after a freeze', () => {
