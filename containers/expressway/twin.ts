@@ -100,6 +100,6 @@ function target(lab: Lab): ExpresswayTarget {
     ...(isScattered(lab) ? { alone: true } : {}),
     ...(platform === 'Small' ? { small: true } : {}),
     ...(unfit ? { unfit } : {}),
-    workload: { prefix: 'hw', perSecond: 1, cleanUp: 'keep' },
+    workload: { prefix: 'hw', perSecond: 1, cleanUp: 'remove' },
   }
 }

@@ -48,11 +48,14 @@ export class NotObserved extends Error {
 /**
  * Polls until the condition holds, and rejects with `NotObserved` after `within`. If a poll throws, the error is logged
  * and polling continues.
+ *
+ * `pollWithin` is for slow polls, such as one that logs in and navigates. It is the timeout of each poll, which
+ * `within` then does not cut short. Such a poll may show the state at its beginning, so the last begins after `within`.
  */
 export async function eventually<T>(
   what: string,
   observe: (signal: AbortSignal) => Promise<PollResult<T>>,
-  { within, signal, every = '50ms', changed }: WaitOptions & { within: Duration },
+  { within, pollWithin, signal, every = '50ms', changed }: WaitOptions & { within: Duration; pollWithin?: Duration },
 ): Promise<{ value: T; tookMs: number; observed: string }> {
   const limitMs = milliseconds(within)
   const started = performance.now()
@@ -60,22 +63,25 @@ export async function eventually<T>(
   using limit = limited(limitMs, signal)
   const everyMs = milliseconds(every)
   let lastError: unknown
+  // Check both, as a timer may fire slightly early. A poll with an aborted signal would hang.
+  const isOver = (): boolean => limit.expired || performance.now() - started >= limitMs
   for (;;) {
-    const found = await attempt(observe, limit.signal)
+    const beganAfterLimit = isOver()
+    using own = pollWithin && limited(milliseconds(pollWithin), signal)
+    const found = await attempt(observe, (own ?? limit).signal)
     signal.throwIfAborted()
     const tookMs = performance.now() - started
-    const late = found.satisfied && (limit.expired || tookMs > limitMs)
+    const isLast = own ? beganAfterLimit : isOver()
+    const late = found.satisfied && isLast && !own
     // Ignore a poll that the timeout or the test host aborted, unless there is no other.
-    const brokenOff = found.error !== undefined && (limit.expired || byThisHost(found.error))
+    const brokenOff = found.error !== undefined && ((!own && limit.expired) || byThisHost(found.error))
     if (!brokenOff || log.entries.length === 0) {
       log.saw(late ? `${found.observed}, too late` : found.observed)
       lastError = found.error
     }
     if (found.satisfied && !late) return { value: found.value as T, tookMs, observed: found.observed }
     if (found.final) throw new NotObserved(`gave up after ${sayMs(tookMs)}: ${what}`, log.entries, undefined)
-    // Check both, as a timer may fire slightly early. A poll with an aborted signal would hang.
-    if (limit.expired || tookMs >= limitMs)
-      throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
+    if (isLast) throw new NotObserved(`not within ${within}: ${what}`, log.entries, lastError)
     await nextPoll(everyMs, limit.signal, changed)
     signal.throwIfAborted()
   }

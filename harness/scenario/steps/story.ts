@@ -42,6 +42,8 @@ export interface Expectation<T> {
   look(signal: AbortSignal): Promise<PollResult<T>>
   /** passes as soon as the condition holds within this time */
   within?: Duration
+  /** @internal the timeout of each poll, if polls are too slow to be cut short at `within` */
+  pollWithin?: Duration
   /** passes if the condition holds for this long; without `within` and `for`, it must hold now */
   for?: Duration
   /** the time between polls; default: 50 ms */
@@ -302,9 +304,9 @@ export class Story {
 
   async #wait<T>(
     title: string,
-    { look: observe, within, for: duration, every }: Expectation<T>,
+    { look: observe, within, pollWithin, for: duration, every }: Expectation<T>,
   ): Promise<{ value: T; tookMs: number; observed: string }> {
-    const options = { signal: this.signal, ...(every ? { every } : {}) }
+    const options = { signal: this.signal, ...(every ? { every } : {}), ...(pollWithin && { pollWithin }) }
     if (duration) return always(title, observe, { ...options, for: duration })
     return within
       ? eventually(title, observe, { ...options, within, ...(this.#changed ? { changed: this.#changed } : {}) })

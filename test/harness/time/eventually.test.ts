@@ -1,5 +1,6 @@
 // A wait ends when its condition holds, at its timeout or when aborted, and reports what it observed.
-import { beforeEach, expect, test } from 'vitest'
+import { setTimeout as pause } from 'node:timers/promises'
+import { beforeEach, describe, expect, test } from 'vitest'
 import { AccessError } from '../../../harness/access.ts'
 import { always, eventually, observeOnce, type PollResult } from '../../../harness/time/eventually.ts'
 import { simulateTime } from '../../until-end.ts'
@@ -120,4 +121,33 @@ test('observeOnce polls once', async () => {
   const { look: observe, taken } = samples({ observed: 'not yet' }, { satisfied: true })
   await expect(observeOnce('it', observe, signal)).rejects.toThrow(/^it: not as expected\n {2}0 ms – .*: not yet$/)
   expect(taken()).toBe(1)
+})
+
+describe('slow polls', () => {
+  /** Each poll takes 12 s, and shows the state at its beginning. The condition holds from `sinceMs`. */
+  function visiting(sinceMs: number, { within = '20s', pollWithin = '1min' } = {}) {
+    const started = performance.now()
+    const visit = async (signal: AbortSignal) => {
+      const satisfied = performance.now() - started >= sinceMs
+      await pause(12_000, undefined, { signal })
+      return { value: undefined, satisfied, observed: satisfied ? 'there' : 'missing' }
+    }
+    return eventually('it', visit, { within, pollWithin, signal } as never)
+  }
+
+  test('one that takes longer than the whole limit counts', async () => {
+    expect(await visiting(0, { within: '5s' })).toMatchObject({ observed: 'there' })
+  })
+
+  test('a change just before the limit is seen, although the poll under way misses it', async () => {
+    expect(await visiting(19_000)).toMatchObject({ observed: 'there' })
+  })
+
+  test('the first poll that begins after the limit is the last', async () => {
+    await expect(visiting(25_000)).rejects.toMatchObject({ unseen: false, observations: [{ observed: 'missing' }] })
+  })
+
+  test('one that hangs ends at its own timeout', async () => {
+    await expect(visiting(0, { pollWithin: '11s' })).rejects.toMatchObject({ name: 'NotObserved', unseen: true })
+  })
 })

@@ -1,6 +1,6 @@
 // Makes one assertion for each peer and each of its interfaces: the console, the web UI and XML.
 import type { ClusterNode } from '../../../cluster.ts'
-import { milliseconds, type Duration } from '../../../time/duration.ts'
+import type { Duration } from '../../../time/duration.ts'
 import { message, nested } from '../../../message.ts'
 import type { Story } from '../../../scenario/steps/story.ts'
 import type { ReadingName } from '../readings.ts'
@@ -8,8 +8,8 @@ import type { ReadingName } from '../readings.ts'
 /** Loading a page is expensive, so assertions do not poll more often. */
 export const pollInterval: Duration = '500ms'
 
-/** Extra time for the web UI to load and show a change, in ms. */
-const pageMs = 5000
+/** A visit may need a login, and a long list has many pages. That time is not the peer's time to show a change. */
+const visitWithin: Duration = '2min'
 
 export type Nodes = ClusterNode | readonly ClusterNode[]
 
@@ -46,7 +46,8 @@ export async function bySurface<T>(
         return story.expect(titleBy(title(node), surface), {
           ...expectation,
           needs: [...needs, ...(expectation.needs ?? [])],
-          within: surface === 'page' ? `${milliseconds(within) + pageMs}ms` : within,
+          within,
+          ...(surface === 'page' && { pollWithin: visitWithin }),
           every: pollInterval,
           look: async signal => {
             const value = await read(node, signal)
