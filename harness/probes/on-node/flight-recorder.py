@@ -54,12 +54,18 @@ def addresses():
     return found
 
 
+def sockets(state):
+    """The own port, remote port and remote address of each TCP socket in that state (sock_diag(7))."""
+    for family, size in ((socket.AF_INET, 4), (socket.AF_INET6, 16)):
+        for message in dump(4, 20, struct.pack('=BBBBI48x', family, socket.IPPROTO_TCP, 0, 0, 1 << state)):
+            yield struct.unpack_from('!HH', message, 4) + (socket.inet_ntop(family, message[24:24 + size]),)
+
+
 def listens(port):
     """Whether anybody here accepts connections on that port."""
     try:
         # Of listening sockets alone (SOCK_DIAG_BY_FAMILY, TCP_LISTEN): for its table the kernel walks all connections, for 2 ms.
-        return any(struct.unpack_from('!H', message, 4)[0] == port for family in (socket.AF_INET, socket.AF_INET6)
-                   for message in dump(4, 20, struct.pack('=BBBBI48x', family, socket.IPPROTO_TCP, 0, 0, 1 << 10)))
+        return any(own == port for own, _, _ in sockets(10))
     except EnvironmentError:
         return listens_by_table(port)
 

@@ -7,7 +7,7 @@ import pwd
 import re
 import subprocess
 
-ESTABLISHED = '01'
+ESTABLISHED = 1
 # The role is set by hand, and moves by nothing else.
 CONSOLE_EVERY_S = 10
 CONSOLE_LIMIT_S = 5
@@ -43,6 +43,14 @@ def primary():
 
 def connected(port):
     """Addresses with an established connection to or from that port."""
+    try:
+        return sorted(set(remote for own, other, remote in sockets(ESTABLISHED) if port in (own, other)))
+    except EnvironmentError:
+        return connected_by_table(port)
+
+
+def connected_by_table(port):
+    """For a kernel without sock_diag. It takes about four times as much of the node's CPU."""
     wanted, found = ':%04X' % port, set()
     for path in ('/proc/net/tcp', '/proc/net/tcp6'):
         try:
@@ -50,7 +58,7 @@ def connected(port):
                 next(table)
                 for line in table:
                     own, other, state = line.split(None, 4)[1:4]
-                    if state == ESTABLISHED and (own.endswith(wanted) or other.endswith(wanted)):
+                    if int(state, 16) == ESTABLISHED and (own.endswith(wanted) or other.endswith(wanted)):
                         found.add(address(other.partition(':')[0]))
         except EnvironmentError:  # without IPv6
             pass

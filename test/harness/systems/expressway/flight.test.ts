@@ -1,4 +1,5 @@
-// The flight recorder asks the peer's own console whether it is the configuration primary.
+// The flight recorder asks the peer's own console whether it is the configuration primary, and the kernel for its
+// connections.
 import { chmodSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -30,5 +31,26 @@ class pwd:
     pw_shell = json.load(sys.stdin)
 print(json.dumps(primary()))`
     expect(await python(script, [], console, program)).toBe(said)
+  })
+
+  test.skipIf(program === '')('finds the other ends of the connections of one port, in either way', async () => {
+    const recorder = readFileSync('harness/probes/on-node/flight-recorder.py', 'utf8')
+    const script = `__name__ = 'test'
+${readFileSync(String(expressway.record?.script), 'utf8')}
+${recorder}
+def serve():
+    server = socket.socket()
+    server.bind(('127.0.0.2', 0))
+    server.listen(5)
+    return server
+def connect(server, source):
+    return socket.create_connection(server.getsockname(), source_address=(source, 0))
+cluster, other = serve(), serve()
+kept = [connect(cluster, '127.0.0.3'), connect(other, '127.0.0.4')]
+connect(cluster, '127.0.0.5').close()
+port = cluster.getsockname()[1]
+print(json.dumps([connected(port), connected_by_table(port), listens(port), listens(kept[0].getsockname()[1])]))`
+    const ends = ['127.0.0.2', '127.0.0.3']
+    expect(await python(script, [], undefined, program)).toEqual([ends, ends, true, false])
   })
 })
