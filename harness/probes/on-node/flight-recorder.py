@@ -21,6 +21,7 @@ import threading
 import time
 
 PERIOD_NS = 100000000
+LISTEN = 10
 
 
 def dump(protocol, kind, request):
@@ -54,18 +55,23 @@ def addresses():
     return found
 
 
-def sockets(state):
-    """The own port, remote port and remote address of each TCP socket in that state (sock_diag(7))."""
+def remote_ends(state, port):
+    """The remote address of each TCP socket in that state with that port at either end (sock_diag(7))."""
+    # A node may have thousands of other connections, so the kernel runs `sport == port or dport == port`. Each step is
+    # a code and how far to jump if true and if false (inet_diag_bc_op); a comparison is followed by its operand.
+    operand = (0, 0, port)
+    steps = [(2, 8, 20), operand, (3, 8, 12), operand, (1, 4, 20), (4, 8, 20), operand, (5, 8, 12), operand]
+    only = struct.pack('=HH', 4 + 4 * len(steps), 1) + b''.join(struct.pack('=BBH', *step) for step in steps)
     for family, size in ((socket.AF_INET, 4), (socket.AF_INET6, 16)):
-        for message in dump(4, 20, struct.pack('=BBBBI48x', family, socket.IPPROTO_TCP, 0, 0, 1 << state)):
-            yield struct.unpack_from('!HH', message, 4) + (socket.inet_ntop(family, message[24:24 + size]),)
+        for message in dump(4, 20, struct.pack('=BBBBI48x', family, socket.IPPROTO_TCP, 0, 0, 1 << state) + only):
+            yield socket.inet_ntop(family, message[24:24 + size])
 
 
 def listens(port):
     """Whether anybody here accepts connections on that port."""
     try:
-        # Of listening sockets alone (SOCK_DIAG_BY_FAMILY, TCP_LISTEN): for its table the kernel walks all connections, for 2 ms.
-        return any(own == port for own, _, _ in sockets(10))
+        # Of listening sockets alone (SOCK_DIAG_BY_FAMILY): for its table the kernel walks all connections, for 2 ms.
+        return len(list(remote_ends(LISTEN, port))) > 0
     except EnvironmentError:
         return listens_by_table(port)
 

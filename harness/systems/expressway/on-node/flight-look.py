@@ -44,13 +44,13 @@ def primary():
 def connected(port):
     """Addresses with an established connection to or from that port."""
     try:
-        return sorted(set(remote for own, other, remote in sockets(ESTABLISHED) if port in (own, other)))
+        return sorted(set(remote_ends(ESTABLISHED, port)))
     except EnvironmentError:
         return connected_by_table(port)
 
 
 def connected_by_table(port):
-    """For a kernel without sock_diag. It takes about four times as much of the node's CPU."""
+    """For a kernel without sock_diag. It takes several times as much of the node's CPU."""
     wanted, found = ':%04X' % port, set()
     for path in ('/proc/net/tcp', '/proc/net/tcp6'):
         try:

@@ -33,7 +33,7 @@ print(json.dumps(primary()))`
     expect(await python(script, [], console, program)).toBe(said)
   })
 
-  test.skipIf(program === '')('finds the other ends of the connections of one port, in either way', async () => {
+  test.skipIf(program === '')('finds who is connected to a port, by netlink and in /proc', async () => {
     const recorder = readFileSync('harness/probes/on-node/flight-recorder.py', 'utf8')
     const script = `__name__ = 'test'
 ${readFileSync(String(expressway.record?.script), 'utf8')}
@@ -49,8 +49,9 @@ cluster, other = serve(), serve()
 kept = [connect(cluster, '127.0.0.3'), connect(other, '127.0.0.4')]
 connect(cluster, '127.0.0.5').close()
 port = cluster.getsockname()[1]
-print(json.dumps([connected(port), connected_by_table(port), listens(port), listens(kept[0].getsockname()[1])]))`
+found = [sorted(remote_ends(ESTABLISHED, port)), connected(port), connected_by_table(port)]
+print(json.dumps(found + [listens(port), listens(kept[0].getsockname()[1])]))`
     const ends = ['127.0.0.2', '127.0.0.3']
-    expect(await python(script, [], undefined, program)).toEqual([ends, ends, true, false])
+    expect(await python(script, [], undefined, program)).toEqual([ends, ends, ends, true, false])
   })
 })
