@@ -49,8 +49,8 @@ export class NotObserved extends Error {
  * Polls until the condition holds, and rejects with `NotObserved` after `within`. If a poll throws, the error is logged
  * and polling continues.
  *
- * `pollWithin` is for slow polls, such as one that logs in and navigates. It is the timeout of each poll, which
- * `within` then does not cut short. Such a poll may show the state at its beginning, so the last begins after `within`.
+ * With `pollWithin`, each poll has that timeout and is not aborted at `within`. A slow poll, such as one that logs in
+ * and navigates, may return a stale state, so one more poll begins after `within`.
  */
 export async function eventually<T>(
   what: string,
@@ -73,9 +73,9 @@ export async function eventually<T>(
     const tookMs = performance.now() - started
     const isLast = own ? beganAfterLimit : isOver()
     const late = found.satisfied && isLast && !own
-    // Ignore a poll that the timeout or the test host aborted, unless there is no other.
+    // Ignore a poll that the timeout or the test host aborted, unless there is no other, or it alone can decide.
     const brokenOff = found.error !== undefined && ((!own && limit.expired) || byThisHost(found.error))
-    if (!brokenOff || log.entries.length === 0) {
+    if (!brokenOff || log.entries.length === 0 || (own && isLast)) {
       log.saw(late ? `${found.observed}, too late` : found.observed)
       lastError = found.error
     }

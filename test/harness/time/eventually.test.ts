@@ -147,6 +147,12 @@ describe('slow polls', () => {
     await expect(visiting(25_000)).rejects.toMatchObject({ unseen: false, observations: [{ observed: 'missing' }] })
   })
 
+  test('an earlier result does not decide if the test host aborts the last poll', async () => {
+    const changed = new AccessError('host-changed', 'a network interface came')
+    const waiting = eventually('it', samples({}, changed).look, { within: '20ms', pollWithin: '1s', signal })
+    await expect(waiting).rejects.toMatchObject({ blind: changed })
+  })
+
   test('one that hangs ends at its own timeout', async () => {
     await expect(visiting(0, { pollWithin: '11s' })).rejects.toMatchObject({ name: 'NotObserved', unseen: true })
   })

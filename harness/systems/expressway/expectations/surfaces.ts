@@ -8,7 +8,7 @@ import type { ReadingName } from '../readings.ts'
 /** Loading a page is expensive, so assertions do not poll more often. */
 export const pollInterval: Duration = '500ms'
 
-/** A visit may need a login, and a long list has many pages. That time is not the peer's time to show a change. */
+/** The timeout of one visit to the web UI, which may include a login and many pages of a list. */
 const visitWithin: Duration = '2min'
 
 export type Nodes = ClusterNode | readonly ClusterNode[]
