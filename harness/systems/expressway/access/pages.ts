@@ -51,11 +51,20 @@ export class PeerPages {
   readonly #timeoutFactor: number
   readonly #session: PeerSession
 
-  /** The last argument multiplies each page's timeout, for uses in which a slow page says nothing about the product. */
-  constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, timeoutFactor = 1) {
+  /**
+   * `timeoutFactor` multiplies each page's timeout, for uses in which a slow page says nothing about the product. With
+   * `usesBookmarks`, only the first visit to a page goes through the menus.
+   */
+  constructor(
+    target: ExpresswayTarget,
+    node: string,
+    browser: KeptBrowser,
+    timeoutFactor = 1,
+    { usesBookmarks = false } = {},
+  ) {
     this.#target = target
     this.#node = node
-    this.#session = new PeerSession(target, node, browser, timeoutFactor)
+    this.#session = new PeerSession(target, node, browser, { timeoutFactor, usesBookmarks })
     this.url = this.#session.url
     this.#words = wordingFor(target)
     this.#timeoutFactor = timeoutFactor

@@ -30,6 +30,14 @@ export interface Opened {
   reader: PageReader
   /** aborts when the browser shows its error page */
   failed: AbortSignal
+  /** the address that each path through the menus has led to */
+  bookmarks: Map<string, string>
+}
+
+export interface SessionOptions {
+  timeoutFactor: number
+  /** returns to a page by its address, which takes a fraction of the CPU that the menus take */
+  usesBookmarks: boolean
 }
 
 export class PeerSession {
@@ -38,6 +46,7 @@ export class PeerSession {
   readonly #browser: KeptBrowser
   readonly #words: ExpresswayWording
   readonly #timeoutFactor: number
+  readonly #usesBookmarks: boolean
   readonly #login: GuiLogin
   #opened: Opened | undefined
   #asked: string | undefined
@@ -50,12 +59,13 @@ export class PeerSession {
   #entered: Promise<void> | undefined
   #closing: Promise<void> | undefined
 
-  constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, timeoutFactor: number) {
+  constructor(target: ExpresswayTarget, node: string, browser: KeptBrowser, options: SessionOptions) {
     this.url = `https://${bracketed(webAddress(node, target))}:${target.web.port}/`
     this.#target = target
     this.#browser = browser
     this.#words = wordingFor(target)
-    this.#timeoutFactor = timeoutFactor
+    this.#timeoutFactor = options.timeoutFactor
+    this.#usesBookmarks = options.usesBookmarks
     this.#login = new GuiLogin({
       trial: signal => productTrial(target, { ...target.web, at: 'GUI', place: this.url }, signal),
     })
@@ -140,15 +150,13 @@ export class PeerSession {
     if (this.#opened?.failed.aborted) await this.giveUp()
     const isNew = this.#opened === undefined
     try {
-      const { page, reader, failed } = this.#opened ?? (await this.open(signal))
+      const { page, reader, failed, bookmarks } = this.#opened ?? (await this.open(signal))
       using ended = either(signal, failed)
       using limit = limited(pageLimitMs * this.#timeoutFactor, ended.signal)
-      await choose(
-        page,
-        reader,
-        menus.map(menu => new RegExp(labelled(menu, this.#words))),
-        limit.signal,
-      )
+      const [from, bookmark] = [page.url(), bookmarks.get(menus.join())]
+      const names = menus.map(menu => new RegExp(labelled(menu, this.#words)))
+      if (bookmark === undefined) await choose(page, reader, names, limit.signal)
+      else await loadOnce(page, bookmark, { signal: limit.signal, timeout: pageWithinMs * this.#timeoutFactor })
       const found = await reader.until(
         `the page ${title}`,
         seen => {
@@ -158,12 +166,17 @@ export class PeerSession {
         },
         limit.signal,
       )
-      if (found.page !== undefined) return found.page
+      if (found.page !== undefined) {
+        // An unchanged address does not identify the page, and one with a fragment may not load it anew.
+        if (this.#usesBookmarks && page.url() !== from && !page.url().includes('#'))
+          bookmarks.set(menus.join(), page.url())
+        return found.page
+      }
       if (isNew) throw new Error('logged out')
       // A restart of the peer has ended the session.
       await this.giveUp()
       this.#cookies = []
-      return await this.visit(menus, read, limit.signal)
+      return await this.visit(menus, read, signal)
     } catch (error) {
       const cause: unknown = this.#opened?.failed.reason ?? error
       await this.giveUp()
@@ -192,7 +205,7 @@ export class PeerSession {
       if (dialog.type() !== 'alert') this.#confirms = false
     })
     const reader = new PageReader(page, { within: `${pageWithinMs * this.#timeoutFactor}ms` })
-    const opened = { context, page, reader, failed: whenLoadFails(page) }
+    const opened = { context, page, reader, failed: whenLoadFails(page), bookmarks: new Map<string, string>() }
     this.#opened = opened
     await context.addCookies(this.#cookies)
     await asLongAsItTakes(timeout => {

@@ -19,8 +19,10 @@ export function slowProbes(target: ExpresswayTarget): SlowProbe<ExpresswayTarget
       probe: 'page',
       node: name,
       awaited: true,
-      start: ({ browser, looking: sampling }) =>
-        watchPages(name, target, { pages: new PeerPages(target, name, browser), turn: { is, of } }, sampling),
+      start: ({ browser, looking: sampling }) => {
+        const pages = new PeerPages(target, name, browser, 1, { usesBookmarks: true })
+        watchPages(name, target, { pages, turn: { is, of } }, sampling)
+      },
     },
   ])
   return [...surfaces, ...endpointProbes(target), ...longCallProbes(target)]

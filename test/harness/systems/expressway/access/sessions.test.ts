@@ -45,13 +45,15 @@ const peer = createServer({ key, cert: certificate }, (request, response) => {
 const browser = new KeptBrowser()
 const signal = new AbortController().signal
 let pages: PeerPages
+let target: never
 beforeAll(async () => {
   await once(peer.listen(0, '127.0.0.1'), 'listening')
   const { port } = peer.address() as { port: number }
   process.env.TEST_PASSWORD = 'secret'
   const web = { username: 'admin', password: 'env:TEST_PASSWORD', port }
   const nodes = [{ name: 'expc01', addresses: { public: '127.0.0.1' } }]
-  pages = new PeerPages({ twin: false, nodes, web } as never, 'expc01', browser, slowHost)
+  target = { twin: false, nodes, web } as never
+  pages = new PeerPages(target, 'expc01', browser, slowHost)
 })
 afterAll(async () => {
   await browser.close()
@@ -123,5 +125,22 @@ test.skipIf(noBrowser)('loads the start page even if an interface of this host a
   })
   expect(await pages.overview(signal)).toContain('all is well')
   await pages.close()
+  expect(sessions.size).toBe(0)
+})
+
+test.skipIf(noBrowser)('a bookmark loads its page anew until the session ends', { timeout: 120_000 }, async () => {
+  const probe = new PeerPages(target, 'expc01', browser, slowHost, { usesBookmarks: true })
+  await probe.overview(signal)
+  const requests = []
+  const note = ({ url, headers }) => url === '/overview' && requests.push(headers.referer ? 'link' : 'bookmark')
+  peer.on('request', note)
+  onTestFinished(() => void peer.off('request', note))
+  expect(await probe.overview(signal)).toContain('all is well')
+  expect(requests).toEqual(['bookmark'])
+
+  sessions.clear()
+  expect(await probe.overview(signal)).toContain('all is well')
+  expect(requests.at(-1)).toBe('link')
+  await probe.close()
   expect(sessions.size).toBe(0)
 })
