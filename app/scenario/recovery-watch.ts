@@ -11,6 +11,7 @@ import type { Sample } from '../../harness/checks/analysis/samples.ts'
 import { hasBaseline, isServedNormally } from '../../harness/checks/analysis/served.ts'
 import type { StepEvent } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
+import { clusterIsHealthy } from '../../harness/scenario/titles.ts'
 import { now } from '../../harness/time/clock.ts'
 import { either, type Deadline } from '../../harness/time/deadline.ts'
 import { milliseconds, sayMs } from '../../harness/time/duration.ts'
@@ -128,8 +129,8 @@ export class RecoveryWatch {
   }
 }
 
-function assertsRecovery({ check, outcome }: StepEvent): boolean {
-  return check === 'cluster-converges' && outcome === 'pass'
+function assertsRecovery({ check, title, outcome }: StepEvent): boolean {
+  return (check === 'cluster-converges' || title === clusterIsHealthy()) && outcome === 'pass'
 }
 
 /** Since when the cluster has been healthy and every heal proven; Infinity if it is not. */

@@ -52,10 +52,13 @@ test.for<[string, string, Effect, Script, boolean, number]>([
   expect(await endOfWatch()).toBe(55 + length)
 })
 
-test('the next fault waits for the probes if the scenario has seen a healthy cluster', async () => {
+test.for([
+  ['all nodes are back', 'cluster-converges'],
+  ['the cluster is healthy', 'console-as-documented'],
+])('the next fault waits for the probes after the step "%s" of %s', async ([title, check]) => {
   const { watch, session, seconds, at } = await afterPowerLoss({})
   await at(11)
-  session.history.append(...step(11, 'the cluster is healthy', 'cluster-converges', 'pass', 'healthy'))
+  session.history.append(...step(11, title, check, 'pass', 'healthy'))
   await watch.beforeFault()
   expect(seconds()).toBeOneOf([13, 14])
 })
