@@ -8,7 +8,7 @@ import { during } from './sorted.ts'
 import { mayLoseBackend } from '../tolerances/lost-backend.ts'
 import { isStated } from './format.ts'
 import { longestOfEach, observedOutagesOf, type ObservedInterruption, type Observer } from './observed-outages.ts'
-import { longestPauseMs, outagesAmong, stallsOf } from './write-stalls.ts'
+import { latestStartOf, outagesAmong, stallsOf } from './write-stalls.ts'
 import { plannedOutagesOf } from '../tolerances/planned-outages.ts'
 import { faultsOf } from './faults.ts'
 
@@ -79,7 +79,7 @@ function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: W
     // The first unacknowledged write was due one usual interval after the last acknowledged one.
     from: afterClosed ? from : from + usualMs,
     to,
-    latestStart: from + longestPauseMs(found),
+    latestStart: latestStartOf(found, from),
     ms: afterClosed ? ms : ms - usualMs,
     errorMs: usualMs,
     ...(afterClosed && { countedFrom: closed.find(period => period.to === from)?.until }),

@@ -15,7 +15,7 @@ import { atTime, isSetByTarget, isStated } from './format.ts'
 import { probeStreams, type Stream } from './streams.ts'
 import { usualGapMs } from './endpoint-probes.ts'
 import type { TimeWindow } from './windows.ts'
-import { longestPauseMs, outagesAmong, type Stalls } from './write-stalls.ts'
+import { latestStartOf, outagesAmong, type Stalls } from './write-stalls.ts'
 import { phaseAt } from './phases.ts'
 
 /** A time in which all clients of one kind, or a share of them, were not served. */
@@ -54,7 +54,7 @@ export function writeOutagesOf(stalls: Stalls, head: Pick<ClientOutage, 'seenBy'
     .filter(({ afterClosed }) => !afterClosed)
     .map(({ from, to }) => ({
       ...head,
-      from: from + longestPauseMs(stalls),
+      from: latestStartOf(stalls, from),
       to,
       errorMs: stalls.usualMs,
       isOpen: to === stalls.load.at(-1)?.to && to !== stalls.acknowledged.at(-1),

@@ -2,7 +2,7 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { evidenceOf } from './evidence.ts'
-import { attemptsOf, loadOf } from './ledger.ts'
+import { attemptsOf, loadOf, type Operation } from './ledger.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
 import { without, type TimeWindow } from './windows.ts'
 
@@ -19,6 +19,7 @@ export interface Stalls {
   stalls: Stall[]
   /** when clients were trying */
   load: TimeWindow[]
+  attempts: Operation[]
   acknowledged: number[]
   /** the median time between two acknowledgements: this much of a stall is the clients' own pace */
   usualMs: number
@@ -41,6 +42,7 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
   return {
     stalls,
     load,
+    attempts,
     acknowledged,
     usualMs: gaps.map(({ from, to }) => to - from).sort(ascending)[gaps.length >> 1] ?? 0,
   }
@@ -49,6 +51,18 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
 /** The longest gap between two acknowledgements that the clients' own pace explains, in ms. */
 export function longestPauseMs({ usualMs }: Stalls): number {
   return 5 * usualMs
+}
+
+/**
+ * The latest time at which writes may have stopped working, after an acknowledgement at `from`. A busy host can delay
+ * the next write, and nothing is known until that is sent.
+ */
+export function latestStartOf(found: Stalls, from: number): number {
+  const nextSent = found.attempts.reduce(
+    (first, { invoked, completed }) => (completed > from ? Math.min(first, invoked) : first),
+    Infinity,
+  )
+  return Math.max(from + longestPauseMs(found), nextSent < Infinity ? nextSent : from)
 }
 
 /** A stall is an outage if it is longer than both `longestPauseMs` and one second. */

@@ -21,7 +21,7 @@ import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
 import { probeStreams, writeStream, type Stream } from '../analysis/streams.ts'
 import { healedAt, isReturning } from '../analysis/expected-outages.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
-import { longestPauseMs, outagesAmong, stallsOf } from '../analysis/write-stalls.ts'
+import { latestStartOf, outagesAmong, stallsOf } from '../analysis/write-stalls.ts'
 import { isOnFaultedNode, whileOthersServe } from '../tolerances/faulted-node.ts'
 import { faultedNode, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 import { always } from '../rules.ts'
@@ -202,7 +202,7 @@ function stalledWrites(
       provenMs: ms - found.usualMs,
       mostMs: ms - found.usualMs,
       // The next fault may be what stopped the very next write.
-      causedBy: from + longestPauseMs(found) + skewMs,
+      causedBy: latestStartOf(found, from) + skewMs,
       describe: () => `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}`,
       onFaultedNode: overlapping.length > 0 && overlapping.every(one => isOnFaultedNode(view, stream, one)),
     }

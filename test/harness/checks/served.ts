@@ -37,8 +37,8 @@ export interface Served {
   seed?: number
   faults?: (Span & { effect: Effect; node: string; peers?: string[]; plannedOutage?: true })[]
   requests?: Trouble[]
-  /** writes time out, are refused, or only take `slowMs` */
-  writes?: (Span & { refused?: true; every?: number; share?: number; slowMs?: number })[]
+  /** writes time out, are refused, are not sent, or only take `slowMs` */
+  writes?: (Span & { refused?: true; unsent?: true; every?: number; share?: number; slowMs?: number })[]
   /** default: 200 */
   writeEveryMs?: number
   host?: Span & { lateMs?: number; waitMs?: number }
@@ -153,6 +153,7 @@ function requestsTo(node: string | undefined, troubles: Trouble[], until: number
 function writesOf(troubles: NonNullable<Served['writes']>, until: number, seed: number, everyMs = 200): HistoryEvent[] {
   return each(everyMs, until).flatMap((t, id): HistoryEvent[] => {
     const trouble = troubles.find(one => within(one, t) && hits(one, id, `write ${seed}`))
+    if (trouble?.unsent) return []
     const op = { type: 'op' as const, id, client: 'records', f: records.create, value: `hw-${id}` }
     const end =
       !trouble || trouble.slowMs

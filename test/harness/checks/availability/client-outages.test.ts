@@ -128,6 +128,18 @@ test('a short interruption after recovery does not explain a long one that follo
   expect(verdictOn('recovery-interrupts-nobody', { requests }).verdict).toBe('fail')
 })
 
+test.for([
+  ['were not sent', { unsent: true }, 'pass'],
+  ['timed out', {}, 'fail'],
+] as const)('the stall of a second fault, if the writes just before it %s', ([, before, verdict]) => {
+  const faults = [
+    { effect: 'off' as const, node: 'n1', from: 10, to: 60 },
+    { effect: 'off' as const, node: 'n2', from: 80.8, to: 90 },
+  ]
+  const writes = [failover, { from: 80.05, to: 80.75, ...before }, { from: 80.75, to: 86 }]
+  expect(verdictOn('recovery-interrupts-nobody', { faults, writes, writeEveryMs: 100 }).verdict).toBe(verdict)
+})
+
 test('a node that has returned may close connections as it rejoins, and not afterwards', () => {
   const closedAt = (from: number): Served => ({
     eachNode: true,
