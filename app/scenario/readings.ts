@@ -4,7 +4,7 @@ import type { KeptBrowser } from '../../harness/access/browser/browser.ts'
 import { targetReadings } from '../../harness/systems/index.ts'
 import type { ReadingResult, Reading } from '../../harness/systems/contract/reading.ts'
 import type { Target } from '../../harness/target/target.ts'
-import { limited } from '../../harness/time/deadline.ts'
+import { aborted, limited } from '../../harness/time/deadline.ts'
 
 export interface ReadingFound extends ReadingResult {
   /** the reading's name */
@@ -31,6 +31,10 @@ export interface ReadOptions {
 const limitMs = 60_000
 /** No reader gives up sooner, so an earlier failure is an answer. */
 const shortestTimeoutMs = 1000
+/** More pages at once would leave the probes' pages, in the same browser, too little CPU to load in time. */
+const pagesAtOnce = 2
+/** A page that takes longer is waiting for its server, and no longer holds up those of other nodes. In ms. */
+const loadedAfterMs = 10_000
 
 /** Nodes and pages are read in parallel, but one reading at a time on each node, which may allow few sessions. */
 export async function readAll(
@@ -57,15 +61,34 @@ export async function readAll(
     found(finding)
     return finding
   }
+  const queued = pageQueue()
   const turns = Map.groupBy(readings, ({ node, secondLogin }) => `${node} ${secondLogin}`)
   const all = await Promise.all(
     [...turns.values()].map(async turn => {
       const findings: ReadingFound[] = []
-      for (const reading of turn) findings.push(await read(reading))
+      for (const reading of turn) findings.push(await (reading.inBrowser ? queued(() => read(reading)) : read(reading)))
       return findings
     }),
   )
   return all.flat()
+}
+
+/** Starts each page when fewer than `pagesAtOnce` are loading. Its own timeout begins only then. */
+function pageQueue(): (read: () => Promise<ReadingFound>) => Promise<ReadingFound> {
+  const loading = new Set<Promise<unknown>>()
+  return async read => {
+    while (loading.size >= pagesAtOnce) await Promise.race(loading)
+    const found = read()
+    const limit = limited(loadedAfterMs)
+    const turn: Promise<unknown> = Promise.race([found, aborted(limit.signal)])
+      .catch(() => undefined)
+      .finally(() => {
+        limit[Symbol.dispose]()
+        loading.delete(turn)
+      })
+    loading.add(turn)
+    return found
+  }
 }
 
 /** Why each failed reading is not checked. One that fails on a healthy cluster must not fail a scenario later. */

@@ -16,6 +16,8 @@ export interface Reading<T extends Target = Target> {
   node?: string
   /** it is read in a second login, at the same time as the other entries */
   secondLogin?: true
+  /** it loads a page of its node, so only a few nodes are read at a time */
+  inBrowser?: true
   /** it only tests a precondition of scenarios, so it is read once; all other entries are read in every phase */
   factless?: true
   /** its facts, or those whose names match, must stay the same while another node is lost: settings, but no state */

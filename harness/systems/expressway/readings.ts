@@ -64,6 +64,7 @@ export function readings(target: ExpresswayTarget): Reading<ExpresswayTarget>[] 
       ? target.nodes.map(({ name: node }) => ({
           name,
           ...kind,
+          ...(name in pageReadings && { inBrowser: true }),
           node,
           read: (parts: Reader<ExpresswayTarget>) =>
             read({
@@ -83,7 +84,7 @@ export const mayDiffer: MayDiffer[] = [
   { fact: '^settings: SystemUnit Maintenance', why: 'a restart ends the maintenance mode' },
 ]
 
-/** The pages of all peers load at the same time, and their speed is not being judged. */
+/** The speed of these pages is not being judged. */
 const timeoutFactor = 5
 /** One login for all pages of a peer. */
 const opened = new WeakMap<KeptBrowser, Map<string, PeerPages>>()
