@@ -1,13 +1,10 @@
 // Checks a cluster's capacity against Cisco's table for four peers. Further peers add only resilience, and a cluster of
 // small VMs has the capacity of one.
 import type { ClusterNode } from '../../../cluster.ts'
-import { randomBytes } from 'node:crypto'
 import { message, nested } from '../../../message.ts'
-import { limited } from '../../../time/deadline.ts'
 import { reportedCapacity } from '../access/reported-capacity.ts'
-import { agentAt, expiresS } from '../workload/sip-endpoints.ts'
+import { fillWithCalls } from '../workload/full-load.ts'
 import type { Expressway } from './expectations.ts'
-import type { RunningCall, UserAgent } from '../access/sip/user-agent.ts'
 
 interface Capacity {
   registrations: number
@@ -17,10 +14,6 @@ interface Capacity {
 
 type Kind = 'audio calls' | 'video calls'
 
-/** Each call takes a few ms to set up and a few to end. */
-const fillLimitMs = 180_000
-/** A registration lasts a minute, so the caller renews it after this many calls. */
-const callsPerRegistration = 50
 /** Allowance for the calls that the probes' own SIP endpoints hold on each peer. */
 const ownOfEachPeer = 4
 
@@ -103,29 +96,7 @@ export async function expectToCarry(
         const platform = small ? 'small' : (await reportedCapacity(console, first, signal)).platform
         const ofOne = capacityOf(platform, 1)[kind]
         const most = capacityOf(platform, nodes.length)[kind]
-        using limit = limited(fillLimitMs, signal)
-        const tag = randomBytes(4).toString('hex')
-        const agents: UserAgent[] = []
-        const filled: Filled[] = []
-        try {
-          for (const { name, addresses } of nodes) {
-            const alias = `${sip.prefix}-many-${name}-${tag}`
-            const agent = await agentAt(
-              addresses[sip.network] ?? '',
-              sip,
-              { alias, tag },
-              limit.signal,
-              () => undefined,
-            )
-            agents.push(agent)
-            filled.push(await withCalls(agent, { alias, most, video: kind === 'video calls' }, limit.signal))
-            limit.signal.throwIfAborted()
-          }
-        } finally {
-          using farewell = limited(fillLimitMs)
-          for (const { end } of filled) await end(farewell.signal)
-          for (const agent of agents) agent.close()
-        }
+        const filled = await fillWithCalls(nodes, sip, { most, video: kind === 'video calls' }, signal)
         const taken = filled.map(each => each.taken)
         const all = taken.reduce((sum, each) => sum + each, 0)
         const byPeer = nodes.map(({ name }, index) => `${taken[index]} by ${name}, ${filled[index]?.refusal}`)
@@ -139,40 +110,4 @@ export async function expectToCarry(
       },
     },
   )
-}
-
-interface Filled {
-  taken: number
-  /** why the peer accepted no more calls */
-  refusal: string
-  end(signal: AbortSignal): Promise<void>
-}
-
-interface Filling {
-  alias: string
-  /** Stop once the peer has accepted more calls than this. */
-  most: number
-  video: boolean
-}
-
-/** The SIP endpoint calls itself. Calls that are set up by the timeout can still be ended. */
-async function withCalls(agent: UserAgent, { alias, most, video }: Filling, signal: AbortSignal): Promise<Filled> {
-  const calls: RunningCall[] = []
-  let refusal = 'which exceeded the capacity'
-  while (calls.length <= most)
-    try {
-      if (calls.length % callsPerRegistration === 0) await agent.register(expiresS, signal)
-      calls.push(await agent.dial(alias, signal, { video }))
-    } catch (error) {
-      refusal = (error as Error).message
-      break
-    }
-  return {
-    taken: calls.length,
-    refusal,
-    async end(signal) {
-      for (const call of calls) await call.hangUp(signal).catch(() => undefined)
-      await agent.register(0, signal).catch(() => undefined)
-    },
-  }
 }

@@ -30,12 +30,15 @@ export interface Registrar {
   forgets(): void
   /** Refuses every registration from now on. */
   refuses(reason: string): void
+  /** Asks `answers` about each request from now on: a status is sent back, and undefined lets the request through. */
+  screens(answers: (request: SipRequest) => number | undefined): void
 }
 
 interface Own {
   contacts: Map<string, Send>
   up: boolean
   refusal?: string
+  screen?: (request: SipRequest) => number | undefined
 }
 
 /** One at 127.0.0.1, the next at 127.0.0.2, all on the same port. */
@@ -70,16 +73,21 @@ export async function startRegistrars(
       refuses(reason) {
         own.refusal = reason
       },
+      screens(answers) {
+        own.screen = answers
+      },
     })
   }
   return { port, registrars }
 
-  function take(message: SipMessage, reply: Send, { contacts, refusal }: Own): void {
+  function take(message: SipMessage, reply: Send, { contacts, refusal, screen }: Own): void {
     if (!('method' in message)) {
       const [own = '', ...vias] = valuesOf(message, 'via')
       asked.get(own)?.({ ...message, headers: [...vias.map(viaHeader), ...withoutVias(message)] })
       return
     }
+    const status = screen?.(message)
+    if (status !== undefined) return reply(answer(message, status, 'Screened'))
     const alias = aliasIn(message.method === 'REGISTER' ? (valueOf(message, 'to') ?? '') : message.uri)
     if (message.method === 'REGISTER') {
       if (refusal !== undefined) return reply(answer(message, 403, refusal))
