@@ -11,7 +11,6 @@ import type { Sample } from '../../harness/checks/analysis/samples.ts'
 import { hasBaseline, isServedNormally } from '../../harness/checks/analysis/served.ts'
 import type { StepEvent } from '../../harness/history/history.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
-import { clusterIsHealthy } from '../../harness/scenario/titles.ts'
 import { now } from '../../harness/time/clock.ts'
 import { either, type Deadline } from '../../harness/time/deadline.ts'
 import { milliseconds, sayMs } from '../../harness/time/duration.ts'
@@ -129,8 +128,10 @@ export class RecoveryWatch {
   }
 }
 
-function assertsRecovery({ check, title, outcome }: StepEvent): boolean {
-  return (check === 'cluster-converges' || title === clusterIsHealthy()) && outcome === 'pass'
+/** A product may assert a healthy cluster under another check, such as that of its console. */
+function assertsRecovery({ check, messages = [], outcome }: StepEvent): boolean {
+  const isHealth = check === 'cluster-converges' || messages.some(({ id }) => id === 'step.cluster-healthy')
+  return isHealth && outcome === 'pass'
 }
 
 /** Since when the cluster has been healthy and every heal proven; Infinity if it is not. */

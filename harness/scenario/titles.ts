@@ -7,11 +7,6 @@ export function commandOn(command: string, node: NodeLike): string {
   return message('step.command-on-node', '{command} on {node}', { command: nested(command), node })
 }
 
-/** The runner lets the probes confirm a step with this title before the next fault, whichever check it belongs to. */
-export function clusterIsHealthy(): string {
-  return message('step.cluster-healthy', 'the cluster is healthy')
-}
-
 /** A page keeps the product's name for it in every language. */
 export function pageTitle(page: string): string {
   return message('step.product-page', '{page}', { page })

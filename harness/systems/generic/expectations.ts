@@ -4,7 +4,6 @@ import type { Fault } from '../../fault.ts'
 import { pauseProcess, pauseProcessWith } from '../../faults/process/pause-process.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { message } from '../../message.ts'
-import { clusterIsHealthy } from '../../scenario/titles.ts'
 import type { Story } from '../../scenario/steps/story.ts'
 import { hasContainers, hasRootShell, dataNodesOf } from '../../target/target.ts'
 import { eventually, type PollResult } from '../../time/eventually.ts'
@@ -121,7 +120,7 @@ export class GenericDriver implements ClusterDriver, ServiceFaults {
   }
 
   async expectHealthy(): Promise<void> {
-    await this.story.expect(clusterIsHealthy(), {
+    await this.story.expect(message('step.cluster-healthy', 'the cluster is healthy'), {
       check: 'cluster-converges',
       expected: message(
         'reason.no-node-finds-anything-missing-one',

@@ -2,6 +2,7 @@
 import { beforeEach, expect, test } from 'vitest'
 import { RecoveryWatch } from '../../../app/scenario/recovery-watch.ts'
 import type { Effect } from '../../../harness/history/history.ts'
+import { message } from '../../../harness/message.ts'
 import type { Scenario } from '../../../harness/scenario/scenario.ts'
 import { judgeScenario } from '../../../harness/systems/checks.ts'
 import { limited } from '../../../harness/time/deadline.ts'
@@ -54,7 +55,7 @@ test.for<[string, string, Effect, Script, boolean, number]>([
 
 test.for([
   ['all nodes are back', 'cluster-converges'],
-  ['the cluster is healthy', 'console-as-documented'],
+  [message('step.cluster-healthy', 'the cluster is healthy'), 'console-as-documented'],
 ])('the next fault waits for the probes after the step "%s" of %s', async ([title, check]) => {
   const { watch, session, seconds, at } = await afterPowerLoss({})
   await at(11)

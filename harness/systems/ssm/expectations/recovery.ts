@@ -1,7 +1,6 @@
 // Assertions that the consoles, the GUI and the VIP together show a healthy cluster.
 import type { ClusterNode } from '../../../cluster.ts'
 import { message } from '../../../message.ts'
-import { clusterIsHealthy } from '../../../scenario/titles.ts'
 import { health } from '../health.ts'
 import type { ExpectOptions } from '../../shared/expectations.ts'
 import { masterOf, normalPage, pcsdOf, slaveOf } from './shown.ts'
@@ -19,7 +18,7 @@ async function expectHealth(
   check: 'cluster-converges' | 'console-as-documented',
   wait: ExpectOptions,
 ): Promise<void> {
-  await ssm.story.expect(clusterIsHealthy(), {
+  await ssm.story.expect(message('step.cluster-healthy', 'the cluster is healthy'), {
     check,
     expected: message(
       'reason.one-master-and-its-streaming-slave',

@@ -7,7 +7,7 @@ import { message } from '../../../message.ts'
 import type { Story } from '../../../scenario/steps/story.ts'
 import { expectAcknowledged, type ExpectOptions } from '../../shared/expectations.ts'
 import type { Load, Parts } from '../../contract/system.ts'
-import { clusterIsHealthy, commandOn } from '../../../scenario/titles.ts'
+import { commandOn } from '../../../scenario/titles.ts'
 import { ApiError, type ZstackApi } from '../access/api.ts'
 import { timeoutsFor, type Timeouts } from '../limits.ts'
 import { askConsole, type ZshaWord } from '../access/console.ts'
@@ -260,7 +260,7 @@ export class Zstack {
 
   /** Expects a healthy cluster: all consoles agree that every node is up, and all hosts are connected. */
   async expectSteady(wait: ExpectOptions): Promise<void> {
-    await this.story.expect(clusterIsHealthy(), {
+    await this.story.expect(message('step.cluster-healthy', 'the cluster is healthy'), {
       check: 'cluster-converges',
       expected: message(
         'reason.all-consoles-name-one-node',
