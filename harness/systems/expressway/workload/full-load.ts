@@ -1,11 +1,11 @@
 // Fills the peers with calls until they refuse more, and ends all of them again.
 import { randomBytes } from 'node:crypto'
 import { limited } from '../../../time/deadline.ts'
-import type { RunningCall, UserAgent } from '../access/sip/user-agent.ts'
+import { CallRefused, type RunningCall, type UserAgent } from '../access/sip/user-agent.ts'
 import type { ExpresswayTarget, SipAccess } from '../target.ts'
 import { agentAt, expiresS } from './sip-endpoints.ts'
 
-/** The timeout of a SIP transaction (RFC 3261, 17.1). No document says how fast a peer must set up thousands of calls. */
+/** The timeout of a SIP transaction (RFC 3261, 17.1). No document gives a time for thousands of calls. */
 const answerLimitMs = 32_000
 /** Early enough that a call which takes its whole timeout leaves the caller registered. */
 const renewAfterMs = expiresS * 1000 - answerLimitMs
@@ -70,8 +70,8 @@ async function callUntilRefused(
       }
       calls.push(await agent.dial(alias, limit.signal, { video }))
     } catch (error) {
-      limit.signal.throwIfAborted()
-      return (error as Error).message
+      if (error instanceof CallRefused) return error.message
+      throw error
     }
   }
   return 'which exceeded the capacity'

@@ -39,6 +39,9 @@ export interface RunningCall {
   hangUp(signal: AbortSignal): Promise<SipResponse>
 }
 
+/** A call got a final response other than success. */
+export class CallRefused extends Error {}
+
 export interface UserAgent {
   /** registers for `expiresS` seconds; 0 unregisters */
   register(expiresS: number, signal: AbortSignal): Promise<SipResponse>
@@ -93,7 +96,7 @@ export async function openUserAgent(
     },
     async dial(callee, signal, options) {
       const answer = await authenticated(invitation(speaker, turn(), callee, options), signal)
-      if (answer.status >= 300) throw new Error(`the call failed: ${answer.status} ${answer.reason}`)
+      if (answer.status >= 300) throw new CallRefused(`the call failed: ${answer.status} ${answer.reason}`)
       taken.add(callOf(answer))
       let said = 0
       const say = (method: 'OPTIONS' | 'BYE', signal: AbortSignal) =>
