@@ -156,20 +156,22 @@ function countedIn(element: 'Calls' | 'Registrations'): Kind {
   }
 }
 
-/** Groups settings by path. Numbered settings form a list, with one line for each entry and its fields. */
+/**
+ * Groups settings by path. Numbered settings form a list, with one line for each entry and its fields. An entry without
+ * any value is an unused slot, which a deletion may leave behind.
+ */
 export function listsIn(settings: { path: string; value: string }[]): Record<string, string> {
-  const lists = new Map<string, Map<string, string[]>>()
-  for (const { path, value } of settings) {
+  const parts = settings.map(({ path, value }) => {
     const [, list = path, number = '', field = ''] = /^(.*?) (\d+)(?: (.*))?$/.exec(path) ?? []
-    const entries = lists.get(list) ?? new Map<string, string[]>()
-    lists.set(list, entries)
-    entries.set(number, [...(entries.get(number) ?? []), field === '' ? value : `${field}: ${value}`])
-  }
+    return { list, number, value, text: field === '' ? value : `${field}: ${value}` }
+  })
   return Object.fromEntries(
-    Array.from(lists, ([list, entries]) => [
-      list,
-      Array.from(entries.values(), fields => fields.join(', ')).join('\n'),
-    ]),
+    [...Map.groupBy(parts, ({ list }) => list)].flatMap(([list, own]) => {
+      const lines = [...Map.groupBy(own, ({ number }) => number)]
+        .filter(([number, fields]) => number === '' || fields.some(({ value }) => value !== ''))
+        .map(([, fields]) => fields.map(({ text }) => text).join(', '))
+      return lines.length > 0 ? [[list, lines.join('\n')]] : []
+    }),
   )
 }
 

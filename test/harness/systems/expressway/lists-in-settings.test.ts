@@ -20,3 +20,18 @@ test('settings with numbers are lists, with a line for each entry', () => {
     'DNS Server': '10.0.0.9',
   })
 })
+
+test('a slot that a deletion has emptied is no entry, but an empty setting and a half-empty entry remain', () => {
+  const settings = {
+    'SystemUnit Name': '',
+    'SIP Domain 1 Name': '',
+    'Cluster AddressMapping 1 Fqdn': '',
+    'Cluster AddressMapping 1 IpAddress': '',
+    'Cluster AddressMapping 2 Fqdn': '',
+    'Cluster AddressMapping 2 IpAddress': '10.0.0.2',
+  }
+  expect(listsIn(Object.entries(settings).map(([path, value]) => ({ path, value })))).toEqual({
+    'SystemUnit Name': '',
+    'Cluster AddressMapping': 'Fqdn: , IpAddress: 10.0.0.2',
+  })
+})
