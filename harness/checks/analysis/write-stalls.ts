@@ -19,7 +19,7 @@ export interface Stalls {
   stalls: Stall[]
   /** when clients were trying */
   load: TimeWindow[]
-  attempts: Operation[]
+  attempts?: Operation[]
   acknowledged: number[]
   /** the median time between two acknowledgements: this much of a stall is the clients' own pace */
   usualMs: number
@@ -58,7 +58,7 @@ export function longestPauseMs({ usualMs }: Stalls): number {
  * the next write, and nothing is known until that is sent.
  */
 export function latestStartOf(found: Stalls, from: number): number {
-  const nextSent = found.attempts.reduce(
+  const nextSent = (found.attempts ?? []).reduce(
     (first, { invoked, completed }) => (completed > from ? Math.min(first, invoked) : first),
     Infinity,
   )
