@@ -49,3 +49,18 @@ test('a call without a response is not a refusal, and the earlier calls are ende
   await expect(fill(10)).rejects.toThrow('not within 32')
   expect(held).toEqual([0])
 })
+
+test('a peer that drops the connection at its capacity has not refused the call', async () => {
+  const crash = new AbortController()
+  onTestFinished(() => crash.abort())
+  const { port, registrars } = await startRegistrars(1, 'tcp', crash.signal)
+  let calls = 0
+  registrars[0].screens(({ method }) => {
+    if (method === 'INVITE' && (calls += 1) > 3) crash.abort()
+    return undefined
+  })
+  const peers = [{ name: 'peer-0', addresses: { public: registrars[0].host } }]
+  const sip = { domain: 'example.test', prefix: 'hw', port, transport: 'tcp', network: 'public' } as const
+  await expect(fillWithCalls(peers, sip, { most: 3, video: false }, untilEnd())).rejects.toThrow(/closed|reset/i)
+  expect(calls).toBe(4)
+})
