@@ -25,6 +25,8 @@ const fullLoadClients = 4
 const otherClients = 8
 /** Extra time, on top of its limit, for a healthy cluster to acknowledge a write, in ms. */
 const writesWithinMs = 10_000
+/** The time for writes that were overdue, and are sent all at once, in ms. */
+const catchUpMs = 3000
 
 interface Parts {
   target: Target
@@ -102,6 +104,12 @@ export class Clients {
     this.#all.push(load)
     await load.start(signal)
     return load
+  }
+
+  /** Waits briefly until a new write is acknowledged. If none is, the checks judge that. */
+  async caughtUp(signal: AbortSignal): Promise<void> {
+    using writing = limited(catchUpMs + (this.#workload?.everyMs ?? 0), signal)
+    await this.#workload?.acknowledgedOnce(writing.signal).catch(() => signal.throwIfAborted())
   }
 
   /** Rejects unless a write is acknowledged within `stallMs` plus a margin. */

@@ -1,4 +1,5 @@
 // Builds what one scenario works with: its timeout, leases, story and clients, and the cluster that its body gets.
+import { phaseAt } from '../../harness/checks/analysis/phases.ts'
 import { Cluster } from '../../harness/cluster.ts'
 import { followFacts, type Facts } from '../../harness/history/facts.ts'
 import { RestartWatch } from '../../harness/kubernetes/restart-watch.ts'
@@ -158,19 +159,29 @@ function openSystem(tools: Controls & FaultTools & StepTools): Promise<Opened<un
 
 /** Each round of faults waits for the recovery from the last one, and is refused if the cluster has failed already. */
 function clusterFor(tools: Controls & FaultTools & StepTools): Cluster {
-  const { scenario, session, timing, target, decisive, leasePace, leases, losses, live, recovery } = tools
+  const { scenario, session, timing, target, leasePace, leases, losses, recovery } = tools
   const holds = new Holds(tools)
   return new Cluster(target, session.access, {
     async inject(fault, options) {
       if (scenario.checksNeedingFault) throw new Error(faultDespiteNone)
-      if (leases.open === 0 && !options?.atOnce) {
-        await recovery.beforeFault()
-        const failure = failureSoFar(live.read(), decisive)
-        if (failure) throw failure
-      } else if (!options?.atOnce) await recovery.confirm()
+      if (leases.open === 0 && !options?.atOnce) await recovery.beforeFault(() => judgeEarlierRounds(tools))
+      else if (!options?.atOnce) await recovery.confirm()
       const deadline = timing.deadlineOf(fault, options, leasePace?.usualLength)
       const lease = await losses.inject(fault, { ...options, for: deadline })
       return faultKinds[fault.kind]?.untilOver ? selfEnding(lease, tools) : holds.of(lease)
     },
   })
+}
+
+/** Judging a long history holds the clients up, and the next fault must find them writing. */
+async function judgeEarlierRounds({
+  live,
+  decisive,
+  clients,
+  limit,
+}: Controls & FaultTools & StepTools): Promise<void> {
+  const view = live.read()
+  const failure = failureSoFar(view, decisive)
+  if (failure) throw failure
+  if (phaseAt(view, Infinity).name === 'recovered') await clients.caughtUp(limit.signal)
 }

@@ -42,11 +42,16 @@ export class RecoveryWatch {
     this.#live = live
   }
 
-  /** A fault could hide a failback, or the recovery itself. Faults that are injected together share one wait. */
-  beforeFault(): Promise<void> {
-    this.#watching ??= this.#beforeFault().finally(() => {
-      this.#watching = undefined
-    })
+  /**
+   * A fault could hide a failback, or the recovery itself. Faults that are injected together share one wait, which ends
+   * with `last`.
+   */
+  beforeFault(last?: () => Promise<void>): Promise<void> {
+    this.#watching ??= this.#beforeFault()
+      .then(last)
+      .finally(() => {
+        this.#watching = undefined
+      })
     return this.#watching
   }
 
