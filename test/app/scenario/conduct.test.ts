@@ -2,6 +2,7 @@
 // and judged.
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
 import { expect, onTestFinished, test } from 'vitest'
 import { powerOff } from '../../../harness/faults/node/power-off.ts'
 import { conduct } from '../../../app/scenario/conduct.ts'
@@ -325,4 +326,32 @@ test('a case by hand may begin and end on an unhealthy cluster', async () => {
   const byHand = scenario(async () => undefined, { byHand: true, promises: [] })
   expect((await conduct(byHand, run)).endedEarly).toBeUndefined()
   expect(scenariosOf(readHistory(run.context.historyPath))).toMatchObject([{ begin: { byHand: true }, end: {} }])
+})
+
+test.for([
+  ['until a write is acknowledged', { phase: 'ok' }, 300],
+  ['only briefly if writes are refused', { phase: 'fail', error: 'read-only' }, 3500],
+])('a fault after a recovery waits %s', async ([, answer, expectedMs]) => {
+  simulateTime()
+  const run = session()
+  let next = { phase: 'ok' }
+  let waitedMs
+  run.context.target = { ...target, workload: { prefix: 'hw', perSecond: 2 } }
+  run.system.writer = () => ({
+    writes: { thing: 'record', clients: 'clients' },
+    logIn: async () => undefined,
+    create: async () => next,
+    readers: () => [],
+  })
+  const body = async cluster => {
+    await (await cluster.inject(powerOff('primary-node'))).heal()
+    await pause(700)
+    next = answer
+    const asked = performance.now()
+    await using _again = await cluster.inject(powerOff('primary-node'))
+    waitedMs = performance.now() - asked
+    next = { phase: 'ok' }
+  }
+  await conduct(scenario(body, { uses: ['workload'], limit: '1min' }), run)
+  expect(waitedMs).toBeCloseTo(expectedMs, -2)
 })
