@@ -83,7 +83,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
   ],
   writer: (target, access) => new Administrators(target, access),
   held: heldCalls,
-  async open({ cluster, story, browser, unique, willMake }) {
+  async open({ cluster, story, browser, unique, willMake, destroyed }) {
     const opened = new Map<string, PeerPages>()
     const pagesOf = (node: string): PeerPages => {
       const pages = opened.get(node) ?? new PeerPages(cluster.target, node, browser, timeoutFactor)
@@ -92,7 +92,7 @@ export const expressway = systemWith<Expressway, ExpresswayTarget>({
     }
     const console = new ExpresswayConsole(cluster.access)
     return {
-      given: new Expressway({ cluster, story, console, pagesOf, unique, willMake }),
+      given: new Expressway({ cluster, story, console, pagesOf, unique, willMake, destroyed }),
       health: signal => health(cluster, console, pagesOf, signal),
       close: async () => {
         await Promise.all([closeReadings(browser), ...Array.from(opened.values(), pages => pages.close())])

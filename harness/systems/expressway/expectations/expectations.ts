@@ -149,6 +149,11 @@ export class Expressway {
     return name
   }
 
+  /** Records that a factory reset has emptied this peer. Once all peers are empty, no test data is left to remove. */
+  wasReset(node: ClusterNode): void {
+    this.#parts.destroyed?.(node.name)
+  }
+
   /** Reverts a change on one peer, which need not be the peer on which it was made. */
   async withdraw(node: ClusterNode, name: string): Promise<void> {
     await this.story.expect(

@@ -158,6 +158,7 @@ export async function expectReset(
       return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || kept }
     },
   })
+  expressway.wasReset(node)
   await story.expect(message('step.certificates-after-reset', 'the certificates of {node} after the reset', { node }), {
     check: 'gui-as-documented',
     expected: before.keepsCertificates

@@ -14,4 +14,6 @@ export interface Parts {
   unique: string
   /** Records a name before it is created, so that it is cleaned up later. */
   willMake(prefix: string): void
+  /** Records that a peer has lost its cluster and its configuration. */
+  destroyed?(node: string): void
 }

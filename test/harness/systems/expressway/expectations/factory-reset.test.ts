@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest'
-import { keepsCertificates } from '../../../../../harness/systems/expressway/expectations/factory-reset.ts'
+import { Cluster } from '../../../../../harness/cluster.ts'
+import { Expressway } from '../../../../../harness/systems/expressway/expectations/expectations.ts'
+import { expectReset, keepsCertificates } from '../../../../../harness/systems/expressway/expectations/factory-reset.ts'
+import { stepsOf } from '../../../../steps-of.ts'
 
 test.each([
   ['X8.11.4', true],
@@ -12,4 +15,25 @@ test.each([
   ['S42700', false],
 ])('a factory reset of %s leaves the certificates: %s', (version, keeps) => {
   expect(keepsCertificates(version)).toBe(keeps)
+})
+
+test.for([
+  ['is empty leaves no test data to remove', [], ['a']],
+  ['still has its peers may still have test data', [{ path: ['Alternates', '1', 'Peer', 'Address'], value: 'b' }], []],
+])('a peer that %s', async ([, alternates, expected]) => {
+  const destroyed = []
+  const target = { nodes: [{ name: 'a', addresses: { public: '203.0.113.1' } }], bounds: {}, capabilities: {} }
+  const cluster = new Cluster(target, {}, undefined)
+  const console = {
+    status: async () => ({ IPv4: { Address: '203.0.113.1' } }),
+    settings: async (_node, path) => (path === 'Alternates' ? alternates : []),
+  }
+  const before = { optionKeys: [], names: [], certificate: 'old', trusted: [], keepsCertificates: false }
+  await stepsOf(story => {
+    const pagesOf = () => ({ trusted: async () => [] })
+    const expressway = new Expressway({ cluster, story, console, pagesOf, destroyed: node => destroyed.push(node) })
+    Object.assign(expressway, { timeouts: { healthy: '100ms' }, certificate: async () => 'new' })
+    return expectReset(expressway, cluster.node('a'), { before, change: 'hw-1' })
+  })
+  expect(destroyed).toEqual(expected)
 })
