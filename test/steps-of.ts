@@ -5,10 +5,10 @@ import { Story } from '../harness/scenario/steps/story.ts'
 import { runFiles } from './run-files.ts'
 
 /** One line for each step: `pass ZST-50: what was observed`, `not checked: why`, or the title of any other step. */
-export async function stepsOf(body: (story: Story) => Promise<unknown>): Promise<string[]> {
+export async function stepsOf(body: (story: Story) => Promise<unknown>, without: string[] = []): Promise<string[]> {
   const { history, folder } = runFiles()
   const { signal } = new AbortController()
-  const story = new Story({ scenario: 'x/y', history, evidenceDir: join(folder, 'evidence'), signal, without: [] })
+  const story = new Story({ scenario: 'x/y', history, evidenceDir: join(folder, 'evidence'), signal, without })
   const error = await body(story).then(
     () => undefined,
     (error: unknown) => error,

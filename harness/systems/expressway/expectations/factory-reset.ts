@@ -131,7 +131,8 @@ export async function expectReset(
   }: { before: Before; change: string; set?: { path: string; value: string }; rows?: string[] },
 ): Promise<void> {
   const { cluster, console, timeouts, story } = expressway
-  await story.expect(message('step.what-has-after-reset', 'the configuration of {node} after the reset', { node }), {
+  const title = message('step.what-has-after-reset', 'the configuration of {node} after the reset', { node })
+  const asserted = await story.expect(title, {
     check: 'console-as-documented',
     expected: 'its logins, LAN 1 address and option keys; no LAN 2, names, peers or cluster settings',
     rows: ['EXP-50', ...rows],
@@ -158,7 +159,8 @@ export async function expectReset(
       return { value: wrong, satisfied: wrong.length === 0, observed: wrong.join(', ') || kept }
     },
   })
-  expressway.wasReset(node)
+  // If the check is left out, nothing shows that the test data is gone.
+  if (asserted) expressway.wasReset(node)
   await story.expect(message('step.certificates-after-reset', 'the certificates of {node} after the reset', { node }), {
     check: 'gui-as-documented',
     expected: before.keepsCertificates

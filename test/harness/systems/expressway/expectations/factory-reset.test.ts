@@ -20,7 +20,8 @@ test.each([
 test.for([
   ['is empty leaves no test data to remove', [], ['a']],
   ['still has its peers may still have test data', [{ path: ['Alternates', '1', 'Peer', 'Address'], value: 'b' }], []],
-])('a peer that %s', async ([, alternates, expected]) => {
+  ['was not checked may still have test data', [], [], ['console-as-documented']],
+])('a peer that %s', async ([, alternates, expected, without]) => {
   const destroyed = []
   const target = { nodes: [{ name: 'a', addresses: { public: '203.0.113.1' } }], bounds: {}, capabilities: {} }
   const cluster = new Cluster(target, {}, undefined)
@@ -34,6 +35,6 @@ test.for([
     const expressway = new Expressway({ cluster, story, console, pagesOf, destroyed: node => destroyed.push(node) })
     Object.assign(expressway, { timeouts: { healthy: '100ms' }, certificate: async () => 'new' })
     return expectReset(expressway, cluster.node('a'), { before, change: 'hw-1' })
-  })
+  }, without)
   expect(destroyed).toEqual(expected)
 })
