@@ -1,6 +1,8 @@
 // Peers use H.323 between each other, so each of them raises an alarm while it is off.
 import { message, scenario } from 'haywire'
-import { expectFollowing, milliseconds, setting } from 'haywire/expressway'
+import { expectFollowing, expectSetting, milliseconds, setting } from 'haywire/expressway'
+
+const mode = 'H323 Mode'
 
 export default scenario(
   {
@@ -31,16 +33,19 @@ export default scenario(
   async t => {
     const { expressway, cluster, story } = t
     const { timeouts } = expressway
-    const primary = await expressway.primary()
+    const { primary, others } = await expressway.roles()
 
-    await using off = await cluster.inject(setting(primary, 'H323 Mode', 'Off'))
-    await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'], within: timeouts.copy })
+    await using off = await cluster.inject(setting(primary, mode, 'Off'))
+    // A subordinate cannot raise or clear the alarm before the setting has replicated to it.
+    await expectSetting(expressway, others, mode, 'Off')
+    await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'] })
     // SIP endpoints must not depend on H.323. Wait until the setting has reached every peer and a failure would show.
     const missed = milliseconds(timeouts.copy) + milliseconds(timeouts.endpoints)
     await off.hold(`${missed}ms`, story.signal)
 
     await off.heal()
-    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-10'], within: timeouts.copy })
+    await expectSetting(expressway, others, mode, 'On')
+    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-10'] })
     await expectFollowing(expressway, primary)
   },
 )
