@@ -231,11 +231,16 @@ is_on_disk() -> mnesia:system_info(use_dir).
 %% The tables on the disk are damaged: they stay there for those who can repair them, and the peer serves without.
 open_without_disk() ->
     alarms:set(15005, true),
-    mnesia:stop(),
+    stop_after_failure(),
     application:set_env(mnesia, schema_location, ram),
     ok = mnesia:start(),
     {atomic, ok} = mnesia:create_table(?TABLE, [{attributes, [path, value]}, {local_content, true}]),
     application:unset_env(mnesia, schema_location).
+
+%% After a fatal error some of mnesia's processes outlive the application, and would keep it from starting again.
+stop_after_failure() ->
+    mnesia:stop(),
+    mnesia:lkill().
 
 %% The rows of tables that were made for another name of this peer.
 taken_out(Former) ->
@@ -281,7 +286,7 @@ move_to(Node) ->
         fill(Rows)
     catch
         _:Reason ->
-            mnesia:stop(),
+            stop_after_failure(),
             open(Rows),
             {failed, Reason}
     end.
