@@ -1,5 +1,6 @@
 // Finds the outages at a system's endpoints, for each protocol and location, with their measurement errors.
 import type { Outage, ScenarioView } from '../../check.ts'
+import type { Writes } from '../../presentation.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { whileNoNodeServed } from './any-node.ts'
 import { evidenceOf, memoized, readingsOf } from './evidence.ts'
@@ -48,6 +49,8 @@ export interface EndpointAnalysis {
   nodesNeedEachOther: boolean
   /** The user supplies the clients, which may pick nodes themselves or fail now and then on a healthy cluster. */
   usersClients: boolean
+  /** The workload's writes, if an endpoint may be probed only by connecting to it. */
+  writes?: Writes
 }
 
 /** The periods in which a cluster is right to serve no client. */

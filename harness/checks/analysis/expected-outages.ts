@@ -12,7 +12,15 @@ import { isLongAfterFailover } from './late-interruptions.ts'
 import { healthOf, phaseAt } from './phases.ts'
 import { limitOf } from './format.ts'
 import type { Sample } from './samples.ts'
-import { outlastsPacketLoss, isRefused, isTotal, probeStreams, type Interruption, type Stream } from './streams.ts'
+import {
+  outlastsPacketLoss,
+  isRefused,
+  isTotal,
+  probeStreams,
+  writeStream,
+  type Interruption,
+  type Stream,
+} from './streams.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { closedPeriods } from './availability.ts'
 
@@ -34,7 +42,8 @@ export function outagesOfTransitions(view: ScenarioView, groups: InterruptionGro
 
 /**
  * The failed connections to a shared endpoint that lie within the outage of its requests. A demoted primary restarts,
- * and then accepts connections without serving them, until the endpoint moves.
+ * and then accepts connections without serving them, until the endpoint moves. If the endpoint gets no requests, the
+ * outage of the writes stands in for theirs, provided that it includes the endpoint's own outage.
  */
 export function whileRequestsFailed(
   view: ScenarioView,
@@ -42,14 +51,27 @@ export function whileRequestsFailed(
   groups: InterruptionGroup[],
 ): InterruptionGroup[] {
   if (stream.kind !== 'tcp' || stream.node !== undefined || groups.length < 2) return []
-  const outages = probeStreams(view, stream.endpoints)
+  const { endpoints } = stream
+  const requests = probeStreams(view, endpoints)
     .filter(({ kind, node }) => node === undefined && (kind === 'http' || kind === 'request'))
     .filter(({ surface: probe }) => probe?.door === stream.surface?.door || probe?.door.request === 'command')
-    .flatMap(requests => outagesOfTransitions(view, interruptionGroupsOf(view, requests)))
-    .flatMap(({ interruptions }) => interruptions.filter(outlastsPacketLoss))
-  return groups.filter(({ from, to }) =>
-    outages.some(outage => from >= outage.from - settlesMs && to <= outage.to + settlesMs),
-  )
+  const outages =
+    requests.length > 0 || !endpoints.writes
+      ? requests.flatMap(one => unbrokenOutagesOf(view, one))
+      : unbrokenOutagesOf(view, writeStream(view, endpoints, endpoints.writes)).filter(outage =>
+          outagesOfTransitions(view, groups).some(own => liesWithin(outage, own)),
+        )
+  return groups.filter(group => outages.some(outage => liesWithin(outage, group)))
+}
+
+/** The parts of a stream's expected outages in which every attempt failed. */
+function unbrokenOutagesOf(view: ScenarioView, stream: Stream): Interruption[] {
+  const outages = outagesOfTransitions(view, interruptionGroupsOf(view, stream))
+  return outages.flatMap(({ interruptions }) => interruptions.filter(outlastsPacketLoss))
+}
+
+function liesWithin(outage: Interruption, { from, to }: InterruptionGroup): boolean {
+  return from >= outage.from - settlesMs && to <= outage.to + settlesMs
 }
 
 /** When the faults that were requested by `t` had all been healed, and the cluster could serve again. */

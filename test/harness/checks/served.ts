@@ -30,6 +30,8 @@ export interface Served {
   scenario?: string
   /** one endpoint for each node, in place of one that moves */
   eachNode?: true
+  /** the endpoint is probed only by connecting to it */
+  tcpOnly?: true
   /** the endpoint is a Kubernetes Service that leads to this many members */
   backends?: number
   /** the target has `replicatesFrom` */
@@ -84,7 +86,7 @@ export function viewOf(served: Served): ScenarioView {
         nodes: nodes.map((name, index) => ({ name, addresses: { public: `192.0.2.${index + 1}` } })),
         doors: owners.map(node => ({
           name: 'web',
-          http: 'http',
+          ...(!served.tcpOnly && { http: 'http' }),
           ...(node && { node }),
           ...(backends && { backends }),
         })),

@@ -1,9 +1,10 @@
 // The endpoints of a generic cluster, as the run's first event lists them.
-import { analyzeEndpoints, type EndpointFacts } from '../../../checks/analysis/availability.ts'
+import { analyzeEndpoints, type EndpointAnalysis, type EndpointFacts } from '../../../checks/analysis/availability.ts'
 import { isRecord, lacks } from '../../../checks/analysis/evidence.ts'
 import type { ScenarioView } from '../../../check.ts'
 import { message } from '../../../message.ts'
 import { withoutQuorum } from '../quorum/outages.ts'
+import { records } from '../writes.ts'
 
 /** The longest gap between samples: ten missed connection attempts, and ten missed requests. In ms. */
 const gapMs = { tcp: 1000, http: 5000 }
@@ -35,11 +36,14 @@ export function byMajority(view: ScenarioView): boolean {
   return !lacks(view, 'majority')
 }
 
-export const endpoints = analyzeEndpoints(
-  endpointsIn,
-  {
-    when: withoutQuorum,
-    until: message('reason.quorum-was-back', 'quorum was back'),
-  },
-  { nodesNeedEachOther: true, usersClients: true },
-)
+export const endpoints: EndpointAnalysis = {
+  ...analyzeEndpoints(
+    endpointsIn,
+    {
+      when: withoutQuorum,
+      until: message('reason.quorum-was-back', 'quorum was back'),
+    },
+    { nodesNeedEachOther: true, usersClients: true },
+  ),
+  writes: records,
+}

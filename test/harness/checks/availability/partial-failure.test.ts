@@ -21,6 +21,11 @@ const blips = [
   { from: 15, to: 16, error: 'refused' },
   { from: 34.1, to: 34.3, error: 'refused' },
 ]
+/** A demoted primary drops a connection as it restarts, and the address moves a little later. */
+const demoted = [
+  { from: 15, to: 15.1, error: 'refused' },
+  { from: 20, to: 35 },
+]
 const limits = { outageMs: 20_000 }
 const flaky = { from: 0, to: 100, every: 10, refused: true as const }
 const partition = [{ effect: 'cut-apart' as const, node: 'n1', from: 10, to: 60 }]
@@ -76,6 +81,22 @@ test.each<[string, Served, failing: string[]]>([
   ['a backend is dead from the start', { requests: [{ ...third(0, 110), error: 'refused' }] }, [reads]],
   ['connections are refused twice during one outage', { requests: [...blips, { from: 15, to: 35, status: 503 }] }, []],
   ['requests are served between those', { requests: [...blips, { from: 15, to: 30, status: 503 }] }, [reads]],
+  [
+    'a TCP endpoint fails twice while no write succeeds',
+    { tcpOnly: true, requests: demoted, writes: [{ from: 10, to: 35 }] },
+    [],
+  ],
+  [
+    'writes succeed between its failures',
+    { tcpOnly: true, requests: demoted, writes: [{ from: 19, to: 35 }] },
+    [reads],
+  ],
+  [
+    'its outage outlasts that of the writes',
+    { tcpOnly: true, requests: demoted, writes: [{ from: 10, to: 25 }] },
+    [reads],
+  ],
+  ['an HTTP endpoint serves requests between them', { requests: demoted, writes: [{ from: 10, to: 35 }] }, [reads]],
   [
     'a balancer never drops it',
     { requests: [third(10, 60)], writes: [third(10, 60)] },
