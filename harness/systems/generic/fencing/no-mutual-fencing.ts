@@ -1,8 +1,14 @@
 // The two sides of a partition do not fence each other, neither at once (a fence race) nor in turn.
 import type { ScenarioView } from '../../../check.ts'
 import { nodesOf } from '../../../checks/analysis/evidence.ts'
-import { faultsOf, describeFault } from '../../../checks/analysis/faults.ts'
-import { faultsBefore, fencingsOf, peersCutBy, describeFencing } from '../../../checks/analysis/fencings.ts'
+import { ended, faultsOf, describeFault, type FaultTimeline } from '../../../checks/analysis/faults.ts'
+import {
+  faultsBefore,
+  fencingsOf,
+  peersCutBy,
+  describeFencing,
+  type Fencing,
+} from '../../../checks/analysis/fencings.ts'
 import { conclude, finding, violation, type Finding } from '../../../checks/analysis/findings.ts'
 import type { ReactiveCheck } from '../../../checks/judge.ts'
 import { unknownBoots } from './boots.ts'
@@ -36,7 +42,7 @@ function racesIn(view: ScenarioView): Finding[] {
   const fencings = fencingsOf(view)
   return fencings.flatMap((second, index) => {
     const race = fencings.slice(0, index).flatMap(first => {
-      const faults = faultsBefore(view, first).filter(fault => faultsBefore(view, second).includes(fault))
+      const faults = faultsBefore(view, first).filter(fault => currentFaults(view, second).includes(fault))
       const pair = [first.node, second.node]
       // If a larger cluster falls apart, each partitioned node may rightly fence itself.
       if (nodesOf(view).length > 2 && pair.every(node => faults.some(fault => fault.node === node))) return []
@@ -53,4 +59,12 @@ function racesIn(view: ScenarioView): Finding[] {
       second.by,
     )
   })
+}
+
+/** A fencing may follow the heal of its fault. But once a new fault has hit the node, it belongs to that one. */
+function currentFaults(view: ScenarioView, fencing: Fencing): FaultTimeline[] {
+  const { node, after } = fencing
+  const faults = faultsBefore(view, fencing)
+  const hits = faults.filter(fault => fault.began <= after && [fault.node, ...peersCutBy(view, fault)].includes(node))
+  return faults.filter(fault => hits.every(({ began }) => began < ended(fault)))
 }

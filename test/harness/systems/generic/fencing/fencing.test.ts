@@ -178,6 +178,25 @@ test.each<[Events, string]>([
   expect(judged('no-mutual-fencing', cluster({ size: 2 }, isolated, ...events))).toBe(expected)
 })
 
+const nextIsolation = fault('isolate', 'n2', { effect: 'cut-off', drops: { direction: 'both' } }).map(event => ({
+  ...event,
+  t: event.t + 48_000,
+}))
+
+test.each<[string, Events, string]>([
+  ['in the next partition', [nextIsolation, rebooted('n2', 60, 62)], 'pass'],
+  ['after the heal, with no further fault', [rebooted('n2', 60, 62)], 'fail'],
+  ['just before the next partition', [nextIsolation, rebooted('n2', 47, 49)], 'fail'],
+  [
+    'together with its peer in the next partition',
+    [nextIsolation, rebooted('n2', 60, 62), rebooted('n1', 60, 63)],
+    'fail',
+  ],
+])('the other side is fenced %s', (_, events, expected) => {
+  const view = cluster({ size: 2 }, isolated, rebooted('n1', 6, 8), boots, ...events)
+  expect(noMutualFencing.judge(view).verdict).toBe(expected)
+})
+
 test('a primary that wins the race to fence may stay primary', () => {
   const records = [record('n1', 0, 50, () => true), record('n2', 0, 7, () => false), record('n2', 41, 50, () => false)]
   const view = cluster({ size: 2 }, isolated, poweredOff('n2', 6, 8), boots, ...records)
