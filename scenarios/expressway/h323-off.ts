@@ -38,14 +38,14 @@ export default scenario(
     await using off = await cluster.inject(setting(primary, mode, 'Off'))
     // A subordinate cannot raise or clear the alarm before the setting has replicated to it.
     await expectSetting(expressway, others, mode, 'Off')
-    await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'] })
-    // SIP endpoints must not depend on H.323. Wait until the setting has reached every peer and a failure would show.
+    await expressway.expectAlarms(cluster.nodes, ['20018'], { rows: ['EXP-10'], within: timeouts.copy })
+    // SIP endpoints must not depend on H.323. Keep it off for long enough that a failure would show.
     const missed = milliseconds(timeouts.copy) + milliseconds(timeouts.endpoints)
     await off.hold(`${missed}ms`, story.signal)
 
     await off.heal()
     await expectSetting(expressway, others, mode, 'On')
-    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-10'] })
+    await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-10'], within: timeouts.copy })
     await expectFollowing(expressway, primary)
   },
 )

@@ -35,7 +35,7 @@ test('a subordinate has time for its alarm, even if the setting has just missed 
 
 test.each([
   ['the setting', { replicationMs: 16_000, alarmMs: 0 }],
-  ['the alarm', { replicationMs: 0, alarmMs: 26_000 }],
+  ['the alarm', { replicationMs: 0, alarmMs: 16_000 }],
 ])('the scenario fails if %s is late', async (what, delays) => {
   await expect(runWith(delays)).rejects.toThrow(`${what} is late`)
 })
