@@ -61,10 +61,12 @@ function racesIn(view: ScenarioView): Finding[] {
   })
 }
 
-/** A fencing may follow the heal of its fault. But once a new fault has hit the node, it belongs to that one. */
+/** A fencing may follow the heal of its fault. But once the next partition has begun, it belongs to that one. */
 function currentFaults(view: ScenarioView, fencing: Fencing): FaultTimeline[] {
-  const { node, after } = fencing
   const faults = faultsBefore(view, fencing)
-  const hits = faults.filter(fault => fault.began <= after && [fault.node, ...peersCutBy(view, fault)].includes(node))
-  return faults.filter(fault => hits.every(({ began }) => began < ended(fault)))
+  const partitions = faults.filter(fault => {
+    const peers = peersCutBy(view, fault)
+    return fault.began <= fencing.after && peers.length > 0 && [fault.node, ...peers].includes(fencing.node)
+  })
+  return faults.filter(fault => partitions.every(({ began }) => began < ended(fault)))
 }

@@ -178,14 +178,13 @@ test.each<[Events, string]>([
   expect(judged('no-mutual-fencing', cluster({ size: 2 }, isolated, ...events))).toBe(expected)
 })
 
-const nextIsolation = fault('isolate', 'n2', { effect: 'cut-off', drops: { direction: 'both' } }).map(event => ({
-  ...event,
-  t: event.t + 48_000,
-}))
+const later = (events: HistoryEvent[]): HistoryEvent[] => events.map(event => ({ ...event, t: event.t + 48_000 }))
+const nextIsolation = later(fault('isolate', 'n2', { effect: 'cut-off', drops: { direction: 'both' } }))
 
 test.each<[string, Events, string]>([
   ['in the next partition', [nextIsolation, rebooted('n2', 60, 62)], 'pass'],
   ['after the heal, with no further fault', [rebooted('n2', 60, 62)], 'fail'],
+  ['after the loss of a spare link', [later(linkLost), rebooted('n2', 60, 62)], 'fail'],
   ['just before the next partition', [nextIsolation, rebooted('n2', 47, 49)], 'fail'],
   [
     'together with its peer in the next partition',
