@@ -43,7 +43,7 @@ export function outagesOfTransitions(view: ScenarioView, groups: InterruptionGro
 /**
  * The failed connections to a shared endpoint that lie within the outage of its requests. A demoted primary restarts,
  * and then accepts connections without serving them, until the endpoint moves. If the endpoint gets no requests, the
- * outage of the writes stands in for theirs, provided that it includes the endpoint's own outage.
+ * outage of the writes stands in for theirs, provided that it includes the endpoint's longest interruption.
  */
 export function whileRequestsFailed(
   view: ScenarioView,

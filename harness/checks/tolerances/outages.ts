@@ -18,8 +18,9 @@ export const oneInterruption: Tolerance = {
     `with failed attempts up to ${sayMs(settlesMs)} around each; the second may always last ${sayMs(noOutage.limit)}`,
   reason:
     'That is the failover, and the return of the node. `limits.outage` and `limits.recoveryGap` limit their length. ' +
-    'The first must begin while the cluster still reacts to the fault. A connection that is accepted while every ' +
-    'request or write fails does not end it.',
+    'The first must begin while the cluster still reacts to the fault. A shared endpoint may refuse connections ' +
+    'more than once while all its requests fail. If it gets no requests, the writes count instead, even if they ' +
+    'use another endpoint.',
 }
 
 export const linkFlaps: Tolerance = {
