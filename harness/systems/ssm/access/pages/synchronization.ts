@@ -57,14 +57,15 @@ export function synchronize(reader: PageReader, account: string, signal: AbortSi
 const ciscoAnswersWithin = '30s'
 
 /**
- * Starts a standard synchronization, and returns the time of the previous one. SSM asks for a Cisco login if its access
- * token has expired (Cisco Community, article 4167182). Without `login`, nothing is started then. A login is sent once.
+ * Starts a standard synchronization, and returns the time and alert of the previous one. SSM asks for a Cisco login if
+ * its access token has expired (Cisco Community, article 4167182). Without `login`, nothing is started then. A login is
+ * sent once.
  */
 export async function synchronizeNow(
   account: string,
   login: { username: string; password: string } | undefined,
   window: OpenWindow,
-): Promise<{ last: string; started: boolean }> {
+): Promise<{ last: string; alert: string; started: boolean }> {
   const { words, signal } = window
   const reader = window.reader.within(ciscoAnswersWithin)
   const { last, alert } = await showRow(account, window)
@@ -80,12 +81,12 @@ export async function synchronizeNow(
       signal,
     )
     .catch((error: unknown) => (error instanceof NotObserved ? false : Promise.reject(error as Error)))
-  if (!asks || !login) return { last, started: !asks }
+  if (!asks || !login) return { last, alert, started: !asks }
   await reader.fill(anyOf(words.ciscoUser), login.username, signal)
   await reader.fill(anyOf(words.password), login.password, signal)
   await send(reader, anyOf(words.ciscoLogIn), signal)
   await reader.until('SSM accepts the Cisco login', seen => !asksForLogin(seen) || undefined, signal)
-  return { last, started: true }
+  return { last, alert, started: true }
 }
 
 /** Turns to the page that has this account. */

@@ -22,6 +22,7 @@ export interface OwnOptions {
 }
 
 const successful = 'Synchronization Successful'
+const failed = /fail/i
 
 export class OwnAccount {
   readonly #parts: LicensingParts
@@ -44,12 +45,12 @@ export class OwnAccount {
   async expectSynchronizes(options: OwnOptions): Promise<Synchronization | undefined> {
     const { gui, story, target } = this.#parts
     const { account, ciscoLogin } = this.#own
-    const { last, started } = await story.step(
+    const { last, alert, started } = await story.step(
       message('step.synchronize-own-account', 'synchronize {account}, which reports its licence usage to Cisco', {
         account,
       }),
       async () => {
-        if (story.dryRun) return { last: '', started: true }
+        if (story.dryRun) return { last: '', alert: '', started: true }
         const login =
           typeof ciscoLogin === 'object' ? { ...ciscoLogin, password: readSecret(ciscoLogin.password) } : undefined
         return inWindow(gui, synchronization, story.signal, window => synchronizeNow(account, login, window))
@@ -78,9 +79,11 @@ export class OwnAccount {
       expected: `${account}: ${successful}, later than before`,
       look: async signal => {
         const seen = await this.#row(row => row.alert === successful && isLater(row.last, last), signal)
-        if (!started && !seen.satisfied && !/fail/i.test(seen.value?.alert ?? ''))
+        const showsFailure = failed.test(seen.value?.alert ?? '')
+        if (!started && !seen.satisfied && !showsFailure)
           throw noEvidence(`the operator may not have synchronized; ${seen.observed}`)
-        return seen
+        // An earlier failure may still be shown, and an operator may try again.
+        return { ...seen, final: started && showsFailure && !failed.test(alert) }
       },
     })
   }
