@@ -1,13 +1,18 @@
 // Probes every endpoint from the test host, and records once a second how late the probes and the host's CPU were.
 import { loadavg } from 'node:os'
 import type { Endpoint } from '../endpoints/endpoint.ts'
-import type { RunClock } from '../time/clock.ts'
+import { now, type RunClock } from '../time/clock.ts'
 import type { Crowd } from './cpu-wait.ts'
 import { samplersOf } from './endpoint-samplers.ts'
 import { rounded, type Emit } from './samples.ts'
 import { everyPeriod, percentile99, type Punctuality, type Tick } from './schedule.ts'
 
 const hostPeriodMs = 1000
+/**
+ * Starting a TLS request or reading the host's load takes a millisecond or two, which would delay a TCP probe that is
+ * due at the same time. So all but the fastest probes run this much later. Timers are accurate to 1 ms.
+ */
+const offsetMs = 2
 
 /** Probes until `signal` aborts, and resolves once the last attempt in flight is recorded. */
 export async function watchFromHere({
@@ -27,6 +32,10 @@ export async function watchFromHere({
   signal: AbortSignal
 }): Promise<void> {
   const punctuality: Punctuality = { slipsMs: [], missed: 0 }
+  const samplers = endpoints.flatMap(endpoint => samplersOf(endpoint, { clock, emit }, signal))
+  const shortestMs = Math.min(...samplers.map(({ everyMs }) => everyMs))
+  const start = now(clock)
+  const firstAt = (periodMs: number): number => start + (periodMs > shortestMs ? offsetMs : 0)
   const open = new Set<Tick>()
   const stopped = new Promise<void>(resolve => {
     const watch = (periodMs: number, sample: (tick: Tick, settled: () => void) => void): void =>
@@ -39,12 +48,9 @@ export async function watchFromHere({
             if (signal.aborted && open.size === 0) resolve()
           })
         },
-        { clock, signal, punctuality },
+        { clock, signal, punctuality, from: firstAt(periodMs) },
       )
-    for (const { everyMs, look: sampler } of endpoints.flatMap(endpoint =>
-      samplersOf(endpoint, { clock, emit }, signal),
-    ))
-      watch(everyMs, sampler)
+    for (const { everyMs, look: sampler } of samplers) watch(everyMs, sampler)
     signal.addEventListener(
       'abort',
       () => {
@@ -72,7 +78,7 @@ export async function watchFromHere({
       punctuality.slipsMs = []
       punctuality.missed = 0
     },
-    { clock, signal },
+    { clock, signal, from: firstAt(hostPeriodMs) },
   )
   await stopped
 }

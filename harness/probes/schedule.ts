@@ -16,6 +16,14 @@ export interface Punctuality {
   missed: number
 }
 
+interface ScheduleOptions {
+  clock: RunClock
+  signal: AbortSignal
+  punctuality?: Punctuality
+  /** when the first launch is due; default: now */
+  from?: number
+}
+
 /**
  * Calls `launch` at each multiple of the period until `signal` aborts. `launch` must not block. A late timer does not
  * shift later ones.
@@ -23,10 +31,10 @@ export interface Punctuality {
 export function everyPeriod(
   periodMs: number,
   launch: (tick: Tick) => void,
-  { clock, signal, punctuality }: { clock: RunClock; signal: AbortSignal; punctuality?: Punctuality },
+  { clock, signal, punctuality, from }: ScheduleOptions,
 ): void {
   if (signal.aborted) return
-  let due = now(clock)
+  let due = from ?? now(clock)
   let timer: NodeJS.Timeout
   const sample = (): void => {
     const t = now(clock)
@@ -40,7 +48,7 @@ export function everyPeriod(
     timer = setTimeout(sample, Math.max(0, due - now(clock)))
     launch({ t, slipMs })
   }
-  timer = setTimeout(sample, 0)
+  timer = setTimeout(sample, Math.max(0, due - now(clock)))
   signal.addEventListener('abort', () => clearTimeout(timer), { once: true })
 }
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { now, startClock } from '../../../harness/time/clock.ts'
 import { afterTick, everyPeriod, percentile99, type Punctuality, type Tick } from '../../../harness/probes/schedule.ts'
-import { simulateTime } from '../../until-end.ts'
+import { simulateTime, until, untilEnd } from '../../until-end.ts'
 
 describe('after a sample that was due at 100 ms, every 10 ms', () => {
   test.each([
@@ -43,6 +43,14 @@ test('a process that was busy resumes on schedule, and reports what it missed', 
     const inStep = (t - slipMs - (first.t - first.slipMs)) / 20
     expect(Math.abs(inStep - Math.round(inStep))).toBeLessThan(0.1)
   }
+})
+
+test('a schedule that begins later keeps its offset, and is not late for it', async () => {
+  simulateTime()
+  const ticks: Tick[] = []
+  everyPeriod(200, tick => void ticks.push(tick), { clock: startClock(), signal: untilEnd(), from: 2 })
+  await until(() => ticks.length === 3)
+  expect(ticks).toEqual([2, 202, 402].map(t => ({ t, slipMs: 0 })))
 })
 
 test('a probe that is aborted before it starts takes no sample', async () => {
