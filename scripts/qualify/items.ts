@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { exitCodes } from '../../app/exit.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { countedEnding, type RunFile, type ScenarioEnd } from '../../reports/run-file.ts'
+import { isLeft } from '../../reports/verdict/left.ts'
 import { say, shown } from '../stages.ts'
 import { haywire } from '../steps.ts'
 import { checksFailedIn, countOne, countsPrinted, parse, type Counts } from '../summary.ts'
@@ -86,7 +87,9 @@ export function suiteResult(
   exitCode: number | null,
   earlier?: ItemResult,
 ): ItemResult {
-  const goesOn = left.length > 0 && !scenarios.some(({ verdict }) => ['unhealed', 'unfit'].includes(verdict))
+  // A plan's `left` also has the cases that were not selected.
+  const isCutShort = left.length > 0 && scenarios.some(isLeft)
+  const goesOn = isCutShort && !scenarios.some(({ verdict }) => ['unhealed', 'unfit'].includes(verdict))
   const isPending = ({ verdict, unfinished, spoiled }: ScenarioEnd): boolean =>
     goesOn && (unfinished === true || verdict === 'interrupted' || spoiled !== undefined)
   const isRight = (one: ScenarioEnd): boolean => ['pass', 'skipped'].includes(countedEnding(one))

@@ -26,6 +26,11 @@ test('what the budget left is no failure', () => {
   expect(suiteResult(run, 4)).toMatchObject({ counts: { passed: 1, failed: 0 }, unfinished: true })
 })
 
+test('a plan is finished without the manual cases that were not selected', () => {
+  const result = suiteResult({ scenarios: [{ id: 'case/PM-1', verdict: 'pass' }], left: ['PM-9'] }, 0)
+  expect(result).toEqual({ counts: { passed: 1, failed: 0, skipped: 0 }, expected: 0, wrong: [] })
+})
+
 test('an unfit cluster ends the suite, although scenarios are left', () => {
   const result = suiteResult({ scenarios: [a('pass'), b('unfit', { unfinished: true })], left: ['ssm/b'] }, 3)
   expect(result).toEqual({ counts: { passed: 1, failed: 1, skipped: 0 }, expected: 0, wrong: ['ssm/b'] })
