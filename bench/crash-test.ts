@@ -23,6 +23,7 @@ import { exitCodes } from '../app/exit.ts'
 import { projectRoot } from '../app/project.ts'
 import { openEngine } from '../harness/engine/open.ts'
 import { commandOf, processesOf } from './run-processes.ts'
+import { strikeAt, trialAt, type Trial } from './trials.ts'
 import { troubles, type Run, type Trouble } from './troubles.ts'
 import { saySeconds } from '../harness/time/duration.ts'
 
@@ -35,8 +36,6 @@ const { values } = parseArgs({
 })
 const [times, seed, cleanEvery] = [Number(values.times), Number(values.seed), Number(values.every)]
 
-/** When to strike: from the command's start until after the middle of a scenario. */
-const struckWithinMs = 50_000
 /** The size of the run's disk: about ten times what a run needs. */
 const diskMiB = 512
 /** How long the command may take to exit, and the guardian to heal, after something was killed. */
@@ -51,10 +50,9 @@ const wrong: string[] = []
 say(`crash test: ${times} trials, seed ${seed}`)
 for (let trial = 1; trial <= times; trial += 1) {
   const scenario = pick(scenarios)
-  const name = pick(Object.keys(troubles))
-  const afterMs = Math.round(random() * struckWithinMs)
-  const what = `trial ${trial}: ${name} ${saySeconds(afterMs, 1)} into ${scenario}`
-  const faults = await runTrial({ trial, scenario, name, afterMs }).catch((error: unknown) => [String(error)])
+  const plan = trialAt(trial - 1, random)
+  const what = `trial ${trial}: ${plan.trouble}, ${saySeconds(plan.afterMs, 1)} after ${plan.since} of ${scenario}`
+  const faults = await runTrial(trial, scenario, plan).catch((error: unknown) => [String(error)])
   say(`${what}: ${faults.length === 0 ? 'no leftovers' : faults.join('; ')}`)
   wrong.push(...faults.map(fault => `${what}: ${fault}`))
   if (trial % cleanEvery !== 0 && trial !== times) continue
@@ -75,27 +73,13 @@ say(
 if (wrong.length === 0) rmSync(scratch, { recursive: true })
 process.exitCode = wrong.length === 0 ? 0 : 1
 
-async function runTrial({
-  trial,
-  scenario,
-  name,
-  afterMs,
-}: {
-  trial: number
-  scenario: string
-  name: string
-  afterMs: number
-}): Promise<string[]> {
+async function runTrial(trial: number, scenario: string, plan: Trial): Promise<string[]> {
   const disk = join(scratch, `disk-${trial}`)
   mkdirSync(disk)
   // A small tmpfs is quick to fill.
   await $`mount -t tmpfs -o size=${diskMiB}m haywire-crash-test ${disk}`
   try {
-    const faults = await struck(start(scenario, { folder: join(disk, 'run'), log: `trial-${trial}` }), {
-      trial,
-      name,
-      afterMs,
-    })
+    const faults = await struck(start(scenario, { folder: join(disk, 'run'), log: `trial-${trial}` }), trial, plan)
     if (faults.length > 0) cpSync(disk, join(scratch, `trial-${trial}`), { recursive: true })
     return faults
   } finally {
@@ -103,22 +87,16 @@ async function runTrial({
   }
 }
 
-async function struck(
-  run: Run,
-  { trial, name, afterMs }: { trial: number; name: string; afterMs: number },
-): Promise<string[]> {
-  const trouble = troubles[name] as Trouble
+async function struck(run: Run, trial: number, plan: Trial): Promise<string[]> {
+  const trouble = troubles[plan.trouble] as Trouble
   const before = new Set(readdirSync(tmpdir()))
-  await Promise.race([pause(afterMs), run.ended])
-  // A scenario that already has its verdict is not affected.
-  const undecided = existsSync(run.context) && !existsSync(join(run.folder, 'run.json'))
-  const hit = await trouble.strike(run, pick)
+  const hit = await strikeAt(plan, run, () => trouble.strike(run, pick))
   const code = await Promise.race([run.ended, pause(endsWithinMs, undefined, { ref: false }).then(() => undefined)])
   const faults: string[] = []
   if (code === undefined) faults.push('the command never exited')
   say(`  ${hit ?? 'nothing to hit'}; the command exited with ${code}`)
-  if (code === 0 && hit !== undefined && undecided && !trouble.mayPass)
-    faults.push('the run passed although it was disrupted')
+  if (hit === undefined) faults.push('nothing was hit, so the trial proves nothing')
+  else if (code === 0 && !trouble.mayPass) faults.push('the run passed although it was disrupted')
   if (code === exitCodes.failed) faults.push('the run blamed the cluster for a fault in Haywire')
   // Give the guardian time to heal.
   for (const limit = Date.now() + endsWithinMs; processesOf(run.context).length > 0 && Date.now() < limit;)
@@ -157,6 +135,8 @@ function start(scenario: string, { folder, log: name }: { folder: string; log: s
     folder,
     log: path,
     context: join(folder, 'context.json'),
+    journal: join(folder, 'journal.jsonl'),
+    isOver: () => (child.exitCode ?? child.signalCode) !== null || existsSync(join(folder, 'run.json')),
     ended: once(child, 'exit').then(([code]) => code as number | null),
   }
 }

@@ -13,7 +13,10 @@ export interface Run {
   /** its output */
   log: string
   context: string
+  journal: string
   ended: Promise<number | null>
+  /** whether the command has exited or has its verdict */
+  isOver(): boolean
 }
 
 /** Picks one item, using the crash test's seed. */
