@@ -21,9 +21,11 @@ import { $ } from 'zx/core'
 import { chooseScenarios } from '../app/catalogue/catalogue.ts'
 import { exitCodes } from '../app/exit.ts'
 import { projectRoot } from '../app/project.ts'
+import { listenForInterrupts } from '../app/run/interrupts.ts'
+import { handSignalsOn } from '../bootstrap/child.mjs'
 import { openEngine } from '../harness/engine/open.ts'
 import { commandOf, processesOf } from './run-processes.ts'
-import { strikeAt, trialAt, type Trial } from './trials.ts'
+import { faultsInForce, strikeAt, trialAt, type Trial } from './trials.ts'
 import { troubles, type Run, type Trouble } from './troubles.ts'
 import { saySeconds } from '../harness/time/duration.ts'
 
@@ -41,6 +43,7 @@ const diskMiB = 512
 /** How long the command may take to exit, and the guardian to heal, after something was killed. */
 const endsWithinMs = 360_000
 
+const { interrupted } = listenForInterrupts()
 const random = mulberry32(seed)
 const scratch = mkdtempSync(join(tmpdir(), 'haywire-crash-test-'))
 const scenarios = (await chooseScenarios([], 'ssm'))
@@ -53,6 +56,7 @@ for (let trial = 1; trial <= times; trial += 1) {
   const plan = trialAt(trial - 1, random)
   const what = `trial ${trial}: ${plan.trouble}, ${saySeconds(plan.afterMs, 1)} after ${plan.since} of ${scenario}`
   const faults = await runTrial(trial, scenario, plan).catch((error: unknown) => [String(error)])
+  if (interrupted.aborted) break
   say(`${what}: ${faults.length === 0 ? 'no leftovers' : faults.join('; ')}`)
   wrong.push(...faults.map(fault => `${what}: ${fault}`))
   if (trial % cleanEvery !== 0 && trial !== times) continue
@@ -62,16 +66,16 @@ for (let trial = 1; trial <= times; trial += 1) {
     ['--rerun', '4'],
   )
   const code = await clean.ended
+  if (interrupted.aborted) break
   say(`clean run after ${trial}: exit ${code}`)
   if (code !== 0) wrong.push(`the clean run after trial ${trial} exited with ${code}: ${clean.log}`)
 }
-say(
-  wrong.length === 0
-    ? `${times} of ${times} left nothing behind`
-    : `${wrong.length} failed:\n  ${wrong.join('\n  ')}\nlogs and runs: ${scratch}`,
-)
-if (wrong.length === 0) rmSync(scratch, { recursive: true })
-process.exitCode = wrong.length === 0 ? 0 : 1
+if (wrong.length > 0) say(`${wrong.length} failed:\n  ${wrong.join('\n  ')}\nlogs and runs: ${scratch}`)
+else {
+  say(interrupted.aborted ? 'interrupted' : `${times} of ${times} left nothing behind`)
+  rmSync(scratch, { recursive: true })
+}
+process.exitCode = interrupted.aborted ? exitCodes.interrupted : Math.min(wrong.length, 1)
 
 async function runTrial(trial: number, scenario: string, plan: Trial): Promise<string[]> {
   const disk = join(scratch, `disk-${trial}`)
@@ -102,6 +106,8 @@ async function struck(run: Run, trial: number, plan: Trial): Promise<string[]> {
   for (const limit = Date.now() + endsWithinMs; processesOf(run.context).length > 0 && Date.now() < limit;)
     await pause(200)
   faults.push(...processesOf(run.context).map(pid => `process ${pid} is left: ${commandOf(pid)}`))
+  // `haywire heal` would hide these, because it removes the twin.
+  if (!trouble.needsHeal) faults.push(...faultsInForce(run).map(kind => `${kind} was not healed`))
   // Free the space, as a user would after a disk-full error.
   rmSync(join(run.folder, '..', 'full'), { force: true })
   const heal = start('heal', { folder: '', log: `heal-${trial}` })
@@ -130,13 +136,15 @@ function start(scenario: string, { folder, log: name }: { folder: string; log: s
     stdio: ['ignore', log, log],
   })
   closeSync(log)
+  if (scenario !== 'heal') handSignalsOn(child)
   return {
     pid: child.pid ?? 0,
     folder,
     log: path,
     context: join(folder, 'context.json'),
     journal: join(folder, 'journal.jsonl'),
-    isOver: () => (child.exitCode ?? child.signalCode) !== null || existsSync(join(folder, 'run.json')),
+    isOver: () =>
+      interrupted.aborted || (child.exitCode ?? child.signalCode) !== null || existsSync(join(folder, 'run.json')),
     ended: once(child, 'exit').then(([code]) => code as number | null),
   }
 }

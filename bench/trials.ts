@@ -34,6 +34,6 @@ export async function strikeAt(
   return undefined
 }
 
-function faultsInForce({ journal }: Pick<Run, 'journal'>): string[] {
+export function faultsInForce({ journal }: Pick<Run, 'journal'>): string[] {
   return openFaults(new Journal(journal).read()).map(({ fault }) => fault.kind)
 }

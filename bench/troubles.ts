@@ -15,7 +15,7 @@ export interface Run {
   context: string
   journal: string
   ended: Promise<number | null>
-  /** whether the command has exited or has its verdict */
+  /** whether the command was interrupted, has exited or has its verdict */
   isOver(): boolean
 }
 
@@ -27,6 +27,8 @@ export interface Trouble {
   strike(run: Run, pick: Pick): string | undefined | Promise<string | undefined>
   /** whether the run may still pass, because it lost no evidence */
   mayPass: boolean
+  /** a fault may stay in the journal until `haywire heal`, because its heal cannot be done or cannot be recorded */
+  needsHeal?: true
 }
 
 export const troubles: Record<string, Trouble> = {
@@ -41,8 +43,8 @@ export const troubles: Record<string, Trouble> = {
       ),
     mayPass: true,
   },
-  engine: { strike: () => kill([runningDaemon()?.pid ?? 0]), mayPass: true },
-  disk: { strike: fillDisk, mayPass: false },
+  engine: { strike: () => kill([runningDaemon()?.pid ?? 0]), mayPass: true, needsHeal: true },
+  disk: { strike: fillDisk, mayPass: false, needsHeal: true },
   ssh: { strike: hangSsh, mayPass: true },
 }
 
