@@ -28,6 +28,7 @@ import { versions } from '../project.ts'
 import { endRun } from './end.ts'
 import { glossary } from './glossary.ts'
 import { guardianProgram } from './healing.ts'
+import { stopWithoutProbes } from './lost-probes.ts'
 import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
@@ -35,7 +36,7 @@ import { resultsOf, stillOpen, withRunProblems } from './run-problems.ts'
 import type { FromRunner } from './runner.ts'
 import { startRunner, type Runner } from './start-runner.ts'
 import { Webhook } from './webhook.ts'
-import { headOf, type RunResult } from '../scenario/result.ts'
+import { headOf, stoppedByHaywire, type RunResult } from '../scenario/result.ts'
 import { redactRun } from '../targets/redaction.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { writeResult } from './folder.ts'
@@ -187,6 +188,7 @@ export async function runOnce(options: RunOptions): Promise<{
     // Stop the probes while the runner shuts down.
     if (left === 0) void probes.stop()
   })
+  stopWithoutProbes(probes, { runner, target, scenarios })
   runner.onQuestion?.(question => presenter?.ask(question))
   let answer: FromRunner
   try {
@@ -214,7 +216,8 @@ export async function runOnce(options: RunOptions): Promise<{
 
   const { crash } = await probes.ended
   const { results: own, blind } = resultsOf(scenarios, answer, { path: context.historyPath, writer: history })
-  const results = withRunProblems(own, { blind: crash ?? blind, open: stillOpen(journal) })
+  const stopped = crash === undefined || interrupted.aborted ? own : own.map(one => stoppedByHaywire(one, crash))
+  const results = withRunProblems(stopped, { blind: crash ?? blind, open: stillOpen(journal) })
   const about = {
     run: context.run,
     target: target.name,

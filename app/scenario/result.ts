@@ -58,3 +58,9 @@ export interface RunResult
 }
 
 type OptionalField = 'shard' | 'nodeUsage' | 'rerun' | 'resume' | 'resuming'
+
+/** A scenario that Haywire itself interrupted is inconclusive, and is left for `--resume`. */
+export function stoppedByHaywire(result: ScenarioResult, why: string): ScenarioResult {
+  if (result.verdict !== 'interrupted') return result
+  return { ...result, verdict: 'inconclusive', why, doubt: why, unfinished: true }
+}

@@ -5,7 +5,7 @@ import type { Target } from '../../harness/target/target.ts'
 import { either } from '../../harness/time/deadline.ts'
 import { longestMs } from '../../harness/time/duration.ts'
 import { upgradesForGood } from '../catalogue/capabilities.ts'
-import { unfinished, type ScenarioResult } from './result.ts'
+import { stoppedByHaywire, unfinished, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
 
 export function sayNoTime(): string {
@@ -15,6 +15,11 @@ export function sayNoTime(): string {
 /** Whether it may not run before a scenario that was left for later. */
 export function waitsForOthers(scenario: Scenario, target: Target): boolean {
   return target.testPlan !== undefined || isIrreversible(scenario, target)
+}
+
+/** No heal would rebuild a cluster that is half taken apart or half upgraded, or undo what a person has done. */
+export function mustFinish(scenario: Scenario, target: Target): boolean {
+  return Boolean(scenario.byHand) || isIrreversible(scenario, target)
 }
 
 function isIrreversible(scenario: Scenario, target: Target): boolean {
@@ -36,8 +41,7 @@ export async function withinBudget(
     session.hasPostponed = true
     return { ...unfinished(scenario, sayNoTime()), unfinished: true, clusterInDoubt: false }
   }
-  // No heal would rebuild a cluster that is half taken apart or half upgraded, or undo what a person has done.
-  if (scenario.byHand || isIrreversible(scenario, target)) return conduct()
+  if (mustFinish(scenario, target)) return conduct()
 
   const why = message('budget.stopped', 'stopped and healed, to keep the time budget')
   const overrun = new AbortController()
@@ -49,6 +53,5 @@ export async function withinBudget(
     clearTimeout(timer)
     session.interrupted = interrupted
   })
-  if (result.verdict !== 'interrupted' || interrupted.aborted) return result
-  return { ...result, verdict: 'inconclusive', why, doubt: why, unfinished: true }
+  return interrupted.aborted ? result : stoppedByHaywire(result, why)
 }
