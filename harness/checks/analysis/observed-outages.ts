@@ -29,7 +29,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
       byFault: Map.groupBy(observer.interruptions, interruption => causeOf(interruption, joint)),
     }))
   return joint.flatMap(faults =>
-    seen.map(({ observer, byFault }) => {
+    seen.flatMap(({ observer, byFault }) => {
       const { main, others, began } = faults
       const head = {
         fault: main.fault,
@@ -42,6 +42,8 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
       }
       const interruptions = byFault.get(faults)?.toSorted(byProvenLength) ?? []
       const [worst] = interruptions
+      // An observer that had stopped before the fault cannot say that there was no outage.
+      if (!worst && (observer.readings.at(-1)?.t ?? 0) < began) return []
       if (!worst)
         return { ...head, ms: 0, errorMs: round(widestSampleGap(observer, faults, view)), from: began, to: began }
       const { ms, errorMs, from, to, countedFrom, share } = worst
