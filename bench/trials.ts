@@ -28,6 +28,7 @@ export async function strikeAt(
   if (since === 'the first fault') while (!run.isOver() && faultsInForce(run).length === 0) await pause(everyMs)
   for (await pause(afterMs); !run.isOver(); await pause(everyMs)) {
     const faults = faultsInForce(run)
+    if (since === 'the first fault' && faults.length === 0) continue
     const hit = await strike()
     if (hit !== undefined) return `${hit}, with ${faults.join(' and ') || 'no fault'} in force`
   }
