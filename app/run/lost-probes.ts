@@ -11,20 +11,21 @@ interface WatchedRun {
   scenarios: Scenario[]
 }
 
-/** After a crash, has the runner heal and stop, as soon as no scenario is running that must finish. */
-export function stopWithoutProbes(
+/** Interrupts the run after a crash. An irreversible or manual scenario finishes first. */
+export function stopIfProbesCrash(
   probes: Pick<ProbeProcess, 'ended'>,
   { runner, target, scenarios }: WatchedRun,
 ): void {
   const ended = new Set<string>()
-  let hasCrashed = false
+  let lastToRun: string | undefined
   runner.onEnded(({ id }) => {
     ended.add(id)
-    if (hasCrashed) runner.tell('interrupt')
+    if (id === lastToRun) runner.tell('interrupt')
   })
   void probes.ended.then(({ crash }) => {
-    hasCrashed = crash !== undefined
     const running = scenarios.find(({ id }) => !ended.has(id))
-    if (hasCrashed && running && !mustFinish(running, target)) runner.tell('interrupt')
+    if (crash === undefined || !running) return
+    if (mustFinish(running, target)) lastToRun = running.id
+    else runner.tell('interrupt')
   })
 }

@@ -28,7 +28,7 @@ import { versions } from '../project.ts'
 import { endRun } from './end.ts'
 import { glossary } from './glossary.ts'
 import { guardianProgram } from './healing.ts'
-import { stopWithoutProbes } from './lost-probes.ts'
+import { stopIfProbesCrash } from './lost-probes.ts'
 import { nodeUsageOf } from './node-usage.ts'
 import { holdCluster } from '../targets/lock.ts'
 import type { Presenter } from './presenter.ts'
@@ -188,7 +188,7 @@ export async function runOnce(options: RunOptions): Promise<{
     // Stop the probes while the runner shuts down.
     if (left === 0) void probes.stop()
   })
-  stopWithoutProbes(probes, { runner, target, scenarios })
+  stopIfProbesCrash(probes, { runner, target, scenarios })
   runner.onQuestion?.(question => presenter?.ask(question))
   let answer: FromRunner
   try {

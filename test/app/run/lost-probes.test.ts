@@ -1,6 +1,6 @@
 // A run stops when its probes crash, but not in the middle of what no heal could undo.
 import { expect, test } from 'vitest'
-import { stopWithoutProbes } from '../../../app/run/lost-probes.ts'
+import { stopIfProbesCrash } from '../../../app/run/lost-probes.ts'
 import { memoryTarget } from '../../memory-cluster.ts'
 
 test.for([
@@ -14,7 +14,7 @@ test.for([
   const runner = { tell: message => void (isStopped = message === 'interrupt'), onEnded: heard => void (end = heard) }
   const scenarios = [{ id: 'a' }, { id: 'b', ...running }, { id: 'c' }].map(one => ({ needs: [], ...one }))
   const ended = Promise.resolve({ crash })
-  stopWithoutProbes({ ended }, { runner, target: { ...memoryTarget, twin: false }, scenarios } as never)
+  stopIfProbesCrash({ ended }, { runner, target: { ...memoryTarget, twin: false }, scenarios } as never)
   end({ id: 'a' })
   await ended
   const atOnce = isStopped
