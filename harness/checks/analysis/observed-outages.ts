@@ -42,8 +42,7 @@ export function observedOutagesOf(view: ScenarioView, observers: Observer[]): Ou
       }
       const interruptions = byFault.get(faults)?.toSorted(byProvenLength) ?? []
       const [worst] = interruptions
-      // An observer that had stopped before the fault cannot say that there was no outage.
-      if (!worst && (observer.readings.at(-1)?.t ?? 0) < began) return []
+      if (!worst && stoppedEarly(observer, faults)) return []
       if (!worst)
         return { ...head, ms: 0, errorMs: round(widestSampleGap(observer, faults, view)), from: began, to: began }
       const { ms, errorMs, from, to, countedFrom, share } = worst
@@ -87,6 +86,12 @@ function causeOf(
 
 function byProvenLength(a: { ms: number; errorMs: number }, b: { ms: number; errorMs: number }): number {
   return b.ms - b.errorMs - (a.ms - a.errorMs) || a.errorMs - b.errorMs
+}
+
+/** An observer that stopped before a fault or its heal cannot say that there was no outage. */
+function stoppedEarly({ readings }: Observer, { began, main }: JointFault): boolean {
+  const heal = healBegan(main)
+  return (readings.at(-1)?.t ?? 0) < (Number.isFinite(heal) ? heal : began)
 }
 
 function widestSampleGap({ readings }: Observer, { began }: JointFault, view: ScenarioView): number {
