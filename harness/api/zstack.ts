@@ -50,6 +50,7 @@ export { hostIsolation } from '../compat/scenarios/zstack-host-isolation.ts'
 export {
   expectNoSuite,
   expectOneVersion,
+  expectRunsAgain,
   install,
   reconnect,
   replace,

@@ -5,6 +5,7 @@ import {
   convergence,
   currentConfiguration,
   expectConfiguration,
+  expectRunsAgain,
   hostLate,
   install,
   installationStall,
@@ -46,20 +47,23 @@ export default scenario(
   async t => {
     const { zstack, cluster } = t
     const { timeouts } = zstack
-    const primary = await zstack.primary()
-    const [lost, healthy] = zstack.othersThan(primary)
+    const first = await zstack.primary()
+    const [lost, healthy] = zstack.othersThan(first)
 
     t.stage('observe')
     await replace(zstack, lost, ['ZST-73'])
-    await zstack.expectStatus(healthy, { runsOn: [primary.name] }, { rows: ['ZST-73'] })
+    await zstack.expectStatus(healthy, { runsOn: [first.name] }, { rows: ['ZST-73'] })
     const configuration = await currentConfiguration(zstack, healthy)
     await install(zstack, healthy, { configuration, rows: ['ZST-73'] })
-    await zstack.expectHealthy(primary, { by: lost, within: timeouts.rejoined, rows: ['ZST-73'] })
+    const elected = await expectRunsAgain(zstack, healthy, { rows: ['ZST-73'] })
+    await zstack.expectHealthy(elected, { by: lost, within: timeouts.rejoined, rows: ['ZST-73'] })
     await reconnect(zstack, lost, ['ZST-73'])
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-73'] })
     await expectConfiguration(zstack, configuration, { within: timeouts.shown, rows: ['ZST-73'] })
 
     // With one of the old nodes down, quorum depends on the new node.
+    const primary = elected.name === lost.name ? first : elected
+    if (primary !== elected) await moveVm(zstack, elected, { to: primary, by: 'address', rows: ['ZST-73'] })
     t.stage('fault')
     await using loss = await cluster.inject(powerOff(primary))
     t.stage('observe')

@@ -9,6 +9,7 @@ import {
   expectConfiguration,
   expectOneVersion,
   expectRefused,
+  expectRunsAgain,
   expectSaid,
   expectStopped,
   hostLate,
@@ -22,10 +23,7 @@ import {
   viewsAgree,
   withNameServer,
   type ClusterConfiguration,
-  type Zstack,
 } from 'haywire/zstack'
-
-const kept = 'no-data-loss'
 
 export default scenario(
   {
@@ -67,7 +65,7 @@ export default scenario(
     await zstack.expectAcknowledged(
       message('step.zones-acknowledged-before', 'the VM accepts new zones before the installation'),
       {
-        check: kept,
+        check: 'no-data-loss',
       },
     )
 
@@ -102,7 +100,7 @@ export default scenario(
     await using noted = await cluster.inject(importConfig(node, {}))
     const edited = { ...configuration, ...withNameServer(configuration) }
     await install(zstack, node, { configuration: edited, by: 'zsha', rows: ['ZST-25'] })
-    await expectRunsAgain(zstack, 'ZST-25')
+    await expectRunsAgain(zstack, node, { rows: ['ZST-25'] })
     await expectConfiguration(zstack, edited, { rows: ['ZST-25'] })
     await reimport(zstack, node, configuration, { rows: ['ZST-35'] })
 
@@ -117,7 +115,7 @@ export default scenario(
     await expectOneVersion(zstack, node, { rows: ['ZST-35'] })
 
     t.stage('settle')
-    await expectRunsAgain(zstack, 'ZST-35')
+    await expectRunsAgain(zstack, node, { rows: ['ZST-35'] })
     await expectConfiguration(zstack, configuration, { rows: ['ZST-35'] })
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-35'] })
     await noted.heal()
@@ -126,14 +124,4 @@ export default scenario(
 
 function onBridge({ Network }: ClusterConfiguration, bridge: string): unknown[] {
   return ((Network ?? []) as object[]).map((network, index) => (index === 0 ? { ...network, Bridge: bridge } : network))
-}
-
-/** Accepts any node: an installation restarts consul, and the nodes then compete for the VM again. */
-async function expectRunsAgain(zstack: Zstack, row: string): Promise<void> {
-  await zstack.expectAcknowledged(
-    message('step.zones-acknowledged-after-installation', 'the VM accepts new zones after the installation'),
-    { check: kept, rows: [row] },
-  )
-  const primary = await zstack.primary()
-  await zstack.expectHealthy(primary, { within: zstack.timeouts.rejoined, rows: [row] })
 }

@@ -35,6 +35,25 @@ export async function install(
   })
 }
 
+/**
+ * Expects the management VM to serve after an installation, in a healthy cluster. Returns its node according to `by`.
+ * That may be any: an installation restarts Consul on all nodes, and they then compete for the VM again.
+ */
+export async function expectRunsAgain(
+  zstack: Zstack,
+  by: ClusterNode,
+  { rows }: { rows: string[] },
+): Promise<ClusterNode> {
+  await zstack.expectAcknowledged(
+    message('step.zones-acknowledged-after-installation', 'the VM accepts new zones after the installation'),
+    { check: 'no-data-loss', rows },
+  )
+  await zstack.expectRuns({ by, rows })
+  const primary = await zstack.primary([by])
+  await zstack.expectHealthy(primary, { within: zstack.timeouts.rejoined, rows })
+  return primary
+}
+
 /** Expects the same version on all nodes. On a twin, whose installer prints its version, expects that version. */
 export async function expectOneVersion(
   { cluster, story }: Zstack,
