@@ -44,13 +44,16 @@ function differencesOf(value: unknown, expected: unknown, path: string): { path:
     return Object.is(value, expected) ? [] : [{ path, seen: value }]
   if (Array.isArray(expected) && (!Array.isArray(value) || value.length !== expected.length))
     return [{ path, seen: value }]
-  return Object.entries(expected).flatMap(([key, part]) =>
+  const inParts = Object.entries(expected).flatMap(([key, part]) =>
     differencesOf(
       (value as Record<string, unknown> | null | undefined)?.[key],
       part,
       path === '' ? key : path + separator + key,
     ),
   )
+  // An index means nothing to a reader, so a list of texts is shown whole.
+  const isTexts = Array.isArray(value) && value.every(each => typeof each === 'string')
+  return isTexts && inParts.length > 0 ? [{ path, seen: value }] : inParts
 }
 
 /** One line of text for any plain value: `cluster: Normal, active node: primary-node`. */

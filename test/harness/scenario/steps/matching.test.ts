@@ -25,6 +25,10 @@ test('each difference is shown with the observed value, and nothing else', () =>
   })
 })
 
+test('a list of texts that differs is shown whole', () => {
+  expect(shows(page, { alerts: ['a', 'c'] })).toMatchObject({ satisfied: false, observed: 'alerts: [a; b]' })
+})
+
 test.each<[string, unknown, unknown]>([
   ['a pattern against what is no text', { memory: 3 }, { memory: /3/ }],
   ['a list that is longer', { alerts: ['a', 'b'] }, { alerts: ['a'] }],
