@@ -3,6 +3,7 @@ import type { ClusterNode } from '../../cluster.ts'
 import { message } from '../../message.ts'
 import { withAddress, withNodes, type Capability } from '../contract/capability.ts'
 import { askConsole } from './access/console.ts'
+import { statusPolling } from './access/printed-status.ts'
 import type { Zstack } from './expectations/expectations.ts'
 import type { ZstackTarget } from './target.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -73,7 +74,7 @@ export async function expectCopyEnded(
       needs,
       rows,
       within: timeouts.ended,
-      every: '500ms',
+      ...statusPolling,
       look: async signal => {
         const { runsOn } = await askConsole(cluster.access, node, signal)
         return {

@@ -5,6 +5,12 @@ import { answered, completed } from '../../../access/unanswered.ts'
 /** The timeout for zsha, which waits for unresponsive nodes and for a hung volume. */
 export const consoleLimitMs = 20_000
 
+/**
+ * How an assertion polls zsha. Its answer shows the state at the command's start, which is seconds old on an isolated
+ * node, so the last poll must begin after the limit. A poll also has time to log in.
+ */
+export const statusPolling = { every: '500ms', pollWithin: `${2 * consoleLimitMs}ms` } as const
+
 export type StatusCommand = 'zsha status' | 'zsha status-conf'
 
 export async function printedStatus(

@@ -11,6 +11,7 @@ import { commandOn } from '../../../scenario/titles.ts'
 import { ApiError, type ZstackApi } from '../access/api.ts'
 import { timeoutsFor, type Timeouts } from '../limits.ts'
 import { askConsole, type ZshaWord } from '../access/console.ts'
+import { statusPolling } from '../access/printed-status.ts'
 import type { ZstackGui } from '../access/gui.ts'
 import { health } from '../health.ts'
 import type { Host, HostInventory } from '../access/hosts.ts'
@@ -105,7 +106,7 @@ export class Zstack {
     await this.story.expect(commandOn('zsha status', node), {
       check: 'console-as-documented',
       expected: say(inWords(expected)),
-      every: '500ms',
+      ...statusPolling,
       ...wait,
       look: async signal => {
         const word = await askConsole(this.cluster.access, node, signal)
@@ -155,7 +156,7 @@ export class Zstack {
         expected: message('reason.it-runs-on-node', 'it runs on {node}', { node: names.join(' or ') }),
         rows,
         within: this.timeouts.moved,
-        every: '500ms',
+        ...statusPolling,
         look: async signal => {
           const { runsOn } = await askConsole(this.cluster.access, by, signal)
           const [only, ...more] = runsOn
@@ -217,7 +218,7 @@ export class Zstack {
       {
         check,
         expected,
-        every: '500ms',
+        ...statusPolling,
         ...wait,
         look: async signal => {
           const { runsOn } = await askConsole(this.cluster.access, by, signal)
