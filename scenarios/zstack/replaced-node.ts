@@ -1,4 +1,4 @@
-// A node loses its disk and is replaced by a newly installed machine, while the other nodes keep serving.
+// A node loses its disk and is replaced by a newly installed machine. Installing the HA suite may restart the VM.
 import { message, scenario } from 'haywire'
 import { powerOff } from 'haywire/faults'
 import {
@@ -61,9 +61,10 @@ export default scenario(
     await zstack.expectHostsConnected({ within: timeouts.hosts, rows: ['ZST-73'] })
     await expectConfiguration(zstack, configuration, { within: timeouts.shown, rows: ['ZST-73'] })
 
-    // With one of the old nodes down, quorum depends on the new node.
-    const primary = elected.name === lost.name ? first : elected
-    if (primary !== elected) await moveVm(zstack, elected, { to: primary, by: 'address', rows: ['ZST-73'] })
+    // The VM must fail over from an old node, so that the quorum of a three-node cluster depends on the new one.
+    const isOnNewNode = elected.name === lost.name
+    const primary = isOnNewNode ? first : elected
+    if (isOnNewNode) await moveVm(zstack, elected, { to: primary, by: 'address', rows: ['ZST-73'] })
     t.stage('fault')
     await using loss = await cluster.inject(powerOff(primary))
     t.stage('observe')

@@ -6,8 +6,8 @@ import { answered, completed } from '../../../access/unanswered.ts'
 export const consoleLimitMs = 20_000
 
 /**
- * How an assertion polls zsha. Its answer shows the state at the command's start, which is seconds old on an isolated
- * node, so the last poll must begin after the limit. A poll also has time to log in.
+ * How an assertion polls zsha. On an isolated node, the output can be seconds old, so the last poll must begin after
+ * the limit. The timeout is doubled to allow for the login.
  */
 export const statusPolling = { every: '500ms', pollWithin: `${2 * consoleLimitMs}ms` } as const
 

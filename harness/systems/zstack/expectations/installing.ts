@@ -37,7 +37,7 @@ export async function install(
 
 /**
  * Expects the management VM to serve after an installation, in a healthy cluster. Returns its node according to `by`.
- * That may be any: an installation restarts Consul on all nodes, and they then compete for the VM again.
+ * Any node may run it: an installation restarts Consul on all nodes, which then compete for the VM again.
  */
 export async function expectRunsAgain(
   zstack: Zstack,
@@ -49,6 +49,7 @@ export async function expectRunsAgain(
     { check: 'no-data-loss', rows },
   )
   await zstack.expectRuns({ by, rows })
+  // That step does not know the node if its check is disabled.
   const primary = await zstack.primary([by])
   await zstack.expectHealthy(primary, { within: zstack.timeouts.rejoined, rows })
   return primary
