@@ -71,7 +71,11 @@ export function probeInterruptionsOf(
   const points = pointsOf(probe.readings, tolerated)
   let after = Math.min(observation.from, points[0]?.t ?? observation.to)
   let failed: { first: number; last: number; runFrom: number; provenMs: number; answered: boolean } | undefined
+  let answeredAt = after
   const close = (before: number, open?: true): void => {
+    // An endpoint that is only slow was silent from its last answer on. One that fails requests may have begun to do so
+    // while it was still working on that answer.
+    if (failed?.answered) after = Math.max(after, Math.min(answeredAt, failed.first))
     const mostMs = before - after
     if (failed) {
       const { first, last, answered } = failed
@@ -102,10 +106,12 @@ export function probeInterruptionsOf(
     failed = undefined
     after = before
   }
-  for (const { t, ok, resets, late } of points) {
+  for (const { t, ok, resets, late, end = t } of points) {
     if (resets) after = t
-    else if (ok) close(t)
-    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
+    else if (ok) {
+      close(t)
+      answeredAt = Math.max(answeredAt, end)
+    } else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
     else {
       // The endpoint may have answered during a gap in the samples, so the proven run starts again.
       if (t - failed.last > probe.gapMs)
@@ -122,6 +128,8 @@ export function probeInterruptionsOf(
 interface Point {
   t: number
   ok: boolean
+  /** when the attempt ended, if it counts at the time of its request */
+  end?: number
   /** it was answered, but late */
   late?: true
   /** earlier points do not count */
@@ -145,7 +153,7 @@ function pointsOf(readings: ProbeReading<{ ok: boolean }>[], tolerated: TimeWind
     if (ok && end - t > promptMs) {
       points.push({ t, ok: false, late: true }, { t: end, ok })
       disordered = true
-    } else points.push({ t, ok })
+    } else points.push({ t, ok, end })
   }
   return disordered ? points.sort((a, b) => a.t - b.t) : points
 }

@@ -14,6 +14,8 @@ export const isReady = JSON.stringify({ 'org.zstack.header.apimediator.APIIsRead
 
 /** The probe interval. It is long enough for an emulated machine, and a tenth of the time that a VM takes to start. */
 const everyMs = 100
+/** One failed request leaves a gap of two intervals, which must be shorter than the limit `recoveryGap`. */
+const httpEveryMs = 500
 
 export function endpointsOf({ managementVm: { ui, api }, ...target }: ZstackTarget): Endpoint[] {
   const { readyPath, uiReadyPath } = wordingFor(target)
@@ -22,9 +24,14 @@ export function endpointsOf({ managementVm: { ui, api }, ...target }: ZstackTarg
       name: 'api',
       ...placeOf(api),
       everyMs,
-      http: { ...protocolOf(api), path: readyPath[0], post: isReady, everyMs: 500 },
+      http: { ...protocolOf(api), path: readyPath[0], post: isReady, everyMs: httpEveryMs },
     },
-    { name: 'gui', ...placeOf(ui), everyMs: 250, http: { ...protocolOf(ui), path: uiReadyPath[0], everyMs: 1000 } },
+    {
+      name: 'gui',
+      ...placeOf(ui),
+      everyMs: 250,
+      http: { ...protocolOf(ui), path: uiReadyPath[0], everyMs: httpEveryMs },
+    },
   ]
 }
 
