@@ -73,7 +73,9 @@ export class Screen {
     this.#terminal.clear()
     this.#saved = { lines: [], last: '' }
     const { cursorX } = this.#terminal.buffer.active
-    this.add(`\u001B[${terminal.rows}M\u001B[${keepsColumn ? cursorX + 1 : 1}G`)
+    // xterm.js allocates a new row for each one that it deletes.
+    const rows = this.isCurrent ? this.#lastUsedRow() + 1 : terminal.rows
+    this.add(`\u001B[${rows}M\u001B[${keepsColumn ? cursorX + 1 : 1}G`)
   }
 
   #saveAboveCursor(): void {
