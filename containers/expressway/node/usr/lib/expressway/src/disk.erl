@@ -10,7 +10,7 @@
 %% What `Change` returns, or {error, Why} where the disk could not keep what it changes.
 where_room(Change) ->
     Trial = ?FOLDER ++ "trial-" ++ integer_to_list(erlang:unique_integer([positive])),
-    Written = file:write_file(Trial, binary:copy(<<0>>, ?ROOM)),
+    Written = file:write_file(Trial, <<0:?ROOM/unit:8>>),
     file:delete(Trial),
     case Written of
         ok -> Change();
