@@ -73,7 +73,7 @@ export class Screen {
     this.#terminal.clear()
     this.#saved = { lines: [], last: '' }
     const { cursorX } = this.#terminal.buffer.active
-    // xterm.js allocates a new row for each one that it deletes.
+    // xterm.js allocates a new row for each one that it deletes. Text that is not shown yet may use any row.
     const rows = this.isCurrent ? this.#lastUsedRow() + 1 : terminal.rows
     this.add(`\u001B[${rows}M\u001B[${keepsColumn ? cursorX + 1 : 1}G`)
   }

@@ -4,6 +4,7 @@ import { repeats } from '../../workload/repeats.ts'
 import { evidenceOf, memoized, type ProbeReading } from './evidence.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
 import type { EndpointProbe } from './endpoint-probes.ts'
+import { countBelow } from './sorted.ts'
 import { mergeWindows, observationWindowOf, type TimeWindow } from './windows.ts'
 
 /** A period without a good answer, between two good answers or the ends of the observation window. */
@@ -19,7 +20,7 @@ export interface ProbeInterruption {
   errorMs: number
   /** lower limit: the longest run of consecutive failed attempts */
   provenMs: number
-  /** upper limit */
+  /** upper limit; if every attempt was answered, the time between two answers */
   mostMs: number
   /** it had not ended when the observation window ended, so its length is unknown */
   open?: true
@@ -71,24 +72,23 @@ export function probeInterruptionsOf(
   const points = pointsOf(probe.readings, tolerated)
   let after = Math.min(observation.from, points[0]?.t ?? observation.to)
   let failed: { first: number; last: number; runFrom: number; provenMs: number; answered: boolean } | undefined
-  let answeredAt = after
+  const arrivals = points.flatMap(({ t, ok, end = t }) => (ok ? end : [])).sort((a, b) => a - b)
   const close = (before: number, open?: true): void => {
-    // An endpoint that is only slow was silent from its last answer on. One that fails requests may have begun to do so
-    // while it was still working on that answer.
-    if (failed?.answered) after = Math.max(after, Math.min(answeredAt, failed.first))
     const mostMs = before - after
     if (failed) {
       const { first, last, answered } = failed
       const provenMs = Math.max(failed.provenMs, last - failed.runFrom)
+      // An endpoint that fails requests may begin to do so while it is still working on an earlier answer.
+      const widest = answered ? betweenAnswers(arrivals, { after, first, before }) : { from: after, to: before }
       interruptions.push({
         surface: probe,
         after,
         before,
         failed: { first, last },
         ms: before - first,
-        errorMs: Math.max(first - after, before - last),
+        errorMs: Math.max(first - widest.from, widest.to - last),
         provenMs,
-        mostMs,
+        mostMs: widest.to - widest.from,
         ...(open ? { open } : {}),
         ...(answered ? { answered } : {}),
       })
@@ -106,12 +106,10 @@ export function probeInterruptionsOf(
     failed = undefined
     after = before
   }
-  for (const { t, ok, resets, late, end = t } of points) {
+  for (const { t, ok, resets, late } of points) {
     if (resets) after = t
-    else if (ok) {
-      close(t)
-      answeredAt = Math.max(answeredAt, end)
-    } else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
+    else if (ok) close(t)
+    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
     else {
       // The endpoint may have answered during a gap in the samples, so the proven run starts again.
       if (t - failed.last > probe.gapMs)
@@ -123,6 +121,15 @@ export function probeInterruptionsOf(
   const lastAttempt = points.at(-1)?.t ?? after
   if (failed || observation.to > lastAttempt) close(Math.max(observation.to, lastAttempt), true)
   return interruptions
+}
+
+/** From the previous answer, or from the `first` slow request if that is earlier, to the next answer. */
+function betweenAnswers(
+  arrivals: number[],
+  { after, first, before }: Record<'after' | 'first' | 'before', number>,
+): TimeWindow {
+  const next = countBelow(arrivals, before)
+  return { from: Math.min(first, arrivals[next - 1] ?? after), to: arrivals[next] ?? before }
 }
 
 interface Point {

@@ -113,7 +113,8 @@ export function noReadOutage({
             .map(interruption =>
               finding(
                 `${interruption.surface.name} ${interruption.failed ? 'got few answers' : 'has no samples'} ` +
-                  `${fromTo(interruption.after, interruption.before)} (${sayMs(interruption.mostMs)}), ` +
+                  `${fromTo(interruption.after, interruption.before)} ` +
+                  `(${sayMs(interruption.mostMs)}${interruption.answered ? ' between two answers' : ''}), ` +
                   `so a gap longer than ${limit.said} may have been missed`,
                 interruption.after,
                 interruption.before,

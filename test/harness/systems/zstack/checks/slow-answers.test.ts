@@ -17,6 +17,8 @@ describe.each(endpoints)('$name', ({ name, http }) => {
     ['answers that slow down, but arrive at most 1.25 s apart', [289, 1034, 964, 914, 595], 'pass'],
     ['a silence of 1.6 s after a quick answer', [9, 1109, 1000, 950], 'unknown'],
     ['a silence of 1.6 s after a slow answer', [289, 1389, 1000, 950], 'unknown'],
+    ['a freeze of up to 1.9 s, after which the last request is still on time', [9, 1399, 898], 'unknown'],
+    ['the same for up to 2.1 s, after a slow answer', [289, 1899, 1398, 897], 'unknown'],
     ['a wait of 1.6 s that began before the previous answer arrived', [850, 1600, 1200, 1000], 'unknown'],
     ['a refusal, which may have begun before the previous answer arrived', [289, 'refused', 964, 914, 595], 'unknown'],
     ['a silence of 3 s', [289, 3000, 2500, 2000, 1500, 1000], 'fail'],

@@ -9,6 +9,6 @@ joined(Words) -> string:lowercase(lists:append(Words)).
 %% Each read of the configuration calls this for every setting, so it stops at the first letter that differs.
 after_name("", Rest) -> Rest;
 after_name([$\s | Name], Joined) -> after_name(Name, Joined);
-after_name([Capital | Name], Joined) when Capital >= $A, Capital =< $Z -> after_name([Capital - $A + $a | Name], Joined);
+after_name([Upper | Name], Joined) when Upper >= $A, Upper =< $Z -> after_name([Upper - $A + $a | Name], Joined);
 after_name([Letter | Name], [Letter | Joined]) -> after_name(Name, Joined);
 after_name(_, _) -> nomatch.
