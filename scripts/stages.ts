@@ -148,7 +148,7 @@ function sayTime(ms: number): string {
   const seconds = ms / 1000
   return seconds < 60
     ? `${seconds.toFixed(1)} s`
-    : `${Math.floor(seconds / 60)} min ${String(Math.round(seconds % 60)).padStart(2, '0')} s`
+    : `${Math.floor(seconds / 60)} min ${String(Math.floor(seconds % 60)).padStart(2, '0')} s`
 }
 
 // Results go to stdout, and progress goes to stderr.
