@@ -71,15 +71,20 @@ export function probeInterruptionsOf(
   const interruptions: ProbeInterruption[] = []
   const points = pointsOf(probe.readings, tolerated)
   let after = Math.min(observation.from, points[0]?.t ?? observation.to)
-  let failed: { first: number; last: number; runFrom: number; provenMs: number; answered: boolean } | undefined
+  let failed: FailedAttempts | undefined
   const arrivals = points.flatMap(({ t, ok, end = t }) => (ok ? end : [])).sort((a, b) => a - b)
   const close = (before: number, open?: true): void => {
     const mostMs = before - after
     if (failed) {
-      const { first, last, answered } = failed
+      const { first, last, answered, endsLate } = failed
       const provenMs = Math.max(failed.provenMs, last - failed.runFrom)
-      // An endpoint that fails requests may begin to do so while it is still working on an earlier answer.
-      const widest = answered ? betweenAnswers(arrivals, { after, first, before }) : { from: after, to: before }
+      const next = countBelow(arrivals, before)
+      const widest = {
+        // An endpoint that fails requests may begin to do so while it is still working on an earlier answer.
+        from: answered ? Math.min(first, arrivals[next - 1] ?? after) : after,
+        // A request that follows a late one may have waited too, although its answer was on time.
+        to: endsLate ? (arrivals[next] ?? before) : before,
+      }
       interruptions.push({
         surface: probe,
         after,
@@ -106,16 +111,17 @@ export function probeInterruptionsOf(
     failed = undefined
     after = before
   }
-  for (const { t, ok, resets, late } of points) {
+  for (const { t, ok, resets, late = false } of points) {
     if (resets) after = t
     else if (ok) close(t)
-    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late === true }
+    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late, endsLate: late }
     else {
       // The endpoint may have answered during a gap in the samples, so the proven run starts again.
       if (t - failed.last > probe.gapMs)
         failed = { ...failed, provenMs: Math.max(failed.provenMs, failed.last - failed.runFrom), runFrom: t }
       failed.last = t
-      failed.answered &&= late === true
+      failed.answered &&= late
+      failed.endsLate = late
     }
   }
   const lastAttempt = points.at(-1)?.t ?? after
@@ -123,13 +129,17 @@ export function probeInterruptionsOf(
   return interruptions
 }
 
-/** From the previous answer, or from the `first` slow request if that is earlier, to the next answer. */
-function betweenAnswers(
-  arrivals: number[],
-  { after, first, before }: Record<'after' | 'first' | 'before', number>,
-): TimeWindow {
-  const next = countBelow(arrivals, before)
-  return { from: Math.min(first, arrivals[next - 1] ?? after), to: arrivals[next] ?? before }
+interface FailedAttempts {
+  first: number
+  last: number
+  /** the first attempt since the last gap in the samples */
+  runFrom: number
+  /** the longest run before that gap */
+  provenMs: number
+  /** every attempt was answered, but late */
+  answered: boolean
+  /** the last one was */
+  endsLate: boolean
 }
 
 interface Point {
