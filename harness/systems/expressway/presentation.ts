@@ -83,7 +83,7 @@ function call({ node = '', value, error }: SampleEvent): Lane {
     text:
       status === 200
         ? message('state.takes-calls', 'accepts calls')
-        : message('state.answered', 'answered {status}', { status }),
+        : message('state.answered', 'call rejected with {status}', { status }),
     more: `through ${through} to ${to}`,
   }
 }
