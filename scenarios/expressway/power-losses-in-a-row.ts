@@ -30,6 +30,7 @@ export default scenario(
       await expressway.answers(lost)
       t.stage('settle')
       await expectGreen(expressway, cluster.nodes, { rows: ['EXP-58'] })
+      await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-58'] })
       changes.push(await expressway.change(primary, `after-loss-${index + 1}`))
       await story.pause(
         message('step.cluster-has-time-to-be-seen', 'wait for the probes to sample the healthy cluster'),

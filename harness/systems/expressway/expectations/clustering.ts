@@ -145,16 +145,20 @@ export function restartInOrder(
   return restartEach(expressway, [primary, ...others], options)
 }
 
-/** Restarts `nodes` in order. After each, waits until all peers are connected, and then for `pause`. */
+/**
+ * Restarts `nodes` in order. After each, waits until all peers are connected, then until they have exactly `alarms` if
+ * that is set, and then for `pause`.
+ */
 export async function restartEach(
   expressway: Expressway,
   nodes: ClusterNode[],
-  { pause, ...options }: ExpectOptions & { pause?: Duration } = {},
+  { alarms, pause, ...options }: ExpectOptions & { alarms?: string[]; pause?: Duration } = {},
 ): Promise<void> {
   const { cluster, story } = expressway
   for (const node of nodes) {
     await restart(expressway, node)
     await expectGreen(expressway, cluster.nodes, options)
+    if (alarms) await expressway.expectAlarms(cluster.nodes, alarms, options)
     if (pause)
       await story.pause(
         message('step.leave-cluster-alone', 'leave the cluster undisturbed for {time}', { time: pause }),

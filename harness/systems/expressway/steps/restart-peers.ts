@@ -18,8 +18,9 @@ export async function restartPeers(expressway: Expressway, { rows = [], order }:
   const { primary, others } = await expressway.roles()
 
   story.stage('fault')
-  // Pause so that the probes sample a healthy cluster between two restarts.
-  await restartEach(expressway, order(primary, others), { rows, pause: '10s' })
+  // The probes must sample a healthy cluster between two restarts. A peer that tried to replicate while the primary was
+  // down has an alarm until its next cycle.
+  await restartEach(expressway, order(primary, others), { rows, alarms: [], pause: '10s' })
   const change = await expressway.change(primary, 'after-the-restarts')
   story.stage('settle')
   await expectFollowing(expressway, primary, { changes: [change] })
