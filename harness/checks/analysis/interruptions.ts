@@ -138,7 +138,7 @@ interface FailedAttempts {
   provenMs: number
   /** every attempt was answered, but late */
   answered: boolean
-  /** the last one was */
+  /** the last attempt was answered, but late */
   endsLate: boolean
 }
 

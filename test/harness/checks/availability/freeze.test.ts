@@ -24,7 +24,7 @@ test.each([
   [24_900, 'pass'],
   [25_800, 'unknown'],
   [27_000, 'fail'],
-])('a freeze of %i ms', (freezeMs, verdict) => {
+])('a freeze of %i ms: %s', (freezeMs, verdict) => {
   const answerTo = t => {
     const waitMs = t < faultT ? 0 : faultT + freezeMs - t
     return waitMs > timeoutMs ? { error: 'timeout', tookMs: timeoutMs } : answered(Math.max(9, waitMs))
