@@ -146,19 +146,19 @@ export function restartInOrder(
 }
 
 /**
- * Restarts `nodes` in order. After each, waits until all peers are connected, then until they have exactly `alarms` if
- * that is set, and then for `pause`.
+ * Restarts `nodes` in order. After each, waits until all peers are connected, with `untilAlarmsClear` until none has a
+ * cluster alarm, and then for `pause`.
  */
 export async function restartEach(
   expressway: Expressway,
   nodes: ClusterNode[],
-  { alarms, pause, ...options }: ExpectOptions & { alarms?: string[]; pause?: Duration } = {},
+  { untilAlarmsClear, pause, ...options }: ExpectOptions & { untilAlarmsClear?: boolean; pause?: Duration } = {},
 ): Promise<void> {
   const { cluster, story } = expressway
   for (const node of nodes) {
     await restart(expressway, node)
     await expectGreen(expressway, cluster.nodes, options)
-    if (alarms) await expressway.expectAlarms(cluster.nodes, alarms, options)
+    if (untilAlarmsClear) await expressway.expectAlarms(cluster.nodes, [], { rows: ['EXP-58'] })
     if (pause)
       await story.pause(
         message('step.leave-cluster-alone', 'leave the cluster undisturbed for {time}', { time: pause }),

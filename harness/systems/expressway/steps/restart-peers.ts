@@ -12,7 +12,7 @@ export interface RestartOrder {
   order: (primary: ClusterNode, others: ClusterNode[]) => ClusterNode[]
 }
 
-/** Restarts the peers one at a time, in a given order, and expects replication to continue. */
+/** Restarts the peers one at a time, in a given order. Expects no alarm after each, and replication to continue. */
 export async function restartPeers(expressway: Expressway, { rows = [], order }: RestartOrder): Promise<void> {
   const { cluster, story } = expressway
   const { primary, others } = await expressway.roles()
@@ -20,7 +20,7 @@ export async function restartPeers(expressway: Expressway, { rows = [], order }:
   story.stage('fault')
   // The probes must sample a healthy cluster between two restarts. A peer that tried to replicate while the primary was
   // down has an alarm until its next cycle.
-  await restartEach(expressway, order(primary, others), { rows, alarms: [], pause: '10s' })
+  await restartEach(expressway, order(primary, others), { rows, untilAlarmsClear: true, pause: '10s' })
   const change = await expressway.change(primary, 'after-the-restarts')
   story.stage('settle')
   await expectFollowing(expressway, primary, { changes: [change] })

@@ -7,7 +7,7 @@ import rollingRestart from '../../../../scenarios/expressway/restart-in-order.ts
 
 const nothing = async () => {}
 
-/** For how long the cluster had been without an alarm at the second fault, on a simulated clock. */
+/** For how long the subordinate had been without an alarm at the second fault, on a simulated clock. */
 function healthyMsIn(scenario, alarmMs) {
   const { promise, resolve, reject } = Promise.withResolvers()
   let sinceHeal
@@ -22,8 +22,8 @@ function healthyMsIn(scenario, alarmMs) {
     story,
     timeouts: {},
     roles: async () => ({ primary: 'a', others: ['b'], lastPeer: 'b' }),
-    async expectAlarms(_nodes, ids) {
-      if (ids.length > 0) return
+    async expectAlarms(nodes, ids) {
+      if (ids.length > 0 || !nodes.includes('b')) return
       if (alarmMs === Infinity) throw new Error('the alarm stays')
       sinceHeal = Math.max(sinceHeal, alarmMs)
     },
