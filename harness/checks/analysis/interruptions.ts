@@ -76,14 +76,14 @@ export function probeInterruptionsOf(
   const close = (before: number, open?: true): void => {
     const mostMs = before - after
     if (failed) {
-      const { first, last, answered, endsLate } = failed
+      const { first, last, answered, someLate } = failed
       const provenMs = Math.max(failed.provenMs, last - failed.runFrom)
       const next = countBelow(arrivals, before)
       const widest = {
         // An endpoint that fails requests may begin to do so while it is still working on an earlier answer.
         from: answered ? Math.min(first, arrivals[next - 1] ?? after) : after,
         // A request that follows a late one may have waited too, although its answer was on time.
-        to: endsLate ? (arrivals[next] ?? before) : before,
+        to: someLate ? (arrivals[next] ?? before) : before,
       }
       interruptions.push({
         surface: probe,
@@ -114,14 +114,14 @@ export function probeInterruptionsOf(
   for (const { t, ok, resets, late = false } of points) {
     if (resets) after = t
     else if (ok) close(t)
-    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late, endsLate: late }
+    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late, someLate: late }
     else {
       // The endpoint may have answered during a gap in the samples, so the proven run starts again.
       if (t - failed.last > probe.gapMs)
         failed = { ...failed, provenMs: Math.max(failed.provenMs, failed.last - failed.runFrom), runFrom: t }
       failed.last = t
       failed.answered &&= late
-      failed.endsLate = late
+      failed.someLate ||= late
     }
   }
   const lastAttempt = points.at(-1)?.t ?? after
@@ -138,8 +138,8 @@ interface FailedAttempts {
   provenMs: number
   /** every attempt was answered, but late */
   answered: boolean
-  /** the last attempt was answered, but late */
-  endsLate: boolean
+  /** at least one attempt was answered, but late */
+  someLate: boolean
 }
 
 interface Point {

@@ -19,17 +19,25 @@ function verdictOf(answerTo) {
 }
 
 const answered = tookMs => ({ value: { status: 200 }, tookMs })
+const frozenFor = freezeMs => t => {
+  const waitMs = t < faultT ? 0 : faultT + freezeMs - t
+  return waitMs > timeoutMs ? { error: 'timeout', tookMs: timeoutMs } : answered(Math.max(9, waitMs))
+}
 
 test.each([
   [24_900, 'pass'],
   [25_800, 'unknown'],
   [27_000, 'fail'],
 ])('a freeze of %i ms: %s', (freezeMs, verdict) => {
+  expect(verdictOf(frozenFor(freezeMs))).toBe(verdict)
+})
+
+test('a reset of the last slow request does not shorten the freeze', () => {
   const answerTo = t => {
-    const waitMs = t < faultT ? 0 : faultT + freezeMs - t
-    return waitMs > timeoutMs ? { error: 'timeout', tookMs: timeoutMs } : answered(Math.max(9, waitMs))
+    const answer = frozenFor(25_800)(t)
+    return answer.tookMs > 900 && answer.tookMs < 1400 ? { error: 'reset', tookMs: answer.tookMs } : answer
   }
-  expect(verdictOf(answerTo)).toBe(verdict)
+  expect(verdictOf(answerTo)).toBe('unknown')
 })
 
 test('the usual latency of a server does not add to the time in which it refused requests', () => {
