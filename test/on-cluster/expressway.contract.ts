@@ -2,6 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { healRun } from '../../harness/leases/heal.ts'
 import { Leases } from '../../harness/leases/lease.ts'
+import { xmlAt } from '../../harness/systems/expressway/access/api.ts'
 import { enforce } from '../../harness/systems/expressway/expectations/clustering.ts'
 import {
   replaceCertificate,
@@ -25,6 +26,24 @@ const [primary = '', peer = ''] = nodes
 const { upgrade } = target as ExpresswayTarget
 if (!upgrade) throw new Error(`the target ${target.name} has no software package to upgrade with`)
 
+test('a peer logs no failed request while it reboots', async () => {
+  const access = accessTo(target)
+  onTestFinished(() => access.close())
+  const signal = untilEnd()
+  const read = () => xmlAt('/Configuration/Alternates', { name: peer }, target as ExpresswayTarget, signal)
+  const readUntilDown = async () => {
+    for (;;) await read()
+  }
+  const leases = new Leases({ access, ...runFiles(), kinds: faultKinds })
+  // After a restart, the database is the application that started last.
+  await (await leases.inject(restarted(peer))).heal()
+  await read()
+  const readers = Promise.allSettled(Array.from({ length: 16 }, readUntilDown))
+  await (await leases.inject(reboot(peer))).heal()
+  await readers
+  const { stdout } = await access.root(peer).run('grep -c "Request failed" /mnt/harddisk/log/developer_log', { signal })
+  expect(stdout.trim()).toBe('0')
+})
 contractOnCluster({ title: 'TLS verification', kind: changeClusteringKind, fault: changeClustering(primary, enforce) })
 contractOnCluster({
   title: 'an expired certificate',

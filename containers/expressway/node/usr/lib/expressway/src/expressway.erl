@@ -65,6 +65,11 @@ reboot() -> leave("reboot").
 
 shutdown() -> leave("shutdown").
 
+%% init:stop() alone would stop a restarted mnesia first, while the software still uses it.
 leave(Afterwards) ->
     ok = file:write_file(?AFTERWARDS, Afterwards),
-    init:stop().
+    spawn(fun() ->
+        ok = supervisor:terminate_child(?MODULE, cluster),
+        init:stop()
+    end),
+    ok.
