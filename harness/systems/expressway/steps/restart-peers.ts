@@ -12,7 +12,7 @@ export interface RestartOrder {
   order: (primary: ClusterNode, others: ClusterNode[]) => ClusterNode[]
 }
 
-/** Restarts the peers one at a time, in a given order. Expects no alarm after each, and replication to continue. */
+/** Restarts the peers one by one, in a given order. Expects no cluster alarm after each, and replication to continue. */
 export async function restartPeers(expressway: Expressway, { rows = [], order }: RestartOrder): Promise<void> {
   const { cluster, story } = expressway
   const { primary, others } = await expressway.roles()
