@@ -76,14 +76,14 @@ export function probeInterruptionsOf(
   const close = (before: number, open?: true): void => {
     const mostMs = before - after
     if (failed) {
-      const { first, last, answered, someLate } = failed
+      const { first, last, answered, someSlow } = failed
       const provenMs = Math.max(failed.provenMs, last - failed.runFrom)
       const next = countBelow(arrivals, before)
       const widest = {
         // An endpoint that fails requests may begin to do so while it is still working on an earlier answer.
         from: answered ? Math.min(first, arrivals[next - 1] ?? after) : after,
-        // A request that follows a late one may have waited too, although its answer was on time.
-        to: someLate ? (arrivals[next] ?? before) : before,
+        // A request that follows a slow one may have waited too, although its answer was on time.
+        to: someSlow ? (arrivals[next] ?? before) : before,
       }
       interruptions.push({
         surface: probe,
@@ -111,17 +111,18 @@ export function probeInterruptionsOf(
     failed = undefined
     after = before
   }
-  for (const { t, ok, resets, late = false } of points) {
+  for (const { t, ok, resets, late = false, end = t } of points) {
+    const isSlow = late || end - t > promptMs
     if (resets) after = t
     else if (ok) close(t)
-    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late, someLate: late }
+    else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late, someSlow: isSlow }
     else {
       // The endpoint may have answered during a gap in the samples, so the proven run starts again.
       if (t - failed.last > probe.gapMs)
         failed = { ...failed, provenMs: Math.max(failed.provenMs, failed.last - failed.runFrom), runFrom: t }
       failed.last = t
       failed.answered &&= late
-      failed.someLate ||= late
+      failed.someSlow ||= isSlow
     }
   }
   const lastAttempt = points.at(-1)?.t ?? after
@@ -138,8 +139,8 @@ interface FailedAttempts {
   provenMs: number
   /** every attempt was answered, but late */
   answered: boolean
-  /** at least one attempt was answered, but late */
-  someLate: boolean
+  /** at least one attempt took longer than `promptMs`, whether or not it was answered */
+  someSlow: boolean
 }
 
 interface Point {

@@ -164,9 +164,10 @@ export function outageWithinLimit({
   }
 }
 
-function describeUnclear({ surface: probe, failed, ms, errorMs, mostMs, after, before }: ProbeInterruption): string {
-  const seen = failed ? `got no answer for ${sayMs(ms)} ± ${sayMs(errorMs)}` : `has no samples for ${sayMs(mostMs)}`
-  return `${probe.name} ${seen}, ${fromTo(after, before)}`
+function describeUnclear({ surface: probe, failed, mostMs, after, before }: ProbeInterruption): string {
+  return failed
+    ? `${probe.name} got no answer for up to ${sayMs(mostMs)}, starting at ${sayMs(after)}`
+    : `${probe.name} has no samples for ${sayMs(mostMs)}, ${fromTo(after, before)}`
 }
 
 /** Names a wrong answer, because an endpoint that gives one is easy to mistake for a working one. */

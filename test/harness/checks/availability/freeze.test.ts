@@ -12,12 +12,13 @@ const probe = 'api-http'
 const faultT = 10_210
 const timeoutMs = 5000
 
-function verdictOf(answerTo) {
+function resultOf(answerTo) {
   const others = tellVm(powerLoss).filter(event => event.probe !== probe)
   const samples = every(500, powerLoss.until, t => ({ t, type: 'sample', probe, from: 'harness', ...answerTo(t) }))
-  return check.judge(scenariosOf(inOrder([...others, ...samples]))[0]).verdict
+  return check.judge(scenariosOf(inOrder([...others, ...samples]))[0])
 }
 
+const verdictOf = answerTo => resultOf(answerTo).verdict
 const answered = tookMs => ({ value: { status: 200 }, tookMs })
 const frozenFor = freezeMs => t => {
   const waitMs = t < faultT ? 0 : faultT + freezeMs - t
@@ -38,6 +39,21 @@ test('a reset of the last slow request does not shorten the freeze', () => {
     return answer.tookMs > 900 && answer.tookMs < 1400 ? { error: 'reset', tookMs: answer.tookMs } : answer
   }
   expect(verdictOf(answerTo)).toBe('unknown')
+})
+
+test.each([
+  [24_900, 'pass'],
+  [25_600, 'unknown'],
+])('a freeze of %i ms in which every slow request times out: %s', (freezeMs, verdict) => {
+  const answerTo = t => {
+    const answer = frozenFor(freezeMs)(t)
+    return answer.tookMs > 900 ? { error: 'timeout', tookMs: timeoutMs } : answer
+  }
+  expect(verdictOf(answerTo)).toBe(verdict)
+})
+
+test('an unknown result gives the upper bound that exceeds the limit', () => {
+  expect(resultOf(frozenFor(25_800)).why).toContain('got no answer for up to 25.81 s, starting at 10.2 s')
 })
 
 test('the usual latency of a server does not add to the time in which it refused requests', () => {
