@@ -99,7 +99,7 @@ export function analyzeEndpoints(
     readings: probe.readings,
     interruptions: judged(view).interruptions.flatMap(({ surface: of, failed, before, ms, errorMs, countedFrom }) =>
       of === probe && failed
-        ? { from: failed.first, to: before, ms, errorMs, ...(countedFrom && { countedFrom }) }
+        ? { from: failed.first, to: before, lastFailure: failed.last, ms, errorMs, ...(countedFrom && { countedFrom }) }
         : [],
     ),
   })

@@ -15,7 +15,7 @@ export interface ProbeInterruption {
   before: number
   /** the first and last failed attempt; undefined if there are no samples */
   failed: { first: number; last: number } | undefined
-  /** the best estimate, and its error: the larger of the gaps between attempts at its two ends */
+  /** the best estimate, and its error: the uncertainty of its start or of its end, whichever is larger */
   ms: number
   errorMs: number
   /** lower limit: the longest run of consecutive failed attempts */
@@ -112,7 +112,7 @@ export function probeInterruptionsOf(
     after = before
   }
   for (const { t, ok, resets, late = false, end = t } of points) {
-    const isSlow = late || end - t > promptMs
+    const isSlow = end - t > promptMs
     if (resets) after = t
     else if (ok) close(t)
     else if (!failed) failed = { first: t, last: t, runFrom: t, provenMs: 0, answered: late, someSlow: isSlow }
@@ -169,7 +169,7 @@ function pointsOf(readings: ProbeReading<{ ok: boolean }>[], tolerated: TimeWind
     if (tolerated.some(({ from, to }) => end >= from && t <= to)) continue
     const ok = value?.ok === true
     if (ok && end - t > promptMs) {
-      points.push({ t, ok: false, late: true }, { t: end, ok })
+      points.push({ t, ok: false, end, late: true }, { t: end, ok })
       disordered = true
     } else points.push({ t, ok, end })
   }

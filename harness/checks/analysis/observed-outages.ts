@@ -17,6 +17,8 @@ export interface Observer extends Pick<Outage, 'affects' | 'connectionsOnly'> {
 export interface ObservedInterruption extends TimeWindow, Pick<Outage, 'ms' | 'errorMs' | 'countedFrom' | 'share'> {
   /** the latest time at which the fault that caused it can have been requested; default: `from` */
   latestStart?: number
+  /** when the last failed attempt began */
+  lastFailure?: number
 }
 
 /** For each fault, the longest interruption that each observer saw. Faults injected together share one outage. */

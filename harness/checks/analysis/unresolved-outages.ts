@@ -41,7 +41,12 @@ export function readOutagesOf(view: ScenarioView, endpoints: EndpointAnalysis, l
     const isKept = affects === 'kept connections'
     const seen = interruptions
       .filter(({ countedFrom }) => countedFrom === undefined)
-      .map(({ from, to, errorMs }) => ({ from, to, errorMs: isKept ? 0 : errorMs, isOpen: openEnds.includes(to) }))
+      .map(({ from, to, lastFailure = to }) => ({
+        from,
+        to,
+        errorMs: isKept ? 0 : to - lastFailure,
+        isOpen: openEnds.includes(to),
+      }))
     const all = [...seen, ...(isKept ? unanswered(view, readings) : [])]
     return all.map(one => ({ ...one, seenBy: sayObserver(name), limit }))
   })

@@ -166,7 +166,7 @@ export function outageWithinLimit({
 
 function describeUnclear({ surface: probe, failed, mostMs, after, before }: ProbeInterruption): string {
   return failed
-    ? `${probe.name} got no answer for up to ${sayMs(mostMs)}, starting at ${sayMs(after)}`
+    ? `${probe.name} got no answer for up to ${sayMs(mostMs)}, starting at about ${sayMs(after)}`
     : `${probe.name} has no samples for ${sayMs(mostMs)}, ${fromTo(after, before)}`
 }
 

@@ -163,7 +163,7 @@ test('outage-shorter-than-bound', () => {
         1800,
       ],
       "verdict": "unknown",
-      "why": "it is unknown whether the VIP answered within 3 s (outage): the TCP probe of vip got no answer for up to 3.01 s, starting at 1.99 s, after off on primary-node; it is unknown whether the VIP answered within 3 s (outage): the HTTPS probe of vip got no answer for up to 3.2 s, starting at 1.8 s, after off on primary-node",
+      "why": "it is unknown whether the VIP answered within 3 s (outage): the TCP probe of vip got no answer for up to 3.01 s, starting at about 1.99 s, after off on primary-node; it is unknown whether the VIP answered within 3 s (outage): the HTTPS probe of vip got no answer for up to 3.2 s, starting at about 1.8 s, after off on primary-node",
     }
   `)
   expect(judge('outage-shorter-than-bound', outage({}))).toMatchInlineSnapshot(`

@@ -4,7 +4,7 @@ import type { ScenarioView } from '../../../../harness/check.ts'
 import type { Effect } from '../../../../harness/history/history.ts'
 import { storedId } from '../../../../harness/history/stored-ids.ts'
 import { judgeScenario } from '../../../../harness/systems/checks.ts'
-import { viewOf } from '../served.ts'
+import { verdictOn, viewOf } from '../served.ts'
 import { begun, outcome } from './outcome.ts'
 
 const checks = [storedId('check', 'outage-within-limit'), storedId('check', 'write-stall-within-limit')]
@@ -82,4 +82,19 @@ test.for([
   const view = viewOf({ more })
   view.run!.target.doors = [{ name: 'web', http: 'http', kept: true }]
   expect(judgeScenario(view, checks).map(one => one.verdict)).toEqual([verdict, 'pass'])
+})
+
+test.for([
+  [59_000, 'unknown'],
+  [59_800, 'pass'],
+] as const)('a step that passes at %i ms, with the last failed request at 59.5 s: %s', ([t, verdict]) => {
+  const served = {
+    requests: [
+      { from: 10, to: 60, status: 504, slowMs: 5000 },
+      { from: 60, to: 61, slowMs: 800 },
+    ],
+    more: [{ t, type: 'step', step: 'takeover', phase: 'end', title: '', outcome: 'pass' }],
+  }
+  expect(verdictOn(checks[0], served).verdict).toBe(verdict)
+  expect(verdictOn(checks[0], { ...served, eachNode: true }).verdict).toBe(verdict)
 })
