@@ -23,9 +23,10 @@ export async function readStatus(node: string, { target, access, signal }: Found
     'Public Network IP': publicAddress ?? '',
     'Host I/O': hostIo ?? '',
   }
+  // The health check has already seen how a working volume is reported. Any other text is a failure, not a new label.
   return hostIo === null || hostIo === 'done.'
     ? { told, facts, working }
-    : { told, facts, working, differs: `the shared volume is \`${hostIo}\``, instead: { hostIoWorks: hostIo } }
+    : { told, facts, working, differs: `the shared volume is \`${hostIo}\`` }
 }
 
 export async function readConfiguration(node: string, { target, access, signal }: Found): Promise<ReadingResult> {

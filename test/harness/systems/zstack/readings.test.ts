@@ -1,4 +1,4 @@
-// The consoles of a healthy cluster are read before any fault. Unfamiliar wording is suggested as a label.
+// The consoles of a healthy cluster are read before any fault.
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -19,11 +19,14 @@ function read(name: string, printed: string, more: object = {}, reach: object = 
 test('a different word for a working volume is accepted once the target file lists it', async () => {
   const other = healthy.replace('done.', 'I/O is normal')
   expect(await read('zsha-status', healthy)).toMatchObject({ facts: { 'Host I/O': 'done.' } })
-  expect(await read('zsha-status', other)).toMatchObject({
-    differs: 'the shared volume is `I/O is normal`',
-    instead: { hostIoWorks: 'I/O is normal' },
-  })
+  expect(await read('zsha-status', other)).toMatchObject({ differs: 'the shared volume is `I/O is normal`' })
   expect(await read('zsha-status', other, { words: { hostIoWorks: 'I/O is normal' } })).not.toHaveProperty('differs')
+})
+
+test('an error of the shared volume is not proposed as the label of a working one', async () => {
+  const found = await read('zsha-status', healthy.replace('done.', 'dd: Input/output error'))
+  expect(found).toMatchObject({ differs: 'the shared volume is `dd: Input/output error`' })
+  expect(found).not.toHaveProperty('instead')
 })
 
 test('the configuration is not checked on a version that does not show it', async () => {
