@@ -1,5 +1,6 @@
 // The samples of the state of the nodes and the test host.
 import { z } from 'zod'
+import type { ObjectOf } from './fields.ts'
 import { from, sample, timedSample } from './sample.ts'
 
 const boot = z
@@ -134,6 +135,27 @@ const wear = z
   })
   .describe("A node's resource usage after each round of a repeated failure.")
 
+const commandCost = z.strictObject({
+  key: z.string().describe("The command's place in the target file."),
+  runs: z.number(),
+  cpuMs: z.number().describe('The mean of one run, on the node.'),
+  tookMs: z.number(),
+  sampled: z
+    .strictObject({
+      probe: z.enum(['flight', 'word', 'upstream']),
+      everyMs: z.number().describe('The interval while nothing happens.'),
+      timeoutMs: z.number(),
+    })
+    .optional()
+    .describe('Only for a command that the sampler runs.'),
+  fromHost: z.literal(true).optional().describe('The test host asks, so the CPU time is unknown.'),
+})
+export type CalibrationSample = ObjectOf<typeof commandCost>
+
+const calibration = z
+  .strictObject({ ...sample, probe: z.literal('calibration'), node: z.string().optional(), value: commandCost })
+  .describe("Generic cluster: what one of the target file's commands cost when a scenario began.")
+
 const host = z
   .strictObject({
     ...timedSample,
@@ -155,4 +177,4 @@ const host = z
   })
   .describe('The load on the test host, once a second.')
 
-export const machineSamples = [boot, power, podAddress, throttling, residue, logs, wear, host]
+export const machineSamples = [boot, power, podAddress, throttling, residue, logs, wear, calibration, host]

@@ -19,6 +19,7 @@ const commandResults = z
     value: z.strictObject({
       holds: z.boolean().nullable().optional().describe('Whether the node is primary.'),
       whole: z.boolean().nullable().optional().describe('Whether its health check passes.'),
+      failures: z.record(z.string(), z.string()).optional().describe('By field, how its command failed.'),
       ...genericRole,
     }),
   })

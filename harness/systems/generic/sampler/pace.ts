@@ -1,6 +1,7 @@
 // How often the user's commands run and how long they may take, as a function of what they cost.
 import type { ScenarioView } from '../../../check.ts'
 import { isRecord, readingsOf } from '../../../checks/analysis/evidence.ts'
+import type { CalibrationSample } from '../../../history/schema/machine-samples.ts'
 
 /** Its samples are the `Calibration` of each command on each node, at the start of each scenario. */
 export const calibrationProbe = 'calibration'
@@ -20,21 +21,9 @@ export const paces = {
 
 export type StatusProbe = keyof typeof paces
 
-export interface Cost {
-  /** the mean of one run, on the node */
-  cpuMs: number
-  tookMs: number
-}
+export type Calibration = CalibrationSample
 
-export interface Calibration extends Cost {
-  /** the command's place in the target file */
-  key: string
-  runs: number
-  /** only for a command that the sampler runs; `everyMs` applies while nothing happens */
-  sampled?: { probe: StatusProbe; everyMs: number; timeoutMs: number }
-  /** this host asks, so its CPU time is unknown */
-  fromHost?: true
-}
+export type Cost = Pick<Calibration, 'cpuMs' | 'tookMs'>
 
 /** Even a quick command may take seconds on a busy node, and killing it would waste its work. */
 export const leastTimeoutMs = 10_000

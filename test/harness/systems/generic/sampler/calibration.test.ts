@@ -8,6 +8,7 @@ import { costCaveats } from '../../../../../harness/systems/generic/sampler/cave
 import { calibrate } from '../../../../../harness/systems/generic/sampler/calibration.ts'
 import { paceFor } from '../../../../../harness/systems/generic/sampler/pace.ts'
 import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
+import { notDescribed } from '../../../../../scripts/validate-history.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
 import { temporaryFolder } from '../../../../reports/literal.ts'
@@ -39,6 +40,12 @@ test.each(['no-such-cli', 'no-such-cli | grep -q leader', '! no-such-cli | cat',
     ])
   },
 )
+
+test("the samples match the history's schema", async () => {
+  const { samples } = await calibrated(':')
+  expect(samples).not.toEqual([])
+  expect(notDescribed(samples.map(sample => ({ t: 1, type: 'sample', ...sample })))).toEqual([])
+})
 
 test('commands that change the cluster are only looked up', async () => {
   expect((await calibrated(':', { start: 'no-ctl start', write: 'echo "a | b" |\n no-cli' })).problems).toEqual([

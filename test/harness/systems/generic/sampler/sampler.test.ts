@@ -9,6 +9,7 @@ import { SamplerSession, type NodeSample } from '../../../../../harness/systems/
 import { NodeWatch } from '../../../../../harness/systems/generic/sampler/watch.ts'
 import type { GenericTarget } from '../../../../../harness/systems/generic/target.ts'
 import { startClock } from '../../../../../harness/time/clock.ts'
+import { notDescribed } from '../../../../../scripts/validate-history.ts'
 import { localShell } from '../../../../local-shell.ts'
 import { MemoryCluster } from '../../../../memory-cluster.ts'
 import { pathWith, pythons } from '../../../../python.ts'
@@ -42,6 +43,7 @@ describe.each([...pythons, { called: 'no Python', program: 'false' }])('with $ca
     const of = watched(accessWith(commands, program))
     await until(() => of('word').length > 1 && of('upstream').length > 0)
     expect(of('word')[1]?.value).toEqual({ holds: true, whole: false, failures: { whole: 'exited 3: no quórum' } })
+    expect(notDescribed(['flight', 'word'].flatMap(of).map(sample => ({ ...sample, type: 'sample' })))).toEqual([])
     expect(of('upstream')[0]?.value).toEqual({ kind: 'node', name: 'n1' })
     expect(of('flight').length > 0).toBe(program !== 'false')
   })
