@@ -1,6 +1,7 @@
 // The health check: all consoles agree that every node is up and one runs the VM, and all hosts are connected.
 import type { Cluster } from '../../cluster.ts'
 import { unlike } from '../../scenario/steps/matching.ts'
+import { namesError } from '../../text/gist.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import type { ZstackApi } from './access/api.ts'
 import { lacking } from './checks/health.ts'
@@ -41,8 +42,7 @@ function objection(node: string, word: ZshaWord, nodes: number): string | undefi
   const why = lacking(word, nodes)
   if (why) return `the console of ${node} ${why}`
   if (word.hostIo === null || word.hostIo === 'done.') return undefined
-  return (
-    `${node} reports the shared volume as: ${word.hostIo}. ` +
-    'If that means that it works, add `labels: { hostIoWorks: … }` to the target file'
-  )
+  const reported = `${node} reports the shared volume as: ${word.hostIo}`
+  if (namesError.test(word.hostIo)) return reported
+  return `${reported}. If that means that it works, add \`labels: { hostIoWorks: … }\` to the target file`
 }

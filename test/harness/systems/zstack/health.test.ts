@@ -41,3 +41,13 @@ test.for([
       observed: expect.stringContaining(why),
     })
 })
+
+test.for([
+  ['I/O is normal', true],
+  ['dd: Input/output error', false],
+] as const)('a label is suggested for an unknown state of the volume, but not for an error: %s', async ([text, is]) => {
+  const { satisfied, observed } = await checked(false, healthy.replace('done.', text))
+  expect(satisfied).toBe(false)
+  expect(observed).toContain(text)
+  expect(observed.includes('hostIoWorks')).toBe(is)
+})
