@@ -1,7 +1,7 @@
 // The samples of the state of the nodes and the test host.
 import { z } from 'zod'
 import type { ObjectOf } from './fields.ts'
-import { from, sample, timedSample } from './sample.ts'
+import { clockErrorMs, from, sample, timedSample } from './sample.ts'
 
 const boot = z
   .strictObject({
@@ -69,6 +69,7 @@ const residue = z
       files: z.array(z.string()).optional(),
       slots: z.array(z.string()).nullable().optional(),
       clockOffsetMs: z.number(),
+      clockErrorMs: clockErrorMs.describe('The margin of error of `clockOffsetMs`.'),
       power: z.string(),
       stoppedProcesses: z.array(z.string()),
       pod: z
@@ -150,7 +151,7 @@ const commandCost = z.strictObject({
     .describe('Only for a command that the sampler runs.'),
   fromHost: z.literal(true).optional().describe('The test host asks, so the CPU time is unknown.'),
 })
-export type CalibrationSample = ObjectOf<typeof commandCost>
+export type Calibration = ObjectOf<typeof commandCost>
 
 const calibration = z
   .strictObject({ ...sample, probe: z.literal('calibration'), node: z.string().optional(), value: commandCost })
@@ -171,6 +172,11 @@ const host = z
         .optional()
         .describe('By node, how long its container had no CPU since the previous sample.'),
       load: z.number(),
+      missed: z
+        .number()
+        .optional()
+        .describe('How many samples the probes skipped in the last second, because they were late.'),
+      clockErrorMs,
     }),
     node: z.string().optional(),
     from,

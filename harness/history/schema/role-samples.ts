@@ -1,8 +1,12 @@
 // The samples that tell which role a node has.
 import { z } from 'zod'
-import { from, timedSample } from './sample.ts'
+import { clockErrorMs, from, timedSample } from './sample.ts'
 
 const genericRole = {
+  failures: z
+    .record(z.string(), z.string())
+    .optional()
+    .describe('The error of each status command that failed, under the name of the field that it fills.'),
   witness: z.literal(true).optional().describe('The node is a witness, so `isPrimary` was not run.'),
   services: z
     .record(z.string(), z.boolean().nullable())
@@ -19,7 +23,6 @@ const commandResults = z
     value: z.strictObject({
       holds: z.boolean().nullable().optional().describe('Whether the node is primary.'),
       whole: z.boolean().nullable().optional().describe('Whether its health check passes.'),
-      failures: z.record(z.string(), z.string()).optional().describe('By field, how its command failed.'),
       ...genericRole,
     }),
   })
@@ -50,6 +53,8 @@ const shownPrimary = z
   })
   .describe("Generic cluster: which node one of the target file's `checks` names as the primary.")
 
+const productFlight = { holds: z.boolean().nullable().optional(), clockErrorMs }
+
 const flight = z
   .strictObject({
     ...timedSample,
@@ -59,7 +64,7 @@ const flight = z
       .union([
         z
           .object({
-            holds: z.boolean().nullable().optional(),
+            ...productFlight,
             vip: z.boolean(),
             web: z.boolean(),
             role: z.enum(['primary', 'standby', 'down']),
@@ -70,14 +75,12 @@ const flight = z
           .describe('SSM On-Prem.'),
         z
           .object({
-            holds: z.boolean().nullable().optional(),
+            ...productFlight,
             copies: z.number().describe('Copies of the management VM that run there.'),
           })
           .describe('ZStack.'),
-        z
-          .object({ holds: z.boolean().nullable().optional(), web: z.boolean(), peers: z.array(z.string()) })
-          .describe('Expressway.'),
-        z.object({ holds: z.boolean().nullable(), ...genericRole }).describe('Generic cluster.'),
+        z.object({ ...productFlight, web: z.boolean(), peers: z.array(z.string()) }).describe('Expressway.'),
+        z.object({ holds: z.boolean().nullable(), clockErrorMs, ...genericRole }).describe('Generic cluster.'),
       ])
       .describe(
         'holds: whether the node is primary, or null if unknown. Earlier versions wrote it only for generic ' +

@@ -12,6 +12,11 @@ export const timedSample = {
 
 export const from = z.enum(['harness', 'client']).optional().describe('Where the probe ran.')
 
+export const clockErrorMs = z
+  .number()
+  .optional()
+  .describe("The margin of error of times that were converted from another machine's clock.")
+
 export const failedSample = z
   .strictObject({
     ...timedSample,

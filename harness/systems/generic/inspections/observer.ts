@@ -1,5 +1,6 @@
 // Asserts `inSync` and `checks` in every scenario: before the first fault, before each heal, and after recovery.
 import type { ScenarioView } from '../../../check.ts'
+import type { Calibration } from '../../../history/schema/machine-samples.ts'
 import { message, nested } from '../../../message.ts'
 import type { Expectation } from '../../../scenario/steps/story.ts'
 import type { TargetNode } from '../../../target/target.ts'
@@ -9,7 +10,7 @@ import type { AfterChange, Observer, ObserverParts, ScenarioTeardown } from '../
 import type { Calibrated } from '../../contract/system.ts'
 import { closedEverywhere } from '../health.ts'
 import { timeoutsFor } from '../limits.ts'
-import { timeoutFor, type Calibration } from '../sampler/pace.ts'
+import { timeoutFor } from '../sampler/pace.ts'
 import type { Status } from '../sampler/status.ts'
 import type { GenericTarget } from '../target.ts'
 import { checkByMoment, statusLag } from './checks.ts'

@@ -1,5 +1,6 @@
 // Measures the commands that a run repeats, before the first fault and in `target check`.
 import type { Access } from '../../../access.ts'
+import type { Calibration } from '../../../history/schema/machine-samples.ts'
 import type { TargetNode } from '../../../target/target.ts'
 import { sayMs } from '../../../time/duration.ts'
 import type { CommandInspection } from '../../contract/setup.ts'
@@ -11,7 +12,7 @@ import { costCaveats, remoteCaveats } from './caveats.ts'
 import { statusCommandsOn, type RepeatedCommand } from './commands.ts'
 import { notInstalled } from './installed.ts'
 import { measureCommand, type Measurement } from './measure.ts'
-import { calibrationProbe, paceFor, pollRestMs, type Calibration, type Cost } from './pace.ts'
+import { calibrationProbe, paceFor, pollRestMs, type Cost } from './pace.ts'
 
 export async function calibrate(access: Access<GenericTarget>, signal: AbortSignal): Promise<Calibrated> {
   const { target } = access

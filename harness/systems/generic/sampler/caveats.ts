@@ -1,6 +1,7 @@
 // Says what a costly command takes from the nodes and from the verdict, in `target check` and in a run's scope.
+import type { Calibration } from '../../../history/schema/machine-samples.ts'
 import { sayMs } from '../../../time/duration.ts'
-import { cpuShare, type Calibration } from './pace.ts'
+import { cpuShare } from './pace.ts'
 
 /** With a longer period, a role command misses more than a reader would assume. */
 const usualPeriodMs = 1000

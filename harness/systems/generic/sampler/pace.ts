@@ -1,7 +1,7 @@
 // How often the user's commands run and how long they may take, as a function of what they cost.
 import type { ScenarioView } from '../../../check.ts'
 import { isRecord, readingsOf } from '../../../checks/analysis/evidence.ts'
-import type { CalibrationSample } from '../../../history/schema/machine-samples.ts'
+import type { Calibration } from '../../../history/schema/machine-samples.ts'
 
 /** Its samples are the `Calibration` of each command on each node, at the start of each scenario. */
 export const calibrationProbe = 'calibration'
@@ -20,8 +20,6 @@ export const paces = {
 }
 
 export type StatusProbe = keyof typeof paces
-
-export type Calibration = CalibrationSample
 
 export type Cost = Pick<Calibration, 'cpuMs' | 'tookMs'>
 

@@ -1,6 +1,7 @@
 // Writes one node's status to the history: from its sampler, or by asking from this host if it cannot have one.
 import { AccessError, type Access } from '../../../access.ts'
 import type { HistoryEvent } from '../../../history/history.ts'
+import type { Calibration } from '../../../history/schema/machine-samples.ts'
 import { rounded } from '../../../probes/samples.ts'
 import { shortly, type Sampling } from '../../../probes/sampling.ts'
 import { now, sinceStart } from '../../../time/clock.ts'
@@ -8,7 +9,7 @@ import { explainedWord, wordFrom, type ExplainedWord } from '../on-nodes.ts'
 import { upstreamFrom, upstreamOf } from '../replication/upstream.ts'
 import type { GenericTarget } from '../target.ts'
 import { isAskedFromHere, statusCommandsOn } from './commands.ts'
-import { calibrationProbe, leastTimeoutMs, pollRestMs, type Calibration, type StatusProbe } from './pace.ts'
+import { calibrationProbe, leastTimeoutMs, pollRestMs, type StatusProbe } from './pace.ts'
 import { SamplerSession, type NodeSample, type Request } from './session.ts'
 
 /** A node that has not replied for this long gets a failed sample, and then another one at each such interval. */
