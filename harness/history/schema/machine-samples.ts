@@ -175,7 +175,7 @@ const host = z
       missed: z
         .number()
         .optional()
-        .describe('How many samples the probes skipped in the last second, because they were late.'),
+        .describe('How many samples the probes were too late to take, since the previous `host` sample.'),
       clockErrorMs,
     }),
     node: z.string().optional(),

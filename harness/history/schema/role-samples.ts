@@ -6,7 +6,9 @@ const genericRole = {
   failures: z
     .record(z.string(), z.string())
     .optional()
-    .describe('The error of each status command that failed, under the name of the field that it fills.'),
+    .describe(
+      'How each status command ended that gave no answer, or printed a reason for its "no". The key is its field.',
+    ),
   witness: z.literal(true).optional().describe('The node is a witness, so `isPrimary` was not run.'),
   services: z
     .record(z.string(), z.boolean().nullable())
