@@ -1,7 +1,8 @@
 # The known weaknesses of this cluster, for `haywire run --target pacemaker --expected-failures FILE`.
 
-# PostgreSQL runs in Pacemaker's unit, so both hang. Corosync still answers, and no other node has a reason to fence.
-# Haywire waits the full 10 minutes for a failover.
+# When `pacemaker` is paused, PostgreSQL hangs too, because it runs in that unit. Corosync still answers, so no node
+# fences the primary, and Haywire waits the full 10 minutes. The entry would also excuse a stall while `postgres` or
+# `corosync` is paused: check in the report that the cluster ended those by itself.
 - scenario: any/primary-services-hung
   check: write-stall-within-limit
-  reason: Without SBD and a watchdog, nothing notices a Pacemaker that hangs, https://github.com/ClusterLabs/sbd/pull/106
+  reason: It takes SBD to notice that all of Pacemaker hangs, https://lists.clusterlabs.org/pipermail/users/2020-August/027602.html
