@@ -43,11 +43,11 @@ test.for([
 })
 
 test.for([
-  ['I/O is normal', true],
-  ['dd: Input/output error', false],
-] as const)('a label is suggested for an unknown state of the volume, but not for an error: %s', async ([text, is]) => {
-  const { satisfied, observed } = await checked(false, healthy.replace('done.', text))
-  expect(satisfied).toBe(false)
-  expect(observed).toContain(text)
-  expect(observed.includes('hostIoWorks')).toBe(is)
+  ['I/O is normal', '. If that means that it works, add `labels: { hostIoWorks: … }` to the target file'],
+  ['dd: Input/output error', ''],
+] as const)('a label is suggested unless the volume reports an error: %s', async ([text, advice]) => {
+  expect(await checked(false, healthy.replace('done.', text))).toMatchObject({
+    satisfied: false,
+    observed: `nfs-3 reports the shared volume as: ${text}${advice}`,
+  })
 })
