@@ -31,7 +31,7 @@ import {
   unresolvedOutages,
   wasServed,
 } from './reaction.ts'
-import type { Decisive } from './proven-failure.ts'
+import { isExcused, type Decisive } from './proven-failure.ts'
 import type { Session } from './session.ts'
 import { Foregone } from './stop-early.ts'
 import { doing, type Activity } from '../../harness/history/activity.ts'
@@ -49,7 +49,7 @@ interface Parts {
   session: Pick<Session, 'access' | 'heldFaults' | 'history'>
   target: Target
   live: LiveView
-  decisive: Pick<Decisive, 'destroys' | 'expected'>
+  decisive: Pick<Decisive, 'destroys' | 'expected' | 'excused'>
   story: Pick<Story, 'step' | 'signal'>
 }
 
@@ -116,7 +116,7 @@ export class Holds {
     await this.#untilServed(signal)
     // The next step would wait as long again.
     const view = live.read()
-    const overdue = unresolvedOutages(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
+    const overdue = this.#outagesIn(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
     if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)
     await this.#watch(lengthMs, isEnough, signal)
@@ -132,7 +132,7 @@ export class Holds {
     const isOpenEnded = intent === undefined || (intent === 'brief' && wasServed(view))
     const needsWatch = isOpenEnded && !isUnsettled(view) && canFailOver(view) && !this.#isRepeat(lengthMs)
     if (needsWatch) await this.#watch(lengthMs, () => false, signal)
-    await this.#until('standbys', later => !areStandbysDue(later) && !awaitsService(later), signal)
+    await this.#until('standbys', later => !areStandbysDue(later) && !this.#awaitsService(later), signal)
   }
 
   /** An assertion may see the other nodes serve before the probes do. */
@@ -153,7 +153,7 @@ export class Holds {
   async #untilServed(signal: AbortSignal): Promise<void> {
     // It takes some failures to tell a partial outage from lost packets.
     await this.#until('service', view => !isPartlyServed(view), signal, usualNoticeMs)
-    const isOver: Condition = view => !awaitsService(view)
+    const isOver: Condition = view => !this.#awaitsService(view)
     if (await this.#until('service', isOver, signal, confirmationMs)) return
     const view = this.#parts.live.read()
     const time = sayMs(Math.max(0, ...unresolvedOutages(view).map(({ limit }) => view.bounds[limit] ?? 0)))
@@ -162,6 +162,19 @@ export class Holds {
     })
     this.#serving ??= this.#parts.story.step(title, () => this.#until('service', isOver, signal))
     await this.#serving.finally(() => (this.#serving = undefined))
+  }
+
+  /** Once an outage has missed its limit, the verdict is certain. */
+  #awaitsService(view: ScenarioView): boolean {
+    const outages = this.#outagesIn(view)
+    return outages.length > 0 && !outages.some(({ isOverdue }) => isOverdue)
+  }
+
+  /** An outage that has missed its limit as expected is left out, because it decides nothing. */
+  #outagesIn(view: ScenarioView): ReturnType<typeof unresolvedOutages> {
+    return unresolvedOutages(view).filter(
+      ({ check, isOverdue }) => !(isOverdue && isExcused(check, this.#parts.decisive)),
+    )
   }
 
   /** Watches the degraded cluster, from its reaction on. A cluster that keeps changing gets the length twice. */
@@ -208,12 +221,6 @@ function leavesTimeToCluster(view: ScenarioView, intent: Intent, { system }: Tar
   // A built-in product has many assertions that wait for its service.
   if (hasAsserted && system !== 'described') return true
   return !isUnsettled(view) && (hasAsserted ? hasIntactPrimary(view) : intent !== 'brief' && hasFailedOver(view))
-}
-
-/** Once an outage has missed its limit, the verdict is certain. */
-function awaitsService(view: ScenarioView): boolean {
-  const outages = unresolvedOutages(view)
-  return outages.length > 0 && !outages.some(({ isOverdue }) => isOverdue)
 }
 
 function ageMs(view: ScenarioView, lease: Lease): number {

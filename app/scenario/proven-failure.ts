@@ -48,13 +48,17 @@ export function failureSoFar(view: ScenarioView, decisive: Decisive): Foregone |
 }
 
 function failureAmong(names: string[], view: ScenarioView, decisive: Decisive): Foregone | undefined {
-  const { checks, expected = [], excused = [], destroys, isHealing } = decisive
+  const { checks, expected = [], destroys, isHealing } = decisive
   if (destroys || isHealing) return undefined
   // A fault that is aborted while it is being injected would never be proven.
   if (faultsOf(view).some(({ phases }) => phases.proven === undefined)) return undefined
   const judged = checks.filter(check => names.includes(check))
   const failed = judgeScenario(view, judged).flatMap(({ check, verdict }) => (verdict === 'fail' ? check : []))
   const isAwaited = expected.some(check => checks.includes(check) && !failed.includes(check))
-  const first = failed.find(name => !excused.some(({ check }) => check === name))
+  const first = failed.find(name => !isExcused(name, decisive))
   return first === undefined || isAwaited ? undefined : Foregone.by(first)
+}
+
+export function isExcused(name: string, { excused = [] }: Pick<Decisive, 'excused'>): boolean {
+  return excused.some(({ check }) => check === name)
 }

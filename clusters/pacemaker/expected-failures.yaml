@@ -4,5 +4,5 @@
 # fences the primary, and Haywire waits the full 10 minutes. The entry would also excuse a stall while `postgres` or
 # `corosync` is paused: check in the report that the cluster ended those by itself.
 - scenario: any/primary-services-hung
-  check: write-stall-within-limit
+  check: [write-stall-within-limit, outage-within-limit]
   reason: It takes SBD to notice that all of Pacemaker hangs, https://lists.clusterlabs.org/pipermail/users/2020-August/027602.html
