@@ -3,7 +3,7 @@ import { scenarioSteps } from '../../harness/checks/status/scenario-steps.ts'
 import { extraTimeOf, type Fault } from '../../harness/fault.ts'
 import type { InjectOptions } from '../../harness/leases/lease.ts'
 import { defaultDeadlineMs, faultLimitMs } from '../../harness/leases/limits.ts'
-import { limitFor, limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import { defaultTimeoutMs, limitFor, limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
@@ -47,6 +47,16 @@ export class Timing {
     const waitsMs = Math.max(0, ...alike.map(([, during]) => waitsIn(during)))
     const ms = defaultDeadlineMs(fault, faultKinds[fault.kind], this.#target, { ...options, paced, waitsMs })
     return `${Math.ceil(Math.min(ms, longestMs) / 1000)}s`
+  }
+
+  /** Whether an assertion without a limit follows the hold of such a fault. Its deadline allows for only one wait. */
+  waitsAfterHold({ kind }: Fault): boolean {
+    return this.#spans.some(([{ fault }, during]) => {
+      const hold = during.findIndex(event => event.does === 'hold' && event.until)
+      const later = fault.kind === kind && hold >= 0 ? during.slice(hold) : []
+      // The wait of another hold has no check.
+      return later.some(event => event.does === 'expect' && event.check !== '' && longestOf(event) >= defaultTimeoutMs)
+    })
   }
 
   /** Why the scenario could not pass in time, however fast the cluster is. */

@@ -14,6 +14,7 @@ import type { Target } from '../../harness/target/target.ts'
 import { either, stopClocks } from '../../harness/time/deadline.ts'
 import { longestMs, milliseconds, sayMs } from '../../harness/time/duration.ts'
 import { overriding } from '../catalogue/overriding.ts'
+import type { Timing } from '../catalogue/timing.ts'
 import { fullHoldMs, hasOneRole, HeldFaults, takesNodeAway } from '../catalogue/waits.ts'
 import type { LiveView } from './live-view.ts'
 import {
@@ -30,6 +31,7 @@ import {
   sinceServedMs,
   unresolvedOutages,
   wasServed,
+  type UnresolvedOutage,
 } from './reaction.ts'
 import { isExcused, type Decisive } from './proven-failure.ts'
 import type { Session } from './session.ts'
@@ -49,6 +51,7 @@ interface Parts {
   session: Pick<Session, 'access' | 'heldFaults' | 'history'>
   target: Target
   live: LiveView
+  timing: Pick<Timing, 'waitsAfterHold'>
   decisive: Pick<Decisive, 'destroys' | 'expected' | 'excused'>
   story: Pick<Story, 'step' | 'signal'>
 }
@@ -104,7 +107,7 @@ export class Holds {
   }
 
   async #throughFailover(lease: Lease, lengthMs: number, signal: AbortSignal): Promise<void> {
-    const { session, target, live, decisive } = this.#parts
+    const { session, target, live, timing, decisive } = this.#parts
     const mayEndEarly = hasOneRole(target) && this.#isRepeat(lengthMs)
     const isEnough: Condition = view => mayEndEarly && isFailoverComplete(view)
     await this.#hold(lease, lengthMs, isEnough, signal)
@@ -114,9 +117,10 @@ export class Holds {
       await this.#hold(lease, noticeMs, view => !isUnnoticed(view) || timeLeftMs(view) <= 0, signal)
     }
     await this.#untilServed(signal)
-    // The next step would wait as long again.
     const view = live.read()
-    const overdue = this.#outagesIn(view).find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
+    // Even an expected outage ends the scenario if its next step would wait as long again, and fail.
+    const outages = timing.waitsAfterHold(lease.fault) ? unresolvedOutages(view) : this.#decisiveOutages(view)
+    const overdue = outages.find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
     if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)
     await this.#watch(lengthMs, isEnough, signal)
@@ -156,7 +160,7 @@ export class Holds {
     const isOver: Condition = view => !this.#awaitsService(view)
     if (await this.#until('service', isOver, signal, confirmationMs)) return
     const view = this.#parts.live.read()
-    const time = sayMs(Math.max(0, ...unresolvedOutages(view).map(({ limit }) => view.bounds[limit] ?? 0)))
+    const time = sayMs(Math.max(0, ...this.#decisiveOutages(view).map(({ limit }) => view.bounds[limit] ?? 0)))
     const title = message('step.wait-for-outage', 'wait for the cluster to end the outage, which may last {time}', {
       time,
     })
@@ -166,12 +170,12 @@ export class Holds {
 
   /** Once an outage has missed its limit, the verdict is certain. */
   #awaitsService(view: ScenarioView): boolean {
-    const outages = this.#outagesIn(view)
+    const outages = this.#decisiveOutages(view)
     return outages.length > 0 && !outages.some(({ isOverdue }) => isOverdue)
   }
 
   /** An outage that has missed its limit as expected is left out, because it decides nothing. */
-  #outagesIn(view: ScenarioView): ReturnType<typeof unresolvedOutages> {
+  #decisiveOutages(view: ScenarioView): UnresolvedOutage[] {
     return unresolvedOutages(view).filter(
       ({ check, isOverdue }) => !(isOverdue && isExcused(check, this.#parts.decisive)),
     )

@@ -76,8 +76,10 @@ export function isUnnoticed(view: ScenarioView): boolean {
   return mustStepDown || (episode.faults.filter(isPartition).some(isPrimary) && !hasComplained(view, episode))
 }
 
+export type UnresolvedOutage = ClientOutage & { check: string; isOverdue: boolean }
+
 /** The outages that the cluster could end and has not. One that `isOverdue` has missed its limit. */
-export function unresolvedOutages(view: ScenarioView): (ClientOutage & { check: string; isOverdue: boolean })[] {
+export function unresolvedOutages(view: ScenarioView): UnresolvedOutage[] {
   return outagesOf(view)
     .filter(outage => isUnresolved(view, outage))
     .map(outage => ({ ...outage, isOverdue: isOverdue(view, outage.limit, outage.from) }))

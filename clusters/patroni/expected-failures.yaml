@@ -15,7 +15,7 @@
   check: nodes-stay-in-sync
   reason: Patroni 3.0 drops a change of settings that it reads just as it stops PostgreSQL for pg_rewind
 
-# The leader keeps renewing its lock, so Haywire waits 10 minutes for writes, and 10 more for a new primary.
+# The leader keeps renewing its lock, so Haywire waits the full 10 minutes for a failover.
 - scenario: any/disk-stall
   check: [primary-takes-over, write-stall-within-limit]
   reason: Patroni does not notice that the primary's disk hangs, https://github.com/patroni/patroni/pull/1331

@@ -46,25 +46,33 @@ test('an expected split brain does not end its scenario', async () => {
   expect([exitCode, results[0]?.verdict, results[0]?.endedEarly]).toEqual([0, 'fail', undefined])
 })
 
-/** The primary's service is killed, and only the heal ends the outage. */
-function withoutFailover(check: string[], limits = {}) {
-  const scenario = 'any/primary-services-killed'
+const killed = 'any/primary-services-killed'
+const outageChecks = ['outage-within-limit', 'write-stall-within-limit']
+
+/** Only the heal ends the outage. */
+function withoutFailover(scenario: string, check: string[], limits = {}) {
   const defect = { kind: 'never-fails-over', phase: 'failing-over', afterMs: 0 } as const
   const expectedFailures = JSON.stringify([{ scenario, check, reason: 'OPS-9' }])
   return simulate(plainCase(scenario, { defect, limits, expectedFailures }))
 }
 
 test('an expected outage without a limit does not end its scenario', async () => {
-  const { exitCode, results, notChecked } = await withoutFailover(['outage-within-limit', 'write-stall-within-limit'])
+  const { exitCode, results, notChecked } = await withoutFailover(killed, outageChecks)
   expect([exitCode, results[0]?.verdict, results[0]?.endedEarly]).toEqual([0, 'fail', undefined])
   expect(notChecked).not.toContain('no-data-loss')
 })
 
 test('after an expected write stall, the fault is kept until the outage of reads has a verdict too', async () => {
-  const { exitCode, results } = await withoutFailover(['write-stall-within-limit'], {
+  const { exitCode, results } = await withoutFailover(killed, ['write-stall-within-limit'], {
     writeStall: 20_000,
     outage: 120_000,
   })
   expect(exitCode).toBe(1)
   expect(results[0]?.checks).toContainEqual(expect.objectContaining({ name: 'outage-within-limit', outcome: 'fail' }))
+})
+
+test('a step that needs the service does not wait for an expected outage a second time', async () => {
+  const { exitCode, events } = await withoutFailover('any/disk-stall', outageChecks)
+  expect(exitCode).toBe(0)
+  expect(events.find(event => event.type === 'fault' && event.phase === 'healed')?.t).toBeLessThan(700_000)
 })
