@@ -5,4 +5,4 @@
 # `corosync` is paused: check in the report that the cluster ended those by itself.
 - scenario: any/primary-services-hung
   check: [write-stall-within-limit, outage-within-limit]
-  reason: It takes SBD to notice that all of Pacemaker hangs, https://lists.clusterlabs.org/pipermail/users/2020-August/027602.html
+  reason: This cluster has no watchdog (SBD) to notice that Pacemaker hangs, https://lists.clusterlabs.org/pipermail/users/2020-August/027602.html
