@@ -66,11 +66,17 @@ export const releaseStages: Stage[] = [
       'Every [published failure](internals/defects.md#known-failures), and its scenario without the defect, unless a suite above has that',
     items: withControls(publishedFailures, clusters),
   },
+  // Together, these could exceed the time that a nightly job has.
   {
-    name: 'defects',
-    title: 'A planted defect for each check that has one, and that no published failure fails',
-    items: forOtherChecks.map(failing),
+    name: 'cluster-defects',
+    title: 'A planted defect for each check that has one on a built-in cluster, and that no published failure fails',
+    items: forOtherChecks.filter(({ twin }) => !Object.hasOwn(twins, twin)).map(failing),
   },
+  ...products.map(({ twin, system }) => ({
+    name: `${system}-defects`,
+    title: `A planted defect for each remaining check that has one on \`${twin}\``,
+    items: forOtherChecks.filter(failure => failure.twin === twin).map(failing),
+  })),
   {
     name: 'nightly-tier',
     title: "Haywire's slow tests, with the installed package and the offline archive",
@@ -88,7 +94,7 @@ const isChosen = (defect: string): boolean => forOtherChecks.some(chosen => chos
 /** The nightly workflow also runs these. */
 export const furtherStages: Stage[] = [
   ...products.map(({ twin, system }) => ({
-    name: `${system}-defects`,
+    name: `more-${system}-defects`,
     title: `The other planted defects of ${displayId('system', system)}`,
     items: plantedDefects(system)
       .map(shownFolder)
@@ -96,7 +102,7 @@ export const furtherStages: Stage[] = [
       .map(defect => checkTest(twin, defect)),
   })),
   {
-    name: 'cluster-defects',
+    name: 'more-cluster-defects',
     title: 'The invented defects of the built-in clusters',
     items: withControls(inventedFailures, clusters),
   },

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { readDefect } from '../../../app/catalogue/defect.ts'
 import { displayIds } from '../../../harness/history/stored-ids.ts'
 import { defectsForTheOtherChecks, publishedFailures } from '../../../scripts/qualify/failures.ts'
+import { failing } from '../../../scripts/qualify/items.ts'
 import { furtherStages, releaseStages } from '../../../scripts/qualify/stages.ts'
 import { withResults } from '../../../scripts/qualify/table.ts'
 
@@ -22,6 +23,12 @@ test('no two items share a folder', () => {
 test('a release fails each check that has a planted defect', () => {
   const failed = [...publishedFailures, ...defectsForTheOtherChecks()].flatMap(({ checks }) => checks)
   expect(new Set(failed)).toEqual(new Set(defects.flatMap(({ breaks = [] }) => displayIds('check', breaks))))
+})
+
+test('a release runs each of those defects once', () => {
+  const items = releaseStages.filter(({ name }) => name.endsWith('-defects')).flatMap(({ items }) => items)
+  const chosen = defectsForTheOtherChecks().map(failing)
+  expect(items.map(({ name }) => name).toSorted()).toEqual(chosen.map(({ name }) => name).toSorted())
 })
 
 test('every planted defect that names a scenario runs each night', () => {
