@@ -3,7 +3,7 @@ import { scenarioSteps } from '../../harness/checks/status/scenario-steps.ts'
 import { extraTimeOf, type Fault } from '../../harness/fault.ts'
 import type { InjectOptions } from '../../harness/leases/lease.ts'
 import { defaultDeadlineMs, faultLimitMs } from '../../harness/leases/limits.ts'
-import { defaultTimeoutMs, limitFor, limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
+import { limitFor, limitsFor, type Scenario } from '../../harness/scenario/scenario.ts'
 import type { DryRunEvent } from '../../harness/scenario/steps/dry-run.ts'
 import { faultKinds } from '../../harness/systems/index.ts'
 import type { Target } from '../../harness/target/target.ts'
@@ -49,14 +49,17 @@ export class Timing {
     return `${Math.ceil(Math.min(ms, longestMs) / 1000)}s`
   }
 
-  /** Whether an assertion without a limit follows the hold of such a fault. Its deadline allows for only one wait. */
-  waitsAfterHold({ kind }: Fault): boolean {
-    return this.#spans.some(([{ fault }, during]) => {
+  /** The longest wait for the cluster between the hold and the heal of a fault of this kind. */
+  waitAfterHoldMs({ kind }: Fault): number {
+    const later = this.#spans.flatMap(([{ fault }, during]) => {
       const hold = during.findIndex(event => event.does === 'hold' && event.until)
-      const later = fault.kind === kind && hold >= 0 ? during.slice(hold) : []
-      // The wait of another hold has no check.
-      return later.some(event => event.does === 'expect' && event.check !== '' && longestOf(event) >= defaultTimeoutMs)
+      return fault.kind === kind && hold >= 0 ? during.slice(hold) : []
     })
+    // The waits that `withWaitsOfHolds` adds have no check.
+    return Math.max(
+      0,
+      ...later.flatMap(event => (isWaitForCluster(event) && event.check !== '' ? longestOf(event) : [])),
+    )
   }
 
   /** Why the scenario could not pass in time, however fast the cluster is. */
@@ -84,9 +87,13 @@ function withWaitsOfHolds(events: DryRunEvent[], target: Target, scenario: Scena
 /** The waits for the cluster overlap, as they are all for the same failover. The user's own steps follow each other. */
 function waitsIn(events: DryRunEvent[]): number {
   const { overlapping = [], inTurn = [] } = Object.groupBy(events, event =>
-    event.does === 'expect' && !event.for && event.check !== scenarioSteps.name ? 'overlapping' : 'inTurn',
+    isWaitForCluster(event) ? 'overlapping' : 'inTurn',
   )
   return Math.max(0, ...overlapping.map(longestOf)) + sum(inTurn.map(longestOf))
+}
+
+function isWaitForCluster(event: DryRunEvent): event is Extract<DryRunEvent, { does: 'expect' }> {
+  return event.does === 'expect' && !event.for && event.check !== scenarioSteps.name
 }
 
 function longestOf(event: DryRunEvent): number {

@@ -51,7 +51,7 @@ interface Parts {
   session: Pick<Session, 'access' | 'heldFaults' | 'history'>
   target: Target
   live: LiveView
-  timing: Pick<Timing, 'waitsAfterHold'>
+  timing: Pick<Timing, 'waitAfterHoldMs'>
   decisive: Pick<Decisive, 'destroys' | 'expected' | 'excused'>
   story: Pick<Story, 'step' | 'signal'>
 }
@@ -118,8 +118,10 @@ export class Holds {
     }
     await this.#untilServed(signal)
     const view = live.read()
-    // Even an expected outage ends the scenario if its next step would wait as long again, and fail.
-    const outages = timing.waitsAfterHold(lease.fault) ? unresolvedOutages(view) : this.#decisiveOutages(view)
+    // Even an expected outage ends the scenario if a later step would wait as long again, or past the fault's deadline.
+    const waitMs = timing.waitAfterHoldMs(lease.fault)
+    const isTooLong = waitMs >= defaultTimeoutMs || waitMs > Math.max(0, timeLeftMs(view))
+    const outages = isTooLong ? unresolvedOutages(view) : this.#decisiveOutages(view)
     const overdue = outages.find(({ limit, isOverdue }) => isOverdue && !isStated(view, limit))
     if (overdue && !decisive.destroys && !decisive.expected?.length) throw Foregone.by(overdue.check)
     await this.#confirmFailover(signal)

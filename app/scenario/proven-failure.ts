@@ -19,7 +19,7 @@ export interface Decisive {
   checks: readonly string[]
   /** those that a planted defect is meant to fail: its run goes on until they have */
   expected?: readonly string[] | undefined
-  /** An expected failure ends no scenario, so that the rest of it is still tested. */
+  /** The expected failures. They end a scenario only if a step needs the service before the heal. */
   excused?: ExpectedFailure[] | undefined
   /** A scenario that dismantles the cluster is never ended halfway, because no heal would rebuild it. */
   destroys?: Scenario['destroys']

@@ -1,4 +1,5 @@
 // The runner goes on testing after an expected failure, so that it hides no other.
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { markExpected } from '../../reports/verdict/expected-failures.ts'
 import { plainCase } from './case.ts'
@@ -75,4 +76,11 @@ test('a step that needs the service does not wait for an expected outage a secon
   const { exitCode, events } = await withoutFailover('any/disk-stall', outageChecks)
   expect(exitCode).toBe(0)
   expect(events.find(event => event.type === 'fault' && event.phase === 'healed')?.t).toBeLessThan(700_000)
+})
+
+test("a shorter wait after an expected outage does not pass the fault's deadline", async () => {
+  const scenario = join(import.meta.dirname, 'scenarios/wait-after-hold.ts')
+  const { exitCode, events } = await withoutFailover(scenario, outageChecks)
+  expect(events.find(event => event.type === 'fault' && event.phase === 'healed')?.t).toBeLessThan(700_000)
+  expect(exitCode).toBe(0)
 })

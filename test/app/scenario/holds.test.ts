@@ -21,7 +21,7 @@ async function endOfHold(effect: Effect, script: Script, options?: { until: 'fai
   const holds = new Holds({
     decisive: {},
     live,
-    timing: { waitsAfterHold: () => false },
+    timing: { waitAfterHoldMs: () => 0 },
     session,
     target: session.context.target,
     story: { signal, step: (_, body) => body() },
