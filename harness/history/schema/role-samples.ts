@@ -7,7 +7,7 @@ const genericRole = {
     .record(z.string(), z.string())
     .optional()
     .describe(
-      'How each status command ended that gave no answer, or printed a reason for its "no". The key is its field.',
+      'The error of each status command that gave no answer, or the reason that it printed for its "no". The keys are the fields of this sample.',
     ),
   witness: z.literal(true).optional().describe('The node is a witness, so `isPrimary` was not run.'),
   services: z
