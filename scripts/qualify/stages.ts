@@ -66,15 +66,16 @@ export const releaseStages: Stage[] = [
       'Every [published failure](internals/defects.md#known-failures), and its scenario without the defect, unless a suite above has that',
     items: withControls(publishedFailures, clusters),
   },
-  // Together, these could exceed the time that a nightly job has.
+  // In one stage, the planted defects could exceed a nightly job's budget.
   {
     name: 'cluster-defects',
-    title: 'A planted defect for each check that has one on a built-in cluster, and that no published failure fails',
+    title:
+      'Planted defects on the built-in clusters. With the next three stages, they fail each remaining check that has one',
     items: forOtherChecks.filter(({ twin }) => !Object.hasOwn(twins, twin)).map(failing),
   },
   ...products.map(({ twin, system }) => ({
     name: `${system}-defects`,
-    title: `A planted defect for each remaining check that has one on \`${twin}\``,
+    title: `Planted defects on \`${twin}\``,
     items: forOtherChecks.filter(failure => failure.twin === twin).map(failing),
   })),
   {
