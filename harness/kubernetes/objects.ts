@@ -65,7 +65,7 @@ export interface PodContainer {
   workingDir?: string
   lifecycle?: { preStop?: { exec?: { command: string[] } } }
   volumeMounts?: { name: string; mountPath: string; readOnly?: boolean }[]
-  resources?: { limits?: Record<string, string> }
+  resources?: { requests?: Record<string, string>; limits?: Record<string, string> }
   readinessProbe?: KubeletProbe
   livenessProbe?: KubeletProbe
   startupProbe?: KubeletProbe

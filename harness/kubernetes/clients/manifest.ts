@@ -26,11 +26,6 @@ export interface PodManifest {
 /** For an abandoned pod that never starts, or that the proxy of a service mesh keeps running. */
 const longestLifeS = 7 * 24 * 3600
 const nobody = 65_534
-/** A quota rejects a pod that does not state all of these. */
-const usualResources = {
-  requests: { cpu: '100m', memory: '128Mi' },
-  limits: { cpu: '2', memory: '1Gi' },
-}
 const modestSize = { cpu: '500m', memory: '256Mi' }
 const scratchMounts = [
   { name: 'haywire', mountPath: clientFolder },
@@ -56,7 +51,7 @@ export function podManifest(access: KubernetesAccess, { member, number, avoided,
     workingDir: '/tmp',
     ...variables,
     volumeMounts: [...scratchMounts, ...volumeMounts],
-    resources: modest ? { requests: modestSize, limits: modestSize } : usualResources,
+    resources: modest ? { requests: modestSize, limits: modestSize } : usualResources(model),
     securityContext: {
       allowPrivilegeEscalation: false,
       capabilities: { drop: ['ALL'] },
@@ -113,6 +108,17 @@ export function jobManifest({ metadata, spec }: PodManifest): object {
     kind: 'Job',
     metadata,
     spec: { backoffLimit: 0, activeDeadlineSeconds: longestLifeS, ttlSecondsAfterFinished: 5, template },
+  }
+}
+
+/**
+ * A quota rejects a pod that does not state all of these. A busy worker divides its CPU by the requests, so 100m would
+ * get 50 times as much as a member that requests none.
+ */
+function usualResources(member: PodContainer): PodContainer['resources'] {
+  return {
+    requests: { cpu: member.resources?.requests?.cpu === undefined ? '1m' : '100m', memory: '128Mi' },
+    limits: { cpu: '2', memory: '1Gi' },
   }
 }
 

@@ -68,3 +68,14 @@ test("in a member's image, it copies the tools from `kubernetes.image`", () => {
     containers: [{ image: 'db:1' }],
   })
 })
+
+test.for([
+  { member: undefined, client: '1m' },
+  { member: { memory: '1Gi' }, client: '1m' },
+  { member: { cpu: '500m' }, client: '100m' },
+])('beside a member that requests $member, it requests $client of CPU', ({ member: requests, client }) => {
+  const object = fakePod('db-0', { spec: { containers: [{ ...container, resources: { requests } }] } })
+  const access = { context: 'a', namespace: 'b', selector: 'c' }
+  const { spec } = podManifest(access, { member: { object, container: 'db' }, number: 1, avoided: [] })
+  expect(spec).toMatchObject({ containers: [{ resources: { requests: { cpu: client, memory: '128Mi' } } }] })
+})
