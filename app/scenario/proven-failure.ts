@@ -19,7 +19,7 @@ export interface Decisive {
   checks: readonly string[]
   /** those that a planted defect is meant to fail: its run goes on until they have */
   expected?: readonly string[] | undefined
-  /** The expected failures. They end a scenario only if a step needs the service before the heal. */
+  /** The expected failures. They usually do not end a scenario, so that the rest of it is still tested. */
   excused?: ExpectedFailure[] | undefined
   /** A scenario that dismantles the cluster is never ended halfway, because no heal would rebuild it. */
   destroys?: Scenario['destroys']

@@ -70,7 +70,7 @@ export const releaseStages: Stage[] = [
   {
     name: 'cluster-defects',
     title:
-      'Planted defects on the built-in clusters. With the next three stages, they fail each remaining check that has one',
+      'Planted defects on the built-in clusters. This stage and the next three cover each check that has a planted defect and no published failure',
     items: forOtherChecks.filter(({ twin }) => !Object.hasOwn(twins, twin)).map(failing),
   },
   ...products.map(({ twin, system }) => ({

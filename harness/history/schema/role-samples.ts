@@ -7,7 +7,7 @@ const genericRole = {
     .record(z.string(), z.string())
     .optional()
     .describe(
-      'The error of each status command that gave no answer, or the reason that it printed for its "no". The keys are the fields of this sample.',
+      'The error of each status command that gave no answer, or the reason that it printed for its "no". Each key names a field of `value`, such as `holds`.',
     ),
   witness: z.literal(true).optional().describe('The node is a witness, so `isPrimary` was not run.'),
   services: z
