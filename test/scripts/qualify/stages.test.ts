@@ -25,6 +25,11 @@ test('a release fails each check that has a planted defect', () => {
   expect(new Set(failed)).toEqual(new Set(defects.flatMap(({ breaks = [] }) => displayIds('check', breaks))))
 })
 
+test.for(['load-high-enough', 'commands-can-fail'])('no planted defect waits for %s, which never fails', check => {
+  const naming = defects.filter(({ breaks = [] }) => displayIds('check', breaks).includes(check))
+  expect(naming.map(({ name }) => name)).toEqual([])
+})
+
 test('a release runs each of those defects once', () => {
   const items = releaseStages.filter(({ name }) => name.endsWith('-defects')).flatMap(({ items }) => items)
   const chosen = defectsForTheOtherChecks().map(failing)
