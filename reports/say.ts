@@ -25,7 +25,7 @@ export function sayCounted({
 }): string {
   const partial = share ? `, in which ${sayShare(share)} attempts failed` : ''
   if (exempt) return `${partial}; expected until the heal, because ${exempt}`
-  if (endedByHeal) return `${partial}; it ended only with the heal`
+  if (endedByHeal) return `${partial}; it outlasted the fault`
   const start = countedFrom === undefined ? partial : `${partial}, counted from when ${countedFrom}`
   if (beforeHealMs !== undefined)
     return `${start}; it began after the heal, and the fault itself caused ${beforeHealMs > 0 ? precise(beforeHealMs) : 'none'}`

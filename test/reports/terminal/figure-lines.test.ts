@@ -10,7 +10,7 @@ const outage: Outage = { ...times, id: 'f1', fault: 'power-off', node: 'a', seen
 
 test.for([
   ['outage-within-limit', '5.00 s ± 10 ms after power-off on a; expected until the heal, because nobody may serve'],
-  ['consistent-status', 'at least 4.99 s after power-off on a; it ended only with the heal (limit 3 s)'],
+  ['consistent-status', 'at least 4.99 s after power-off on a; it outlasted the fault (limit 3 s)'],
 ] as const)('with an exemption from %s: %s', ([check, said]) => {
   const exemptions = [{ check: storedId('check', check), during: 'scenario' as const, why: 'nobody may serve' }]
   const events = [...begin.map(event => ({ ...event, bounds: { outageMs: 3000 }, exemptions })), ended]
