@@ -5,6 +5,7 @@ import { sayMs } from '../../time/duration.ts'
 import { offMs, skewMs, type ClockOffset } from './clocks.ts'
 import { evidenceOf, isRecord, memoized } from './evidence.ts'
 import { finding, tooLate, type Finding } from './findings.ts'
+import { listed } from './format.ts'
 
 /** The output of one reading: a page, a console command or an API response. */
 export interface StateSnapshot {
@@ -142,6 +143,22 @@ function errorsIn(snapshot: StateSnapshot, earlier: StateSnapshot | undefined): 
 function inOneOrder(one: string, other: string): boolean {
   const [a, b] = [new Set(one.split('\n')), new Set(other.split('\n'))]
   return [...a].filter(line => b.has(line)).join('\n') === [...b].filter(line => a.has(line)).join('\n')
+}
+
+/** A finding shows this many differences, and counts the rest. */
+const mostDiffs = 12
+/** Its first line names this many facts. */
+const mostFactsNamed = 3
+
+/** A finding that reads `HEAD: FACTS`, with the diff of each fact below it. */
+export function findingWithDiffs(head: string, differences: Difference[]): Finding {
+  const names = [...new Set(differences.map(({ fact }) => fact))]
+  const others = names.length > mostFactsNamed ? [`${names.length - mostFactsNamed} others`] : []
+  const short = `${head}: ${listed([...names.slice(0, mostFactsNamed), ...others])}`
+  const shown = differences.slice(0, mostDiffs)
+  const more = differences.length > mostDiffs ? [`and ${differences.length - mostDiffs} more`] : []
+  const details = [...shown.flatMap(difference => formatDiff(difference).split('\n')), ...more]
+  return { why: [short, ...details].join('\n'), short, details, at: shown.map(({ face: snapshot }) => snapshot.t) }
 }
 
 /** Formats a difference like a diff: removed lines with `-`, added lines with `+`. */

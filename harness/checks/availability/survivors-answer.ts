@@ -3,7 +3,7 @@ import type { ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
 import { evidenceOf, readingsOf } from '../analysis/evidence.ts'
 import {
-  formatDiff,
+  findingWithDiffs,
   differencesIn,
   allowedDifferencesOf,
   snapshotIn,
@@ -97,8 +97,7 @@ function wrongIn(view: ScenarioView, { faults, latest }: Round): Finding[] {
       )
     const changes = differences.filter(({ face }) => face === snapshot)
     if (changes.length === 0) return []
-    const head = `expected ${placeOf(snapshot)} to show the same as before ${during}; changed facts: ${changes.length}`
-    return finding([head, ...changes.slice(0, 3).map(formatDiff)].join('\n'), t)
+    return findingWithDiffs(`expected ${placeOf(snapshot)} to show the same as before ${during}; changed`, changes)
   })
 }
 

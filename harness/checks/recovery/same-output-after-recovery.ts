@@ -4,26 +4,19 @@ import { unknown, type Check } from '../../check.ts'
 import { message } from '../../message.ts'
 import type { Tolerance } from '../../tolerance.ts'
 import { conclude, finding, type Finding } from '../analysis/findings.ts'
-import { listed } from '../analysis/format.ts'
 import {
-  formatDiff,
+  findingWithDiffs,
   differencesIn,
   allowedDifferencesOf,
   snapshotsOf,
   idOf,
   placeOf,
   unanswered,
-  type Difference,
   type StateSnapshot,
 } from '../analysis/snapshots.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
 import { baselineAt } from '../analysis/deliberate-changes.ts'
-
-/** A reason spells out this many differences, and counts the rest. */
-const shown = 12
-/** The first line, which is all that a terminal shows, names this many facts. */
-const mostFactsNamed = 3
 
 /** The scenario's begin event lists them with their reasons, as `mayDiffer`. */
 export const changingFacts: Tolerance = {
@@ -70,9 +63,10 @@ export const sameOutputAfterRecovery: Check = {
     const differences = differencesIn(before, after, allowedDifferencesOf(view))
     const facts = readable.reduce((sum, snapshot) => sum + Object.keys(snapshot.facts ?? {}).length, 0)
     const unread = readable.flatMap(snapshot => unreadAfter(snapshot, after))
+    const head = `expected the same output as before the first fault; ${differences.length} of ${facts} facts differ`
     return conclude({
       broken: [
-        ...(differences.length > 0 ? [violationOf(differences, facts)] : []),
+        ...(differences.length > 0 ? [findingWithDiffs(head, differences)] : []),
         ...unread.filter(({ confirmed }) => confirmed),
       ],
       missing: unread,
@@ -86,24 +80,6 @@ export const sameOutputAfterRecovery: Check = {
         finding(`${facts} facts in ${readable.length} readings are unchanged`, ...after.slice(0, 1).map(({ t }) => t)),
     })
   },
-}
-
-function violationOf(differences: Difference[], facts: number): Finding {
-  const more = differences.length - shown
-  const names = [...new Set(differences.map(({ fact }) => fact))]
-  const some = [
-    ...names.slice(0, mostFactsNamed),
-    ...(names.length > mostFactsNamed ? [`${names.length - mostFactsNamed} others`] : []),
-  ]
-  return finding(
-    [
-      `expected the same output as before the first fault; ${differences.length} of ${facts} facts differ: ` +
-        `${listed(some)}`,
-      ...differences.slice(0, shown).map(formatDiff),
-      ...(more > 0 ? [`and ${more} more`] : []),
-    ].join('\n'),
-    ...new Set(differences.slice(0, shown).map(({ face: snapshot }) => snapshot.t)),
-  )
 }
 
 function unreadAfter(snapshot: StateSnapshot, after: StateSnapshot[]): (Finding & { confirmed: boolean })[] {

@@ -66,6 +66,14 @@ test('the difference is shown as a review shows it', () => {
       "at": [
         20000,
       ],
+      "details": [
+        "node-2, the Overview, NTP server 1:",
+        "- 10.0.0.9",
+        "+ 10.0.0.8",
+        "node-2, the Overview, Sessions:",
+        "- admin from 10.0.0.7",
+      ],
+      "short": "expected the same output as before the first fault; 2 of 14 facts differ: NTP server 1 and Sessions",
       "verdict": "fail",
       "why": "expected the same output as before the first fault; 2 of 14 facts differ: NTP server 1 and Sessions
     node-2, the Overview, NTP server 1:
@@ -102,6 +110,12 @@ test('what may be another one than before has to be the same on all nodes', () =
       "at": [
         20000,
       ],
+      "details": [
+        "node-1, the Overview, Serial of the configuration:",
+        "- node-1: 9",
+        "+ node-2: 8",
+      ],
+      "short": "expected the same output as before the first fault; 1 of 16 facts differ: Serial of the configuration",
       "tolerances": [
         "changing-facts",
       ],

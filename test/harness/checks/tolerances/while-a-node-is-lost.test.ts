@@ -57,6 +57,14 @@ describe('survivors-answer', () => {
       'expected the page Settings of secondary-node to answer during power-off on primary-node; it failed at 46 s: http 500',
     )
   })
+
+  test('the summary names a changed fact, and has its diff as proof', () => {
+    expect(survivorsAnswer.judge(view(shows(45, { facts: { ...facts, 'NTP server': '10.0.0.8' } })))).toMatchObject({
+      short:
+        'expected the page Settings of secondary-node to show the same as before during power-off on primary-node; changed: NTP server',
+      details: ['secondary-node, the page Settings, NTP server:', '- 10.0.0.9', '+ 10.0.0.8'],
+    })
+  })
 })
 
 describe('lists-are-current', () => {
