@@ -162,6 +162,8 @@ export interface CheckReport extends Pick<GlossaryCheck, 'topic' | 'finalState'>
   why: string
   /** `why` in one line, if that is shorter */
   short?: string
+  /** the lines that `short` leaves out: the proof, and further findings */
+  details?: string[]
   /** `why` without the part that all checks share, and without the sources of limits */
   told: string
   /** set if the verdict comes from the scenario's assertions */
@@ -459,7 +461,7 @@ function checksOf(
   { limits, known }: { limits: LimitReport[]; known: Known['checks'] },
 ): CheckReport[] {
   return verdicts.map(event => {
-    const { check, verdict, why, short, at } = event
+    const { check, verdict, why, short, details, at } = event
     const { told = why, undecided } = event
     const { statement = '', bounds: names = [], finalState } = known.find(({ name }) => name === check) ?? {}
     return {
@@ -471,6 +473,7 @@ function checksOf(
       verdict,
       why,
       ...(short === undefined ? {} : { short: withoutSources(short, limits) }),
+      ...(details && { details: details.map(line => withoutSources(line, limits)) }),
       told: withoutSources(told, limits),
       ...(undecided === undefined ? {} : { undecided }),
       at,

@@ -125,10 +125,12 @@ export function checkHeading(
 
 /** What a check observed, if it did not pass. */
 export function whyNotPassed(
-  { verdict, told: why, short, undecided }: CheckReport,
+  { verdict, told: why, short, details = [], assertions, undecided }: CheckReport,
   { t, translateReason }: ReportWording,
 ): Markup | false {
-  const own = translateReason(withoutPatterns(undecided ? why : (short ?? why)))
+  // The table of steps already has each failed assertion.
+  const lines = undecided ? [why] : [short ?? why, ...(assertions ? [] : details)]
+  const own = lines.map(line => translateReason(withoutPatterns(line))).join('\n')
   const seen = undecided ? `${t(undecidedWords[undecided])} ${own}` : own
   return verdict !== 'pass' && html`<small>${cut(seen, 600)}</small>`
 }

@@ -81,15 +81,23 @@ function join(findings: Finding[]): string {
 }
 
 function inShort([first, ...more]: Finding[]): Pick<Verdict, 'short'> {
-  if (first?.short === undefined) return {}
-  return { short: more.length === 0 ? first.short : `${first.short}; and ${more.length} more` }
+  if (!first || ![first, ...more].some(hasShort)) return {}
+  return { short: more.length === 0 ? shortOf(first) : `${shortOf(first)}; and ${more.length} more` }
 }
 
 /** What `short` leaves out: the proof of the first finding, and the other findings. */
 function detailsOf([first, ...more]: Finding[]): Pick<Verdict, 'details'> {
-  if (first?.short === undefined) return {}
-  const details = [...(first.details ?? []), ...more.map(({ why, short = why }) => short)]
+  if (!first || ![first, ...more].some(hasShort)) return {}
+  const details = [...(first.details ?? []), ...more.map(shortOf)]
   return details.length > 0 ? { details } : {}
+}
+
+function hasShort({ short }: Finding): boolean {
+  return short !== undefined
+}
+
+function shortOf({ why, short = why }: Finding): string {
+  return short
 }
 
 function moments(findings: Finding[]): number[] {

@@ -153,7 +153,7 @@ const mostFactsNamed = 3
 /** A finding that reads `HEAD: FACTS`, with the diff of each fact below it. */
 export function findingWithDiffs(head: string, differences: Difference[]): Finding {
   const names = [...new Set(differences.map(({ fact }) => fact))]
-  const others = names.length > mostFactsNamed ? [`${names.length - mostFactsNamed} others`] : []
+  const others = names.length > mostFactsNamed ? [`${names.length - mostFactsNamed} more`] : []
   const short = `${head}: ${listed([...names.slice(0, mostFactsNamed), ...others])}`
   const shown = differences.slice(0, mostDiffs)
   const more = differences.length > mostDiffs ? [`and ${differences.length - mostDiffs} more`] : []

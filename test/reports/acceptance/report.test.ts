@@ -232,6 +232,14 @@ test.each([
   expect(await decided([folder])).toEqual(['accepted with reservations', expect.stringMatching(finding)])
 })
 
+test('a failed check shows the proof that its summary leaves out', async () => {
+  const proven = { short: 'NTP server differs', details: ['- 10.0.0.9', '+ 10.0.0.8'] }
+  const folder = made(join(temporaryFolder(), 'a'), 'fail', { events: [verdict('same', 'fail', 'in full', proven)] })
+  const report = await acceptanceReportOf(new Map([['a', folder]]), asked(), glossary)
+  const { html } = renderAcceptanceReport(report, asked())
+  expect(html + (await annexOf(folder))).toMatch(/<small>NTP server differs\s- 10\.0\.0\.9\s\+ 10\.0\.0\.8<\/small>/)
+})
+
 test('requirements are counted against all of the document, which is named', async () => {
   const about = { ...asked(), documents: acceptedSystems().map(requirementsOf) }
   const report = await acceptanceReportOf(

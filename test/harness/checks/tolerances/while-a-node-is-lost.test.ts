@@ -58,6 +58,15 @@ describe('survivors-answer', () => {
     )
   })
 
+  test('the summary of an unanswered page ends with no part of a later diff', () => {
+    const other = { ...failed, reading: 'alarms', called: 'the page Alarms' }
+    const changed = shows(47, { facts: { Uptime: '3 h' } })
+    expect(survivorsAnswer.judge(view(shows(45, other), shows(46, other), changed))).toMatchObject({
+      short: expect.stringMatching(/Alarms.*http 500; and 1 more$/),
+      details: [expect.stringMatching(/changed: NTP server$/)],
+    })
+  })
+
   test('the summary names a changed fact, and has its diff as proof', () => {
     expect(survivorsAnswer.judge(view(shows(45, { facts: { ...facts, 'NTP server': '10.0.0.8' } })))).toMatchObject({
       short:
