@@ -34,7 +34,7 @@ export const defects: Mutation[] = [
   { name: 'role: a failback', ...fails(during(['rejoining', 'recovered'], ['faulted'])), mutate: takesOver },
   { name: 'role: a needless failover', ...fails(during(['rejoining', 'recovered'], ['standby'])), mutate: takesOver },
 
-  shaped('health: unhealthy again', health.bad, fails(recovered, again)),
+  shaped('health: unhealthy again', afterRejoining(health.bad), fails(recovered, again)),
   shaped('health: never stable', health.bad, noPass(recovered, ['throughout', 'bursts'])),
   shaped('health: never recovers', health.bad, noPass({ rejoining: nodes }, ['to the end'])),
 
@@ -214,5 +214,16 @@ function outlasts<E extends HistoryEvent>({ events, apply }: Change<E>): Mutatio
     const chosen = inside(events(place), { from: place.stretch.from, to: place.stretch.to + 16_000 })
     if (place.setting !== 'tight limits' || chosen.length === 0) return undefined
     return apply(chosen, place).map(event => (isSample(event, /^host$/) ? withValue(event, { waitMs: 200 }) : event))
+  }
+}
+
+/** Leaves out the 15 s in which a returning node may begin one restart, as a part of rejoining. */
+function afterRejoining<E extends HistoryEvent>(change: Change<E>): Change<E> {
+  return {
+    ...change,
+    events(place) {
+      const { back = -Infinity } = place.stretch.nodes.find(({ node }) => node === place.node) ?? {}
+      return change.events(place).filter(({ t }) => t > back + 15_000)
+    },
   }
 }

@@ -36,13 +36,13 @@ const flickers = {
 
 export const noise: Mutation[] = [
   Object.entries(missing).flatMap(([name, change]) => [
-    ...shaped(`${name} once`, change, passes(steady)),
+    ...shaped(`${name} once`, ifItCanPass(name, change), passes(steady)),
     ...shaped(`${name} once`, change, passes(recovered, ['last sample'])),
     ...shaped(`${name} for a while`, change, noFailure(during(always))),
     { name: `${name} after the heal`, ...inconclusive(during(['rejoining'])), mutate: fromThenOn(change) },
   ]),
   Object.entries(flickers).flatMap(([name, change]) => [
-    ...shaped(name, change, passes(during(serving))),
+    ...shaped(name, ifItCanPass(name, change), passes(during(serving))),
     ...shaped(name, change, noFailure(during(['healthy', 'recovered']), ['last sample'])),
   ]),
   shaped('upstream: a chain of standbys', upstream.oldPrimary, passes({ recovered: ['standby'] }, ['to the end'])),
@@ -138,4 +138,22 @@ function answersSlowly({ history, node, stretch }: Place): History {
 
 function provenAt({ history, stretch }: Place): number {
   return history.findLast(event => event.type === 'fault' && event.phase === 'proven' && event.t <= stretch.from)!.t
+}
+
+/**
+ * The runner heals once the polls of roles and upstreams show that the standbys follow the new primary. A lost role
+ * would have delayed that heal, which an edit cannot do, so the recording must have a poll to spare.
+ */
+function ifItCanPass(name: string, change: Change<SampleEvent>): Change<SampleEvent> {
+  const hasSparePoll = ({ history, stretch: { phase, from, to, primary, nodes } }: Place): boolean =>
+    phase !== 'failed over' ||
+    nodes
+      .filter(({ part }) => part === 'standby')
+      .map(({ node }) => inside(samplesOf(history, /^upstream$/, node), { from, to: to + marginMs / 2 }))
+      .every(polls => polls.length === 0 || polls.filter(({ value }) => isUpstream(value, primary)).length >= 2)
+  return name.startsWith('role') ? onlyIf(hasSparePoll, change) : change
+}
+
+function isUpstream(value: unknown, node: string | undefined): boolean {
+  return (value as { name?: string } | undefined)?.name === node
 }

@@ -15,7 +15,8 @@ export interface Stretch extends Span {
   isLastRound: boolean
   /** the node that was primary throughout */
   primary: string | undefined
-  nodes: { node: string; part: Part; isOff: boolean }[]
+  /** `back` is when the round's last fault was proven healed, for a node that one of them hit */
+  nodes: { node: string; part: Part; isOff: boolean; back: number | undefined }[]
 }
 
 /** The distance that a stretch keeps from a transition: one poll of every node, and its answer. */
@@ -36,6 +37,7 @@ export function stretchesOf(history: History): Stretch[] {
           node,
           part: node === primary ? 'primary' : isHit(node) ? 'faulted' : 'standby',
           isOff: isHit(node) && !byNode.has(node),
+          back: isHit(node) ? Math.max(...faults.map(({ back }) => back)) : undefined,
         }))
         return { phase, from, to, round: index + 1, isLastRound: faults === rounds.at(-1), primary, nodes: parts }
       }),
@@ -46,7 +48,7 @@ export function claimsRole(event: HistoryEvent): boolean {
   return isSample(event, /^flight$/) && (event.value as { holds?: boolean } | undefined)?.holds === true
 }
 
-type Fault = { node: string; requested: number; proven: number; healed: number }
+type Fault = { node: string; requested: number; proven: number; healed: number; back: number }
 
 function roundsOf(history: History): Fault[][] {
   const events = history.filter(event => event.type === 'fault')
@@ -55,7 +57,7 @@ function roundsOf(history: History): Fault[][] {
     if (effect === 'unharmed') continue
     const at = (phase: string): number => events.find(event => event.id === id && event.phase === phase)!.t
     if (!rounds.at(-1)?.some(({ healed }) => healed > t)) rounds.push([])
-    rounds.at(-1)!.push({ node, requested: t, proven: at('proven'), healed: at('healed') })
+    rounds.at(-1)!.push({ node, requested: t, proven: at('proven'), healed: at('healed'), back: at('proven-healed') })
   }
   return rounds
 }
