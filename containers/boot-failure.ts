@@ -29,7 +29,9 @@ export async function explainBootFailure(engine: Engine, lab: string, cause: unk
     if (exit !== undefined) findings.push(`${name.slice(lab.length + 1)} ${exit}`)
   }
   const alive = machines.find(({ running }) => running)
-  if (alive && cause instanceof DidNotForm) findings.push(...(await confinedPrograms(engine, alive.name)))
+  // That machine may be the next to die, which must not hide the output of the others.
+  if (alive && cause instanceof DidNotForm)
+    findings.push(...(await confinedPrograms(engine, alive.name).catch(() => [])))
   if (findings.length === 0) return cause
   // Status 409 says only that a container is not running.
   const isBare = (cause as { statusCode?: number }).statusCode === 409
