@@ -35,3 +35,8 @@ export function withoutHidden(text: string): string {
   const replaced = redact(text)
   return replaced !== text && /^[[{]\s*["{]/.test(text) ? redactJson(text, redact) : replaced
 }
+
+/** For JSON data whose texts are shortened before they are printed. The stream would not recognize half a secret. */
+export function withoutHiddenIn<Data>(data: Data): Data {
+  return JSON.parse(redactJson(JSON.stringify(data), redact)) as Data
+}

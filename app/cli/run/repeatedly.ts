@@ -25,6 +25,7 @@ import { runOnce } from '../../run/run-once.ts'
 import { runParts, type Part, type PartsRun } from '../../run/run-parts.ts'
 import { Webhook, type AnnouncedRun } from '../../run/webhook.ts'
 import type { RunResult } from '../../scenario/result.ts'
+import { withoutHiddenIn } from '../../targets/console-secrets.ts'
 import { openDashboard } from '../dashboard-server.ts'
 import { wantsDashboard, type Options } from './options.ts'
 import type { ResumablePlan } from './resume.ts'
@@ -215,7 +216,7 @@ export async function runRepeatedly(
       await allureDone()
       await writeConcludedReports(runDir, glossary(), resumed && !budget)
     }
-    say(endText(runDir, concluded, glossary()))
+    say(endText(runDir, withoutHiddenIn(concluded), glossary()))
     ofPlan = asked.plan?.conclude(runDir) ?? ofPlan
     return { ...concluded, ...(options.json && asked.plan?.casesAfter(runDir)) }
   }

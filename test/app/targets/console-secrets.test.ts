@@ -1,0 +1,17 @@
+// The terminal shortens long reasons, and a password that is cut in two would pass the stream's redaction.
+import { expect, test, vi } from 'vitest'
+import { hideSecretsOf, withoutHidden, withoutHiddenIn } from '../../../app/targets/console-secrets.ts'
+import type { Target } from '../../../harness/target/target.ts'
+import { endText } from '../../../reports/terminal/end-text.ts'
+import { mostCharacters } from '../../../reports/terminal/reason-lines.ts'
+import { begin, ended, judged, run, verdict } from '../../reports/literal.ts'
+
+test('a password at the end of a shortened reason is hidden whole', () => {
+  const password = 'correct horse battery staple'
+  vi.stubEnv('LOGIN', password)
+  hideSecretsOf({ nodes: [{ name: 'a', ssh: { host: 'a', user: 'root', password: 'env:LOGIN' } }] } as Target)
+  const why = `${'x'.repeat(mostCharacters - 20)} ${password} was refused by the server`
+  const failed = judged([...begin, verdict('views-agree', 'fail', why), ended], run('fail'))
+  expect(withoutHidden(endText('RUN', failed))).toContain('x correct horse …')
+  expect(endText('RUN', withoutHiddenIn(failed))).toContain('x [redacted] was …')
+})
