@@ -2,7 +2,6 @@
 // target file.
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { quote } from '../../harness/access.ts'
 import { ownDiskNeeds } from '../../harness/engine/disks/programs.ts'
 import type { ContainerNeeds } from '../../harness/engine/engine.ts'
 import type { InjectedFile } from '../../harness/engine/archives.ts'
@@ -12,11 +11,11 @@ import type { Target } from '../../harness/target/target.ts'
 import { bmcTlsScript } from '../bmc/bmc.ts'
 import { filesOf } from '../folder-files.ts'
 import { systemdNeeds } from '../systemd.ts'
-import { loginFile } from '../twin-lab.ts'
-import type { Lab, LabFile, SmallMachine, Twin } from '../twin.ts'
+import type { Lab, LabFile, Twin } from '../twin.ts'
 import { virtualMachines } from '../vm/guests.ts'
 import type { VmSettings } from '../vm/hardware.ts'
 import { bootFile, diskFiles, hostsFile } from './boot.ts'
+import { clientsMachine, onClientMachine } from './client-machine.ts'
 import { fenceParts, type FenceDevice } from './fence-devices.ts'
 import { forming } from './forming.ts'
 import { inspectsFromClient, placedInspections } from './inspections.ts'
@@ -115,29 +114,12 @@ function configuration(folder: string, machine: string, readdress: (text: string
     .flatMap(part => filesOf(part, '/usr/lib/haywire/files', readdress))
 }
 
-/** The client machine has the cluster's programs, so that client commands need nothing installed on this host. */
-function clientsMachine(files: LabFile[]): SmallMachine {
-  return {
-    name: clients,
-    network: 'public',
-    command: [shell, option, `${bootFile.path}; mkdir -p /run/sshd; exec /usr/sbin/sshd -D -e`],
-    files,
-    planted: true,
-    ready: 'Server listening',
-  }
-}
-
 /** The target with the addresses and logins of this running twin. */
 function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget {
   const there = JSON.parse(readdressed(JSON.stringify(target), target, lab)) as GenericTarget
   const { writeEach } = there.onThisHost
-  // SSH passes only the variables that begin with HAYWIRE_.
   const variables = Object.keys(there.onThisHost.env ?? {})
-  const sent = variables.map((name, index) => `HAYWIRE_ENV_${index}="$${name}" `).join('')
-  const received = variables.map((name, index) => `export ${name}="$HAYWIRE_ENV_${index}"; `).join('')
-  const login = (): string => `${quote(loginFile(lab))} root@${lab.address(clients)}`
-  const byClients = (command: string, { readsInput = false } = {}): string =>
-    `${sent}ssh -${readsInput ? '' : 'n'}F ${login()} ${quote(received + command)}`
+  const byClients = (command: string): string => onClientMachine(lab, command, { variables })
   return {
     ...there,
     ...placedInspections(there, folder, byClients),
@@ -152,7 +134,7 @@ function placed(target: GenericTarget, folder: string, lab: Lab): GenericTarget 
     onThisHost: {
       ...there.onThisHost,
       ...Object.fromEntries(Object.entries(commandsOf(there)).map(([what, command]) => [what, byClients(command)])),
-      ...(writeEach !== undefined && { writeEach: byClients(writeEach, { readsInput: true }) }),
+      ...(writeEach !== undefined && { writeEach: onClientMachine(lab, writeEach, { variables, readsInput: true }) }),
     },
   }
 }
