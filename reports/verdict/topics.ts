@@ -23,9 +23,13 @@ export function byImportance(one: WithTopic = {}, other: WithTopic = {}): number
   return rankOf(one) - rankOf(other)
 }
 
-/** Sorts failed checks so that a cause precedes its effects. Two primaries lose data, and never the reverse. */
+/** Two primaries lose data, and never the reverse. Almost any failure may leave traces on the nodes. */
+const causalRanks: Partial<Record<Topic, number>> = { 'split brain': -1, 'errors in logs': 1, 'leaked state': 1 }
+
+/** Sorts failed checks so that a cause precedes its effects. */
 export function byCause(one: WithTopic, other: WithTopic): number {
-  return Number(other.topic === 'split brain') - Number(one.topic === 'split brain') || byImportance(one, other)
+  const rankOf = ({ topic }: WithTopic): number => (topic && causalRanks[topic]) ?? 0
+  return rankOf(one) - rankOf(other) || byImportance(one, other)
 }
 
 /** Each topic once, the most important first. An item without a topic stands for itself. */
