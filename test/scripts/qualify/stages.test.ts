@@ -2,8 +2,10 @@
 import { globSync, readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { expect, test } from 'vitest'
+import { loadNamed } from '../../../app/catalogue/catalogue.ts'
 import { readDefect } from '../../../app/catalogue/defect.ts'
 import { displayIds } from '../../../harness/history/stored-ids.ts'
+import { generic } from '../../../harness/systems/generic/system.ts'
 import { defectsForTheOtherChecks, publishedFailures } from '../../../scripts/qualify/failures.ts'
 import { failing } from '../../../scripts/qualify/items.ts'
 import { furtherStages, releaseStages } from '../../../scripts/qualify/stages.ts'
@@ -23,6 +25,15 @@ test('no two items share a folder', () => {
 test('a release fails each check that has a planted defect', () => {
   const failed = [...publishedFailures, ...defectsForTheOtherChecks()].flatMap(({ checks }) => checks)
   expect(new Set(failed)).toEqual(new Set(defects.flatMap(({ breaks = [] }) => displayIds('check', breaks))))
+})
+
+test("all of a cluster defect's checks judge the first of its scenarios, which is the one that runs", async () => {
+  const several = defects.filter(({ system, scenarios = [] }) => system === generic.name && scenarios.length > 1)
+  expect(several).not.toEqual([])
+  for (const { name, scenarios = [], breaks = [] } of several) {
+    const [first] = await loadNamed(scenarios, generic.name)
+    expect(displayIds('check', first.promises), name).toEqual(expect.arrayContaining(displayIds('check', breaks)))
+  }
 })
 
 test.for(['load-high-enough', 'commands-can-fail'])('no planted defect waits for %s, which never fails', check => {
