@@ -72,8 +72,8 @@ async function rateOfPgbench({ onThisHost }: GenericTarget, signal: AbortSignal)
     "echo 'insert into haywire (name, content) values (:name, :content)' | " +
     `pgbench -n -f - -M extended -c ${connections} -T ${seconds} -D name=hw-bench-1-000001 ` +
     `-D content=${quote(content)} service=demo`
-  // The lab's client commands begin with the login to that machine.
-  const [ssh] = /ssh -nF .*? root@\S+/.exec(onThisHost.write ?? '') ?? []
+  // The lab's client commands contain the login to that machine.
+  const [ssh] = /ssh -F .*? root@\S+/.exec(onThisHost.write ?? '') ?? []
   const ended = await runHere(`${ssh} ${quote(pgbench)}`, { env: {}, folder: tmpdir(), limitMs: 120_000, signal })
   const rate = Number(/^tps = ([\d.]+)/m.exec(ended.stdout)?.[1])
   if (rate > 0) return rate

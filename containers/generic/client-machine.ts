@@ -1,6 +1,5 @@
 // A lab's client machine has the cluster's programs, so that client commands need nothing installed on this host.
 import { quote } from '../../harness/access.ts'
-import { endingWithInput } from '../../harness/access/ends-with-input.ts'
 import { systemdNeeds } from '../systemd.ts'
 import { loginFile } from '../twin-lab.ts'
 import type { Lab, LabFile, SmallMachine } from '../twin.ts'
@@ -19,7 +18,16 @@ export function clientsMachine(files: LabFile[]): SmallMachine {
   }
 }
 
-/** The command for this host that runs `command` there with these variables. Killing the first kills the second. */
+/** sshd closes a command's input when its client dies, and also after the command has exited. */
+const killIfRunning = 'kill -0 $$ && kill -KILL 0'
+
+/** Each starts a watcher and leaves the login shell to the command, with its `$$`, traps and exit code. */
+const watchers = {
+  withInput: `exec < <(exec 2>/dev/null; cat; ${killIfRunning}); `,
+  withoutInput: `exec 3<&0 </dev/null; ({ read -r _ <&3; ${killIfRunning}; } >/dev/null 2>&1 &); exec 3<&-; `,
+}
+
+/** A command for this host that runs `command` there with these variables. Killing it also kills `command`. */
 export function onClientMachine(
   lab: Pick<Lab, 'dir' | 'address'>,
   command: string,
@@ -28,8 +36,8 @@ export function onClientMachine(
   // SSH passes only the variables that begin with HAYWIRE_.
   const sent = variables.map((name, index) => `HAYWIRE_ENV_${index}="$${name}" `).join('')
   const received = variables.map((name, index) => `export ${name}="$HAYWIRE_ENV_${index}"; `).join('')
-  const script = received + endingWithInput(`( ${command}\n)`, { readsInput })
+  const script = (readsInput ? watchers.withInput : watchers.withoutInput) + received + command
   const ssh = `${sent}ssh -F ${quote(loginFile(lab))} root@${lab.address(clients)} ${quote(script)}`
-  // A pipe that ssh has also opened for writing gives it an input that lasts as long as it does.
+  // ssh holds the write end of its own input, so that input closes only when ssh dies.
   return readsInput ? ssh : `: | ${ssh} <>/dev/stdin`
 }

@@ -15,8 +15,9 @@ const limitMs = 20_000
 
 async function clientMachine() {
   const dir = temporaryFolder()
-  // Like sshd, it gives each command a session, and leaves that running when the client has gone.
-  const server = await startSshServer({ takes: ['publickey'], launcher: ['setsid', '--fork', '--wait'] })
+  // Like sshd, it gives each command a bash in its own session, and leaves that running when the client has gone.
+  const launcher = ['setsid', '--fork', '--wait', 'sh', '-c', 'exec bash "$@"']
+  const server = await startSshServer({ takes: ['publickey'], launcher })
   onTestFinished(async () => server[Symbol.asyncDispose]())
   writeFileSync(join(dir, 'id'), ssh2.utils.generateKeyPairSync('ecdsa', { bits: 256 }).private, { mode: 0o600 })
   const settings = ['StrictHostKeyChecking no', 'UserKnownHostsFile /dev/null', 'LogLevel ERROR', 'IdentitiesOnly yes']
@@ -35,6 +36,11 @@ test('a command has an empty input, and returns its own output and exit code', a
     code: 3,
     printed: "it's done",
   })
+})
+
+test('a command is the login shell, so it can signal itself', async () => {
+  const { run } = await clientMachine()
+  expect(await run("trap 'exit 7' TERM; kill $$; echo goes on")).toMatchObject({ code: 7, printed: '' })
 })
 
 test.each([

@@ -4,7 +4,6 @@ import { untilExit, type CommandExit, type CommandLimits } from '../../host/comm
 import type { ContainerAccess } from '../../target/target.ts'
 import { messageOf } from '../../text/error-text.ts'
 import { withEnvAsInput } from '../../user-environment.ts'
-import { endingWithInput } from '../ends-with-input.ts'
 import type { Channel, Transport } from '../transport.ts'
 import { ContainerTransport } from './transport.ts'
 
@@ -30,9 +29,13 @@ export function disconnectClient({ id }: ContainerAccess): void {
   if (connection) void Promise.allSettled(connection.running).then(() => connection.transport.close())
 }
 
+/** The command's process group is killed when its input closes: at a timeout, and if Haywire dies. */
 async function runOver(transport: Transport, command: string, { env, ...limits }: Options): Promise<CommandExit> {
   const [script, { stdin }] = withEnvAsInput(
-    endingWithInput(`sh -c ${quote(command)}`, { readsInput: limits.pipes !== undefined }),
+    limits.pipes
+      ? `{ cat; kill -KILL 0; } | { sh -c ${quote(command)}; kill -KILL 0; }`
+      : `exec 3<&0; { read -r _ <&3; kill -KILL 0; } >/dev/null 2>&1 &
+sh -c ${quote(command)} </dev/null 3<&-; code=$?; kill $!; exit $code`,
     { userEnv: env },
   )
   let channel: Channel
