@@ -69,7 +69,8 @@ test("an endpoint that is a command runs on the clients' machine", () => {
   const twin = knownTwin(path)
   const cluster = clusterIn(path)
   expect(cluster?.around(unbuilt(cluster, firstVariant(cluster)))).toMatchObject([{ name: 'clients' }])
-  expect(twin.described()).toMatchObject({ doors: { sql: { command: expect.stringMatching(/^ssh .*pg_isready/) } } })
+  const command = expect.stringMatching(/\bssh .* root@\S+-clients .*pg_isready/)
+  expect(twin.described()).toMatchObject({ doors: { sql: { command } } })
 })
 
 test('addresses become those of the lab, and nothing that only looks like them', () => {
