@@ -10,7 +10,7 @@ import { gapLimitOf } from './no-outage.ts'
 import { noticeMs, stableMs } from './health.ts'
 import { isLongAfterFailover } from './late-interruptions.ts'
 import { healthOf, phaseAt } from './phases.ts'
-import { limitOf } from './format.ts'
+import { isSetByTarget, limitOf } from './format.ts'
 import type { Sample } from './samples.ts'
 import {
   outlastsPacketLoss,
@@ -152,12 +152,20 @@ function endsByItself({ stream, interruptions, to }: InterruptionGroup, healed: 
 }
 
 /** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */
-function mustNotNotice(view: ScenarioView, { stream, interruptions }: InterruptionGroup): boolean {
+function mustNotNotice(view: ScenarioView, group: InterruptionGroup): boolean {
+  const { stream, interruptions } = group
   const { surface: probe, node } = stream
   // If disruptions are mixed, only the view of one round can tell.
   if (!probe || view.begin?.disruptions?.length) return false
-  if ((limitOf(view, 'outageMs')?.limit ?? 0) <= packetMs) return true
+  const guaranteed = view.begin?.promises?.includes(storedId('check', 'no-read-outage')) === true
+  const limitMs = limitOf(view, 'outageMs')?.limit ?? 0
+  // A user who sets so short a limit expects a fast failover, in which requests may be refused.
+  if (limitMs <= packetMs) return guaranteed || !isSetByTarget(view, 'outageMs') || evadesLimit(group, limitMs)
   if (new Set(interruptions).isSubsetOf(new Set(onLostBackend(view, stream)))) return false
-  const guaranteed = view.begin?.promises?.includes(storedId('check', 'no-read-outage')) === true && node === undefined
-  return guaranteed && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
+  return guaranteed && node === undefined && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
+}
+
+/** Together the interruptions use up the limit, but none is long enough to fail `outage-within-limit`. */
+function evadesLimit({ provenMs, interruptions }: InterruptionGroup, limitMs: number): boolean {
+  return provenMs >= limitMs && interruptions.every(one => one.provenMs <= limitMs)
 }

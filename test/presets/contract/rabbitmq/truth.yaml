@@ -16,10 +16,8 @@ runs:
     scenario: any/primary-power-loss
     target: tight-limit.yaml
     verdict: failed
-    failing: [write-stall-within-limit, outage-within-limit, no-sporadic-read-errors]
-    reason: >-
-      The failure detector needs several seconds to suspect a silent node, and the limit is 1 s. So short a limit allows
-      no refused request.
+    failing: [write-stall-within-limit, outage-within-limit]
+    reason: The failure detector needs several seconds to suspect a silent node, and the limit is 1 s.
     source: https://github.com/rabbitmq/aten
 health:
   service: rabbit-2
