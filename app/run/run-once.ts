@@ -237,9 +237,10 @@ export async function runOnce(options: RunOptions): Promise<{
     const result: RunResult = { ...ended, ...about, ...options.commandsAfter?.(ended.scenarios) }
     writeResult(runDir, 'run.json', result)
     await shown?.end()
+    // After a long suite this takes minutes, and it blocks the timers that would print a reminder.
+    if (results.length > 1) screen.say(`writing the reports of ${results.length} scenarios`)
     const redacted = redactRun(runDir)
-    const writing = writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
-    const { allure } = await whileWaiting(writing, 'the reports', screen.say)
+    const { allure } = await writeReports(runDir, { glossary: glossary(), allureReport, alone: true })
     return {
       result,
       messages: [...(lost ? [lost] : []), ...redacted.map(file => `a secret was removed from ${file}`)],
