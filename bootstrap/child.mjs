@@ -36,14 +36,16 @@ export function runChild(command, args, env = process.env) {
 /**
  * Forwards signals until the child exits.
  * @param {import('node:child_process').ChildProcess} child
+ * @param {{ group?: boolean | undefined }} [options] `group` signals the whole process group of a detached child
  */
-export function handSignalsOn(child) {
+export function handSignalsOn(child, { group = false } = {}) {
   const last = {}
   const forward = signal => {
     const now = performance.now()
     if (now - (last[signal] ?? -Infinity) < sameSignalMs && signal !== 'SIGWINCH') return
     last[signal] = now
-    child.kill(signal)
+    if (!group) child.kill(signal)
+    else if (child.exitCode === null && child.signalCode === null) process.kill(-child.pid, signal)
   }
   for (const signal of forwarded) process.on(signal, forward)
   child.once('close', () => {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { startSimulator } from './demo/simulator.ts'
 import { runArguments } from './run-arguments.ts'
-import { say, script, shown } from './stages.ts'
+import { interrupted, say, script, shown } from './stages.ts'
 import { haywire } from './steps.ts'
 import { checksFailedIn, countOne, countScenarios, sum, type Counts } from './summary.ts'
 import { displayId } from '../harness/history/stored-ids.ts'
@@ -27,6 +27,7 @@ async function tryAll(systems: string[]): Promise<Counts> {
     counts = sum(counts, countScenarios(ran.stdout, ran.exitCode))
     for (const [name, { scenario, check }] of Object.entries(broken)) {
       const { stdout } = await runOn(system, [scenario], name)
+      interrupted.throwIfAborted()
       const caught = checksFailedIn(stdout).includes(displayId('check', check))
       if (!caught) process.stderr.write(`${system} --broken ${name}: expected ${check} to fail in ${scenario}\n`)
       counts = sum(counts, countOne(caught))
@@ -43,7 +44,7 @@ function runOn(system: string, scenarios: string[], broken?: string): Promise<Ra
   if (system === 'ssm-loopback') return runOnLoopback(stage, scenarios, broken)
   const run = [...haywire, 'run', ...scenarios, '--json'].join(' ')
   const own = `${run} --target "$LAB/target.yaml" --yes "$(sed -n 's/^name: //p' "$LAB/target.yaml")"`
-  return shown(stage, { stdout: 'pipe' })`${folder}/lab run ${folder}/${system}/start ${how} sh -c ${own}`
+  return shown(stage, { stdout: 'pipe', group: true })`${folder}/lab run ${folder}/${system}/start ${how} sh -c ${own}`
 }
 
 async function runOnLoopback(stage: string, scenarios: string[], broken: string | undefined): Promise<Ran> {

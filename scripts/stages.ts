@@ -68,15 +68,22 @@ export async function script(work: () => Promise<Ending>): Promise<void> {
   process.exitCode = code
 }
 
-/** A stage whose output is shown. With `stdout: 'pipe'`, stdout goes to the caller instead. */
-export function shown(name: string, { stdout = 'inherit' }: { stdout?: 'inherit' | 'pipe' } = {}): Command {
-  return (...command) => stage(name, () => run(['inherit', stdout, 'inherit'])(...command))
+interface ShownOptions {
+  /** with `pipe`, stdout goes to the caller instead */
+  stdout?: 'inherit' | 'pipe'
+  /** Ctrl-C also goes to the command's children, because `unshare` and waiting shells do not pass it on. */
+  group?: boolean
+}
+
+/** A stage whose output is shown. */
+export function shown(name: string, { stdout = 'inherit', group = false }: ShownOptions = {}): Command {
+  return (...command) => stage(name, () => run(['inherit', stdout, 'inherit'])(...command), { group })
 }
 
 /** A stage whose output is shown only when it fails. */
 export function quiet(name: string): Command {
   return async (...command) => {
-    const ended = await stage(name, () => run()(...command), signsOfLife)
+    const ended = await stage(name, () => run()(...command), { meanwhile: signsOfLife })
     if (!ended.ok) say(ended.stdall.trimEnd())
     return ended
   }
@@ -95,14 +102,14 @@ export function required(name: string): Command {
 async function stage(
   name: string,
   begin: () => ProcessPromise,
-  meanwhile?: (name: string) => () => void,
+  { meanwhile, group }: { meanwhile?: (name: string) => () => void; group?: boolean },
 ): Promise<ProcessOutput> {
   if (interrupted.aborted) throw new Interrupted(`interrupted before: ${name}`)
   say(`\n▸ ${name}`)
   const started = performance.now()
   underWay++
   const command = begin()
-  if (command.child) handSignalsOn(command.child)
+  if (command.child) handSignalsOn(command.child, { group })
   const stop = meanwhile?.(name)
   const ended = await command
   stop?.()

@@ -26,7 +26,7 @@ await script(async () => {
   const host = resolve(options.host ?? join(work.path, 'host'))
   if (!existsSync(join(host, 'etc/haywire-bare-host'))) await installBareHost(host)
   const visit = ['node', 'scripts/archive/trial/visit.ts', host, archive, options.shell ? 'shell' : 'test']
-  const { ok } = await shown('at the site')`test/stand-ins/lab run test/stand-ins/ssm/start ${visit}`
+  const { ok } = await shown('at the site', { group: true })`test/stand-ins/lab run test/stand-ins/ssm/start ${visit}`
   return { code: ok ? 0 : 1 }
 })
 
