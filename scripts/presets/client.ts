@@ -30,8 +30,8 @@ export async function startClient(deployment: Deployment, env: Record<string, st
   const attempts: Attempt[] = []
   child.stderr.on('data', (text: Buffer) => appendFileSync(log, text))
   createInterface(child.stdout).on('line', line => {
-    const [, outcome, record] = /^(ok|failed) (\d+)/.exec(line) ?? []
-    if (record !== undefined) attempts.push({ record, ok: outcome === 'ok', atMs: Date.now() })
+    const [, outcome, record, node] = /^(ok|failed) (\d+)(?: (\S+))?/.exec(line) ?? []
+    if (record !== undefined) attempts.push({ record, ok: outcome === 'ok', atMs: Date.now(), node })
     appendFileSync(log, `${new Date().toISOString()} ${line}\n`)
   })
   await eventually(

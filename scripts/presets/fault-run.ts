@@ -32,12 +32,13 @@ export async function* runFault(
 
   const attempts = await client.stop()
   const history = readHistory(join(folder, 'history.jsonl'))
-  const fault = history.find(({ type }) => type === 'fault')
+  const fault = history.find(event => event.type === 'fault')
   const lastSample = history.findLast(({ type }) => type === 'sample')
   if (!fault || !lastSample) throw new Error('the run injected no fault')
   const startMs = Date.parse(run.startedAt)
   const [longest] = run.outages.toSorted((a, b) => b.ms - a.ms)
-  yield compareOutage(longest, outageOf(attempts, { fromMs: startMs + fault.t, toMs: startMs + lastSample.t }))
+  const period = { fromMs: startMs + fault.t, toMs: startMs + lastSample.t, faulted: fault.node }
+  yield compareOutage(longest, outageOf(attempts, period))
 
   if (!target.workload) return
   const stored = await client.read()

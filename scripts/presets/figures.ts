@@ -5,6 +5,8 @@ export interface Attempt {
   ok: boolean
   /** when it ended */
   atMs: number
+  /** the node that a failed write went to, if the client tries them in turn */
+  node?: string | undefined
 }
 
 export interface Figure {
@@ -18,7 +20,10 @@ export interface Loss extends Figure {
 }
 
 /** The longest time without an acknowledgement between `fromMs` and `toMs`, less the client's own pace. */
-export function outageOf(attempts: Attempt[], { fromMs, toMs }: { fromMs: number; toMs: number }): Figure {
+export function outageOf(
+  attempts: Attempt[],
+  { fromMs, toMs, faulted }: { fromMs: number; toMs: number; faulted: string },
+): Figure {
   const acknowledged = timesOf(attempts.filter(({ ok, atMs }) => ok && atMs < toMs))
   const paceMs = medianGapMs(acknowledged)
   const [longest] = acknowledged
@@ -28,10 +33,10 @@ export function outageOf(attempts: Attempt[], { fromMs, toMs }: { fromMs: number
   if (!longest) throw new Error('the independent client had no write acknowledged')
   const { from, to } = longest
   // The service returned at some time after the last failed attempt began. A write that waits ends when it returns.
-  const lastFailureBegan = timesOf(attempts)
-    .filter(atMs => atMs >= from && atMs < to)
-    .at(-2)
-  const endErrorMs = lastFailureBegan === undefined ? paceMs : to - lastFailureBegan
+  // A failure on the faulted node does not show that the others were still down.
+  const failures = attempts.filter(({ atMs }) => atMs > from && atMs < to)
+  const lastFailureBegan = failures[failures.findLastIndex(({ node }) => node !== faulted) - 1]?.atMs ?? from
+  const endErrorMs = failures.length === 0 ? paceMs : to - lastFailureBegan
   return { ms: Math.max(0, to - from - paceMs), errorMs: paceMs + endErrorMs }
 }
 

@@ -2,27 +2,34 @@
 import { expect, test } from 'vitest'
 import { lossOf, outageOf, type Attempt } from '../../../scripts/presets/figures.ts'
 
-/** Each character is 100 ms: `+` is an acknowledgement, `L` one of a record that is lost, and `x` a failure. */
+/**
+ * Each character is 100 ms: `+` is an acknowledgement, `L` one of a record that is lost, `x` a failure, and `f` one on
+ * the faulted node.
+ */
 function attemptsIn(line: string): Attempt[] {
   return line
     .split('')
-    .flatMap((mark, index) => (mark === ' ' ? [] : { record: mark, ok: mark !== 'x', atMs: index * 100 }))
+    .flatMap((mark, index) =>
+      mark === ' ' ? [] : { record: mark, node: mark, ok: '+L'.includes(mark), atMs: index * 100 },
+    )
 }
 
 test.for([
   { when: 'all writes succeed', line: '++++++++++++', ms: 0, errorMs: 200 },
   { when: 'writes are refused', line: '++++++xxxxx+++', ms: 500, errorMs: 300 },
   { when: 'writes time out', line: '++++++    x    x+++', ms: 1000, errorMs: 700 },
+  { when: 'the last failure is on the faulted node', line: '++++++xfxxf+++', ms: 500, errorMs: 400 },
+  { when: 'an earlier failure is on the faulted node', line: '++++++fxxfx+++', ms: 500, errorMs: 300 },
   { when: 'one write waits', line: '++++++          +++', ms: 1000, errorMs: 200 },
   { when: 'the service never returns', line: '++++++xxxxxx', ms: 600, errorMs: 300 },
   { when: 'a second outage is longer', line: '++++++x+++xxx++', ms: 300, errorMs: 300 },
   { when: 'writes failed before the fault', line: '+xxx+++++x+++', ms: 100, errorMs: 300 },
 ])('the outage if $when', ({ line, ms, errorMs }) => {
-  expect(outageOf(attemptsIn(line), { fromMs: 500, toMs: line.length * 100 })).toEqual({ ms, errorMs })
+  expect(outageOf(attemptsIn(line), { fromMs: 500, toMs: line.length * 100, faulted: 'f' })).toEqual({ ms, errorMs })
 })
 
 test('a client without an acknowledgement has measured no outage', () => {
-  expect(() => outageOf(attemptsIn('xxx'), { fromMs: 0, toMs: 300 })).toThrow('had no write acknowledged')
+  expect(() => outageOf(attemptsIn('xxx'), { fromMs: 0, toMs: 300, faulted: 'f' })).toThrow('had no write acknowledged')
 })
 
 test.for([

@@ -15,7 +15,7 @@ while sleep 0.2; do
   if ask --dial-timeout 1s --command-timeout 1s put "contract/$number" "$number" >/dev/null; then
     echo "ok $number"
   else
-    echo "failed $number"
+    echo "failed $number etcd-$member"
     member=$((member % 3 + 1))
   fi
   number=$((number + 1))

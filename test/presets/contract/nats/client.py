@@ -25,14 +25,15 @@ def connect(name: str) -> ctypes.c_void_p:
     return connection
 
 
-connections = collections.deque(connect(f'nats-{number}') for number in (1, 2, 3))
+servers = collections.deque(f'nats-{number}' for number in (1, 2, 3))
+connections = {name: connect(name) for name in servers}
 
 
 def request(subject: str, body: dict, timeout_ms: int = 500) -> dict:
     reply = ctypes.c_void_p()
     arguments = subject.encode(), json.dumps(body).encode(), ctypes.c_int64(timeout_ms)
-    if nats.natsConnection_RequestString(ctypes.byref(reply), connections[0], *arguments):
-        connections.rotate()
+    if nats.natsConnection_RequestString(ctypes.byref(reply), connections[servers[0]], *arguments):
+        servers.rotate()
         return {'error': 'no answer'}
     return json.loads(nats.natsMsg_GetData(reply))
 
@@ -41,7 +42,8 @@ def write(first: int) -> None:
     config = {'name': STREAM, 'subjects': [SUBJECT, 'haywire.records'], 'num_replicas': 3}
     request(f'$JS.API.STREAM.CREATE.{STREAM}', config, 10_000)
     for number in itertools.count(first):
-        print('failed' if 'error' in request(SUBJECT, {'name': str(number)}) else 'ok', number)
+        server = servers[0]
+        print('failed' if 'error' in request(SUBJECT, {'name': str(number)}) else 'ok', number, server)
         time.sleep(0.2)
 
 

@@ -3,6 +3,7 @@
 # pika is installed only in the image.
 # pyright: reportMissingModuleSource=false
 
+import collections
 import itertools
 import signal
 import socket
@@ -14,11 +15,14 @@ import pika.exceptions
 from pika.adapters.blocking_connection import BlockingChannel
 
 QUEUE = 'contract'
-nodes = itertools.cycle([socket.gethostbyname(f'rabbit-{number}') for number in (1, 2, 3)])
+# The last one is in use.
+nodes = collections.deque(f'rabbit-{number}' for number in (1, 2, 3))
+addresses = {name: socket.gethostbyname(name) for name in nodes}
 
 
 def connect() -> BlockingChannel:
-    channel = pika.BlockingConnection(pika.ConnectionParameters(next(nodes))).channel()
+    nodes.rotate(-1)
+    channel = pika.BlockingConnection(pika.ConnectionParameters(addresses[nodes[-1]])).channel()
     channel.confirm_delivery()
     return channel
 
@@ -41,7 +45,7 @@ def write(first: int) -> None:
         except (OSError, pika.exceptions.AMQPError):
             channel = None
         signal.alarm(0)
-        print('ok' if channel else 'failed', number)
+        print('ok' if channel else 'failed', number, nodes[-1])
         time.sleep(0.2)
 
 
