@@ -97,7 +97,7 @@ function mayBeOutage(view: ScenarioView, group: InterruptionGroup): boolean {
   const { stream, from, faultAt, interruptions, provenMs, isPartial } = group
   const hasOnlyTimeouts = !isPartial && interruptions.every(({ refusals }) => refusals.length === 0)
   const healed = healedAt(view, stream, faultAt)
-  if (faultAt === -Infinity || (!hasOnlyTimeouts && mustNotNotice(view, group))) return false
+  if (faultAt === -Infinity || (!hasOnlyTimeouts && forbidsRefusals(view, group))) return false
   if (isPartial && (!endsByItself(group, healed) || outlastsRecovery(view, group))) return false
   if (isAfterTakeover(view, group, healed) || isLongAfterFailover(view, stream, from)) return false
   if (from <= healed + settlesMs) return true
@@ -151,8 +151,8 @@ function endsByItself({ stream, interruptions, to }: InterruptionGroup, healed: 
   return isNormalIn(stream, { from: to, to: hadTime && isAwaited ? healed : Infinity })
 }
 
-/** Whether the scenario guarantees that reads notice nothing, with a limit that allows only for lost packets. */
-function mustNotNotice(view: ScenarioView, group: InterruptionGroup): boolean {
+/** Whether the scenario guarantees that reads notice nothing, or a short limit leaves no room for these refusals. */
+function forbidsRefusals(view: ScenarioView, group: InterruptionGroup): boolean {
   const { stream, interruptions } = group
   const { surface: probe, node } = stream
   // If disruptions are mixed, only the view of one round can tell.
@@ -165,7 +165,11 @@ function mustNotNotice(view: ScenarioView, group: InterruptionGroup): boolean {
   return guaranteed && node === undefined && (gapLimitOf(view, 'readGapMs')?.limit ?? Infinity) <= noOutage.limit
 }
 
-/** Together the interruptions use up the limit, but none is long enough to fail `outage-within-limit`. */
-function evadesLimit({ provenMs, interruptions }: InterruptionGroup, limitMs: number): boolean {
-  return provenMs >= limitMs && interruptions.every(one => one.provenMs <= limitMs)
+/** Together the interruptions exceed the limit, but `outage-within-limit` times each one separately. */
+function evadesLimit({ interruptions, isPartial }: InterruptionGroup, limitMs: number): boolean {
+  if (isPartial || interruptions.some(({ provenMs }) => provenMs > limitMs)) return false
+  const [first, last] = [interruptions.find(isRefused), interruptions.findLast(isRefused)]
+  return (
+    limitMs === 0 || (first !== undefined && last !== undefined && first !== last && last.to - first.from > limitMs)
+  )
 }

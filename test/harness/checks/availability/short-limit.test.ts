@@ -12,6 +12,8 @@ const standbyLost = {
 test.each<[name: string, served: Served, outage: string, sporadic: string]>([
   ['a failover within the limit', { requests: [brief] }, 'pass', 'pass'],
   ['a longer failover', { requests: [refused(10, 12)] }, 'fail', 'pass'],
+  ['a lost packet after the failover', { requests: [brief, { from: 12.2, to: 12.3 }] }, 'pass', 'pass'],
+  ['a long partial failure', { requests: [{ ...refused(10, 30), every: 2 }] }, 'fail', 'pass'],
   ['short outages that together take longer', { requests: [brief, refused(11.5, 11.9)] }, 'pass', 'fail'],
   ['a second outage', { requests: [brief, refused(30, 30.4)] }, 'pass', 'fail'],
   ['an outage after the recovery', { requests: [brief, refused(90, 90.4)] }, 'pass', 'fail'],
