@@ -1,6 +1,7 @@
 // Adapts the `any/` scenarios to ZStack. The primary is the node that runs the management VM.
 import type { PortableScenario } from '../../scenario/portable-scenario.ts'
 import { losesQuorum, type DisruptionFacts } from '../../scenario/disruption.ts'
+import { stated } from '../../scenario/scenario.ts'
 import { afterLinkFlaps, letGo, outageWithoutMajority, recoveryGap } from './limits.ts'
 import { zstackChecks } from './checks/index.ts'
 import { withDefaults, type ZstackScenario } from './scenario.ts'
@@ -9,7 +10,7 @@ import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
 /** The limits that differ from those of a failover. */
 function limitsFor(facts: DisruptionFacts): ZstackScenario['bounds'] {
-  if (facts.failure === 'blips') return { outageMs: afterLinkFlaps }
+  if (facts.failure === 'blips') return { outageMs: afterLinkFlaps, readGapMs: stated(afterLinkFlaps) }
   if (primaryStays(facts)) return { outageMs: recoveryGap }
   if (facts.failure === 'overlapping') return { outageMs: outageWithoutMajority, letGoMs: letGo }
   return losesQuorum(facts) ? { outageMs: outageWithoutMajority } : {}

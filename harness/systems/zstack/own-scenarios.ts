@@ -11,11 +11,16 @@ export const ownScenarios: OwnScenarios<Zstack> = {
   complete(scenario, standard) {
     if (!standard) return scenario
     // The other limits follow from these and from the checks.
-    const { outageMs, letGoMs } = standard.bounds
+    const { outageMs, readGapMs, letGoMs } = standard.bounds
     const freezes = scenario.needs.includes('freezer')
     return withDefaults({
       ...scenario,
-      bounds: { ...(outageMs && { outageMs }), ...(freezes && letGoMs && { letGoMs }), ...scenario.bounds },
+      bounds: {
+        ...(outageMs && { outageMs }),
+        ...(readGapMs && { readGapMs }),
+        ...(freezes && letGoMs && { letGoMs }),
+        ...scenario.bounds,
+      },
     })
   },
 }

@@ -1,5 +1,5 @@
 // The workload and limits that every fault scenario gets on ZStack.
-import type { ScenarioLimit, Scenario } from '../../scenario/scenario.ts'
+import { noOutage, type ScenarioLimit, type Scenario } from '../../scenario/scenario.ts'
 import {
   consoleAnswer,
   convergence,
@@ -41,6 +41,7 @@ const limitsOf: Record<string, Record<string, ScenarioLimit>> = {
   [storedId('check', 'no-primary-without-quorum')]: { giveUpMs: giveUp },
   [storedId('check', 'demotion-before-takeover')]: { giveUpMs: giveUp, letGoMs: letGo },
   [storedId('check', 'no-maintenance-outage')]: { plannedGapMs: plannedGap },
+  [storedId('check', 'no-read-outage')]: { readGapMs: noOutage },
   'business-vms-by-their-level': { vmRestartMs: vmRestart },
 }
 

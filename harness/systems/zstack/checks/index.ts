@@ -63,6 +63,7 @@ const general = generalChecks({
       'While the cluster has quorum and clients are creating zones, the time between acknowledged zones never exceeds the limit.',
     nobodyMayServe: view => ({ surely: closed(view), inDoubt: [] }),
   },
+  noReadOutage: { door: endpoint },
   noSporadicReadErrors: onIntactNetwork,
   noSporadicWriteErrors: {
     statement: 'While the platform is acknowledging zones, it refuses no request to create one.',
