@@ -168,8 +168,8 @@ function forbidsRefusals(view: ScenarioView, group: InterruptionGroup): boolean 
 /** Together the interruptions exceed the limit, but `outage-within-limit` times each one separately. */
 function evadesLimit({ interruptions, isPartial }: InterruptionGroup, limitMs: number): boolean {
   if (isPartial || interruptions.some(({ provenMs }) => provenMs > limitMs)) return false
-  const [first, last] = [interruptions.find(isRefused), interruptions.findLast(isRefused)]
-  return (
-    limitMs === 0 || (first !== undefined && last !== undefined && first !== last && last.to - first.from > limitMs)
-  )
+  // A single refusal has no proven length, but it is more than none.
+  if (limitMs === 0) return true
+  const [first, ...later] = interruptions.filter(isRefused)
+  return first !== undefined && later.some(({ to }) => to - first.from > limitMs)
 }
