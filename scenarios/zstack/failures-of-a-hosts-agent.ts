@@ -11,7 +11,7 @@ export default scenario(
     title: 'Host agent killed, then hung: business VMs survive the kill, and no other host starts them during the hang',
     needs: ['root-shell', 'business-vms', agentRead],
     disruption: { failure: 'degraded', affects: 'standby', primary: 'may-move' },
-    checks: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level', 'no-read-outage'],
     timeout: '8min',
   },
   async t => {

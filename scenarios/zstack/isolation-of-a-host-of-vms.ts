@@ -8,7 +8,7 @@ export default scenario(
     title: 'Host of business VMs isolated: it stops its VMs before its NeverStop VM restarts on another host',
     needs: ['firewall', 'business-vms'],
     disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
-    checks: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level', 'no-read-outage'],
     covers: ['ZST-76'],
     timeout: '8min',
   },

@@ -17,7 +17,7 @@ export default scenario(
     title: 'Business VMs killed: the NeverStop VM restarts, the VM with HA level None stays stopped',
     needs: ['root-shell', 'business-vms'],
     disruption: { failure: 'degraded', affects: 'standby', primary: 'may-move' },
-    checks: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level', 'no-read-outage'],
     timeout: '8min',
   },
   async t => {

@@ -10,7 +10,7 @@ export default scenario(
     title: 'Only the management network lost on a host: its business VMs keep running, and no other host starts them',
     needs: ['firewall', 'storage-network', 'business-vms'],
     disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
-    checks: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level', 'no-read-outage'],
     timeout: '8min',
   },
   async t => {

@@ -21,7 +21,7 @@ export default scenario(
       'Power loss on a host of business VMs: its NeverStop VM restarts once elsewhere, its None VM needs a manual start',
     needs: ['power', 'business-vms'],
     disruption: { failure: 'node-loss', affects: 'standby', primary: 'may-move', checkSurvivors: false },
-    checks: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level', 'no-read-outage'],
     covers: ['ZST-33', 'ZST-64', 'ZST-65', 'ZST-76', 'ZST-86'],
     timeout: '8min',
   },

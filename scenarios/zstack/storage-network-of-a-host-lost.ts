@@ -9,7 +9,7 @@ export default scenario(
       'Only the storage network lost on a host: it stops its business VMs, and its NeverStop VM restarts elsewhere',
     needs: ['firewall', 'business-vms', 'storage-network'],
     disruption: { failure: 'partition', affects: 'standby', primary: 'may-move' },
-    checks: ['business-vms-by-their-level'],
+    checks: ['business-vms-by-their-level', 'no-read-outage'],
     timeout: '8min',
   },
   async t => {

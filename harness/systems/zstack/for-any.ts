@@ -10,6 +10,7 @@ import { checksJudging, primaryStays } from '../../checks/rules.ts'
 
 /** The limits that differ from those of a failover. */
 function limitsFor(facts: DisruptionFacts): ZstackScenario['bounds'] {
+  // The gap follows from the length of the flaps, so it is the same on a real cluster.
   if (facts.failure === 'blips') return { outageMs: afterLinkFlaps, readGapMs: stated(afterLinkFlaps) }
   if (primaryStays(facts)) return { outageMs: recoveryGap }
   if (facts.failure === 'overlapping') return { outageMs: outageWithoutMajority, letGoMs: letGo }

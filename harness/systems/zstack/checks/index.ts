@@ -63,7 +63,10 @@ const general = generalChecks({
       'While the cluster has quorum and clients are creating zones, the time between acknowledged zones never exceeds the limit.',
     nobodyMayServe: view => ({ surely: closed(view), inDoubt: [] }),
   },
-  noReadOutage: { door: endpoint },
+  noReadOutage: {
+    door: endpoint,
+    ...differing({ statement: 'The API and the web UI keep responding during the fault: no gap exceeds the limit.' }),
+  },
   noSporadicReadErrors: onIntactNetwork,
   noSporadicWriteErrors: {
     statement: 'While the platform is acknowledging zones, it refuses no request to create one.',

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../../../app/catalogue/catalogue.ts'
 import { scenariosOf } from '../../../../../harness/check.ts'
-import { limitsFor } from '../../../../../harness/scenario/scenario.ts'
+import { limitsFor, noOutage } from '../../../../../harness/scenario/scenario.ts'
 import { zstackChecks } from '../../../../../harness/systems/zstack/checks/index.ts'
 import { node, tellVm, vm, type VmStory } from '../../../checks/virtual-machine.ts'
 
@@ -37,7 +37,20 @@ test.each<[id: string, limits: Record<string, number>, outageSeconds: number, ve
 })
 
 test("no scenario forbids an outage only by its twin's limit, which a real cluster does not have", () => {
-  const withoutOutage = scenarios.filter(({ bounds }) => (bounds.outageMs?.limit ?? Infinity) <= 3500)
+  const withoutOutage = scenarios.filter(({ bounds }) => (bounds.outageMs?.limit ?? Infinity) <= noOutage.limit)
   expect(withoutOutage.length).toBeGreaterThan(0)
   expect(withoutOutage.filter(({ promises }) => !promises.includes(check.name)).map(({ id }) => id)).toEqual([])
+})
+
+test('every fault on a node without the management VM has a check for a needless outage', () => {
+  const onStandby = scenarios.filter(
+    ({ id, disruption }) => id.startsWith('zstack/') && disruption?.affects === 'standby',
+  )
+  const isJudged = ({ promises }) =>
+    promises.includes(check.name) || promises.includes('planned-work-interrupts-nobody')
+  // These go on to power off the VM's node.
+  expect(onStandby.filter(one => !isJudged(one)).map(({ id }) => id)).toEqual([
+    'zstack/import-while-a-node-is-away',
+    'zstack/power-loss-after-a-migration',
+  ])
 })
