@@ -135,10 +135,16 @@ export function hostOverloadIn(view: ScenarioView, verdicts: readonly Verdict[])
   const reasons = unknowns.map(({ at, undecided }) => {
     // An unknown that names no time, such as a missing limit, would come again on an idle host.
     const moments = undecided === 'ended early' || at.length === 0 ? earlyEnd : at
-    const overload = moments.length > 0 ? lateWithHost(view, moments)?.why : undefined
+    const overload = moments.length > 0 ? (lateWithHost(view, moments) ?? starvedAt(view, moments))?.why : undefined
     return overload ?? (undecided === 'late host' ? 'the test host was overloaded' : undefined)
   })
   return reasons.includes(undefined) ? undefined : reasons[0]
+}
+
+/** A brief overload can starve a node although the probes, which have priority, run on time. */
+function starvedAt(view: ScenarioView, moments: readonly number[]): Finding | undefined {
+  const around = moments.map(moment => ({ byMs: 0, from: moment - aroundMs, to: moment + aroundMs }))
+  return explainedByHost(view, around)
 }
 
 /** Whether the host's probes were later than their limit around that moment. */

@@ -1,6 +1,6 @@
 // Only a measured stall of the probes, or of a node on the test host, explains a missed limit.
 import { expect, test } from 'vitest'
-import { unknown } from '../../../../harness/check.ts'
+import { fail, unknown } from '../../../../harness/check.ts'
 import { explainedByHost, hostOverloadIn } from '../../../../harness/checks/tolerances/overloaded-host.ts'
 import { sample, sampleSeries, viewOf } from '../literal.ts'
 
@@ -37,4 +37,14 @@ test('only an unknown from the time of the overload calls for a rerun', () => {
   const rerun = verdict => hostOverloadIn(hostWith({ waitMs: 900 }), [verdict]) !== undefined
   const unknowns = [unknown('no sample', 15_000), unknown('no sample', 90_000), unknown('no limit')]
   expect(unknowns.map(rerun)).toEqual([true, false, false])
+})
+
+test.each([
+  ['a starved node', hostWith({ stalledMs: { a: 560 } }), [unknown('slow', 15_000)], true],
+  ['a node that was starved at another time', hostWith({ stalledMs: { a: 560 } }), [unknown('slow', 90_000)], false],
+  ['the usual waits', hostWith({ stalledMs: { a: 200 } }), [unknown('slow', 15_000)], false],
+  ['a throttled node', hostWith({ stalledMs: { a: 900 } }, { events: [throttled] }), [unknown('slow', 15_000)], false],
+  ['a failure', hostWith({ stalledMs: { a: 560 } }), [unknown('slow', 15_000), fail('lost', 15_000)], false],
+])('whether %s calls for a rerun', (_, view, verdicts, rerun) => {
+  expect(hostOverloadIn(view, verdicts) !== undefined).toBe(rerun)
 })
