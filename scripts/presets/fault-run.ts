@@ -9,7 +9,7 @@ import type { TrueRun } from './cases.ts'
 import { startClient } from './client.ts'
 import { compareLoss, compareOutage, compareVerdict, type Comparison } from './compare.ts'
 import type { Deployment } from './deployment.ts'
-import { lossOf, outageOf, type Attempt } from './figures.ts'
+import { lossOf, outageOf, watchedUntil, type Attempt } from './figures.ts'
 import { untilHealthy } from './health.ts'
 
 export async function* runFault(
@@ -33,11 +33,11 @@ export async function* runFault(
   const attempts = await client.stop()
   const history = readHistory(join(folder, 'history.jsonl'))
   const fault = history.find(event => event.type === 'fault')
-  const lastSample = history.findLast(({ type }) => type === 'sample')
-  if (!fault || !lastSample) throw new Error('the run injected no fault')
+  const endT = watchedUntil(history)
+  if (!fault || endT === undefined) throw new Error('the run injected no fault')
   const startMs = Date.parse(run.startedAt)
   const [longest] = run.outages.toSorted((a, b) => b.ms - a.ms)
-  const period = { fromMs: startMs + fault.t, toMs: startMs + lastSample.t, faulted: fault.node }
+  const period = { fromMs: startMs + fault.t, toMs: startMs + endT, faulted: fault.node }
   yield compareOutage(longest, outageOf(attempts, period))
 
   if (!target.workload) return

@@ -1,4 +1,5 @@
 // Derives the outage and the data loss from a client's writes, each with the error that its sampling causes.
+import type { History } from '../../harness/history/history.ts'
 
 export interface Attempt {
   record: string
@@ -38,6 +39,12 @@ export function outageOf(
   const lastFailureBegan = failures[failures.findLastIndex(({ node }) => node !== faulted) - 1]?.atMs ?? from
   const endErrorMs = failures.length === 0 ? paceMs : to - lastFailureBegan
   return { ms: Math.max(0, to - from - paceMs), errorMs: paceMs + endErrorMs }
+}
+
+/** Haywire's writes end before its probes do. If an outage lasts beyond them, it reports only its length so far. */
+export function watchedUntil(history: History): number | undefined {
+  const lastWrite = history.findLast(event => event.type === 'op' && event.f === 'write')
+  return (lastWrite ?? history.findLast(({ type }) => type === 'sample'))?.t
 }
 
 /** Each end of the loss is known to one interval between writes. */

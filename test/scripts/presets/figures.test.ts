@@ -1,6 +1,6 @@
 // The outage and the loss of a client, from literal writes.
 import { expect, test } from 'vitest'
-import { lossOf, outageOf, type Attempt } from '../../../scripts/presets/figures.ts'
+import { lossOf, outageOf, watchedUntil, type Attempt } from '../../../scripts/presets/figures.ts'
 
 /**
  * Each character is 100 ms: `+` is an acknowledgement, `L` one of a record that is lost, `x` a failure, and `f` one on
@@ -39,4 +39,13 @@ test.for([
   { when: 'two lost records are far apart', line: '+L+++++++L+', records: 2, ms: 800, errorMs: 200 },
 ])('the loss if $when', ({ line, records, ms, errorMs }) => {
   expect(lossOf(attemptsIn(line), record => record !== '+')).toEqual({ records, ms, errorMs })
+})
+
+test("outages are compared until Haywire's last write, or without a workload until its last sample", () => {
+  const sample = { type: 'sample', t: 80 }
+  const operations = [
+    { type: 'op', f: 'write', t: 70 },
+    { type: 'op', f: 'read', t: 77 },
+  ]
+  expect([watchedUntil([...operations, sample]), watchedUntil([sample])]).toEqual([70, 80])
 })
