@@ -137,7 +137,11 @@ export const zstack = systemWith<Zstack, ZstackTarget>({
     const gui = new ZstackGui(cluster.target, browser)
     return {
       given: new Zstack({ cluster, story, workload, api, gui, unique, willMake }),
-      health: signal => health(cluster, api, signal),
+      async health(signal) {
+        // No step is left out on a twin, so without a browser those in the web UI would fail.
+        if (cluster.target.twin) await browser.launched()
+        return health(cluster, api, signal)
+      },
       close: async () => void (await Promise.all([gui.close(), api.close()])),
     }
   },

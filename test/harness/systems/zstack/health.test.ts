@@ -3,6 +3,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { expect, test } from 'vitest'
+import { twinOf } from '../../../../app/targets/twins.ts'
+import { systemOf } from '../../../../harness/systems/index.ts'
+import { openHealth } from '../../../../harness/systems/shared/health.ts'
 import { health } from '../../../../harness/systems/zstack/health.ts'
 
 const healthy = readFileSync(join(import.meta.dirname, 'parse/transcripts/healthy.txt'), 'utf8')
@@ -50,4 +53,11 @@ test.for([
     satisfied: false,
     observed: `nfs-3 reports the shared volume as: ${text}${advice}`,
   })
+})
+
+test('a twin is not ready without a browser', async () => {
+  const target = twinOf('zstack').described()
+  const browser = { farewells: new Set(), launched: () => Promise.reject(new Error('there is no Chromium')) }
+  await using opened = await openHealth(systemOf(target), { access: { target }, browser })
+  await expect(opened.health(new AbortController().signal)).rejects.toThrow('there is no Chromium')
 })
