@@ -7,6 +7,7 @@ import { unknownNodes } from '../../../app/cli/acceptance-report/details-file.ts
 import { writeReportFiles } from '../../../app/cli/acceptance-report/write.ts'
 import { glossary } from '../../../app/run/glossary.ts'
 import type { HistoryEvent, Outcome } from '../../../harness/history/history.ts'
+import { storedId } from '../../../harness/history/stored-ids.ts'
 import { linesIn, type Block } from '../../../reports/acceptance/blocks.ts'
 import {
   acceptanceReportOf,
@@ -122,6 +123,24 @@ test('an outage over its limit is not hidden by a longer write stall that is wit
     { outage: { ms: 18_000, boundMs: 20_000 }, result: 'pass' },
     { outage: { ms: 17_000, boundMs: 15_000 }, result: 'fail' },
   ])
+})
+
+test.each([
+  ['fail', 1100, 2000, 'fail'],
+  ['unknown', 1100, 2000, 'unknown'],
+  ['pass', 1100, 30_000, 'pass'],
+  ['fail', 90_000, 30_000, 'pass'],
+])('if "No read outage" is %s at %i ms, a gap from 1 s to 6 s has the limit %i: %s', (verdict, at, boundMs, result) => {
+  const scenario = {
+    outages: [{ ms: 5000, from: 1000, to: 6000, boundMs: 30_000, affects: 'reads', sightings: [] }],
+    faults: [],
+    limits: [{ name: 'readGapMs', limit: 2000, source: 'the target file' }],
+    checks: [
+      { name: 'outage-shorter-than-bound', verdict: 'pass' },
+      { name: storedId('check', 'no-read-outage'), verdict, at: [at] },
+    ],
+  }
+  expect(recoveryTimesIn([scenario as never as ScenarioReport])).toMatchObject([{ outage: { boundMs }, result }])
 })
 
 test('writes have their RTO even if the outage of reads, which is shorter but more exact, is the one reported', () => {
