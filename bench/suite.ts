@@ -28,12 +28,12 @@ export async function suite(signal: AbortSignal): Promise<Figure[]> {
   const third = Math.floor(usages.length / 3)
   const megabytes = usages.map(usage => usage.megabytes)
   return [
-    { name: 'suite: from a ready cluster to the first step', samplesMs: [firstStepMs(first)], ...against(12_000) },
+    { name: 'suite: from a ready cluster to the first fault', samplesMs: [firstFaultMs(first)], ...against(12_000) },
     {
-      name: 'suite: from a ready cluster to the first fault',
-      samplesMs: [firstFaultMs(first)],
+      name: 'suite: from a ready cluster to the first step',
+      samplesMs: [firstStepMs(first)],
       shown: 1,
-      primitive: { name: 'to the first step', samplesMs: [firstStepMs(first)] },
+      primitive: { name: 'to the first fault', samplesMs: [firstFaultMs(first)] },
     },
     {
       name: "suite: Haywire's own time",
