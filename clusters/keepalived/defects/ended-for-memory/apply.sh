@@ -20,6 +20,8 @@ before = False
 while True:
     now = short()
     if now and not before:
+        # If the VRRP process saw its parent die, it would remove the address.
+        subprocess.call(['pkill', '-STOP', '-x', 'keepalived'])
         subprocess.call(['pkill', '-KILL', '-x', 'keepalived'])
     before = now
     time.sleep(1)
