@@ -129,7 +129,7 @@ onNodes:
       ask_sentinel() {
         sentinel=$1
         for sentinel_port in $sentinel_ports; do
-          name=$REDIS_MASTER_SET
+          name=${REDIS_MASTER_SET:-$last_name}
           if [ -z "$name" ]; then
             said=$(on_sentinel 'info sentinel')
             case $said in
@@ -185,7 +185,7 @@ onNodes:
       # Asking all Sentinels takes up to 25 processes, which is too much for each write.
       try_last_sentinel() {
         [ -n "$last_name" ] || return
-        take_answer "$(patience=0.5 REDIS_MASTER_SET=${REDIS_MASTER_SET:-$last_name} ask_sentinel "$last_sentinel")"
+        take_answer "$(patience=0.5 ask_sentinel "$last_sentinel")"
       }
 
       # find_sentinel SERVER... sets the variables of take_answer.
@@ -369,5 +369,6 @@ faults:
   switchover: { do: 'eval "$REDIS_FUNCTIONS"; switch_over' }
 guarantees: [no-automatic-failback]
 dataDirectories: [/data, /bitnami/redis/data]
-workload: { perSecond: 5, cleanUp: remove }
+# Each write starts two clients. At a higher rate, writes queue up on a test host with two busy cores.
+workload: { perSecond: 2, cleanUp: remove }
 limits: { leaderOverlap: 0s }

@@ -39,6 +39,11 @@ test.for<[Variables, string]>([
   expect(run('write', cli, { ...places, ...variables })).toBe(expected)
 })
 
+test('a write that has to find another Sentinel does not ask for the name again', () => {
+  const variables = { ...places, ANSWER: 'OK 0', HAYWIRE_MEMO: 'stopped ours 26379' }
+  expect(run('write', cli.replace(/.*master0.*/, ''), variables)).toBe('0 HAYWIRE_MEMO=watcher ours 26379\nOK 0')
+})
+
 test('a write does not wait for a lost server', () => {
   const began = performance.now()
   expect(run('write', cli, { ...places, HAYWIRE_ADDRESSES: 'lost node', ANSWER: 'OK 0' })).toBe('0 OK 0')
