@@ -1,5 +1,6 @@
-// Measures how long the nodes that are containers on the test host stand still for lack of a CPU.
+// Measures how long the containers of the nodes and of their client stand still for lack of a CPU.
 import { existsSync } from 'node:fs'
+import { sidecarName } from './attached/sidecar.ts'
 import { dockerClient } from './client.ts'
 import { readIfThere } from '../host/read-file.ts'
 import type { Target } from '../target/target.ts'
@@ -10,14 +11,17 @@ type NodeStalls = () => Record<string, number>
 type Containers = { socket?: string; containers?: Record<string, string> }
 
 /** Finds the containers in the background. A container keeps the path of its cgroup when it restarts. */
-export function watchNodeStalls({ power }: Pick<Target, 'power'>): NodeStalls {
+export function watchNodeStalls({ power, clientContainer }: Pick<Target, 'power' | 'clientContainer'>): NodeStalls {
   const files = new Map<string, string>()
-  const { socket = '', containers = {} } = (power?.driver === 'engine' ? power : {}) as Containers
-  for (const [node, container] of Object.entries(containers))
-    pressureFileOf(socket, container).then(
-      file => file && files.set(node, file),
+  const watch = (name: string, socket: string, container: string): void =>
+    void pressureFileOf(socket, container).then(
+      file => file && files.set(name, file),
       () => undefined,
     )
+  const { socket = '', containers = {} } = (power?.driver === 'engine' ? power : {}) as Containers
+  for (const [node, container] of Object.entries(containers)) watch(node, socket, container)
+  // Client commands run in the sidecar's cgroup.
+  if (clientContainer) watch('client container', clientContainer.socket, sidecarName(clientContainer))
   return stallsIn(files)
 }
 

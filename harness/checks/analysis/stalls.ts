@@ -1,4 +1,4 @@
-// How long the probes, or the nodes that run on the test host, stood still. Only that can lengthen a measured time.
+// How long the probes, or the containers on the test host, stood still. Only that can lengthen a measured time.
 import { isRecord, memoized, readingsOf } from './evidence.ts'
 import { wasHit } from './faults.ts'
 
@@ -8,7 +8,7 @@ export interface Stall {
   to: number
   /** how late the probes ran */
   probesMs: number
-  /** how long the slowest node had no CPU */
+  /** how long the slowest node, or the client container, had no CPU */
   nodeMs: number
   /** how long a 50 ms task waited for a CPU */
   waitMs: number

@@ -65,13 +65,13 @@ export function explainedByHost(view: ScenarioView, missed: readonly MissedLimit
     const stalls = overloadsOf(view).filter(stall => stall.to >= from && stall.from <= to)
     const stoodMs = stalls.reduce((sum, { ms }) => sum + ms, 0)
     if (!stalls[0] || byMs > stoodMs) return undefined
-    const who = stalls.every(({ ofProbes }) => ofProbes) ? 'the probes' : 'a node'
+    const who = stalls.every(({ ofProbes }) => ofProbes) ? 'the probes' : 'a container'
     return finding(`the test host was overloaded: ${who} had no CPU for ${sayMs(stoodMs)} in total`, stalls[0].to)
   })
   return reasons.includes(undefined) ? undefined : reasons[0]
 }
 
-/** For how much of this time the probes, or a node on the test host, can have had no CPU. */
+/** For how much of this time the probes, or a container on the test host, can have had no CPU. */
 export function stalledMsIn(view: ScenarioView, { from, to }: TimeWindow): number {
   const overlapMs = (stall: TimeWindow): number => Math.max(0, Math.min(to, stall.to) - Math.max(from, stall.from))
   return overloadsOf(view).reduce((sum, stall) => sum + Math.min(stall.ms, overlapMs(stall)), 0)

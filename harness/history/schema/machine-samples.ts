@@ -170,7 +170,7 @@ const host = z
       stalledMs: z
         .record(z.string(), z.number())
         .optional()
-        .describe('By node, how long its container had no CPU since the previous sample.'),
+        .describe('For each node and the `client container`, how long it had no CPU since the previous sample.'),
       load: z.number(),
       missed: z
         .number()
