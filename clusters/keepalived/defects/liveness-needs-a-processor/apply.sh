@@ -9,6 +9,8 @@ while True:
     while time.process_time() < used + 0.3:
         pass
     if time.monotonic() > began + 1.2:
+        # If the VRRP process saw its parent die, it would remove the address.
+        subprocess.call(['pkill', '-STOP', '-x', 'keepalived'])
         subprocess.call(['pkill', '-KILL', '-x', 'keepalived'])
     time.sleep(3)
 END
