@@ -299,7 +299,9 @@ onNodes:
     eval "$REDIS_FUNCTIONS"
     read_replication
     case $replication in
-      *state=online* | *master_link_status:up*) ;;
+      *master_link_status:up*) ;;
+      # After a partition, a deposed master lists its former replicas until those connections time out.
+      *role:master*state=online*) accepts_writes || fail 'no replica follows this master' ;;
       *) fail 'the server does not replicate' ;;
     esac
     find_sentinel "$HAYWIRE_ADDRESS"

@@ -60,6 +60,12 @@ test.for<[string, string]>([
 test.for<[string, string, { isPrimary: number; healthCheck: number }]>([
   ['a master', 'role:master state=online', { isPrimary: 0, healthCheck: 0 }],
   ['a master that refuses writes', 'role:master min_slaves_good_slaves:0', { isPrimary: 1, healthCheck: 1 }],
+  ['a deposed master', 'role:master min_slaves_good_slaves:0 state=online', { isPrimary: 1, healthCheck: 1 }],
+  [
+    'a replica that lost its master',
+    'role:slave master_link_status:down state=online',
+    { isPrimary: 1, healthCheck: 1 },
+  ],
   ['a replica', 'role:slave master_link_status:up', { isPrimary: 1, healthCheck: 0 }],
   ['a stopped server', 'Could not connect to Redis at node:6379: Connection refused', { isPrimary: 1, healthCheck: 1 }],
   ['a server that hangs in a script', 'BUSY Redis is busy running a script.', { isPrimary: 125, healthCheck: 125 }],
