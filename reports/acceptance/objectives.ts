@@ -2,7 +2,7 @@
 // only if the checks that judge it passed.
 import { worst } from '../../harness/check.ts'
 import type { Outcome } from '../../harness/history/history.ts'
-import { nobodyStates, noOutage } from '../../harness/scenario/scenario.ts'
+import { nobodyStates } from '../../harness/scenario/scenario.ts'
 import type { CheckReport, OutageReport, ScenarioReport } from '../model.ts'
 import { losesTooMuch } from '../verdict/figures.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
@@ -40,7 +40,6 @@ export function recoveryTimesIn(scenarios: ScenarioReport[]): RecoveryTime[] {
   const all = scenarios.flatMap(scenario =>
     scenario.outages
       .flatMap(outage => withOtherKind(outage, scenario))
-      .map(outage => withBrokenReadGap(outage, scenario))
       .map(outage => ({
         outage,
         result: resultOf(outage, scenario),
@@ -97,17 +96,6 @@ export function withOtherKind(outage: OutageReport, scenario: ScenarioReport): O
     outage,
     { ...outage, ms, errorMs, affects, countedFrom, limitName, ownLimit, boundMs: limitFor(other, scenario)?.limit },
   ]
-}
-
-/** Clients must not notice some faults at all. If they did, the longer limit of a failover is not the objective. */
-function withBrokenReadGap(outage: OutageReport, scenario: ScenarioReport): OutageReport {
-  const { ownLimit: _, ...gap } = { ...outage, limitName: 'readGapMs' }
-  const boundMs = limitFor(gap, scenario)?.limit ?? noOutage.limit
-  const isDuring = (t: number): boolean => outage.from <= t && t <= outage.to
-  const isNamed = scenario.checks.some(
-    ({ name, verdict, at }) => name === checkOf(gap) && verdict !== 'pass' && at.some(isDuring),
-  )
-  return isNamed && !isOfWrites(outage) && outage.ms > boundMs ? { ...gap, boundMs } : outage
 }
 
 function resultOf(outage: OutageReport, { checks }: ScenarioReport): Result {

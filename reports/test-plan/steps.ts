@@ -131,11 +131,12 @@ function isTooLong(outage: OutageReport, { checks }: ScenarioReport): boolean {
   return ms > boundMs && checks.some(({ name, verdict }) => name === checkOf(outage) && verdict === 'fail')
 }
 
-function sayLimit({ boundMs, limitName = 'outageMs' }: OutageReport, mustStay: boolean): string | undefined {
-  if (mustStay && limitName === 'outageMs') return noOutage
+function sayLimit({ boundMs, limitName }: OutageReport, mustStay: boolean): string | undefined {
+  const isOutageLimit = limitName !== 'writeStallMs'
+  if (mustStay && isOutageLimit) return noOutage
   if (boundMs === undefined) return undefined
   const limit = sayMs(boundMs)
-  return limitName === 'outageMs'
+  return isOutageLimit
     ? message('case.outage-limit', 'An outage of at most {limit}', { limit })
     : message('case.write-limit', 'Writes resume within {limit}', { limit })
 }

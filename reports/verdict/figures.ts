@@ -6,6 +6,7 @@ import { nobodyStates, setByPreset } from '../../harness/scenario/scenario.ts'
 import type { InScenario } from '../run-file.ts'
 import { precise } from '../say.ts'
 import type { ObservedScenario } from './observed.ts'
+import type { CheckVerdict } from './recorded.ts'
 import { storedId } from '../../harness/history/stored-ids.ts'
 import { exemptionsOf } from '../../harness/scenario/exemption.ts'
 
@@ -19,9 +20,11 @@ export interface Figures {
   accounts: Omit<Tally, 'thing'>
 }
 
-export function figuresOf(views: ObservedScenario[]): Figures {
+export function figuresOf(views: ObservedScenario[], verdicts: CheckVerdict[] = []): Figures {
   const measured = views.map(view => ({
     ...view.measures,
+    outages: view.measures.outages?.map(one => withReadGap(one, view, verdicts)),
+    sightings: view.measures.sightings?.map(one => withReadGap(one, view, verdicts)),
     view,
     where: view.scenario === undefined ? {} : { scenario: view.scenario },
   }))
@@ -37,6 +40,18 @@ export function figuresOf(views: ObservedScenario[]): Figures {
     convergences: measured.flatMap(({ convergences = [], where }) => convergences.map(one => ({ ...where, ...one }))),
     ...madeInAll(measured.flatMap(({ made = [] }) => made)),
   }
+}
+
+/** An outage for which "No read outage" did not pass has that check's limit, not the longer one of a failover. */
+function withReadGap(outage: Outage, view: ScenarioHead, verdicts: CheckVerdict[]): Outage {
+  const { ownLimit: _, ...gap } = { ...outage, limitName: 'readGapMs' }
+  const { boundMs = Infinity } = limitOf(gap, view)
+  const { from, to, ms, errorMs, affects } = outage
+  if (affects === 'writes' || ms + errorMs <= boundMs) return outage
+  const isNamed = verdicts
+    .filter(({ scenario, check }) => scenario === view.scenario && check === storedId('check', 'no-read-outage'))
+    .some(({ verdict, at }) => verdict !== 'pass' && at.some(t => from - errorMs <= t && t <= to + errorMs))
+  return isNamed ? gap : outage
 }
 
 /** Set if the scenario expects an outage until the heal, to which no limit applies. */

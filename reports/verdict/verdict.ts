@@ -103,7 +103,7 @@ export function verdictOf(
     ...(killed && { killed }),
     // It replaces the list in run.json, which is from before `haywire heal`.
     remainingChanges: remainingChanges.length > 0 ? remainingChanges : undefined,
-    ...figuresOf(views),
+    ...figuresOf(views, verdicts),
   }
 }
 

@@ -20,6 +20,7 @@ import type { AcceptanceReport } from '../../../reports/acceptance/report.ts'
 import { checkList, testTable } from '../../../reports/acceptance/results.ts'
 import { verifyAcceptanceReport } from '../../../reports/acceptance/verify.ts'
 import type { ScenarioReport } from '../../../reports/model.ts'
+import { figuresOf } from '../../../reports/verdict/figures.ts'
 import { temporaryFolder } from '../literal.ts'
 import { recordRun, rewrite, splitBrain, type Happened } from '../verdict/runs.ts'
 import { onePixel } from './picture.ts'
@@ -126,22 +127,26 @@ test('an outage over its limit is not hidden by a longer write stall that is wit
 })
 
 test.each([
-  ['fail', 1100, 2000, 'fail'],
-  ['unknown', 1100, 2000, 'unknown'],
-  ['pass', 1100, 30_000, 'pass'],
-  ['fail', 90_000, 30_000, 'pass'],
-])('if "No read outage" is %s at %i ms, a gap from 1 s to 6 s has the limit %i: %s', (verdict, at, boundMs, result) => {
-  const scenario = {
-    outages: [{ ms: 5000, from: 1000, to: 6000, boundMs: 30_000, affects: 'reads', sightings: [] }],
-    faults: [],
-    limits: [{ name: 'readGapMs', limit: 2000, source: 'the target file' }],
-    checks: [
+  ['fail', 1100, 2000, [2000, 'fail']],
+  ['unknown', 1100, 2000, [2000, 'unknown']],
+  ['unknown', 950, 5050, [5050, 'unknown']],
+  ['pass', 1100, 2000, [30_000, 'pass']],
+  ['fail', 90_000, 2000, [30_000, 'pass']],
+])(
+  'a gap from 1 s to 6 s, if "No read outage" is %s at %i ms with the limit %i',
+  (verdict, at, readGapMs, expected) => {
+    const check = storedId('check', 'no-read-outage')
+    const gap = { ms: 5000, errorMs: 100, from: 1000, to: 6000, affects: 'reads', sightings: [] }
+    const view = { bounds: { outageMs: 30_000, readGapMs }, measures: { outages: [gap] } }
+    const { outages } = figuresOf([view as never], [{ check, verdict, at: [at] } as never])
+    const checks = [
       { name: 'outage-shorter-than-bound', verdict: 'pass' },
-      { name: storedId('check', 'no-read-outage'), verdict, at: [at] },
-    ],
-  }
-  expect(recoveryTimesIn([scenario as never as ScenarioReport])).toMatchObject([{ outage: { boundMs }, result }])
-})
+      { name: check, verdict },
+    ]
+    const [time] = recoveryTimesIn([{ outages, checks, faults: [], limits: [] } as never])
+    expect([time?.outage.boundMs, time?.result]).toEqual(expected)
+  },
+)
 
 test('writes have their RTO even if the outage of reads, which is shorter but more exact, is the one reported', () => {
   const outages = [{ ms: 1470, affects: 'reads', sightings: [{ ms: 1500, affects: 'writes' }] }]
