@@ -89,9 +89,19 @@ onNodes:
         esac
       }
 
+      # INFO does not show the minimum. If CONFIG is disabled, one replica counts as enough.
+      has_enough_replicas() {
+        good=${replication#*min_slaves_good_slaves:}
+        needed=$("$1" config get min-replicas-to-write 2>/dev/null) || return 0
+        needed=${needed##*[!0-9]}
+        [ "${good%%[!0-9]*}" -ge "${needed:-1}" ]
+      }
+
+      # accepts_writes [on_node | on_same_master] judges $replication.
       accepts_writes() {
         case $replication in
           *min_slaves_good_slaves:0* | *LOADING*) return 1 ;;
+          *role:master*min_slaves_good_slaves:*) [ $# = 0 ] || has_enough_replicas "$1" ;;
           *role:master*) return 0 ;;
           *) return 1 ;;
         esac
@@ -192,6 +202,7 @@ onNodes:
       find_sentinel() {
         try_last_sentinel && return
         if ! try_sentinels "$*"; then
+          last_name=''
           sentinel_ports=$(first_answer announced_ports "$*")
           try_sentinels "$*" || fail 'No Sentinel with quorum names a master'
         fi
@@ -217,7 +228,7 @@ onNodes:
         cli 4 "$master" "$master_port" -e "$@"
       }
 
-      # After `on_master ping`, this may take as long as it needs.
+      # After find_master or `on_master ping`, this may take as long as it needs.
       on_same_master() {
         cli '' "$master" "$master_port" -e "$@"
       }
@@ -250,9 +261,10 @@ onNodes:
       }
 
       probe_master() {
-        replication=$(printf 'dbsize\ninfo replication\n' | on_master) || exit
+        find_master
+        replication=$(printf 'dbsize\ninfo replication\n' | on_same_master) || exit
         case $replication in
-          *role:*) accepts_writes || fail 'the master that Sentinel names accepts no writes' ;;
+          *role:*) accepts_writes on_same_master || fail 'the master that Sentinel names accepts no writes' ;;
           *) fail "$replication" ;;
         esac
         require_proxy_to_master
@@ -294,14 +306,15 @@ onNodes:
         said=$(on_sentinel "sentinel failover $name")
         [ "$said" = OK ] || fail "Sentinel answered: $said"
       }
-  isPrimary: eval "$REDIS_FUNCTIONS"; read_replication; accepts_writes
+  isPrimary: eval "$REDIS_FUNCTIONS"; read_replication; accepts_writes on_node
   healthCheck: |
     eval "$REDIS_FUNCTIONS"
     read_replication
     case $replication in
       *master_link_status:up*) ;;
-      # After a partition, a deposed master lists its former replicas until those connections time out.
-      *role:master*state=online*) accepts_writes || fail 'no replica follows this master' ;;
+      # After a partition, a deposed master lists its former replicas until those connections time out. Without
+      # min-replicas-to-write it passes here, but counts as a second primary.
+      *role:master*state=online*) accepts_writes on_node || fail 'too few replicas follow this master' ;;
       *) fail 'the server does not replicate' ;;
     esac
     find_sentinel "$HAYWIRE_ADDRESS"

@@ -20,5 +20,5 @@ clientCommands:
 faults: { switchover: null } # Sentinel promotes a replica while the old master still accepts writes
 guarantees: [no-primary-without-quorum, no-automatic-failback, login-survives, lost-nodes-reported]
 capabilities: { nft: true, recorder: true }
-workload: { prefix: hw, perSecond: 5 }
+workload: { prefix: hw, perSecond: 5 } # more writes fall into a brief loss
 limits: { convergence: 2min, failureDetection: 20s }

@@ -6,6 +6,7 @@ import { commandsOf } from './mocked-commands.ts'
 const run = commandsOf('redis')
 
 const cli = `cli() {
+  [ "$5" != config ] || { printf 'min-replicas-to-write\\n%s\\n' "\${MINIMUM:?}"; return; }
   case "$2:$3 \${4:-$(cat)}" in
     'node:6379 client') echo 'id=1 addr=watcher:5 laddr=node:6379 fd=8 name=sentinel-1f-cmd age=1' ;;
     'node:6379 subscribe') printf 'message\\nwatcher,%s,1f,0,ours\\n' "$SENTINEL" ;;
@@ -31,6 +32,7 @@ test.for<[Variables, string]>([
   [{ ANSWER: 'OK 0', SENTINEL: '5000', HAYWIRE_MEMO: '' }, '0 HAYWIRE_MEMO=watcher ours 5000\nOK 0'],
   [{ ANSWER: 'OK 0', SENTINEL: '5000', HAYWIRE_MEMO: 'watcher ours 5000' }, '0 OK 0'],
   [{ ANSWER: 'OK 0', HAYWIRE_MEMO: 'stopped ours 26379' }, '0 HAYWIRE_MEMO=watcher ours 26379\nOK 0'],
+  [{ ANSWER: 'OK 0', HAYWIRE_MEMO: 'watcher renamed 26379' }, '0 HAYWIRE_MEMO=watcher ours 26379\nOK 0'],
   [{ QUORUM: 'NOQUORUM', HAYWIRE_MEMO: 'watcher ours 26379' }, '1 No Sentinel with quorum names a master'],
   [{ ANSWER: 'OK 0', HAYWIRE_SERVERS: 'other:1', HAYWIRE_WITNESSES: 'watcher' }, '0 OK 0'],
   [{ QUORUM: 'NOQUORUM' }, '1 No Sentinel with quorum names a master'],
@@ -74,6 +76,16 @@ test.for<[string, string, { isPrimary: number; healthCheck: number }]>([
 ])('the exit codes for %s', ([, ANSWER, expected]) => {
   const codeOf = (key: string): number => parseInt(run(key, cli, { ...places, ANSWER }))
   expect({ isPrimary: codeOf('isPrimary'), healthCheck: codeOf('healthCheck') }).toEqual(expected)
+})
+
+test.for<[string, number]>([
+  ['1', 0],
+  ['2', 1],
+  ['', 0],
+])('a master with one replica and the minimum %j exits %i', ([MINIMUM, code]) => {
+  const given = { ...places, MINIMUM, ANSWER: 'role:master\r\nmin_slaves_good_slaves:1\r\nslave0:state=online' }
+  expect(['isPrimary', 'healthCheck'].map(key => parseInt(run(key, cli, given)))).toEqual([code, code])
+  expect(printedBy('redis', `${cli}; probe_master`, given)).toBe(code === 0 ? 'served\n' : '')
 })
 
 test('a server is unhealthy while a Sentinel is down', () => {
