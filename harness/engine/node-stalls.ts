@@ -5,7 +5,7 @@ import { dockerClient } from './client.ts'
 import { readIfThere } from '../host/read-file.ts'
 import type { Target } from '../target/target.ts'
 
-/** By node, the stall since the previous call, in ms. A node that is off or cannot be measured has no entry. */
+/** Each container's stall since the previous call, in ms. One that is off or cannot be measured has no entry. */
 type NodeStalls = () => Record<string, number>
 
 type Containers = { socket?: string; containers?: Record<string, string> }

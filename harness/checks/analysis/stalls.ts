@@ -8,8 +8,10 @@ export interface Stall {
   to: number
   /** how late the probes ran */
   probesMs: number
-  /** how long the slowest node, or the client container, had no CPU */
+  /** how long the slowest node had no CPU */
   nodeMs: number
+  /** how long the client container had no CPU */
+  clientMs: number
   /** how long a 50 ms task waited for a CPU */
   waitMs: number
 }
@@ -21,10 +23,11 @@ export const stallsOf = memoized((view): Stall[] =>
   readingsOf(view, { probe: 'host' }, value => (isRecord(value) ? value : undefined)).readings.map(({ t, value }) => {
     const [probesMs, waitMs] = [numberIn(value?.lateMs), numberIn(value?.waitMs)]
     const period = { from: t - Math.max(hostPeriodMs, probesMs), to: t }
-    const nodes = isRecord(value?.stalledMs) ? Object.entries(value.stalledMs) : []
+    const { 'client container': client, ...nodes } = isRecord(value?.stalledMs) ? value.stalledMs : {}
     // A fault may take a node's CPU on purpose.
-    const unharmed = nodes.filter(([node]) => !wasHit(view, { node, ...period }, 0))
-    return { ...period, probesMs, waitMs, nodeMs: Math.max(0, ...unharmed.map(([, ms]) => numberIn(ms))) }
+    const unharmed = Object.entries(nodes).filter(([node]) => !wasHit(view, { node, ...period }, 0))
+    const nodeMs = Math.max(0, ...unharmed.map(([, ms]) => numberIn(ms)))
+    return { ...period, probesMs, waitMs, nodeMs, clientMs: numberIn(client) }
   }),
 )
 

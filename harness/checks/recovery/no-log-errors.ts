@@ -133,6 +133,7 @@ function judge(
       explainedByHost(
         view,
         moments.map(t => ({ byMs: 0, from: t - soonMs, to: t + soonMs })),
+        { withClient: false },
       )
     if (busy) {
       missing.push(explainedBy(busy, logged))

@@ -60,9 +60,14 @@ export function lateWithHost(view: ScenarioView, moments: readonly number[]): Fi
 }
 
 /** Why the host explains all of these missed limits; undefined if one was missed by more than the measured stall. */
-export function explainedByHost(view: ScenarioView, missed: readonly MissedLimit[]): Finding | undefined {
+export function explainedByHost(
+  view: ScenarioView,
+  missed: readonly MissedLimit[],
+  { withClient = true }: { withClient?: boolean } = {},
+): Finding | undefined {
+  const overloads = overloadsOf(view).filter(({ onlyClient }) => withClient || !onlyClient)
   const reasons = missed.map(({ byMs, from, to }) => {
-    const stalls = overloadsOf(view).filter(stall => stall.to >= from && stall.from <= to)
+    const stalls = overloads.filter(stall => stall.to >= from && stall.from <= to)
     const stoodMs = stalls.reduce((sum, { ms }) => sum + ms, 0)
     if (!stalls[0] || byMs > stoodMs) return undefined
     const who = stalls.every(({ ofProbes }) => ofProbes) ? 'the probes' : 'a container'
@@ -79,10 +84,11 @@ export function stalledMsIn(view: ScenarioView, { from, to }: TimeWindow): numbe
 
 /** The stalls beyond the limits. A node waits a little on any host, and its usual times include that. */
 const overloadsOf = memoized(view =>
-  stallsOf(view).flatMap(({ from, to, probesMs, nodeMs, waitMs }) => {
+  stallsOf(view).flatMap(({ from, to, probesMs, nodeMs, clientMs, waitMs }) => {
     const late = probesMs > lateLimit(view).limit ? probesMs : 0
-    const starved = waitMs > cpuWaitLimit(view).limit || nodeMs > hostPeriodMs / 2 ? nodeMs : 0
-    return late + starved > 0 ? [{ from, to, ms: Math.max(late, starved), ofProbes: late >= starved }] : []
+    const starved = (ms: number): number => (waitMs > cpuWaitLimit(view).limit || ms > hostPeriodMs / 2 ? ms : 0)
+    const ms = Math.max(late, starved(nodeMs), starved(clientMs))
+    return ms > 0 ? [{ from, to, ms, ofProbes: late === ms, onlyClient: late + starved(nodeMs) === 0 }] : []
   }),
 )
 

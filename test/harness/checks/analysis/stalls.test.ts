@@ -16,6 +16,7 @@ const explains = (view, byMs, from = 10_000) => explainedByHost(view, [{ byMs, f
 test.each([
   ['the slowest node', { waitMs: 200, stalledMs: { a: 100, b: 300 } }, 3000],
   ['a starved node, although Haywire has a CPU', { waitMs: 5, stalledMs: { a: 700 } }, 7000],
+  ['the client container', { stalledMs: { a: 20, 'client container': 650 } }, 6500],
   ['late probes', { lateMs: 600 }, 6000],
 ])("'overloaded-host' explains as much as the stall of %s, and only at that time", (_, value, ms) => {
   const view = hostWith(value)

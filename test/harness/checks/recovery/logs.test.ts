@@ -260,3 +260,12 @@ test('nor is one on a host that was overloaded throughout; a fatal line still fa
   })
   expect(told({ priority: 6, text: 'Traceback (most recent call last):' })).toMatchObject({ verdict: 'fail' })
 })
+
+test("a starved client container does not explain an error in a node's log", () => {
+  const starved = sampleSeries(0, 30, 1000, seconds =>
+    sample(seconds, 'host', { lateMs: 3, waitMs: 3, stalledMs: { 'client container': 800 } }, { from: 'harness' }),
+  )
+  const error = { program: 'pacemaker-controld', priority: 3, t: 11_000, text: 'error: Timed Out' } as Line
+  const events = [...starved, logs(primary, [error]), logs(secondary, [])]
+  expect(verdictOn({ logs: lists, bounds: { hostLateMs: 500 } }, events)).toMatchObject({ verdict: 'fail' })
+})
