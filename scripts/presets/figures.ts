@@ -38,7 +38,20 @@ export function outageOf(
   const failures = attempts.filter(({ atMs }) => atMs > from && atMs < to)
   const lastFailureBegan = failures[failures.findLastIndex(({ node }) => node !== faulted) - 1]?.atMs ?? from
   const endErrorMs = failures.length === 0 ? paceMs : to - lastFailureBegan
-  return { ms: Math.max(0, to - from - paceMs), errorMs: paceMs + endErrorMs }
+  const others = attempts.filter(({ ok, atMs, node }) => !ok && atMs < toMs && node !== faulted)
+  const partialMs = lastInSeries(to, timesOf(others)) - to
+  return { ms: Math.max(0, to - from - paceMs) + partialMs / 2, errorMs: paceMs + endErrorMs + partialMs / 2 }
+}
+
+/** The interval of Haywire's command probes. */
+const probeEveryMs = 1000
+
+/**
+ * A proxy may alternate between the old and the new primary. While failures follow each other this closely, each of
+ * Haywire's probes may fail, so its outage may end at any of them.
+ */
+function lastInSeries(start: number, failures: number[]): number {
+  return failures.reduce((last, atMs) => (atMs > last && atMs - last <= probeEveryMs ? atMs : last), start)
 }
 
 /** Haywire's writes end before its probes do. If an outage lasts beyond them, it reports only its length so far. */
