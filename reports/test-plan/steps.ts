@@ -131,8 +131,8 @@ function isTooLong(outage: OutageReport, { checks }: ScenarioReport): boolean {
   return ms > boundMs && checks.some(({ name, verdict }) => name === checkOf(outage) && verdict === 'fail')
 }
 
-function sayLimit({ boundMs, limitName }: OutageReport, mustStay: boolean): string | undefined {
-  const isOutageLimit = limitName !== 'writeStallMs'
+function sayLimit({ boundMs, limitName = 'outageMs' }: OutageReport, mustStay: boolean): string | undefined {
+  const isOutageLimit = ['outageMs', 'readGapMs'].includes(limitName)
   if (mustStay && isOutageLimit) return noOutage
   if (boundMs === undefined) return undefined
   const limit = sayMs(boundMs)
