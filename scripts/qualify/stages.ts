@@ -4,6 +4,7 @@ import { basename } from 'node:path'
 import { parse } from 'yaml'
 import { plantedDefects, shownFolder } from '../../app/catalogue/defect.ts'
 import { twins } from '../../app/targets/twins.ts'
+import { parts } from '../../bench/parts.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
 import { caseNames } from '../presets/cases.ts'
 import { runTests } from '../run-tests.ts'
@@ -87,7 +88,12 @@ export const releaseStages: Stage[] = [
   { name: 'kubernetes', title: 'etcd and Patroni on Kubernetes', items: [scriptItem(['kubernetes'], 60)] },
   { name: 'demo-vm', title: 'The DRBD pair on virtual machines', items: [scriptItem(['demo-vm'], 40)] },
   { name: 'crash-test', title: 'Faults in Haywire itself', items: [scriptItem(['crash-test'], 30)] },
-  { name: 'benchmarks', title: 'The [benchmarks](internals/benchmarks.md)', items: [scriptItem(['bench'], 45)] },
+  {
+    name: 'benchmarks',
+    title:
+      'Each part of the [benchmarks](internals/benchmarks.md). A part fails if one of its figures is over its limit',
+    items: Object.keys(parts).map(name => scriptItem(['bench', name], 20)),
+  },
 ]
 
 const isChosen = (defect: string): boolean => forOtherChecks.some(chosen => chosen.defect === defect)
