@@ -204,7 +204,8 @@ onNodes:
         if ! try_sentinels "$*"; then
           last_name=''
           sentinel_ports=$(first_answer announced_ports "$*")
-          try_sentinels "$*" || fail 'No Sentinel with quorum names a master'
+          try_sentinels "$*" ||
+            fail "No Sentinel with quorum names a master${REDIS_MASTER_SET:+ for REDIS_MASTER_SET=$REDIS_MASTER_SET}"
         fi
         [ -z "${HAYWIRE_MEMO+set}" ] || echo "HAYWIRE_MEMO=$sentinel $name $sentinel_ports" >&2
       }

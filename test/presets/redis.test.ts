@@ -36,6 +36,7 @@ test.for<[Variables, string]>([
   [{ QUORUM: 'NOQUORUM', HAYWIRE_MEMO: 'watcher ours 26379' }, '1 No Sentinel with quorum names a master'],
   [{ ANSWER: 'OK 0', HAYWIRE_SERVERS: 'other:1', HAYWIRE_WITNESSES: 'watcher' }, '0 OK 0'],
   [{ QUORUM: 'NOQUORUM' }, '1 No Sentinel with quorum names a master'],
+  [{ REDIS_MASTER_SET: 'typo' }, '1 No Sentinel with quorum names a master for REDIS_MASTER_SET=typo'],
   [{ MORE: 'master1:name=theirs' }, '1 Sentinel has several masters; set REDIS_MASTER_SET'],
 ])('a write with %o', ([variables, expected]) => {
   expect(run('write', cli, { ...places, ...variables })).toBe(expected)
