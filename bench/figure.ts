@@ -16,6 +16,9 @@ export interface Figure {
   mostRatio?: number
 }
 
+/** Measures one part of the benchmark. */
+export type Part = (signal: AbortSignal) => Promise<Figure[]>
+
 /** For a single measurement that has a fixed limit instead of a basic tool. */
 export function against(limit: number): Pick<Figure, 'shown' | 'primitive' | 'mostRatio'> {
   return { shown: 1, primitive: { name: 'limit', samplesMs: [limit] }, mostRatio: 1 }

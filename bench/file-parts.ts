@@ -1,11 +1,11 @@
 // The parts of the benchmark that only read and write files, and so need no container engine.
-import type { Figure } from './figure.ts'
+import type { Part } from './figure.ts'
 import { fixedWaits } from './fixed-waits.ts'
 import { largeHistory, manyFaults, manyScenarios } from './growth.ts'
 import { help } from './help.ts'
 import { millionOperations } from './million-operations.ts'
 
-export const fileParts: Record<string, (signal: AbortSignal) => Promise<Figure[]>> = {
+export const fileParts: Record<string, Part> = {
   checker: millionOperations,
   help,
   waits: fixedWaits,

@@ -2,9 +2,9 @@
 // `npm run bench -- checker` measures only that part.
 import { ExitError, exitCodes } from '../app/exit.ts'
 import { listenForInterrupts } from '../app/run/interrupts.ts'
-import { figureTable, measured, type Measured } from './figure.ts'
+import { figureTable, measured, type Measured, type Part } from './figure.ts'
 import { partsNamed } from './file-parts.ts'
-import { parts, say, type Part } from './parts.ts'
+import { parts, say } from './parts.ts'
 
 const interrupts = listenForInterrupts()
 const signal = interrupts.interrupted

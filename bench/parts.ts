@@ -7,7 +7,7 @@ import type { Bench } from './bench.ts'
 import { containerCut } from './container-cut.ts'
 import { cut } from './cut.ts'
 import { failover } from './failover.ts'
-import type { Figure } from './figure.ts'
+import type { Figure, Part } from './figure.ts'
 import { fileParts } from './file-parts.ts'
 import { requireFping } from './fping.ts'
 import { knownOutages } from './known-outages.ts'
@@ -19,8 +19,6 @@ import { suite } from './suite.ts'
 import { watchedByMany } from './viewers.ts'
 import { watched, type Watched } from './watched.ts'
 import { watchingCost } from './watching.ts'
-
-export type Part = (signal: AbortSignal) => Promise<Figure[]>
 
 const idleMs = 15_000
 
