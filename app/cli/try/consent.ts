@@ -26,7 +26,10 @@ export function requireConsent(trials: Trial[], target: Target, yes: string | un
   const unsure = trials.flatMap(({ step, skipped }) => {
     const source = skipped ? undefined : sourceOf(step, target)
     if (!source || declarationsOf(source, target).length > 0) return []
-    return saySource(source) + (step.on ? ` (on ${step.on.join(', ').replaceAll(/\b(?:role|named) /g, '')})` : '')
+    // Their values may be secrets.
+    const headers = Object.keys(source.headers ?? {}).map(header => `, with the header ${header}`)
+    const sent = saySource(source) + headers.join('')
+    return sent + (step.on ? ` (on ${step.on.join(', ').replaceAll(/\b(?:role|named) /g, '')})` : '')
   })
   if (kubernetes) unsure.push(...footprintOf(target))
   else if (nodes.some(({ container }) => container))

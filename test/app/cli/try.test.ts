@@ -95,6 +95,7 @@ test.for<[string[], string]>([
   [['reload, expect: Done', ...yes], 'not a valid source'],
   [['my plan.yaml', ...yes], 'there is no file my plan.yaml'],
   [['reload', '--on', 'c', ...yes], 'unknown node, site or role "c"'],
+  [['{ url: "http://127.0.0.1:1/", headers: { X-Action: stop }, expect: up }'], 'with the header X-Action\n'],
   [['{ fault: stop, on: a }', ...yes], 'only a `check`, `remember` or `do` step'],
 ])('%j is refused', async ([words, why]) => {
   const { tried, sent } = await pair()
