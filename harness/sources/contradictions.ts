@@ -22,12 +22,34 @@ export function contradictionOf(
     ...(/[✓✔✅]/u.test(words) ? [] : [String.raw`${cross}[ \t]*${wanted}`, String.raw`${wanted}[ \t]*${cross}`]),
   ]
   if (!mayBeUnhealthy) beside.push(String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${failure})(?![\w:=-]| \w)`)
-  const asLabel = [
-    String.raw`${wanted}(?<=\p{L})${afterLabel}(?:${denial}|not .*|0|f|null|none)(?![\w-]|[.,]\d| \p{L})`,
-    // A table of two columns.
-    String.raw`^[ \t|]*${wanted}(?<=\p{L})[ \t|([-]+(?:${denial})[ \t|)\]]*$`,
-  ]
-  const pattern = new RegExp([...beside, ...(mayBeLabel ? [] : asLabel)].join('|'), 'gimu')
+  const pattern = new RegExp(
+    [...beside, ...(mayBeLabel ? [] : [...deniedLabels(wanted), ...shortCounts(wanted)])].join('|'),
+    'gimu',
+  )
   const affirmed = withoutDenials(text, words)
   return hasWords(affirmed.replaceAll(pattern, '_'), words) ? undefined : affirmed.match(pattern)?.[0]
+}
+
+/** Patterns for the words as a label whose value denies them. */
+function deniedLabels(wanted: string): string[] {
+  const label = String.raw`${wanted}(?<=\p{L})`
+  const [type, status] = [`"type": ?"${wanted}"`, '"status": ?"(?:false|unknown)"']
+  return [
+    String.raw`${label}${afterLabel}(?:${denial}|not .*|0|f|null|none|\[\]|\{\})(?![\w-]|[.,]\d| \p{L})`,
+    // A table of two columns.
+    String.raw`^[ \t|]*${label}[ \t|([-]+(?:${denial})[ \t|)\]]*$`,
+    // The value has the next line, as in a definition list or a table of one column.
+    String.raw`(?:^[ \t|]*${label}|${label}"?:)[ \t|]*\n(?:[-+=]+\n)?[ \t|]*(?:no|false|f)[ \t|,}]*$`,
+    // A condition of Kubernetes.
+    String.raw`${type},\s*${status}|${status},\s*${type}`,
+  ]
+}
+
+/** Patterns for `1/3 nodes healthy` and `0 healthy, 2 down`. A number alone may name a slot or port, as in `0/1 up`. */
+function shortCounts(wanted: string): string[] {
+  const count = String.raw`(?<![\w./-])(?:0|(?<part>\d+)(?: (?:out )?of |/)(?!\k<part> )\d+)`
+  return [
+    `${count} (?:node|member|peer|replica|server|instance|pod)s (?:are )?${wanted}`,
+    String.raw`(?<![\w./-])0 ${wanted}(?=, \d+ \p{L})|(?<=\d \p{L}+, )0 ${wanted}`,
+  ]
 }

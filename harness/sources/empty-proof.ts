@@ -84,9 +84,11 @@ function passesOnLoginPage(source: NamedCheck, { text, loginPage }: Output, judg
 
 const errorStart = /^\W*(?:[\w./-]+: )?(?:error|err|fatal|usage)\b(?![-.]| ?=|\W*(?:0|none|null|false)\b|":\s*"")/i
 const denial = /(?:permission|access) denied|connection refused|authentication (?:required|failed)|not logged in/i
+const httpRefusal = /\b40[134]\W+(?:unauthorized|forbidden|not found)/i
+const httpFailure = /\b50[0234]\W+(?:internal server|bad gateway|service (?:temporarily )?unavailable|gateway time)/i
 
 function isError(output: string): boolean {
   const lines = displayed(output).trim().split('\n')
   const [first = ''] = lines
-  return lines.length <= 3 && (errorStart.test(first) || denial.test(first))
+  return lines.length <= 3 && [errorStart, denial, httpRefusal, httpFailure].some(pattern => pattern.test(first))
 }
