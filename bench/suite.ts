@@ -17,7 +17,8 @@ const share = process.argv.includes('--whole') ? [] : ['--shard', '1/8']
 const sampledEveryMs = 5000
 
 export async function suite(signal: AbortSignal): Promise<Figure[]> {
-  using scratch = scratchFolder()
+  // It stays if the suite does not pass, because it holds the evidence.
+  const scratch = scratchFolder()
   const out = join(scratch.path, 'run')
   const began = performance.now()
   const usages = await usagesOf(['run', '--target', 'ssm-twin', ...share, '--out', out], signal)
@@ -25,6 +26,7 @@ export async function suite(signal: AbortSignal): Promise<Figure[]> {
   const sinceReadyMs = Date.now() - Date.parse(readRun(out).startedAt)
   const insideMs = globSync(`${out}/**/history.jsonl`).reduce((sum, file) => sum + scenarioMs(readHistory(file)), 0)
   const first = readHistory(join(out, 'history.jsonl'))
+  scratch[Symbol.dispose]()
   const third = Math.floor(usages.length / 3)
   const megabytes = usages.map(usage => usage.megabytes)
   return [
