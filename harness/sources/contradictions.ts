@@ -21,11 +21,12 @@ export function contradictionOf(
     intention + wanted,
     ...(/[✓✔✅]/u.test(words) ? [] : [String.raw`${cross}[ \t]*${wanted}`, String.raw`${wanted}[ \t]*${cross}`]),
   ]
-  if (!mayBeUnhealthy) beside.push(String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${failure})(?![\w:=-]| \w)`)
-  const pattern = new RegExp(
-    [...beside, ...(mayBeLabel ? [] : [...deniedLabels(wanted), ...shortCounts(wanted)])].join('|'),
-    'gimu',
-  )
+  if (!mayBeUnhealthy)
+    beside.push(
+      String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${failure})(?![\w:=-]| \w)`,
+      ...shortCounts(wanted),
+    )
+  const pattern = new RegExp([...beside, ...(mayBeLabel ? [] : deniedLabels(wanted))].join('|'), 'gimu')
   const affirmed = withoutDenials(text, words)
   return hasWords(affirmed.replaceAll(pattern, '_'), words) ? undefined : affirmed.match(pattern)?.[0]
 }
@@ -47,7 +48,7 @@ function deniedLabels(wanted: string): string[] {
 
 /** Patterns for `1/3 nodes healthy` and `0 healthy, 2 down`. A number alone may name a slot or port, as in `0/1 up`. */
 function shortCounts(wanted: string): string[] {
-  const count = String.raw`(?<![\w./-])(?:0|(?<part>\d+)(?: (?:out )?of |/)(?!\k<part> )\d+)`
+  const count = String.raw`(?<![\w./-])(?:0|(?<part>\d+)(?: (?:out )?of |/)(?:0|(?!\k<part> )\d+))`
   return [
     `${count} (?:node|member|peer|replica|server|instance|pod)s (?:are )?${wanted}`,
     String.raw`(?<![\w./-])0 ${wanted}(?=, \d+ \p{L})|(?<=\d \p{L}+, )0 ${wanted}`,

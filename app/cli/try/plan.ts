@@ -66,7 +66,8 @@ function whySkipped(step: Step, earlier: Trial[], target: Target): string | unde
     return 'it sends input or runs a module; try it by itself'
   const missed = earlier.findLast(one => one.skipped && !one.step.wait && !isReading(one.step))
   if (!missed || isHarmless(step, earlier, target)) return undefined
-  return `it may change the cluster without step ${missed.number} of case ${missed.case}; if it only reads, try it by itself`
+  const needed = `step ${missed.number} of case ${missed.case}`
+  return `it may change the cluster without ${needed}; if it only reads, try it by itself`
 }
 
 function isReading({ check, remember, compare }: Step): boolean {
