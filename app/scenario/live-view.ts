@@ -16,6 +16,8 @@ export class LiveView implements Disposable {
   readonly #tail: HistoryTail
   readonly #events: HistoryEvent[]
   #view: ScenarioView | undefined
+  #hasNewEvents = false
+  #wasReadInThisTurn = false
 
   /** Create it before the scenario's first event. */
   constructor(historyPath: string) {
@@ -24,12 +26,23 @@ export class LiveView implements Disposable {
     this.#tail = new HistoryTail(historyPath, { last: 1 })
   }
 
+  /**
+   * Analysing a view blocks the workload's clients, and new samples arrive meanwhile. They wait for the next turn of
+   * the event loop, so that several questions in a row cost one analysis.
+   */
   read(): ScenarioView {
     for (const event of this.#tail.read()) {
       this.#events.push(event)
-      this.#view = undefined
+      this.#hasNewEvents = true
+      if (event.type !== 'sample') this.#view = undefined
     }
-    this.#view ??= scenariosOf(this.#events.sort((a, b) => a.t - b.t)).at(-1)
+    if (!this.#view || (this.#hasNewEvents && !this.#wasReadInThisTurn)) {
+      this.#view = scenariosOf(this.#events.sort((a, b) => a.t - b.t)).at(-1)
+      this.#hasNewEvents = false
+    }
+    this.#wasReadInThisTurn = true
+    // This runs once no promise callback is left.
+    queueMicrotask(() => process.nextTick(() => (this.#wasReadInThisTurn = false)))
     if (!this.#view) throw new Error('the scenario has not begun')
     return this.#view
   }
