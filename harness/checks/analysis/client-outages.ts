@@ -75,15 +75,17 @@ function writeOutages(view: ScenarioView, endpoints: EndpointAnalysis, writes: W
   const found = stallsOf(view, writes, closed)
   const { usualMs, acknowledged } = found
   if (acknowledged.length === 0) return []
-  const interruptions = outagesAmong(found).map(({ from, to, ms, afterClosed }): ObservedInterruption => ({
-    // The first unacknowledged write was due one usual interval after the last acknowledged one.
-    from: afterClosed ? from : from + usualMs,
-    to,
-    latestStart: latestStartOf(found, from),
-    ms: afterClosed ? ms : ms - usualMs,
-    errorMs: usualMs,
-    ...(afterClosed && { countedFrom: closed.find(period => period.to === from)?.until }),
-  }))
+  const interruptions = outagesAmong(found).map(
+    ({ from, to, ms, untriedMs = 0, afterClosed }): ObservedInterruption => ({
+      // The first unacknowledged write was due one usual interval after the last acknowledged one.
+      from: afterClosed ? from : from + usualMs,
+      to,
+      latestStart: latestStartOf(found, from),
+      ms: ms + untriedMs / 2 - (afterClosed ? 0 : usualMs),
+      errorMs: usualMs + untriedMs / 2,
+      ...(afterClosed && { countedFrom: closed.find(period => period.to === from)?.until }),
+    }),
+  )
   const stream = writeStream(view, endpoints, writes)
   interruptions.push(...partialObservers(view, [stream]).flatMap(one => one.interruptions))
   return observedOutagesOf(view, [{ name: 'writes', readings: acknowledged.map(t => ({ t })), interruptions }]).map(

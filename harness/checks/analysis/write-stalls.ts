@@ -4,12 +4,15 @@ import type { Writes } from '../../presentation.ts'
 import { evidenceOf } from './evidence.ts'
 import { attemptsOf, loadOf, type Operation } from './ledger.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
-import { without, type TimeWindow } from './windows.ts'
+import { settlesMs } from '../tolerances/outages.ts'
+import { mergeWindows, without, type TimeWindow } from './windows.ts'
 
 /** The time between two acknowledgements, or between one and an end of the load. */
 export interface Stall extends TimeWindow {
-  /** without a presenter's pauses */
+  /** without a presenter's pauses and `untriedMs` */
   ms: number
+  /** how long a busy test host kept the clients from trying; the cluster may or may not have served then */
+  untriedMs?: number
   /** it begins when the cluster was able to serve again */
   afterClosed: boolean
 }
@@ -29,15 +32,20 @@ export interface Stalls {
 export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[]): Stalls {
   const attempts = attemptsOf(view, writes)
   const acknowledged = attempts.flatMap(({ outcome, completed }) => (outcome === 'ok' ? completed : [])).sort(ascending)
-  const load = loadOf(attempts, evidenceOf(view).last)
+  const tried = loadOf(attempts, evidenceOf(view).last)
+  const load = mergeWindows([...tried, ...delaysInOutages(tried, attempts)])
   const gaps = load.flatMap(period => gapsBetween(period, acknowledged))
   const stalls = gaps
     .flatMap(gap => without(gap, closed))
-    .map(stall => ({
-      ...stall,
-      ms: stall.to - stall.from - pausedMs(view, stall),
-      afterClosed: closed.some(({ to }) => to === stall.from),
-    }))
+    .map(stall => {
+      const untriedMs = without(stall, tried).reduce((sum, { from, to }) => sum + to - from, 0)
+      return {
+        ...stall,
+        ms: stall.to - stall.from - untriedMs - pausedMs(view, stall),
+        untriedMs,
+        afterClosed: closed.some(({ to }) => to === stall.from),
+      }
+    })
     .sort((a, b) => b.ms - a.ms)
   return {
     stalls,
@@ -46,6 +54,14 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
     acknowledged,
     usualMs: gaps.map(({ from, to }) => to - from).sort(ascending)[gaps.length >> 1] ?? 0,
   }
+}
+
+/** The clients' brief delays next to a failed write. They must not split one stall into two shorter ones. */
+function delaysInOutages(tried: TimeWindow[], attempts: Operation[]): TimeWindow[] {
+  const failed = attempts.filter(({ outcome }) => outcome !== 'ok')
+  return without({ from: -Infinity, to: Infinity }, tried).filter(
+    ({ from, to }) => to - from <= settlesMs && failed.some(one => one.completed === from || one.invoked === to),
+  )
 }
 
 /** The longest gap between two acknowledgements that the clients' own pace explains, in ms. */

@@ -194,13 +194,13 @@ function stalledWrites(
 ): LimitedInterruption[] {
   const stream = writeStream(view, endpoints, writes)
   const found = stallsOf(view, writes, closedPeriods(view, endpoints))
-  const interruptions = outagesAmong(found).map(({ from, to, ms }): RecoveryInterruption => {
+  const interruptions = outagesAmong(found).map(({ from, to, ms, untriedMs = 0 }): RecoveryInterruption => {
     const overlapping = stream.failures.filter(one => one.from < to && one.to > from)
     return {
       from,
       to,
       provenMs: ms - found.usualMs,
-      mostMs: ms - found.usualMs,
+      mostMs: ms + untriedMs - found.usualMs,
       // The next fault may be what stopped the very next write.
       causedBy: latestStartOf(found, from) + skewMs,
       describe: () => `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}`,

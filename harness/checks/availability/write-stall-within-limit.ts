@@ -83,7 +83,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
         misrouted.reduce((sum, { t }) => (from <= t && t < to ? sum + paceMs : sum), 0)
       // The lower end of a stall leaves out the time in which no write was due, or none went to a node that serves.
       const overLimit = stalls
-        .filter(stall => stall.ms - misroutedMs(stall) > appliedLimit.limit)
+        .filter(stall => stall.ms + (stall.untriedMs ?? 0) - misroutedMs(stall) > appliedLimit.limit)
         .map(stall => {
           const spent = stream ? spentOnFaultedNode(view, stream, stall) : 0
           const byMs = stall.ms - (1 + spent) * paceMs - appliedLimit.limit
@@ -92,7 +92,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
             byMs,
             isBadLuck:
               spent > 0 &&
-              byMs <= 0 &&
+              byMs + (stall.untriedMs ?? 0) <= 0 &&
               windowsOf(view, ['faulted']).every(one => one.to <= stall.from || one.from >= stall.to),
           }
         })
@@ -107,7 +107,7 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
           misrouted.length > 0 && lostBackend,
           closed.some(endsInStall) && noMajority,
           planned.some(endsInStall) && plannedOutage,
-          stalls.some(({ from, to, ms }) => ms < to - from) && presenterPause,
+          stalls.some(({ from, to, ms, untriedMs = 0 }) => ms < to - from - untriedMs) && presenterPause,
         ],
         broken: tooLong
           .filter(stall => stall.byMs > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))
@@ -143,7 +143,9 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
             : []),
         ],
         seen: () => {
-          const worst = stalls[0] ?? { from: 0, to: 0, ms: 0 }
+          const [worst = { from: 0, to: 0, ms: 0 }] = stalls
+            .map(({ from, to, ms, untriedMs = 0 }) => ({ from, to, ms: ms + untriedMs }))
+            .sort((a, b) => b.ms - a.ms)
           return finding(
             `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ` +
               `${fromTo(worst.from, worst.to)}; ${describeAgainstLimit(view, limit, worst.ms)}`,
