@@ -1,6 +1,7 @@
 // The probe process: `probes-process.ts CONTEXT.json` prints `ready` and runs until its standard input closes.
 //
 //   main thread, at raised priority: TCP and HTTP probes of the endpoints
+//   worker thread, at raised priority: HTTPS probes that would delay a frequent TCP probe (https-probes.ts)
 //   worker thread: all slow probes (slow-probes.ts)
 import { once } from 'node:events'
 import { setPriority } from 'node:os'
@@ -18,6 +19,8 @@ import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
 /** A GUI's logout may take several seconds. After this time the process exits anyway. */
 const endLimitMs = 12_000
+/** A TLS handshake does not fit between the attempts of a TCP probe with this interval. */
+const frequentMs = 20
 
 const contextPath = process.argv[2] ?? ''
 const context = readRunContext(contextPath)
@@ -27,20 +30,17 @@ const stop = new AbortController()
 const samples = new SampleWriter(context.historyPath)
 
 // Start before raising the priority: threads and browsers inherit it, and must not starve a twin.
-const views = new Worker(join(import.meta.dirname, `slow-probes${codeEnding}`), { workerData: contextPath })
-const viewsEnded = once(views, 'exit')
-views.on('error', error => {
-  throw error
-})
-views.on('exit', code => {
-  if (!stop.signal.aborted) throw new Error(`the thread of the slow probes exited unexpectedly with code ${code}`)
-})
+const threads = [runThread('slow-probes', contextPath)]
 // Measure CPU contention even for a real cluster, because its consoles and pages are queried from this host.
 const crowd = watchCrowd(stop.signal)
 raisePriority()
 
+const { split = [], whole = [] } = Object.groupBy(systemOf(context.target).doors(context.target), endpoint =>
+  endpoint.http?.secure && !endpoint.via && endpoint.everyMs <= frequentMs ? 'split' : 'whole',
+)
+if (split.length > 0) threads.push(runThread('https-probes', { contextPath, endpoints: split }))
 const watching = watchFromHere({
-  doors: systemOf(context.target).doors(context.target),
+  doors: [...whole, ...split.map(({ http: _, ...connections }) => connections)],
   crowd,
   nodeStalls: watchNodeStalls(context.target),
   clock: clockOf(context),
@@ -59,10 +59,17 @@ async function end(): Promise<void> {
   if (stop.signal.aborted) return
   setTimeout(() => process.exit(0), endLimitMs).unref()
   stop.abort(new Error('the probes are being stopped'))
-  views.postMessage('end')
-  await Promise.all([watching, viewsEnded])
+  await Promise.all([watching, ...threads])
   await samples.flush()
   process.exit(0)
+}
+
+/** Resolves when the thread has ended as asked. Any other end crashes this process. */
+async function runThread(name: string, workerData: unknown): Promise<void> {
+  const thread = new Worker(join(import.meta.dirname, name + codeEnding), { workerData })
+  stop.signal.addEventListener('abort', () => thread.postMessage('end'))
+  const [code] = (await once(thread, 'exit')) as [number]
+  if (!stop.signal.aborted) throw new Error(`the thread ${name} exited unexpectedly with code ${code}`)
 }
 
 /** Does nothing without the privilege. The probes then record how late they run. */

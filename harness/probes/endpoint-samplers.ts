@@ -1,4 +1,5 @@
 // Builds the probes of one endpoint on the test host: TCP connections, and requests on new and keep-alive connections.
+import { addAbortListener } from 'node:events'
 import {
   isServed,
   requestProbeOf,
@@ -17,18 +18,43 @@ import { keptTcp, tcpRequest } from './tcp-request.ts'
 import { tcp } from './tcp.ts'
 import { dnsLookup, udpRequest } from './udp.ts'
 import { ping } from './ping.ts'
+import { everyPeriod, type ScheduleOptions, type Tick } from './schedule.ts'
 
 export interface Scheduled {
   everyMs: number
   look: Sampler
 }
 
+/** Samples until the signal aborts, and resolves once the last attempt in flight is recorded. */
+export function runSampler({ everyMs, look }: Scheduled, options: ScheduleOptions): Promise<void> {
+  const { promise, resolve } = Promise.withResolvers<void>()
+  const open = new Set<Tick>()
+  const resolveIfOver = (): void => {
+    if (options.signal.aborted && open.size === 0) resolve()
+  }
+  const launch = (tick: Tick): void => {
+    open.add(tick)
+    look(tick, () => {
+      open.delete(tick)
+      resolveIfOver()
+    })
+  }
+  everyPeriod(everyMs, launch, options)
+  addAbortListener(options.signal, resolveIfOver)
+  return promise
+}
+
 /** Aborting `signal` closes the keep-alive connection. */
 export function samplersOf(endpoint: Endpoint, history: Recording, signal: AbortSignal): Scheduled[] {
   const recording = unlessJumpHostFailed(endpoint.via, history)
-  const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
   const connection = takesConnections(endpoint) ? [{ everyMs: endpoint.everyMs, look: tcp(endpoint, recording) }] : []
-  return [...connection, ...(request ? [request] : [])]
+  return [...connection, ...requestSamplersOf(endpoint, recording, signal)]
+}
+
+/** The same without the TCP probe, and without regard for a jump host. */
+export function requestSamplersOf(endpoint: Endpoint, recording: Recording, signal: AbortSignal): Scheduled[] {
+  const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
+  return request ? [request] : []
 }
 
 /** The request on a new connection; undefined if the endpoint has none. */

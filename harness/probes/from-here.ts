@@ -3,9 +3,9 @@ import { loadavg } from 'node:os'
 import type { Endpoint } from '../endpoints/endpoint.ts'
 import { now, type RunClock } from '../time/clock.ts'
 import type { Crowd } from './cpu-wait.ts'
-import { samplersOf } from './endpoint-samplers.ts'
+import { runSampler, samplersOf } from './endpoint-samplers.ts'
 import { rounded, type Emit } from './samples.ts'
-import { everyPeriod, percentile99, type Punctuality, type Tick } from './schedule.ts'
+import { everyPeriod, percentile99, type Punctuality } from './schedule.ts'
 
 const hostPeriodMs = 1000
 /**
@@ -36,29 +36,9 @@ export async function watchFromHere({
   const shortestMs = Math.min(...samplers.map(({ everyMs }) => everyMs))
   const start = now(clock)
   const firstAt = (periodMs: number): number => start + (periodMs > shortestMs ? offsetMs : 0)
-  const open = new Set<Tick>()
-  const stopped = new Promise<void>(resolve => {
-    const watch = (periodMs: number, sample: (tick: Tick, settled: () => void) => void): void =>
-      everyPeriod(
-        periodMs,
-        tick => {
-          open.add(tick)
-          sample(tick, () => {
-            open.delete(tick)
-            if (signal.aborted && open.size === 0) resolve()
-          })
-        },
-        { clock, signal, punctuality, from: firstAt(periodMs) },
-      )
-    for (const { everyMs, look: sampler } of samplers) watch(everyMs, sampler)
-    signal.addEventListener(
-      'abort',
-      () => {
-        if (open.size === 0) resolve()
-      },
-      { once: true },
-    )
-  })
+  const stopped = Promise.all(
+    samplers.map(sampler => runSampler(sampler, { clock, signal, punctuality, from: firstAt(sampler.everyMs) })),
+  )
   everyPeriod(
     hostPeriodMs,
     ({ t }) => {

@@ -16,7 +16,7 @@ export interface Punctuality {
   missed: number
 }
 
-interface ScheduleOptions {
+export interface ScheduleOptions {
   clock: RunClock
   signal: AbortSignal
   punctuality?: Punctuality
