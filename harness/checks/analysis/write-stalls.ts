@@ -2,6 +2,8 @@
 import type { ScenarioView } from '../../check.ts'
 import type { Writes } from '../../presentation.ts'
 import { evidenceOf } from './evidence.ts'
+import { fromTo } from './format.ts'
+import { sayMs } from '../../time/duration.ts'
 import { attemptsOf, loadOf, type Operation } from './ledger.ts'
 import { pausedMs } from '../tolerances/pauses.ts'
 import { settlesMs } from '../tolerances/outages.ts'
@@ -11,7 +13,7 @@ import { mergeWindows, without, type TimeWindow } from './windows.ts'
 export interface Stall extends TimeWindow {
   /** without a presenter's pauses and `untriedMs` */
   ms: number
-  /** how long a busy test host kept the clients from trying; the cluster may or may not have served then */
+  /** how long no client tried to write, as on a busy test host */
   untriedMs?: number
   /** it begins when the cluster was able to serve again */
   afterClosed: boolean
@@ -33,9 +35,33 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
   const attempts = attemptsOf(view, writes)
   const acknowledged = attempts.flatMap(({ outcome, completed }) => (outcome === 'ok' ? completed : [])).sort(ascending)
   const tried = loadOf(attempts, evidenceOf(view).last)
-  const load = mergeWindows([...tried, ...delaysInOutages(tried, attempts)])
+  const load = mergeWindows([...tried, ...briefPauses(tried, attempts)])
   const gaps = load.flatMap(period => gapsBetween(period, acknowledged))
-  const stalls = gaps
+  return {
+    stalls: stallsIn(view, gaps, { tried, closed }),
+    load,
+    attempts,
+    acknowledged,
+    usualMs: gaps.map(({ from, to }) => to - from).sort(ascending)[gaps.length >> 1] ?? 0,
+  }
+}
+
+/** The times between two acknowledgements in which writes failed, but clients paused too long to measure the stall. */
+export function interruptedStalls(view: ScenarioView, found: Stalls, closed: TimeWindow[]): Stall[] {
+  const { load, acknowledged, attempts = [] } = found
+  const gaps = gapsBetween({ from: acknowledged[0] ?? 0, to: acknowledged.at(-1) ?? 0 }, acknowledged)
+  const failed = attempts.filter(({ outcome }) => outcome !== 'ok')
+  return stallsIn(view, gaps, { tried: load, closed }).filter(
+    ({ from, to, untriedMs }) => untriedMs && failed.some(({ invoked }) => from < invoked && invoked < to),
+  )
+}
+
+function stallsIn(
+  view: ScenarioView,
+  gaps: TimeWindow[],
+  { tried, closed }: Record<'tried' | 'closed', TimeWindow[]>,
+): Stall[] {
+  return gaps
     .flatMap(gap => without(gap, closed))
     .map(stall => {
       const untriedMs = without(stall, tried).reduce((sum, { from, to }) => sum + to - from, 0)
@@ -46,22 +72,42 @@ export function stallsOf(view: ScenarioView, writes: Writes, closed: TimeWindow[
         afterClosed: closed.some(({ to }) => to === stall.from),
       }
     })
-    .sort((a, b) => b.ms - a.ms)
-  return {
-    stalls,
-    load,
-    attempts,
-    acknowledged,
-    usualMs: gaps.map(({ from, to }) => to - from).sort(ascending)[gaps.length >> 1] ?? 0,
-  }
+    .sort((a, b) => mostMsOf(b) - mostMsOf(a))
 }
 
-/** The clients' brief delays next to a failed write. They must not split one stall into two shorter ones. */
-function delaysInOutages(tried: TimeWindow[], attempts: Operation[]): TimeWindow[] {
+/** The clients' brief pauses next to a failed write. They must not split one stall into two shorter ones. */
+function briefPauses(tried: TimeWindow[], attempts: Operation[]): TimeWindow[] {
   const failed = attempts.filter(({ outcome }) => outcome !== 'ok')
   return without({ from: -Infinity, to: Infinity }, tried).filter(
     ({ from, to }) => to - from <= settlesMs && failed.some(one => one.completed === from || one.invoked === to),
   )
+}
+
+/** Its length if the cluster would have acknowledged nothing while no client tried. */
+export function mostMsOf({ ms, untriedMs = 0 }: Stall): number {
+  return ms + untriedMs
+}
+
+/** Its length without the time by which its first write, and the write that ended it, were sent late. */
+export function leastMsOf(found: Stalls, stall: Stall): number {
+  const { attempts = [], usualMs } = found
+  const latestStart = latestStartOf(found, stall.from)
+  const lateStartMs = latestStart - stall.from - longestPauseMs(found)
+  const ending = attempts.find(({ outcome, completed }) => outcome === 'ok' && completed === stall.to)
+  const sent = ending?.invoked ?? stall.from
+  // A client that waits for its previous answer is delayed by the cluster.
+  const due = attempts
+    .filter(({ invoked }) => invoked < sent)
+    .reduce(
+      (t, one) => Math.max(t, one.invoked + usualMs, one.client === ending?.client ? one.completed : t),
+      latestStart,
+    )
+  return Math.min(stall.ms, mostMsOf(stall) - lateStartMs - Math.max(0, sent - due))
+}
+
+/** `from 2 s to 12 s (clients paused for 2 s)` */
+export function sayPeriodOf({ from, to, untriedMs }: Stall): string {
+  return fromTo(from, to) + (untriedMs ? ` (clients paused for ${sayMs(untriedMs)})` : '')
 }
 
 /** The longest gap between two acknowledgements that the clients' own pace explains, in ms. */
@@ -83,7 +129,7 @@ export function latestStartOf(found: Stalls, from: number): number {
 
 /** A stall is an outage if it is longer than both `longestPauseMs` and one second. */
 export function outagesAmong(found: Stalls): Stall[] {
-  return found.stalls.filter(({ ms }) => ms > Math.max(1000, longestPauseMs(found)))
+  return found.stalls.filter(stall => mostMsOf(stall) > Math.max(1000, longestPauseMs(found)))
 }
 
 export function gapsBetween({ from, to }: TimeWindow, acknowledged: number[]): TimeWindow[] {

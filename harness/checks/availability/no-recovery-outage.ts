@@ -17,11 +17,11 @@ import { conclude, finding, tooLate, violation } from '../analysis/findings.ts'
 import { gapLimitOf } from '../analysis/no-outage.ts'
 import { phaseAt } from '../analysis/phases.ts'
 import { watchedTooBriefly } from '../analysis/recovery.ts'
-import { limitOf, fromTo, missingLimit } from '../analysis/format.ts'
+import { limitOf, missingLimit } from '../analysis/format.ts'
 import { probeStreams, writeStream, type Stream } from '../analysis/streams.ts'
 import { healedAt, isReturning } from '../analysis/expected-outages.ts'
 import type { TimeWindow } from '../analysis/windows.ts'
-import { latestStartOf, outagesAmong, stallsOf } from '../analysis/write-stalls.ts'
+import { latestStartOf, leastMsOf, mostMsOf, outagesAmong, sayPeriodOf, stallsOf } from '../analysis/write-stalls.ts'
 import { isOnFaultedNode, whileOthersServe } from '../tolerances/faulted-node.ts'
 import { faultedNode, oneInterruption, outageTolerances, settlesMs } from '../tolerances/outages.ts'
 import { always } from '../rules.ts'
@@ -194,16 +194,17 @@ function stalledWrites(
 ): LimitedInterruption[] {
   const stream = writeStream(view, endpoints, writes)
   const found = stallsOf(view, writes, closedPeriods(view, endpoints))
-  const interruptions = outagesAmong(found).map(({ from, to, ms, untriedMs = 0 }): RecoveryInterruption => {
+  const interruptions = outagesAmong(found).map((stall): RecoveryInterruption => {
+    const { from, to } = stall
     const overlapping = stream.failures.filter(one => one.from < to && one.to > from)
     return {
       from,
       to,
-      provenMs: ms - found.usualMs,
-      mostMs: ms + untriedMs - found.usualMs,
+      provenMs: leastMsOf(found, stall) - found.usualMs,
+      mostMs: mostMsOf(stall) - found.usualMs,
       // The next fault may be what stopped the very next write.
       causedBy: latestStartOf(found, from) + skewMs,
-      describe: () => `no ${writes.thing} was acknowledged for ${sayMs(ms)}, ${fromTo(from, to)}`,
+      describe: () => `no ${writes.thing} was acknowledged for ${sayMs(mostMsOf(stall))}, ${sayPeriodOf(stall)}`,
       onFaultedNode: overlapping.length > 0 && overlapping.every(one => isOnFaultedNode(view, stream, one)),
     }
   })

@@ -16,7 +16,15 @@ import { briefFault, faultedNode, noMajority, plannedOutage, presenterPause, set
 import { atTime, limitOf, fromTo, missingLimit, describeAgainstLimit } from '../analysis/format.ts'
 import { partialOutagesIn, withUnresolved, writeOutagesOf, type OutageCheck } from '../analysis/unresolved-outages.ts'
 import { mergeWindows, observationWindowOf, type TimeWindow } from '../analysis/windows.ts'
-import { gapsBetween, stallsOf } from '../analysis/write-stalls.ts'
+import {
+  gapsBetween,
+  interruptedStalls,
+  leastMsOf,
+  mostMsOf,
+  sayPeriodOf,
+  stallsOf,
+  type Stall,
+} from '../analysis/write-stalls.ts'
 import type { Writes } from '../../presentation.ts'
 import { always } from '../rules.ts'
 import { storedId } from '../../history/stored-ids.ts'
@@ -68,7 +76,8 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
       const inDoubt = nobodyMayServe?.(view).inDoubt ?? []
       const closed = closedIn(view)
       const planned = plannedOutagesOf(view)
-      const { stalls, load, acknowledged } = stallsOf(view, writes, [...closed, ...planned])
+      const found = stallsOf(view, writes, [...closed, ...planned])
+      const { stalls, load, acknowledged } = found
       const endsInStall = ({ to }: TimeWindow): boolean => stalls.some(({ from }) => from === to)
       const during = (fault: FaultTimeline, { from, to }: TimeWindow): boolean =>
         fault.began < to && ended(fault) > from
@@ -83,16 +92,16 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
         misrouted.reduce((sum, { t }) => (from <= t && t < to ? sum + paceMs : sum), 0)
       // The lower end of a stall leaves out the time in which no write was due, or none went to a node that serves.
       const overLimit = stalls
-        .filter(stall => stall.ms + (stall.untriedMs ?? 0) - misroutedMs(stall) > appliedLimit.limit)
+        .filter(stall => mostMsOf(stall) - misroutedMs(stall) > appliedLimit.limit)
         .map(stall => {
           const spent = stream ? spentOnFaultedNode(view, stream, stall) : 0
-          const byMs = stall.ms - (1 + spent) * paceMs - appliedLimit.limit
+          const allowedMs = appliedLimit.limit + (1 + spent) * paceMs
           return {
             ...stall,
-            byMs,
+            byMs: leastMsOf(found, stall) - allowedMs,
             isBadLuck:
               spent > 0 &&
-              byMs + (stall.untriedMs ?? 0) <= 0 &&
+              mostMsOf(stall) <= allowedMs &&
               windowsOf(view, ['faulted']).every(one => one.to <= stall.from || one.from >= stall.to),
           }
         })
@@ -101,6 +110,8 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
       const served = gapsBetween({ from: -Infinity, to: Infinity }, acknowledged).filter(
         ({ from, to }) => to - from <= Math.min(settlesMs, appliedLimit.limit),
       )
+      const mayExceed = (stall: Stall): Finding =>
+        finding(`the stall ${sayPeriodOf(stall)} may have exceeded ${appliedLimit.said}`, stall.from, stall.to)
       const findings: Findings = {
         tolerated: [
           overLimit.length > tooLong.length && faultedNode,
@@ -111,25 +122,22 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
         ],
         broken: tooLong
           .filter(stall => stall.byMs > 0 && !inDoubt.some(({ fault }) => during(fault, stall)))
-          .map(({ from, to, ms, byMs }) =>
-            tooLate(
+          .map(stall => {
+            const { from, to, byMs } = stall
+            return tooLate(
               { byMs, from, to },
               violation(
                 `an acknowledged ${thing} at least every ${appliedLimit.said}`,
-                `there was none for ${sayMs(ms)}, ${fromTo(from, to)} (${sinceFault(view, to)})`,
+                `there was none for ${sayMs(mostMsOf(stall))}, ${sayPeriodOf(stall)} (${sinceFault(view, to)})`,
                 from,
                 to,
               ),
-            ),
-          )
+            )
+          })
           .concat(partial.broken),
         missing: [
           ...partial.missing,
-          ...tooLong
-            .filter(({ byMs }) => byMs <= 0)
-            .map(({ from, to }) =>
-              finding(`the stall ${fromTo(from, to)} may have exceeded ${appliedLimit.said}`, from, to),
-            ),
+          ...tooLong.filter(({ byMs }) => byMs <= 0).map(mayExceed),
           ...inDoubt
             .filter(({ fault }) => tooLong.some(stall => during(fault, stall)))
             .map(({ why, at }) => finding(`${why}, so it may have been right to refuse writes`, ...at)),
@@ -138,17 +146,18 @@ export function writeStallWithinLimit({ statement, writes, endpoints, nobodyMayS
             : []),
           ...(faults.length === 0 ? [finding('no fault was injected')] : []),
           ...faults.flatMap(fault => unloaded(view, fault, mergeWindows([...load, ...served]))),
+          ...interruptedStalls(view, found, [...closed, ...planned])
+            .filter(stall => mostMsOf(stall) > appliedLimit.limit)
+            .map(mayExceed),
           ...(lastHeal < Infinity && acknowledged.length > 0 && acknowledged.every(t => t <= lastHeal)
             ? [finding(`no ${thing} was acknowledged after the last heal, ${atTime(lastHeal)}`, lastHeal)]
             : []),
         ],
         seen: () => {
-          const [worst = { from: 0, to: 0, ms: 0 }] = stalls
-            .map(({ from, to, ms, untriedMs = 0 }) => ({ from, to, ms: ms + untriedMs }))
-            .sort((a, b) => b.ms - a.ms)
+          const worst = stalls[0] ?? { from: 0, to: 0, ms: 0, afterClosed: false }
           return finding(
-            `the longest time without an acknowledged ${thing} was ${sayMs(worst.ms)}, ` +
-              `${fromTo(worst.from, worst.to)}; ${describeAgainstLimit(view, limit, worst.ms)}`,
+            `the longest time without an acknowledged ${thing} was ${sayMs(mostMsOf(worst))}, ` +
+              `${sayPeriodOf(worst)}; ${describeAgainstLimit(view, limit, mostMsOf(worst))}`,
             worst.from,
             worst.to,
           )

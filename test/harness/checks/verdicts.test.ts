@@ -302,7 +302,7 @@ test('writes-stall-shorter-than-bound', () => {
       ],
       "missedLimits": [
         {
-          "byMs": 900,
+          "byMs": 300,
           "from": 2000,
           "to": 5000,
         },

@@ -2,11 +2,14 @@ import { expect, test } from 'vitest'
 import { judgeScenario, scenarioOutages } from '../../../../harness/systems/checks.ts'
 import { acks, fault, heal, refuse, viewOf } from '../literal.ts'
 
+const refusals = (from: number, to: number) =>
+  Array.from({ length: Math.round((to - from) * 10) - 1 }, (_, index) => from + (index + 1) / 10).flatMap(seconds =>
+    refuse(seconds, `refused at ${seconds}`),
+  )
+
 /** Writes are refused from 2 s to 12 s, and the clients send none in the pause. */
 function outageWith([from, to]: number[], writeStallMs: number) {
-  const refused = Array.from({ length: 99 }, (_, index) => 2.1 + index / 10)
-    .filter(seconds => seconds < Number(from) || seconds > Number(to))
-    .flatMap(seconds => refuse(seconds, `refused at ${seconds}`))
+  const refused = [...refusals(2, from), ...refusals(to, 12)]
   return viewOf({ writeStallMs }, acks(0, 2), fault(2, 'cut'), refused, acks(12, 30), heal(25, 'cut'))
 }
 
@@ -15,22 +18,44 @@ const pauses = [
   { place: 'middle', pause: [6, 8] },
   { place: 'end', pause: [10, 12] },
 ]
-const verdictOf = (pause: number[], limitMs: number) =>
-  judgeScenario(outageWith(pause, limitMs), ['writes-stall-shorter-than-bound'])[0]?.verdict
+const judge = view => judgeScenario(view, ['writes-stall-shorter-than-bound'])[0]
+const verdictOf = (pause: number[], limitMs: number) => judge(outageWith(pause, limitMs)).verdict
 
-test.for(pauses)('a pause at the $place of a stall decides neither a pass nor a failure', ({ pause }) => {
-  expect([10_500, 9500, 8500, 7000].map(limitMs => verdictOf(pause, limitMs))).toEqual([
-    'pass',
-    'unknown',
-    'unknown',
-    'fail',
-  ])
-})
+test.for(pauses)(
+  'a pause at the $place of a stall leaves only the limits within that margin undecided',
+  ({ pause }) => {
+    expect([10_500, 9500, 8500, 7000].map(limitMs => verdictOf(pause, limitMs))).toEqual([
+      'pass',
+      'unknown',
+      'unknown',
+      'fail',
+    ])
+  },
+)
 
 test.for(pauses)("a pause at the $place of a stall widens the outage's margin of error", ({ pause }) => {
   const { ms, errorMs } = scenarioOutages(outageWith(pause, 45_000))[0]
   expect(ms + errorMs).toBeCloseTo(10_000, -1)
   expect(ms - errorMs).toBeLessThan(8000)
+})
+
+test.for([
+  [2, 2.8],
+  [11.2, 12],
+])('a write that is due at %d s and sent at %d s fails no cluster', pause => {
+  expect([9700, 9000].map(limitMs => verdictOf(pause, limitMs))).toEqual(['unknown', 'fail'])
+})
+
+test('rare writes still show a stall that only the heal ended', () => {
+  const rare = Array.from({ length: 18 }, (_, index) => refuse(4 + 2 * index, index)).flat()
+  const view = viewOf({ writeStallMs: 45_000 }, acks(0, 2), fault(2, 'cut'), rare, heal(39, 'cut'), acks(40, 50))
+  expect(judge(view)).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('recovers by itself') })
+})
+
+test('a long pause after the heal hides no stall', () => {
+  const stall = [...refusals(10, 14), ...refusals(18, 22)]
+  const view = viewOf({ writeStallMs: 8000 }, acks(0, 10), fault(2, 'cut'), heal(5, 'cut'), stall, acks(22, 30))
+  expect(judge(view)).toMatchObject({ verdict: 'unknown', why: expect.stringContaining('clients paused') })
 })
 
 test('a long pause is missing evidence', () => {
