@@ -19,8 +19,8 @@ import { followAddresses } from '../../harness/kubernetes/addresses.ts'
 
 /** A GUI's logout may take several seconds. After this time the process exits anyway. */
 const endLimitMs = 12_000
-/** A TLS handshake does not fit between the attempts of a TCP probe with this interval. */
-const frequentMs = 20
+/** At this interval or less, a TLS handshake noticeably delays a TCP probe. */
+const shortIntervalMs = 10
 
 const contextPath = process.argv[2] ?? ''
 const context = readRunContext(contextPath)
@@ -35,8 +35,9 @@ const threads = [runThread('slow-probes', contextPath)]
 const crowd = watchCrowd(stop.signal)
 raisePriority()
 
+// The probes through a jump host share its connection, so they stay in one thread.
 const { split = [], whole = [] } = Object.groupBy(systemOf(context.target).doors(context.target), endpoint =>
-  endpoint.http?.secure && !endpoint.via && endpoint.everyMs <= frequentMs ? 'split' : 'whole',
+  endpoint.http?.secure && !endpoint.via && endpoint.everyMs <= shortIntervalMs ? 'split' : 'whole',
 )
 if (split.length > 0) threads.push(runThread('https-probes', { contextPath, endpoints: split }))
 const watching = watchFromHere({
@@ -75,7 +76,7 @@ async function runThread(name: string, workerData: unknown): Promise<void> {
 /** Does nothing without the privilege. The probes then record how late they run. */
 function raisePriority(): void {
   try {
-    // This affects only the main thread: on Linux each thread has its own priority.
+    // On Linux this affects only the main thread, and the threads that it starts later.
     setPriority(process.pid, -10)
   } catch (error) {
     if (!['EACCES', 'EPERM'].includes((error as { info?: { code?: string } }).info?.code ?? '')) throw error

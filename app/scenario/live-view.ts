@@ -27,8 +27,8 @@ export class LiveView implements Disposable {
   }
 
   /**
-   * Analysing a view blocks the workload's clients, and new samples arrive meanwhile. They wait for the next turn of
-   * the event loop, so that several questions in a row cost one analysis.
+   * Analysing a view blocks the workload's clients, and new samples arrive meanwhile. So the view takes in samples,
+   * even this process's own, only once for each timer or I/O callback. Several questions in a row cost one analysis.
    */
   read(): ScenarioView {
     for (const event of this.#tail.read()) {

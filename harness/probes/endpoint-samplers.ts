@@ -51,7 +51,7 @@ export function samplersOf(endpoint: Endpoint, history: Recording, signal: Abort
   return [...connection, ...requestSamplersOf(endpoint, recording, signal)]
 }
 
-/** The same without the TCP probe, and without regard for a jump host. */
+/** The request probes of an endpoint. The caller handles a failed jump host. */
 export function requestSamplersOf(endpoint: Endpoint, recording: Recording, signal: AbortSignal): Scheduled[] {
   const request = requestAt(endpoint, followedByKept(endpoint, recording, signal))
   return request ? [request] : []

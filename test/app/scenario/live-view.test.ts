@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { simulateTime } from '../../until-end.ts'
 import { scriptedRun } from './scripted-run.ts'
 
-test('samples that arrive between two questions wait until the clients have had a turn', async () => {
+test('questions in a row share one view, and a later one sees the new samples', async () => {
   simulateTime()
   const { live, session, at } = scriptedRun({ 0: 'Pss' })
   await at(0.2)
