@@ -2,10 +2,32 @@
 import { spawn } from 'node:child_process'
 import { join } from 'node:path'
 import { text } from 'node:stream/consumers'
+import { setTimeout as pause } from 'node:timers/promises'
+import { percentile99 } from '../harness/probes/schedule.ts'
 import { now } from '../harness/time/clock.ts'
 import { mainEndpoint } from './bench.ts'
 import type { Figure } from './figure.ts'
 import type { Watched } from './watched.ts'
+
+const idleRounds = 5
+const roundMs = 10_000
+
+/** A dozen late ticks decide a p99, so a single round says more about the host than about the probe. */
+export async function idleLateness(run: Watched): Promise<Figure> {
+  const [own, bare]: [number[], number[]] = [[], []]
+  for (let round = 0; round < idleRounds; round += 1) {
+    const { figure } = await lateness('idle', run, () => pause(roundMs, undefined, { signal: run.signal }))
+    own.push(percentile99(figure.samplesMs))
+    bare.push(percentile99(figure.primitive.samplesMs))
+  }
+  return {
+    name: `probe every ${mainEndpoint(run).everyMs} ms, idle: p99 delay`,
+    samplesMs: own,
+    shown: 0.5,
+    primitive: { name: 'a bare probe', samplesMs: bare },
+    mostRatio: 1.5,
+  }
+}
 
 export async function lateness<T>(
   when: string,

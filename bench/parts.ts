@@ -1,5 +1,4 @@
 // The parts of the benchmark, by the names that the command line gives them.
-import { setTimeout as pause } from 'node:timers/promises'
 import { twinOf } from '../app/targets/twins.ts'
 import { saying } from '../harness/engine/progress.ts'
 import { accessTo } from '../harness/systems/index.ts'
@@ -11,7 +10,7 @@ import type { Figure, Part } from './figure.ts'
 import { fileParts } from './file-parts.ts'
 import { requireFping } from './fping.ts'
 import { knownOutages } from './known-outages.ts'
-import { lateness } from './lateness.ts'
+import { idleLateness, lateness } from './lateness.ts'
 import { moduleRate } from './module-rate.ts'
 import { powerOff } from './power-off.ts'
 import { start } from './start.ts'
@@ -19,8 +18,6 @@ import { suite } from './suite.ts'
 import { watchedByMany } from './viewers.ts'
 import { watched, type Watched } from './watched.ts'
 import { watchingCost } from './watching.ts'
-
-const idleMs = 15_000
 
 export const say = (line: string): void => void process.stderr.write(`${line}\n`)
 
@@ -68,9 +65,9 @@ async function faultsOnTwin(bench: Bench, startedInMs: number): Promise<Figure[]
 }
 
 async function whileWatched(run: Watched): Promise<Figure[]> {
-  const idle = await lateness('idle', run, () => pause(idleMs, undefined, { signal: run.signal }))
+  const idle = await idleLateness(run)
   const followed = await watchedByMany(run)
   const known = await knownOutages(run)
   const taken = await lateness('in a failover', run, () => failover(run))
-  return [{ ...idle.figure, mostRatio: 1.5 }, followed, ...known, taken.result, taken.figure]
+  return [idle, followed, ...known, taken.result, taken.figure]
 }
