@@ -1,5 +1,6 @@
 // What reading a source takes and gives.
 import type { TargetNode } from './target/target.ts'
+import type { Layout } from './values/layout.ts'
 
 export interface SourceOptions extends Purpose {
   /** its name in messages, such as its key in the target file */
@@ -54,6 +55,10 @@ export interface Output {
   unchecked?: string[]
   /** a page's fields, boxes, buttons and links, by the names that steps accept, without secrets */
   controls?: { kind: string; name: string; value?: string }[]
+  /** the tables and fields of a page or of an HTML response. Those of any other output are found in its `text` */
+  layout?: Layout
+  /** the HTML code of a page or of a response, for `xpath` */
+  markup?: string
   /** the text of a login page that was shown instead of the content, or before it */
   loginPage?: string | undefined
   /** why a page may lack some of its content */

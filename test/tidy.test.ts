@@ -36,7 +36,7 @@ function partOf(file: string): string {
   if (top === 'app') return rest === undefined ? 'app' : `app/${folder}`
   if (top !== 'harness') return top ?? file
   if (file.startsWith('harness/target/schema/')) return 'harness/target/schema'
-  const core = ['leases', 'time', 'host', 'endpoints', 'history', 'scenario', 'target', 'text', 'workload']
+  const core = ['leases', 'time', 'host', 'endpoints', 'history', 'scenario', 'target', 'text', 'values', 'workload']
   return rest === undefined || core.includes(folder ?? '') ? 'harness core' : `harness/${folder}`
 }
 
@@ -148,10 +148,11 @@ describe('arrows', () => {
     expect(wrong).toEqual([])
   })
 
-  test('the core imports nothing but node and the formatter of messages', () => {
+  test('the core imports nothing but node and the formatter of messages, apart from the readers of values', () => {
     expect(
       sources
         .filter(file => partOf(file) === 'harness core' && !isHistorySchema(file) && !isTargetKeys(file))
+        .filter(file => !file.startsWith('harness/values/'))
         .flatMap(file => packagesOf(file).filter(name => !name.startsWith('node:'))),
     ).toEqual(['intl-messageformat'])
   })

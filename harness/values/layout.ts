@@ -1,0 +1,47 @@
+// The tables and labelled fields of an output. A command, a console and a page all give this shape.
+
+export interface Layout {
+  tables: Table[]
+  fields: Field[]
+}
+
+export interface Table {
+  /** its caption, and the headings above it */
+  titles: string[]
+  /** One for each cell of a row, and empty for a column without a heading. A table may have no headings at all. */
+  columns: Column[]
+  rows: Row[]
+  /** why a row may be missing or misread; it completes the sentence `the table …` */
+  doubt?: string
+}
+
+/** The names of a column: its whole heading, and then any shorter name, such as the last line of a heading. */
+export type Column = string[]
+
+export interface Row {
+  cells: Cell[]
+  /** the lines of the output's text that show it */
+  lines: string[]
+}
+
+export interface Field {
+  label: string
+  value: Cell
+  /** the headings of the sections that contain it, outermost first */
+  under: string[]
+  /** the lines of the output's text that show it */
+  lines: string[]
+}
+
+export interface Cell {
+  /** all of it, trimmed, with single spaces */
+  text: string
+  /** why the text may be cut, or belong to another cell; it completes the sentence `the value …` */
+  doubt?: string
+  /** on a page: the tooltips and accessible names of the cell and of what it contains */
+  titles?: string[]
+  /** on a page: the CSS classes of the cell and of what it contains */
+  classes?: string[]
+  /** on a page: the names of its colours, such as `red`; only a browser knows them */
+  colours?: string[]
+}
