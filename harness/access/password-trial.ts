@@ -44,10 +44,6 @@ const secondTryAfterMs = 10_000
 const resultsLastMs = 7 * 86_400_000
 const turnEveryMs = 20
 
-/** The usual words of a page that rejects a login. */
-export const loginComplaint =
-  /(?:log ?[io]n|sign.?in|authentication) failed|(?:invalid|incorrect|wrong) (?:user|password|credential|login)|access denied/i
-
 /** For a login that needs no trial. */
 export const noTrial: PasswordTrial = {
   isFirst: false,

@@ -1,22 +1,11 @@
 // Detects a console's unexpected questions, such as a password change or a confirmation, so that the next command is
 // not taken as the answer.
 import { AccessError } from '../access.ts'
+import { question } from '../text/word-lists.ts'
 
 /** A question counts only after it has stayed this long, as output arrives in pieces. */
 export const standsMs = 4_000
 
-// `Are you sure? [y/N]`, `New password:`, `(current) UNIX password:`, `Enter 'yes' to continue:`, `Press RETURN`
-const question = new RegExp(
-  [
-    String.raw`\?(?: *[[(][^\])]{1,40}[\])])? *[:>]*$`,
-    String.raw`[[(](?:y(?:es)?|no?)(?:/[a-z]+)+[\])] *[:?]?$`,
-    String.raw`(?:pass(?:word|phrase|code)|\bpin|\btoken|verification code|one-time [\w -]+|\blogin|user ?name|\bname)(?: (?:for|of|again)\b[^:]{0,80})? *[:?]$`,
-    String.raw`\b(?:enter|type|confirm|choose|select|re-?type|re-?enter)\b.*[:?]$`,
-    String.raw`\[confirm\]$|(?:？|\by(?:es)?/no?[\])]?) *[:：>]?$`,
-    String.raw`\b(?:press|hit|strike)\b.{1,60}$`,
-  ].join('|'),
-  'i',
-)
 // The prompts of more(1), less(1) and the pagers of network devices.
 export const pager = /^(?:<?-+ ?\(?more\)? ?-+>?.*|.*--more--.*|\(END\)|.* \(END\)|lines \d+-\d+.*|:)$/i
 

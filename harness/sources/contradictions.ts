@@ -1,11 +1,15 @@
 // Recognizes an expected text that appears only beside something that seems to say the opposite.
+import {
+  badState,
+  countedNodes,
+  denyingValue,
+  emptyValue,
+  falseValue,
+  intention,
+  outOf,
+  unmetCondition,
+} from '../text/word-lists.ts'
 import { afterLabel, cross, hasWords, spacedPattern, withoutDenials } from '../text/words.ts'
-
-const failure = String.raw`fail(?:ed|ure)?|lost|down|error|broken|expired|stale|degraded|pending|unknown`
-const denial = String.raw`no?|false|off|disabled|never|${failure}`
-const intention =
-  String.raw`\b(?:(?:failed|unable|waiting|trying) to (?:\w+ )?|waiting for |` +
-  String.raw`(?:lost|partially|partly|previously|formerly|becoming) )`
 
 /**
  * Such a place in the text, as `quorum lost` for `quorum`, unless the words also appear without one. If the source has
@@ -23,7 +27,7 @@ export function contradictionOf(
   ]
   if (!mayBeUnhealthy)
     beside.push(
-      String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${failure})(?![\w:=-]| \w)`,
+      String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${badState})(?![\w:=-]| \w)`,
       ...shortCounts(wanted),
     )
   const pattern = new RegExp([...beside, ...(mayBeLabel ? [] : deniedLabels(wanted))].join('|'), 'gimu')
@@ -34,13 +38,13 @@ export function contradictionOf(
 /** Patterns for the words as a label whose value denies them. */
 function deniedLabels(wanted: string): string[] {
   const label = String.raw`${wanted}(?<=\p{L})`
-  const [type, status] = [`"type": ?"${wanted}"`, '"status": ?"(?:false|unknown)"']
+  const [type, status] = [`"type": ?"${wanted}"`, unmetCondition]
   return [
-    String.raw`${label}${afterLabel}(?:${denial}|not .*|0|f|null|none|\[\]|\{\})(?![\w-]|[.,]\d| \p{L})`,
+    String.raw`${label}${afterLabel}(?:${denyingValue}|${emptyValue})(?![\w-]|[.,]\d| \p{L})`,
     // A table of two columns.
-    String.raw`^[ \t|]*${label}[ \t|([-]+(?:${denial})[ \t|)\]]*$`,
+    String.raw`^[ \t|]*${label}[ \t|([-]+(?:${denyingValue})[ \t|)\]]*$`,
     // The value has the next line, as in a definition list or a table of one column.
-    String.raw`(?:^[ \t|]*${label}|${label}"?:)[ \t|]*\n(?:[-+=]+\n)?[ \t|]*(?:no|false|f)[ \t|,}]*$`,
+    String.raw`(?:^[ \t|]*${label}|${label}"?:)[ \t|]*\n(?:[-+=]+\n)?[ \t|]*(?:${falseValue})[ \t|,}]*$`,
     // A condition of Kubernetes.
     String.raw`${type},\s*${status}|${status},\s*${type}`,
   ]
@@ -48,9 +52,9 @@ function deniedLabels(wanted: string): string[] {
 
 /** Patterns for `1/3 nodes healthy` and `0 healthy, 2 down`. A number alone may name a slot or port, as in `0/1 up`. */
 function shortCounts(wanted: string): string[] {
-  const count = String.raw`(?<![\w./-])(?:0|(?<part>\d+)(?: (?:out )?of |/)(?:0|(?!\k<part> )\d+))`
+  const count = String.raw`(?<![\w./-])(?:0|(?<part>\d+)(?: ${outOf} |/)(?:0|(?!\k<part> )\d+))`
   return [
-    `${count} (?:node|member|peer|replica|server|instance|pod)s (?:are )?${wanted}`,
+    `${count} ${countedNodes}${wanted}`,
     String.raw`(?<![\w./-])0 ${wanted}(?=, \d+ \p{L})|(?<=\d \p{L}+, )0 ${wanted}`,
   ]
 }

@@ -1,5 +1,6 @@
 // Recognizes output that satisfies a check without showing the cluster: a login page, an error, or half a page.
 import { displayed } from '../text/displayed-text.ts'
+import { deniedAccess, errorStart, httpFailure, httpRefusal, loginWords } from '../text/word-lists.ts'
 import type { NamedCheck } from './keys.ts'
 import { nearMissIn } from './near-misses.ts'
 import { unreadRows, type Output } from './output.ts'
@@ -11,8 +12,6 @@ import { cutNumberIn } from './cut-numbers.ts'
 import { contradictionOf } from './contradictions.ts'
 import { filledIn } from './placeholders.ts'
 import { hasWords } from '../text/words.ts'
-
-export const loginWords = /\b(?:log|sign)[ -]?[io]n\b|登录|anmeld|connexion|accedi/i
 
 /** Why the output proves nothing although it is as expected. It completes the sentence `node-1 …`. */
 export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judging): string | undefined {
@@ -82,13 +81,8 @@ function passesOnLoginPage(source: NamedCheck, { text, loginPage }: Output, judg
   return hasValue && problemIn(source, { text: loginPage }, judging) === undefined
 }
 
-const errorStart = /^\W*(?:[\w./-]+: )?(?:error|err|fatal|usage)\b(?![-.]| ?=|\W*(?:0|none|null|false)\b|":\s*"")/i
-const denial = /(?:permission|access) denied|connection refused|authentication (?:required|failed)|not logged in/i
-const httpRefusal = /\b40[134]\W+(?:unauthorized|forbidden|not found)/i
-const httpFailure = /\b50[0234]\W+(?:internal server|bad gateway|service (?:temporarily )?unavailable|gateway time)/i
-
 function isError(output: string): boolean {
   const lines = displayed(output).trim().split('\n')
   const [first = ''] = lines
-  return lines.length <= 3 && [errorStart, denial, httpRefusal, httpFailure].some(pattern => pattern.test(first))
+  return lines.length <= 3 && [errorStart, deniedAccess, httpRefusal, httpFailure].some(pattern => pattern.test(first))
 }

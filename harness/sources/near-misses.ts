@@ -1,4 +1,5 @@
 // Recognizes an `absent` text that is missing from an output only because of how it is written.
+import { ending } from '../text/word-lists.ts'
 import type { Source } from './keys.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { quoted } from './text.ts'
@@ -41,7 +42,7 @@ function otherSpellingIn(output: string, words: string): string | undefined {
     const after = /^[\p{L}\d_.-]*/u.exec(text.slice(end, end + longestWord))?.[0] ?? ''
     // A short prefix makes another word: `inactive`, `default`.
     const isCompound = /\p{L}{4}$/u.test(before) && /^\p{L}{4}/u.test(found)
-    const isInflected = /^(?:e?[sd]|p?ed|ing|ures?|y)(?!\p{L})/iu.test(after) && /\p{L}{4}$/u.test(found)
+    const isInflected = ending.test(after) && /\p{L}{4}$/u.test(found)
     if ((isCompound || !areJoined(before, found)) && (isInflected || !areJoined(found, after)))
       return before + found + after
   }

@@ -1,6 +1,7 @@
 // Recognizes an output that says neither yes nor no, whatever the conditions of its source make of it.
 import { expectsText } from '../source.ts'
 import { noAnswerIn } from '../text/no-answer.ts'
+import { errorWords } from '../text/word-lists.ts'
 import { hasWords } from '../text/words.ts'
 import { selected, type Judging } from './conditions.ts'
 import type { Source } from './keys.ts'
@@ -23,9 +24,6 @@ export function whyNoAnswer(source: Source, output: Output, judging: Judging, ho
   const advice = hasEvidence && !isAction ? ' (if that line is harmless, `ignore` it)' : ''
   return line && `could not answer: ${quoted(nearestLine(shown, line))}${advice}`
 }
-
-const errorWords =
-  /\b(?:error|fail\w*|fatal|not?|cannot|unable|already|denied|busy|expired|required|incorrect|unauthori[sz]ed)\b/i
 
 /** Whether one of these texts is about that message. `active` is not, although it is in `cannot become active`. */
 export function expectsError(texts: string[] | undefined, message: string, place: Place): boolean {

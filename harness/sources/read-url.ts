@@ -1,10 +1,10 @@
 // Requests the URL of a source as an endpoint's probe would, and returns the body.
 import { responseAt } from '../probes/http.ts'
 import { type PodTarget, type TargetNode, dataNodesOf } from '../target/target.ts'
+import { loginWords } from '../text/word-lists.ts'
 import type { Source, NamedCheck } from './keys.ts'
 import { failedBy, readLimitS, type Output } from './output.ts'
 import { filledIn, urlAt, type Place } from './placeholders.ts'
-import { loginWords } from './empty-proof.ts'
 import { httpAt } from '../probes/written-request.ts'
 import { jumpHostOf } from '../probes/endpoint-route.ts'
 import { hostAndPortOf } from '../endpoints/addresses.ts'

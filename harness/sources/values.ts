@@ -1,6 +1,7 @@
 // Turns answers into values that can be remembered and compared. An empty or failed answer is never a value.
 import { isDeepStrictEqual } from 'node:util'
 import { displayed } from '../text/displayed-text.ts'
+import { missingValue } from '../text/word-lists.ts'
 import { quotedLines } from './judged-lines.ts'
 import { linesOf } from './synced-lines.ts'
 import type { Answer } from './note.ts'
@@ -56,9 +57,6 @@ interface Valuing {
   source: Source & Pick<SyncedItem, 'confidential'>
   redacted(text: string): string
 }
-
-/** What jq, Go templates, redis-cli and others print for a key that does not exist. */
-const missingValue = /^\W*(?:null|nil|undefined|NaN|no value|n\/a|unknown)\W*$/i
 
 /** `called` names the reference in the difference. */
 export function comparedWith(

@@ -1,7 +1,5 @@
 // Picks what a person needs from a long output: the line that names the error, cut between words.
-
-export const namesError =
-  /error|fatal|panic|exception|fail|denied|refused|not found|no such|cannot|could not|timed out/i
+import { namesError } from './word-lists.ts'
 
 /** The last line that names an error, or else the last one that has a word. psql ends its errors with a line of `^`. */
 export function gistOf(output: string, characters = 200): string {

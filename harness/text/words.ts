@@ -1,5 +1,6 @@
 // Finds words in a text as a person does. Every `expect` and `absent` is matched by these rules.
 import { displayed } from './displayed-text.ts'
+import { negation, negativeValue, outOf } from './word-lists.ts'
 
 /** Of the scripts that put spaces between words. An undecodable character may be one of them. */
 const letter = String.raw`[\w\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\uFFFD]`
@@ -26,13 +27,6 @@ export const afterLabel = String.raw`["']?[ \t]*(?:[=-]>|[:=?：]|(?:\. ?){2,}:?
 /** A thin `×` is left out, because it usually closes a message. */
 export const cross = '[✗✘✖❌❎⛔🔴]\uFE0F?'
 
-const negation = [
-  String.raw`(?:\bnot|n['’]t|\bcannot|\bnever|\bno longer|\bwithout|\bout of(?!\s+\d))\s+` +
-    String.raw`(?:(?:yet|currently|fully|been|be|the|an?|in)[ \t]+){0,2}`,
-  String.raw`\b(?:non(?: è)?|pas|n['’]est plus|nicht) (?:(?:ancora|più|encore|mehr) )?`,
-  '[不未非无無没沒][是再能可有法在]?',
-].join('|')
-
 /** Like `hasWords`, but `healthy` is not in `not healthy` or `healthy: false`, nor `正常` in `不正常`. */
 export function affirms(text: string, words: string): boolean {
   return hasWords(withoutDenials(text, words), words)
@@ -43,11 +37,11 @@ export function withoutDenials(text: string, words: string): string {
   const wanted = spacedPattern(words)
   const denials = [
     `(?:${negation})${wanted}`,
-    String.raw`${wanted}(?<=\p{L})${afterLabel}(?:no|false|否|${cross})(?![\w-]| \p{L})`,
+    String.raw`${wanted}(?<=\p{L})${afterLabel}(?:${negativeValue}|${cross})(?![\w-]| \p{L})`,
     String.raw`(?<![^\n])[ \t]*${cross}[ \t]*${wanted}`,
     String.raw`(?<![^\s:=(])-(?=\d)${wanted}|${wanted}(?<=\d),\d{3}(?!\d)`,
     // `1 of 3 nodes` are not `3 nodes`.
-    String.raw`(?<![\w./-])(?<part>\d+)(?: (?:out )?of | ?/ ?)(?=\d+\s)(?!\k<part>\s)${wanted}(?<=\p{L})`,
+    String.raw`(?<![\w./-])(?<part>\d+)(?: ${outOf} | ?/ ?)(?=\d+\s)(?!\k<part>\s)${wanted}(?<=\p{L})`,
     // Before a capitalized word or a label, "no" is more likely the previous cell of a table.
     ...(/^\p{Lu}\p{Ll}|[:=]|^\P{L}/u.test(words) ? [] : [String.raw`\bno ${wanted}`]),
   ]

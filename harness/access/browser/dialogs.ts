@@ -1,8 +1,6 @@
 // Answers the browser's dialogs. One confirmation accepts one question, and every other question is declined.
 import type { Dialog, Page } from 'playwright-core'
-
-export const complaining =
-  /(?<!\b(?:no|0|without) )\b(?:error|failed(?! over)|invalid|denied|unable|could not|not allowed|already exists)\b|失败|错误/i
+import { complaining } from '../../text/word-lists.ts'
 
 export class Dialogs implements Disposable {
   readonly #page: Page

@@ -1,4 +1,5 @@
 // Remembers what was entered into a form, and verifies it, because a page may cut, complete or reset a value.
+import { forAll, storing } from '../../text/word-lists.ts'
 import { listed, matching, nameOf, type Wanted } from './display/choose.ts'
 import type { Control } from './display/controls.ts'
 import type { Display } from './display/display.ts'
@@ -11,11 +12,6 @@ interface Entry {
   ref: string | undefined
   value: string | boolean
 }
-
-/** Such a box follows the boxes that it stands for. */
-const forAll = /^(?:(?:select|check|toggle) )?all(?: rows)?$|全选/i
-/** These buttons store the boxes of a table as settings. Others act on the ticked rows. */
-const storing = /^(?:save|apply|ok|update|next|保存|确定)(?: changes| settings)?$/i
 
 export class Entries {
   #all: Entry[] = []

@@ -1,9 +1,7 @@
 // Ends a GUI's session through the page's own logout control, if there is no doubt which that is.
 import type { Page } from 'playwright-core'
+import { bareConfirmation, logoutWords, otherSessions } from '../../text/word-lists.ts'
 import type { PageReader } from './page-reader.ts'
-
-export const logoutWords =
-  /(?:log|sign)[ -]?(?:out|off)|退出登录|注销登录|登出|abmelden|(?:se )?déconne(?:xion|cter)|esci/i
 
 /** The time for one logout. A server that is down must not delay the end of a run. */
 export const logoutLimitMs = 8000
@@ -16,8 +14,7 @@ export async function logOut(page: Page, reader: PageReader, signal: AbortSignal
   const list = lists[counts.indexOf(1)]
   if (!list || counts.filter(count => count > 0).length > 1) return false
   await reader.confirming(
-    question =>
-      (logoutWords.test(question) && !/\b(?:all|other)\b/i.test(question)) || /^are you sure\W*$/i.test(question),
+    question => (logoutWords.test(question) && !otherSessions.test(question)) || bareConfirmation.test(question),
     // The click may replace the page before it is acknowledged.
     () => reader.awaitingAnswers(() => list.evaluate(([control]) => control?.click()).catch(() => undefined), signal),
   )

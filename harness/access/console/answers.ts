@@ -1,6 +1,7 @@
 // Chooses what to type at a question. One answer confirms one question.
 import type { CommandOptions } from '../../access.ts'
 import type { Answers } from '../../target/keys/source.ts'
+import { asksForNewPassword } from '../../text/word-lists.ts'
 import { asks } from '../questions.ts'
 import { readSecret } from '../secrets.ts'
 import type { Transport } from '../transport.ts'
@@ -25,7 +26,7 @@ export function loginAnswersFrom(written: Answers = {}): Answer[] {
 
 /** The answers that fit, the most specific first. A password fits "New password:" only if it says so. */
 export function answersTo(line: string, answers: readonly Answer[]): Answer[] {
-  const isNew = (text: string): boolean => /\b(?:new|re-?type|re-?enter|confirm|again)\b/i.test(text)
+  const isNew = (text: string): boolean => asksForNewPassword.test(text)
   return answers
     .filter(
       ({ question, isSecret }) => asks(line, question) && !(isSecret && /\bnew pass/i.test(line) && !isNew(question)),

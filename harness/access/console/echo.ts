@@ -1,4 +1,5 @@
 // Finds the echo of a command, which a console may wrap, scroll, complete or draw twice.
+import { echoedCommand } from '../../text/word-lists.ts'
 
 /** An echo comes first, apart from a few late lines. */
 const mostLines = 50
@@ -16,7 +17,7 @@ export function echoIn(lines: readonly string[], command: string, prompt: string
 /** Whether the first line of an answer could be an echo that was rewritten, as an alias is. */
 export function mayBeEcho(line: string, command: string): boolean {
   const typed = new Set(wordsOf(command))
-  return /^\s*(?:show|display|get) /.test(line) || wordsOf(line).some(word => typed.has(word))
+  return echoedCommand.test(line) || wordsOf(line).some(word => typed.has(word))
 }
 
 export function afterPrompt(line: string, prompt: string): string {

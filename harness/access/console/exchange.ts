@@ -2,9 +2,9 @@
 import { AccessError } from '../../access.ts'
 import type { NodeConsole } from '../../target/target.ts'
 import { withoutSecrets } from '../../text/secrets-in-text.ts'
+import { consoleDenial } from '../../text/word-lists.ts'
 import { questionIn, standsMs, unexpected } from '../questions.ts'
 import { answersTo, keysOf, type Answer } from './answers.ts'
-import { denial } from './errors.ts'
 import { beforeLastMessages } from './log-lines.ts'
 import { pagerIn } from './pagers.ts'
 import type { Shown } from './screen.ts'
@@ -63,7 +63,7 @@ export class Exchange {
       if (!ended && !hasEnded) continue
       const { lines, last } = this.#whole(this.#terminal.shown)
       for (const { answer, line } of this.#secrets)
-        if (denial.test(lines.slice(line, line + 3).join('\n'))) this.#rules.rejected.add(answer.text)
+        if (consoleDenial.test(lines.slice(line, line + 3).join('\n'))) this.#rules.rejected.add(answer.text)
       return ended ?? (last === '' ? lines : [...lines, last])
     }
   }

@@ -1,4 +1,5 @@
 // Recognizes the log messages that a device writes to its terminals at any moment, also in the middle of a line.
+import { logCommand } from '../../text/word-lists.ts'
 import type { Shown } from './screen.ts'
 
 const month = '(?:Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)'
@@ -59,5 +60,5 @@ const halves = /.\n\P{Lu}|\P{Ll}\n\p{Lu}(?!\p{Ll})| \n/u
 
 /** Whether log messages are what the command is meant to print. */
 export function asksForLog(command: string): boolean {
-  return /^[^|]*(?:\b(?:sys|event|config|network)?log(?:s|ging|file|buffer)?|\bjournalctl|\bdmesg)\b/i.test(command)
+  return logCommand.test(command)
 }

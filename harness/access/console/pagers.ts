@@ -1,4 +1,5 @@
 // Recognizes the prompts of pagers, and knows the key that shows the rest.
+import { anyKeyPager, dashedPager, plainPager } from '../../text/word-lists.ts'
 import type { Shown } from './screen.ts'
 
 export interface Pager {
@@ -9,10 +10,6 @@ export interface Pager {
   isCertain: boolean
 }
 
-const dashed = /(?:^\s*<?-|<?--)-{0,8} ?[([]?(?:more|less|更多)(?![a-z])[^-]{0,40}-+>?(?:\(\d+%\)|,? .*\bquit\b.*)?$/i
-const plain = /^(?::|lines \d+-\d+.*|more: <space>.*|<?-+ ?\(?more\b.*[-)>]|--more--.*)$/i
-const anyKey =
-  /^\W*press (?:any key|<?space>?(?: ?bar)?) (?:to continue|for more|for next page)\b.*\bq\b.* to quit\W*$/i
 /** less(1) starts with this on a dumb terminal. */
 const warning = 'WARNING: terminal is not fully functional'
 
@@ -23,8 +20,9 @@ export function pagerIn({ lines, last }: Shown, own: string | undefined, isActio
   if (lines.at(-1)?.trim() === warning && /press RETURN/i.test(line))
     return { key: '\r', page: { lines: lines.slice(0, -1), last: '' }, isCertain: false }
   if (/^(?:lines \S+ |\S+ )?\(END\)$/.test(line)) return { key: 'q', page, isCertain: false }
-  const at = last.trimEnd().search(dashed)
+  const at = last.trimEnd().search(dashedPager)
   if (at >= 0) return { key: ' ', page: { lines, last: last.slice(0, at) }, isCertain: at === 0 && /-->?$/.test(line) }
-  const isPager = plain.test(line) || (own !== undefined && line.includes(own)) || (!isAction && anyKey.test(line))
+  const isPager =
+    plainPager.test(line) || (own !== undefined && line.includes(own)) || (!isAction && anyKeyPager.test(line))
   return isPager ? { key: ' ', page, isCertain: false } : undefined
 }

@@ -1,5 +1,6 @@
 // Decides whether a script may go on after a line. No list has every error, so an unfamiliar message stops it.
 import type { CommandOptions } from '../../access.ts'
+import { confirmation, leavingCommand, limiting, showingCommand, switchingCommand } from '../../text/word-lists.ts'
 import { affirms, hasWords } from '../../text/words.ts'
 import { hintsAtFailure, linesOf } from './errors.ts'
 import { isAlarming, withoutLogMessages } from './log-lines.ts'
@@ -34,22 +35,13 @@ export function unfamiliarIn(typed: TypedLine[], script: Script): string | undef
 
 /** Whether each line is a command such as `show`, whose output is at most filtered. */
 export function onlyShows(command: string): boolean {
-  return linesOf(command).every(line => showing.test(line))
+  return linesOf(command).every(line => showingCommand.test(line))
 }
-
-const showing = new RegExp(
-  String.raw`^(?:do |run )?(?:show|display|get|xstatus)(?: [^|;&>\x60(]*)?` +
-    String.raw`(?:\| *(?:i|inc\w*|exclude|begin|section|match|except|grep|count|display|no-more)\b[^|;&>\x60(]*)*$`,
-  'i',
-)
 
 /** Whether the command selects what later ones are about. */
 export function switchesContext(command: string): boolean {
-  return switching.test(command) && !onlyShows(command)
+  return switchingCommand.test(command) && !onlyShows(command)
 }
-
-const switching =
-  /^(?:cd|use|edit|enter|scope|context|interface|vdom|vsys|vsenv|connect|attach)\s|\b(?:changeto|switchto|manage)\s/i
 
 function mayBeInOldContext({ command, hasNewPrompt }: TypedLine): boolean {
   return switchesContext(command) && !hasNewPrompt
@@ -61,7 +53,7 @@ function needsConfirmation(latest: TypedLine, typed: TypedLine[], { lines, isAct
   if (typed.length < lines.length) return isAction || mayBeInOldContext(latest)
   // The `Done` of an earlier line says nothing about the last one.
   const showsExpected = ({ stdout }: Printed): boolean => foreseen?.texts.some(text => affirms(stdout, text)) ?? false
-  return isAction && typed.some(showsExpected) && !showsExpected(latest) && !/^(?:exit|quit|logout)$/i.test(command)
+  return isAction && typed.some(showsExpected) && !showsExpected(latest) && !leavingCommand.test(command)
 }
 
 /** An error may quote its command, or have a single expected word by chance. */
@@ -83,24 +75,8 @@ function isConfirmation(line: string, { hasNewPrompt }: TypedLine): boolean {
 }
 
 function isQualified(message: string): boolean {
-  const limiting =
-    /\b(?:not?|nothing|none|never|already|but|only|partly|partially|is|was|(?:must|to) be|max\w*|rollback)\b|n't|^0 /i
   return limiting.test(message) || hintsAtFailure(message)
 }
 
 /** Expressway's answer to an `xCommand`. */
 const goodResult = /^\*r .*\(status=OK\).*(?:\n .*)*/gm
-
-const confirmation = new RegExp(
-  `^(?:${[
-    String.raw`[-=.*#! ]*|\[?(?:ok|done|success)\]?|\*r/end|\*\* end|\*c xConfiguration .*`,
-    String.raw`(?:\{[\w:.-]+\})?(?:\[edit\b.*\])?|(?:node|re|fpc)\d+:`,
-    String.raw`enter configuration commands\b.*|enter system view\b.*|system view: return to user view\b.*`,
-    String.raw`enter(?:ing|ed) (?:\w+ ){1,2}mode(?: \w+)?|(?:exiting|leaving) config\w* mode|connected to \S+`,
-    String.raw`(?:building|saving) configuration(?:\W+(?:ok|done)\]?)?|screen (?:length|width) set to \d+`,
-    String.raw`warning: uncommitted changes will be discarded on exit`,
-    String.raw`(?:[^\s,;:]+ ){0,3}(?:added|created|deleted|removed|saved|applied|updated|committed|cleared)`,
-    String.raw`(?:[^\s,;:]+ ){0,4}(?:completed?|succeed(?:s|ed)|successful(?:ly)?)`,
-  ].join('|')})$`,
-  'i',
-)

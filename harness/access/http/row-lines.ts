@@ -1,4 +1,5 @@
 // Writes a table row as lines. Each entry of a list in a cell gets its own, so that it cannot borrow another's state.
+import { unfinished } from '../../text/word-lists.ts'
 
 export interface Cell<T> {
   /** what is displayed one below the other */
@@ -44,5 +45,5 @@ function areAlike(texts: string[]): boolean {
 
 /** Whether it has several words, and does not go on in the next line. */
 function isStatement(text: string): boolean {
-  return /\S\s+\S/.test(text) && !/(?:\b(?:not?|never|longer|without|of|to|is|in|yet)|[:,])$/i.test(text)
+  return /\S\s+\S/.test(text) && !unfinished.test(text)
 }

@@ -3,15 +3,12 @@ import { existsSync } from 'node:fs'
 import type { AnyAuthMethod, Prompt } from 'ssh2'
 import { AccessError } from '../../access.ts'
 import type { SshAccess } from '../../target/target.ts'
+import { otherThanPassword } from '../../text/word-lists.ts'
 import { answersTo } from '../console/answers.ts'
 import type { AnsweringLogin } from './session.ts'
 import { privateKeyOf } from './private-key.ts'
 import { fileOf, readSecret } from '../secrets.ts'
 import { withTrial, type Turn } from '../password-trial.ts'
-
-/** PAM prompts for a password change or a second factor, which must not be answered with the password. */
-const notOurs =
-  /\b(?:new|current|old|re-?type|re-?enter|again|confirm|code|token|otp|pin|response|y(?:es)?\/no?)\b|新|当前|重新|验证码/i
 
 /**
  * The authentication methods in the order to try them. Throws an AccessError of kind `missing` for an unusable secret.
@@ -32,7 +29,7 @@ export function waysIn(name: string, to: AnsweringLogin, unexpected: (asked: str
     unused = unused.filter(answer => !fitting.includes(answer))
     if (fitting[0]) return fitting[0].text
     // Assume that the first hidden prompt asks for the password, as it may be in any language.
-    const isOurs = echo !== true && !notOurs.test(prompt) && (first || /pass|密码/i.test(prompt))
+    const isOurs = echo !== true && !otherThanPassword.test(prompt) && (first || /pass|密码/i.test(prompt))
     first = false
     return isOurs ? password : undefined
   }

@@ -1,8 +1,7 @@
 // Tells the answer of a console or a page from an error message that Haywire does not know.
 import type { Source } from '../../target/keys/source.ts'
+import { trouble } from '../../text/word-lists.ts'
 import { hasWords } from '../../text/words.ts'
-
-const trouble = /\b(?:unknown|unavailable|n\/a|err(?:or)?|fail\w*|fault\w*|pending|timeout|busy|disabled|down)\b|\?\?/g
 
 /**
  * Whether the answer shows that a fault is gone, and not merely lacks the fault's text. It must have a text of

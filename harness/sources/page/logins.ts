@@ -1,5 +1,5 @@
 // Decides which login a page uses if it has none of its own. A password goes only to the GUI that it was written for.
-import { loginWords } from '../empty-proof.ts'
+import { loginField, loginWords } from '../../text/word-lists.ts'
 import type { Source, SourceTarget } from '../keys.ts'
 import { endpointHostsOf, nodeHostsOf } from './hosts.ts'
 
@@ -53,7 +53,7 @@ function isSameGui(one: string, other: string, target: AnyTarget): boolean {
 function testsLogin({ expect = [], steps = [] }: Source): boolean {
   return (
     [...expect, ...steps.flatMap(step => ('click' in step ? step.click : []))].some(text => loginWords.test(text)) ||
-    expect.some(text => /^(?:user ?name|password):?$/i.test(text))
+    expect.some(text => loginField.test(text))
   )
 }
 

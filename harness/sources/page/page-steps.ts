@@ -5,10 +5,9 @@ import type { Dialogs } from '../../access/browser/dialogs.ts'
 import { matching } from '../../access/browser/display/choose.ts'
 import type { Display } from '../../access/browser/display/display.ts'
 import { textOf } from '../../access/browser/display/text.ts'
-import { logoutWords } from '../../access/browser/logout.ts'
+import { changeWords, loginWords, logoutWords } from '../../text/word-lists.ts'
 import type { PageStep } from '../keys.ts'
 import { filledIn, type Place } from '../placeholders.ts'
-import { loginWords } from '../empty-proof.ts'
 import { affirms, alternatives, hasWords } from '../../text/words.ts'
 
 /** A step of a built-in product's login, whose field or button has one of these labels. */
@@ -70,8 +69,6 @@ export function isLoginForm(loginSteps: PageStep[], display: Display): boolean {
 export function offersLogout(display: Display): boolean {
   return matching({ action: 'click', name: logoutWords }, display).length > 0
 }
-
-const changeWords = /(?:save|apply|add|create|update|change)(?: \w+)?/
 
 function labelOf({ labels }: LabelledStep): RegExp | undefined {
   return labels && new RegExp(`(?:${alternatives(labels)})`, 'i')

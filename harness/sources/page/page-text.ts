@@ -1,7 +1,7 @@
 // What a source's output says about a displayed page.
 import type { Display } from '../../access/browser/display/display.ts'
 import { maskedTextOf, offeredOn, styledTextOf, textOf, uncheckedOn } from '../../access/browser/display/text.ts'
-import { loginWords } from '../empty-proof.ts'
+import { loginWords } from '../../text/word-lists.ts'
 import type { Output } from '../output.ts'
 
 export function outputOf(display: Display): Output {

@@ -3,6 +3,7 @@ import type { Page } from 'playwright-core'
 import type { PageReader } from '../../access/browser/page-reader.ts'
 import type { Display } from '../../access/browser/display/display.ts'
 import { textOf } from '../../access/browser/display/text.ts'
+import { loading } from '../../text/word-lists.ts'
 import { NotObserved } from '../../time/eventually.ts'
 
 /** How long to wait for a page's network to be quiet. */
@@ -38,7 +39,5 @@ export function happens(wait: Promise<unknown>): Promise<boolean> {
 }
 
 export function isLoading({ pieces }: Display): boolean {
-  return pieces.some(({ text }) =>
-    /^(?:loading|please wait|加载中|chargement|caricamento)[\p{L} ,]*(?:…|\.{3})$/iu.test(text.trim()),
-  )
+  return pieces.some(({ text }) => loading.test(text.trim()))
 }

@@ -1,7 +1,7 @@
 // Finds the message by which a page refuses an action. Many do so with status 200, and keep the values in their form.
-import { complaining } from '../../access/browser/dialogs.ts'
 import type { Display } from '../../access/browser/display/display.ts'
 import { maskedTextOf, textOf } from '../../access/browser/display/text.ts'
+import { complaining } from '../../text/word-lists.ts'
 import { affirms } from '../../text/words.ts'
 import type { PageStep, Source } from '../keys.ts'
 import { filledIn, type Place } from '../placeholders.ts'

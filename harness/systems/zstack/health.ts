@@ -1,7 +1,7 @@
 // The health check: all consoles agree that every node is up and one runs the VM, and all hosts are connected.
 import type { Cluster } from '../../cluster.ts'
 import { unlike } from '../../scenario/steps/matching.ts'
-import { namesError } from '../../text/gist.ts'
+import { namesError } from '../../text/word-lists.ts'
 import type { PollResult } from '../../time/eventually.ts'
 import type { ZstackApi } from './access/api.ts'
 import { lacking } from './checks/health.ts'

@@ -1,4 +1,5 @@
 // Decides which texts of a page belong to a control: its label, and the names beside it.
+import { switchState, vagueLabel } from '../../../text/word-lists.ts'
 import { sharedHeight } from '../phrases.ts'
 import { isButton } from './parts.ts'
 import { piecesIn, type Piece } from './pieces.ts'
@@ -56,11 +57,11 @@ export function isBeside(name: Piece, control: Spot, pieces: Piece[]): boolean {
 
 /** Whether it says more than a switch's state, and is no button or link. */
 export function isPlain(piece: Piece): boolean {
-  const isState = /^\s*(?:on|off)\s*$/i.test(piece.text) && !piece.line.some(({ part }) => part.role === 'radio')
+  const isState = switchState.test(piece.text) && !piece.line.some(({ part }) => part.role === 'radio')
   return isWording(piece) && !isState && !(piece.owner && isButton(piece.owner))
 }
 
 /** Whether a box's label does not say what it is about, as in `Sync [ ] Enabled`. */
 export function isVague(label: Piece[]): boolean {
-  return label.every(({ text }) => /^\W*(?:enabled?|yes|no)\W*$/i.test(text))
+  return label.every(({ text }) => vagueLabel.test(text))
 }

@@ -1,20 +1,15 @@
 // Decides which texts of a row name it. Any other text, such as its owner or fallback, may name another object.
+import {
+  addressHeading,
+  groupHeading,
+  keyHeading,
+  leadingHeading,
+  leadingText,
+  nameHeading,
+  referring,
+} from '../../../text/word-lists.ts'
 import { isWording } from './labels.ts'
 import { piecesIn, tableOf, type Piece } from './pieces.ts'
-
-const oneOf = (...words: string[]): RegExp => new RegExp(String.raw`^\P{L}*(?:${words.join('|')})\P{L}*$`, 'iu')
-
-const nameHeading = oneOf('name|名称|nome?')
-const keyHeading = oneOf('(?:uu)?id|user(?: ?name)?|login|account|host ?name')
-const addressHeading = oneOf('(?:uu)?id|(?:host |物理机 ?)?ip(?: address|地址)?|serial(?: number)?')
-/** Such columns and texts often come before the name. */
-const leadingHeading = oneOf('|no|seq|index|priority|status|state|health|enabled?|actions?|序号|状态')
-const leadingText = oneOf(
-  'up|down|ok|on|off|(?:in)?active|standby|o(?:n|ff)line|(?:en|dis)abled?|edit|view|delete|clone|copy',
-)
-const groupHeading = oneOf('type|role|group|zone|site|tenant')
-const referring =
-  /\b(?:owner|by|of|from|to|on|for|parent|source|target|fallback|backup|failover|description|comment|notes?)\b/i
 
 /** Takes the texts of one row, in order. The best name comes first. */
 export function namesAmong(texts: Piece[], pieces: Piece[]): Piece[] {

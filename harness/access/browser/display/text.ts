@@ -1,4 +1,5 @@
 // Writes a page as lines of text, with the values of its fields and the state of its boxes.
+import { resultHeading, selecting, switching } from '../../../text/word-lists.ts'
 import { cross } from '../../../text/words.ts'
 import { linesOfRow } from '../../http/row-lines.ts'
 import { nameOf } from './choose.ts'
@@ -104,11 +105,7 @@ function setApart(piece: Piece, pieces: Piece[]): Piece {
   const isAloneIn = (ref: string | undefined): boolean => piecesIn(ref, pieces).length === 1
   const heading = headingOf(piece, pieces)?.find(isWording)?.text
   const isOtherColumn =
-    heading &&
-    isAloneIn(cell?.ref) &&
-    line.length > 2 &&
-    !switching.test(heading) &&
-    !/result|health|\bok\b/i.test(heading)
+    heading && isAloneIn(cell?.ref) && line.length > 2 && !switching.test(heading) && !resultHeading.test(heading)
   const text = `(${piece.text.trim()})`
   return isOtherColumn || isAloneIn(owner?.ref) ? { ...piece, text, styled: text } : piece
 }
@@ -127,9 +124,6 @@ function divided(line: Piece[]): Piece[][] {
   })
   return linesOfRow(cells, item => written([item], ({ text }) => text)).map(items => items.flat())
 }
-
-const selecting = /^\s*(?:select|all\b|modify|#|选择|全选|sélect|selezion)/i
-const switching = /\b(?:enabled?|active|on|yes|value|state|status|setting)\b|启用|状态|值|activé|abilitat/i
 
 /** Whether the box is no setting, but chooses its row for an action. */
 export function selectsRow({ label, names, part }: Control, box: Piece, pieces: Piece[]): boolean {

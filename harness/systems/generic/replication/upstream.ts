@@ -2,6 +2,7 @@
 import { isIP } from 'node:net'
 import { AccessError, quote, type Access } from '../../../access.ts'
 import { sayEnded } from '../../../host/commands.ts'
+import { warningLines } from '../../../text/word-lists.ts'
 import { isOnEachNode } from '../endpoint.ts'
 import { askAbout, oneLine, runOnNode, type Ran } from '../on-nodes.ts'
 import { leastTimeoutMs } from '../sampler/pace.ts'
@@ -43,7 +44,7 @@ export async function upstreamFrom(
   const { target } = access
   if (code === timedOut) throw new AccessError('timeout', `\`replicatesFrom\` timed out on ${node}`)
   if (problem !== undefined) throw new Error(`\`replicatesFrom\` on ${node} ${problem}`)
-  const [printed, errors] = [plain(stdout), plain(stderr.replaceAll(/^.*\b(?:warn(?:ing)?|deprecated)\b.*$/gim, ''))]
+  const [printed, errors] = [plain(stdout), plain(stderr.replaceAll(warningLines, ''))]
   if (code !== 0 && (code !== 1 || printed + errors !== '')) {
     const advice = code === 1 && printed === '' ? ' (if that message is harmless, add `2>/dev/null`)' : ''
     const ended = sayEnded({ code, stdout, printed: errors || printed })

@@ -6,6 +6,7 @@ import { selected } from '../../../sources/conditions.ts'
 import type { Source } from '../../../sources/keys.ts'
 import { filledIn, type Place } from '../../../sources/placeholders.ts'
 import { nearestLine, quoted } from '../../../sources/text.ts'
+import { failedWork, obstacle } from '../../../text/word-lists.ts'
 import { hasWords } from '../../../text/words.ts'
 
 /** Makes such a result unknown. A fault does not need this, because its proof shows what it has done. */
@@ -19,7 +20,7 @@ export function unlessRefused(result: SourceResult, source: Source, place: Place
   // What `show` prints is no message, and a script has already stopped at one of an earlier line.
   if (!answer || !output.lacksExitCode || exitCode === 'any' || linesOf(command).some(onlyShows)) return result
   const expected = expect.map(words => filledIn(words, place))
-  const testsRefusal = output.complaint !== undefined || expected.some(words => failure.test(words))
+  const testsRefusal = output.complaint !== undefined || expected.some(words => failedWork.test(words))
   if (testsRefusal) return result
   const lines = linesOf(selected(output.text, source, { place }))
   const refusal =
@@ -33,22 +34,10 @@ export function unlessRefused(result: SourceResult, source: Source, place: Place
   }
 }
 
-/** Not a count of zero, a warning of what will happen, a failover, or an adjective as in `cleared failed actions`. */
-const failure = new RegExp(
-  String.raw`(?<![\w-]|\b(?:0|no|none|be|are|as) |\b(?:0|no) \w+ )` +
-    String.raw`(?:(?:failed|refused|rejected|denied|aborted|rolled back|timed out)` +
-    String.raw`(?![\w-]|[:= ]+(?:0|no|none)\b(?! \w)| (?!(?:to|on|for|with|by|at|in|after|because|due)\b)[a-z])|` +
-    String.raw`unable to\b|could not\b|with errors\b)`,
-  'i',
-)
-
 function reportsFailure(line: string, command: string): boolean {
-  const [words] = failure.exec(line) ?? []
+  const [words] = failedWork.exec(line) ?? []
   return words !== undefined && !hasWords(command.toLowerCase(), words.toLowerCase())
 }
-
-const obstacle =
-  /\b(?:cannot|can't|must|invalid|no such|(?<!\b(?:will|do) )not(?! required| needed)|is (?:in use|reserved))\b/i
 
 /** The clauses with these words, if each names an obstacle, as `must be saved first` does for `saved`. */
 function refusalsOf(words: string, lines: string[]): string[] {

@@ -6,6 +6,7 @@ import { goesToShell, saySource, timeoutOf } from '../../../source.ts'
 import { filledIn, isOnEachNode, refersToPrimary, usesPrimary, type Place } from '../../../sources/placeholders.ts'
 import { folderOf } from '../../../sources/read-command.ts'
 import { dataNodesOf } from '../../../target/target.ts'
+import { alreadyExists, creation, existed, noChange } from '../../../text/word-lists.ts'
 import { machineNamed, sayOn } from './places.ts'
 import type { StepChange } from './step-change.ts'
 import type { Answer } from '../../../sources/note.ts'
@@ -77,11 +78,6 @@ export function hasMadeChange(source: Source, { answer, output }: Answer): boole
   if (!answer || acceptsRefusal || output.complaint !== undefined) return false
   const printed = printedIn(output)
   // Most of a page is not about the action.
-  if (page) return !/\balready exists\b/i.test(printed)
+  if (page) return !alreadyExists.test(printed)
   return !noChange.test(printed) && !(creation.test(saySource(source)) && existed.test(printed))
 }
-
-const noChange = /\balready\b|(?<!\d) unchanged$|^\W*(?:no changes?|nothing)(?: to \w+| (?:were )?made| changed)\W*$/im
-const creation = /add\b|\b(?:create|new|mkdir|import)\b|^POST /i
-const existed =
-  /(?<!\b(?:now|not|longer|if) )\bexist(?:s|ed)\b(?!\W+false)|\b(?:updat|modif|overwr|replac|reus)\w+ (?:the |an )?existing\b/i
