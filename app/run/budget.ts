@@ -3,6 +3,7 @@ import { displayId } from '../../harness/history/stored-ids.ts'
 import type { RunContext } from '../../harness/run-context.ts'
 import { hasContainers, type Target } from '../../harness/target/target.ts'
 import type { CatalogueEntry } from '../catalogue/catalogue.ts'
+import { eventsOf } from '../catalogue/dry-run.ts'
 import { expectedTimes, type ScheduleOptions } from '../catalogue/schedule.ts'
 import { withTestPlan } from '../catalogue/test-plan/in-run.ts'
 import { ExitError, exitCodes } from '../exit.ts'
@@ -46,7 +47,8 @@ export class Budget {
       for (const scenario of part.scenarios) {
         // Each by itself, because a scenario that would shorten its holds may be left out.
         const [ms = 0] = await expectedTimes(targetOf(part), [scenario], asked)
-        expectedMs[scenario.id] = ms && Math.max(ms, margin * (tookMs.get(scenario.id) ?? 0))
+        const withActionsMs = ms && ms + (await allowedMsIn(targetOf(part), scenario))
+        expectedMs[scenario.id] = ms && Math.max(withActionsMs, margin * (tookMs.get(scenario.id) ?? 0))
         if (scenario.onlyWith) closingMs += ms
       }
     const target = targetOf(parts[0])
@@ -133,6 +135,12 @@ export class Budget {
   #msOf({ id }: CatalogueEntry): number {
     return this.times.expectedMs[id] ?? 0
   }
+}
+
+/** An action is never stopped, so the budget must have room for all the time that its `timeout` allows. */
+async function allowedMsIn(target: Target, scenario: CatalogueEntry): Promise<number> {
+  const events = await eventsOf(target, scenario).catch(() => [])
+  return events.reduce((sum, event) => sum + (event.does === 'expect' ? (event.allowedMs ?? 0) : 0), 0)
 }
 
 function targetOf({ target, scenarios }: Part): Target {

@@ -29,7 +29,7 @@ interface RunningScenario {
 
 /** Disposing of it closes the pages that the steps have opened. */
 export interface OwnSteps extends AsyncDisposable {
-  /** Runs each `undo`, newest first, and returns what is left. No step with an `undo` acts afterwards. */
+  /** Lets each action finish, runs each `undo`, newest first, and returns what is left. No `undo` is added later. */
   undo(): Promise<string[]>
 }
 
@@ -41,6 +41,7 @@ export function connectOwnSteps(
   const parts = { access, journal, history, kinds: faultKinds, ...(ownership && { ownership }) }
   const leases = new Leases(parts)
   const deadlineMs = timeoutMs + milliseconds(usualLength('unharmed', context.target))
+  const actions: Promise<unknown>[] = []
   const changes: Promise<unknown>[] = []
   const beforeChange = async (nodes: string[], signal = story.signal): Promise<AfterChange> => {
     const afterwards: AfterChange[] = []
@@ -54,6 +55,7 @@ export function connectOwnSteps(
     unique: uniqueOf(context),
     reach: () => reachIn(live.read(), context.target),
     beforeChange,
+    acting: action => void actions.push(action),
     timeline: { now: () => now(history.clock), events: () => live.read().events },
     async journalled(change, needsUndo) {
       const made = leases.inject(change, { for: `${deadlineMs}ms` }).then(({ id }) => {
@@ -66,6 +68,7 @@ export function connectOwnSteps(
   return {
     async undo() {
       leases.close()
+      await Promise.allSettled(actions)
       if (changes.length === 0) return []
       await Promise.allSettled(changes)
       using reading = limited(readingMs)

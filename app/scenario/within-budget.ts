@@ -1,9 +1,12 @@
 // Keeps a run's scenarios within `--budget`: starts only those that fit, and stops one that overruns.
+import { endOfHistory, readHistory } from '../../harness/history/history.ts'
+import { outlineOf } from '../../harness/history/outline.ts'
 import { message } from '../../harness/message.ts'
 import type { Scenario } from '../../harness/scenario/scenario.ts'
 import type { Target } from '../../harness/target/target.ts'
 import { either } from '../../harness/time/deadline.ts'
 import { longestMs } from '../../harness/time/duration.ts'
+import { remainingChangesIn } from '../../reports/verdict/remaining-changes.ts'
 import { upgradesForGood } from '../catalogue/capabilities.ts'
 import { stoppedByHaywire, unfinished, type ScenarioResult } from './result.ts'
 import type { Session } from './session.ts'
@@ -45,8 +48,12 @@ export async function withinBudget(
 
   const why = message('budget.stopped', 'stopped and healed, to keep the time budget')
   const overrun = new AbortController()
+  const offset = endOfHistory(context.historyPath)
+  const stopIfHarmless = (): void => {
+    if (!hasLastingChange(context.historyPath, offset)) overrun.abort(new Error(why))
+  }
   // Not a `Deadline`, whose clock the holds of a scenario would stop.
-  const timer = setTimeout(() => overrun.abort(new Error(why)), Math.min(leftMs, longestMs))
+  const timer = setTimeout(stopIfHarmless, Math.min(leftMs, longestMs))
   using stop = either(interrupted, overrun.signal)
   session.interrupted = stop.signal
   const result = await conduct().finally(() => {
@@ -54,4 +61,13 @@ export async function withinBudget(
     session.interrupted = interrupted
   })
   return interrupted.aborted ? result : stoppedByHaywire(result, why)
+}
+
+/** Only a later step can reverse an action without an `undo`, or a person's task. If unsure, the scenario goes on. */
+function hasLastingChange(historyPath: string, after: number): boolean {
+  try {
+    return remainingChangesIn(outlineOf(readHistory(historyPath, { after }))).some(({ undo }) => undo === undefined)
+  } catch {
+    return true
+  }
 }

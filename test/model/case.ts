@@ -4,8 +4,10 @@ import type { Timing, Topology } from './cluster/topology.ts'
 
 export interface Case {
   seed: number
-  /** Each is the id of a generic scenario, or `plans/NAME` for a test plan in that folder. */
+  /** Each is the id of a generic scenario, `plans/NAME` for a test plan in that folder, or a plan's path. */
   scenarios: string[]
+  /** the ids for `--case` */
+  cases?: string[]
   topology: Topology
   /** One VIP, or an endpoint on each node. Writes find the primary in either case. */
   endpoints: 'shared' | 'per-node'
@@ -20,6 +22,8 @@ export interface Case {
   interruptAtMs?: number
   /** when `--budget` stops the scenarios, counted from the start of the run, and how long each should take */
   budget?: { stopAtMs: number; expectedMs: number[] }
+  /** what `model-items` lists at the start */
+  items?: string[]
   defect?: Defect
 }
 

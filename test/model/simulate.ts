@@ -3,6 +3,7 @@ import { cpSync, mkdirSync, mkdtempDisposableSync, writeFileSync } from 'node:fs
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { loadNamed, type CatalogueEntry } from '../../app/catalogue/catalogue.ts'
+import { isPlanFile } from '../../app/catalogue/test-plan/in-run.ts'
 import { loadTestPlan } from '../../app/catalogue/test-plan/load.ts'
 import { readHistory, type HistoryEvent, type Outcome } from '../../harness/history/history.ts'
 import { displayId } from '../../harness/history/stored-ids.ts'
@@ -20,6 +21,8 @@ import { readExpectedFailures } from '../../app/catalogue/expected-failures.ts'
 
 export interface Simulated extends Ended {
   cluster: ModelCluster
+  /** what `model-items` lists at the end */
+  items: string[]
   /** the scenarios with the verdicts of their checks, by the ids that users see */
   results: (Omit<JudgedScenario, 'checks'> & { checks: { name: string; outcome: Outcome; message: string }[] })[]
   /** the checks that the run says it has left out */
@@ -42,7 +45,7 @@ export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}
   const runDir = join(folder.path, `seed-${given.seed}`)
   mkdirSync(runDir)
   const target = targetOf(given)
-  const scenarios = (await Promise.all(given.scenarios.map(name => scenariosCalled(name, target)))).flat()
+  const scenarios = (await Promise.all(given.scenarios.map(name => scenariosCalled(name, target, given.cases)))).flat()
   const file = join(folder.path, 'expected-failures.yaml')
   if (given.expectedFailures) writeFileSync(file, given.expectedFailures)
   const expectedFailures = given.expectedFailures ? await readExpectedFailures(file, target, scenarios) : undefined
@@ -54,6 +57,7 @@ export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}
   return {
     ...ended,
     cluster: world.cluster,
+    items: [...world.items],
     results: ended.scenarios.map(result => ({
       ...result,
       id: displayId('scenario', result.id),
@@ -67,10 +71,9 @@ export async function simulate(given: Case, { keepIn }: { keepIn?: string } = {}
   }
 }
 
-async function scenariosCalled(name: string, target: Target): Promise<CatalogueEntry[]> {
-  return name.startsWith('plans/')
-    ? loadTestPlan(join(import.meta.dirname, `${name}.yaml`), target)
-    : loadNamed([name], target.system)
+async function scenariosCalled(name: string, target: Target, cases?: string[]): Promise<CatalogueEntry[]> {
+  const path = name.startsWith('plans/') ? join(import.meta.dirname, `${name}.yaml`) : name
+  return isPlanFile(path) ? loadTestPlan(path, target, cases) : loadNamed([name], target.system)
 }
 
 async function runInside(world: World, run: Run): Promise<Ended> {

@@ -17,7 +17,7 @@ export type DryRunEvent =
   | { does: 'measure'; probe: string; node: string }
   | ({ does: 'expect'; title: string; byPerson?: true } & Pick<
       Expectation<unknown>,
-      'check' | 'expected' | 'rows' | 'within' | 'for' | 'action'
+      'check' | 'expected' | 'rows' | 'within' | 'for' | 'action' | 'allowedMs'
     >)
   | ({ does: 'fault'; fault: Fault; undo: string } & InjectOptions)
   | { does: 'command'; command: string; timeout?: Duration; undo?: string }
@@ -64,8 +64,9 @@ export class RehearsedStory extends Story {
 
   override async expect<T>(title: string, expectation: Expectation<T>): Promise<undefined> {
     requireExpectation(title, expectation)
-    const { check, expected, within, for: length, rows, action } = expectation
-    this.#emit({ does: 'expect', title, check, expected, within, for: length, rows, ...(action && { action }) })
+    const { check, expected, within, for: length, rows, action, allowedMs } = expectation
+    const acting = action && { action, ...(allowedMs && { allowedMs }) }
+    this.#emit({ does: 'expect', title, check, expected, within, for: length, rows, ...acting })
     return undefined
   }
 }

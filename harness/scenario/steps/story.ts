@@ -52,6 +52,8 @@ export interface Expectation<T> {
   acts?: boolean
   /** what the step does to the cluster, so that checks do not mistake it for the cluster's own behavior */
   action?: StepEvent['action']
+  /** @internal the time that the stated timeouts give this action and its undo */
+  allowedMs?: number
   /** @internal recorded at its beginning and, with what `look` has added, at its end */
   recorded?: Pick<StepEvent, 'change' | 'timing'>
   /** collects evidence after the last poll, whatever the outcome, instead of keeping what that poll read */

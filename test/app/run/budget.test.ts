@@ -1,10 +1,12 @@
 // `--budget` says when it is too small, and learns from an overrun.
 import { expect, test } from 'vitest'
 import { loadNamed } from '../../../app/catalogue/catalogue.ts'
+import { loadTestPlan } from '../../../app/catalogue/test-plan/load.ts'
 import { Budget } from '../../../app/run/budget.ts'
 import type { Part } from '../../../app/run/run-parts.ts'
 import { openTarget } from '../../../app/targets/open-target.ts'
 import { aborted } from '../../../harness/time/deadline.ts'
+import { caseWith, lab } from '../catalogue/test-plan/plans.ts'
 
 const target = openTarget('keepalived')
 const scenarios = await loadNamed(['any/primary-power-loss', 'any/primary-isolated'], target.system)
@@ -30,4 +32,20 @@ test('a budget that is too small names one that is enough', async () => {
 test('a cluster that does not start in time is given up', async () => {
   const spent = await budgetOf(1, [])
   await expect(spent.starting([], aborted, new AbortController().signal)).rejects.toThrow('the time budget ran out')
+})
+
+async function expectedMinutes(step: string): Promise<number> {
+  const cases = await loadTestPlan(caseWith(`${step}; check: status`), lab)
+  const part: Part = { target: { ...target, described: lab }, wanted: [], scenarios: cases }
+  const { times } = await Budget.of([part], { minutes: 60, tookMs: new Map() })
+  return Math.round((times.expectedMs['case/1'] ?? 0) / 60_000)
+}
+
+test.for([
+  ['do: { command: ./resync, timeout: 10min }', 10],
+  ['do: { command: ./resync, timeout: 10min }, on: all', 30],
+  ['do: { command: ./resync, timeout: 10min }, undo: { command: ./revert, timeout: 5min }', 15],
+  ['do: { page: "http://192.0.2.10/", steps: [{ click: Resync }], expect: Done, timeout: 10min }', 10],
+] as const)('the time of `%s` counts as %i min', async ([step, minutes]) => {
+  expect((await expectedMinutes(step)) - (await expectedMinutes('do: ./resync'))).toBe(minutes)
 })

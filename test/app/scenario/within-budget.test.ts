@@ -5,6 +5,7 @@ import type { ScenarioResult } from '../../../app/scenario/result.ts'
 import type { Session } from '../../../app/scenario/session.ts'
 import { withinBudget } from '../../../app/scenario/within-budget.ts'
 import type { Scenario } from '../../../harness/scenario/scenario.ts'
+import { fileWith } from '../catalogue/test-plan/plans.ts'
 import { VirtualClock } from '../../model/rig/virtual-clock.ts'
 
 test.for([
@@ -15,7 +16,10 @@ test.for([
   const clock = new VirtualClock()
   using _ = clock.install()
   const budget = { stopAt: Date.now() + 10_000, expectedMs: { a: 1000 } }
-  const session = { context: { budget, target: {} }, interrupted: new AbortController().signal } as unknown as Session
+  const session = {
+    context: { budget, target: {}, historyPath: fileWith('', 'history.jsonl') },
+    interrupted: new AbortController().signal,
+  } as unknown as Session
   const result = withinBudget({ id: 'a', needs: [], ...traits } as unknown as Scenario, session, async () => {
     await pause(60_000)
     return { verdict: session.interrupted.aborted ? 'interrupted' : 'pass' } as ScenarioResult

@@ -16,9 +16,11 @@ export interface Call {
   env: NodeJS.ProcessEnv
 }
 
+type Command = (call: Call, argument: string) => Exit
+
 const upgradeMs = 8000
 
-const commands: Record<string, (call: Call) => Exit> = {
+const commands: Record<string, Command> = {
   role: ({ world, node }) => status(world.cluster.isPrimary(node), world),
   health: ({ world, node }) => status(world.cluster.isHealthy(node), world),
   upstream: ({ world, node }) => ({ ...status(true, world), stdout: world.cluster.upstream(node) ?? '' }),
@@ -41,16 +43,21 @@ const commands: Record<string, (call: Call) => Exit> = {
   names: ({ world }) => listed(world, ([name]) => name),
   records: ({ world }) => listed(world, record => record.join(' ')),
   remove: ({ world }) => replied(world.cluster.remove()),
+  add: ({ world }, item) => replied({ ok: !world.items.has(item) && world.items.add(item).has(item), tookMs: 5 }),
+  drop: ({ world }, item) => replied({ ok: world.items.delete(item), tookMs: 5 }),
+  items: ({ world }) => printed(['Items', ...world.items].join('\n')),
+  work: (_, seconds) => ({ ...printed('ok'), tookMs: 1000 * Number(seconds) }),
 }
 
 /** Runs the command `model-NAME` in a script. */
 export function runCommandIn(script: string, call: Call): Exit {
   // Haywire asks which programs are missing.
   if (script.includes('command -v $name')) return printed('')
-  const command = commands[/\bmodel-([a-z]+)/.exec(script)?.[1] ?? '']
+  const [, name = '', argument = ''] = /\bmodel-([a-z]+)(?: ([\w$-]+))?/.exec(script) ?? []
+  const command = commands[name]
   if (!command) return call.world.unmodelled(`this script:\n${script}`)
   const limitMs = 1000 * Number(/echo timeout (\d+)/.exec(script)?.[1] ?? Infinity)
-  const exit = withinLimit(command(call), limitMs)
+  const exit = withinLimit(command(call, argument.replace('$HAYWIRE_UNIQUE', call.env.HAYWIRE_UNIQUE ?? '')), limitMs)
   const [mark] = /[\da-f]{8}-[\da-f-]{27}/.exec(script) ?? []
   if (mark === undefined) return exit
   const times = script.includes('; times;') ? `${mark}:0m0s 0m0s\n0m${cpuMsOf(call.world) / 1000}s 0m0s\n` : ''

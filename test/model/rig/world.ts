@@ -11,6 +11,8 @@ export class World {
   readonly upgraded = new Set<string>()
   /** the nodes with a flight record, each with the boot in which its recorder was started */
   readonly recorders = new Map<string, number>()
+  /** what the steps of a plan have added, such as accounts or settings */
+  readonly items: Set<string>
   /** the modelled faults that are in force, by lease and node */
   readonly faults = new Map<string, string>()
   readonly #unmodelled = Promise.withResolvers<never>()
@@ -20,6 +22,7 @@ export class World {
   constructor(given: Case) {
     this.cluster = new ModelCluster(given, this.clock.now)
     this.noise = given.noise
+    this.items = new Set(given.items)
   }
 
   /** Also ends the run, because Haywire would catch the error and take it for a node's. */

@@ -14,7 +14,7 @@ import {
 } from '../../../scenario/source-steps.ts'
 import type { Expectation, Story } from '../../../scenario/steps/story.ts'
 import { saySource, timeoutOf } from '../../../source.ts'
-import { addressOf } from '../../../target/target.ts'
+import { addressOf, dataNodesOf } from '../../../target/target.ts'
 import { eventually } from '../../../time/eventually.ts'
 import type { AfterChange } from '../../contract/observer.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
@@ -33,7 +33,7 @@ import {
   type Use,
 } from './step-source.ts'
 import { comparedWith, withValue, type Value } from '../../../sources/values.ts'
-import { type Reach, noPrimary } from '../../../sources/where.ts'
+import { type Reach, noPrimary, placesOf } from '../../../sources/where.ts'
 import { expectationOf } from '../../../sources/conditions.ts'
 import type { Fault } from '../../../fault.ts'
 import type { StepEvent } from '../../../history/history.ts'
@@ -50,6 +50,8 @@ export interface StepParts {
   noPrimary: string | undefined
   reach?(): Reach
   beforeChange?(nodes: string[]): Promise<AfterChange>
+  /** The scenario does not end before this action has. */
+  acting?(action: Promise<unknown>): void
   /** Journals the change, and makes it. `needsUndo` is asked afterwards. */
   journalled?(change: Fault, needsUndo: () => boolean): Promise<void>
   timeline?: Timeline
@@ -82,9 +84,14 @@ export class Steps implements SourceSteps {
     const places: Place[] = story.dryRun ? [{}] : await this.#placesOf(reader)
     const { intact, impaired } = this.#reach()
     const afterChange = await beforeChange?.([...intact, ...impaired].map(nameOf))
+    const allowedMs = allowedMsOf(reader, options.undo)
     const outputs: string[] = []
     try {
-      for (const place of places) outputs.push(await this.#act(reader, place, { title: options.title, undo }))
+      for (const place of places) {
+        const action = this.#act(reader, place, { title: options.title, undo, allowedMs })
+        this.#parts.acting?.(action)
+        outputs.push(await action)
+      }
     } finally {
       // A command that fails may have changed something too.
       if (!story.signal.aborted) await afterChange?.()
@@ -168,7 +175,11 @@ export class Steps implements SourceSteps {
     await this.#expect(title, reader, { ...comparison, ...(within !== undefined && { within }) })
   }
 
-  async #act(reader: StepReader, place: Place, { title, undo }: { title?: string; undo?: Undo }): Promise<string> {
+  async #act(
+    reader: StepReader,
+    place: Place,
+    { title, undo, allowedMs }: { title?: string; undo?: Undo; allowedMs: number },
+  ): Promise<string> {
     const { story, journalled } = this.#parts
     const node = place.node?.name
     const on = node === undefined ? reader.source.on : [node]
@@ -180,9 +191,10 @@ export class Steps implements SourceSteps {
         acts: true,
         action: { name: runAction, on: String(on ?? '') },
         recorded: { change },
-        async look(signal) {
-          // An aborted command may go on running on its node, and make its change after the undo.
-          const answer = await reader.read(place, undo ? new AbortController().signal : signal)
+        allowedMs,
+        async look() {
+          // An aborted action would stay half done, or go on running on its node and make its change after the undo.
+          const answer = await reader.read(place, new AbortController().signal)
           output = answer.value
           isMade = hasMadeChange(reader.source, answer)
           if (undo && !isMade) change.uncertain = true
@@ -355,6 +367,11 @@ export class Steps implements SourceSteps {
       ...(undo !== undefined && { undo: `Haywire runs at the end, ${undo}` }),
     })
   }
+}
+
+/** The time that the stated timeouts give an action and its undo, which run on one node after the other. */
+function allowedMsOf({ source, target: { nodes } }: StepReader, undo: string | StepSource | undefined): number {
+  return placesOf(source, nodes, dataNodesOf(nodes)[0]).length * ((timeoutOf(source) ?? 0) + (timeoutOf(undo) ?? 0))
 }
 
 function sinceIn(options: object): Since | undefined {
