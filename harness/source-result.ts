@@ -75,7 +75,7 @@ export interface Output {
   isRejected?: boolean
   /** the error message with which a page reacted to an action, if nothing shows that the action worked */
   refusal?: string
-  /** a page's steps were refused before anything was clicked or sent */
+  /** it was refused before anything was clicked or sent */
   isUntouched?: boolean
   /** the request reached no server: the machine has closed that port, or was silent */
   connection?: 'refused' | 'lost'

@@ -5,6 +5,7 @@ import { note } from './scenario/steps/notes.ts'
 import type { SourceOptions, SourceResult } from './source-result.ts'
 import type { PageStep, Source, SourceLike } from './target/keys/source.ts'
 import { hasConsole, hasRootShell, hasShell, type Target, type TargetNode } from './target/target.ts'
+import { isSecretLabel } from './text/secret-labels.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
 import { milliseconds } from './time/duration.ts'
 
@@ -79,7 +80,7 @@ export function saySource(source: SourceLike): string {
   const { command, answers = {}, clientCommand, url, method, body, page, steps = [], module } = longForm(source)
   const parts = [
     command,
-    ...Object.entries(answers).map(([question, answer]) => `at "${question}" type ${sayTyped(answer)}`),
+    ...Object.entries(answers).map(([question, answer]) => `at "${question}" type ${sayTyped(answer, question)}`),
     clientCommand && `on the test host: ${clientCommand}`,
     url && `${method ?? (body === undefined ? 'GET' : 'POST')} ${url}`,
     body && `with ${sayTyped(body)}`,
@@ -109,15 +110,16 @@ export function describeSource(source: SourceLike, node: string | undefined, tar
 }
 
 function sayStep(step: PageStep): string {
-  if ('fill' in step) return `fill "${step.fill}" with ${sayTyped(step.with)}`
+  if ('fill' in step) return `fill "${step.fill}" with ${sayTyped(step.with, step.fill)}`
   if ('tick' in step) return `tick "${step.tick}"`
   if ('untick' in step) return `untick "${step.untick}"`
   if ('waitFor' in step) return `wait for "${step.waitFor}"`
   return `click "${step.click}"${step.beside ? ` beside "${step.beside}"` : ''}${step.confirm ? ' and confirm' : ''}`
 }
 
-function sayTyped(text: string | { secret: string }): string {
-  return typeof text === 'string' ? `"${text}"` : `the value of ${text.secret}`
+function sayTyped(text: string | { secret: string }, label = ''): string {
+  if (typeof text !== 'string') return `the value of ${text.secret}`
+  return isSecretLabel(label) ? '…' : `"${text}"`
 }
 
 /** What the target's `versionCommand` gives. On a product, a plain command goes to the root shell if there is one. */

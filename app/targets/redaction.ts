@@ -20,9 +20,10 @@ export function redactRun(runDir: string): string[] {
   if (!existsSync(contextPath)) return []
   const run = registeredRuns().find(run => isSameFile(run.contextPath, contextPath))
   const files = run ? healingFilesOf(run) : { contextPath, journalPath: join(runDir, 'journal.jsonl') }
-  const { leases } = new Journal(files.journalPath).read()
+  const { leases, secrets: learnt = [] } = new Journal(files.journalPath).read()
   const secrets = [
     ...allSecretsOf(readRunContext(files.contextPath).target),
+    ...learnt,
     // A scenario's own faults have commands that are not in the target.
     ...textsIn(leases).flatMap(passwordsIn),
     ...leases.flatMap(({ fault }) => (fault.kind === stepChange ? (fault.parameters as StepChange).secrets : [])),

@@ -2,6 +2,7 @@
 import { fileOf, readSecret } from '../host/read-secret.ts'
 import { namesConfidentialKey, withSecretRead } from '../host/kubernetes-secrets.ts'
 import type { SecretRef, Target } from '../target/target.ts'
+import { isSecretLabel } from '../text/secret-labels.ts'
 import { isDistinctive, passwordsIn, secretVariable } from '../text/secrets-in-text.ts'
 import { secretRef } from '../target/keys/fields.ts'
 
@@ -53,9 +54,22 @@ function undeclaredSecretsIn(settings: unknown): string[] {
   )
   return [
     ...textsIn(settings).flatMap(passwordsIn),
+    ...typedSecretsIn(settings),
     ...inherited,
     ...(/https?:[^\s"'”’]+/i.exec(process.env.HAYWIRE_WEBHOOK ?? '') ?? []),
   ]
+}
+
+/** What is typed in plain text into a field, or at a question, whose label is that of a secret. */
+function typedSecretsIn(part: unknown): string[] {
+  if (typeof part !== 'object' || part === null) return []
+  const { fill, with: typed, answers } = part as { fill?: unknown; with?: unknown; answers?: object }
+  const own = [[fill, typed], ...Object.entries(answers ?? {})].flatMap(([label, text]: unknown[]) =>
+    isSecretLabel(String(label)) && typeof text === 'string' && isDistinctive(text) && !text.includes('$HAYWIRE_')
+      ? text
+      : [],
+  )
+  return [...own, ...Object.values(part).flatMap(typedSecretsIn)]
 }
 
 /** Every string in a value, at any depth. */

@@ -73,6 +73,8 @@ export type NewJournalEntry =
   | { type: 'boot'; node: string; phase: BootPhase; by: Healer; boot?: string }
   /** what runs on each node before a scenario; without `running`, those that a boot has lost were dealt with */
   | { type: 'services'; by: Healer; running?: Record<string, RunningServices> }
+  /** a secret that the run has learnt, such as a login token, and that is redacted from its folder */
+  | { type: 'secret'; by: Healer; value: string }
   /** any other action, as a message for the user */
   | { type: 'note'; by: Healer; text: string }
 
@@ -137,6 +139,8 @@ export interface JournalState {
   disturbedMs?: number
   /** the latest configuration entry, if any */
   configuration?: { phase: ConfigurationPhase; by: Healer; path: string; text?: string }
+  /** absent if the run has learnt none */
+  secrets?: string[]
   /** malformed lines, left by a writer that was killed or by a full disk */
   unreadable: string[]
 }
@@ -234,6 +238,7 @@ export function parseJournal(text: string): JournalState {
   let faultsEndMs = 0
   let disturbedMs = 0
   const unreadable: string[] = []
+  const secrets: string[] = []
   let services: JournalState['services']
   let configuration: JournalState['configuration']
   for (const line of text.split('\n').filter(line => line.trim() !== '')) {
@@ -246,6 +251,7 @@ export function parseJournal(text: string): JournalState {
     else if (entry.type === 'power') takePower(entry)
     else if (entry.type === 'boot') takeBoot(entry)
     else if (entry.type === 'services') services = entry.running
+    else if (entry.type === 'secret') secrets.push(entry.value)
   }
   const nodesThatAre = (wanted: PowerPhase): string[] => [...power.keys()].filter(node => power.get(node) === wanted)
   return {
@@ -258,6 +264,7 @@ export function parseJournal(text: string): JournalState {
     ...(services && { services }),
     ...(disturbedMs > 0 && { disturbedMs }),
     ...(configuration ? { configuration } : {}),
+    ...(secrets.length > 0 && { secrets }),
     unreadable,
   }
 

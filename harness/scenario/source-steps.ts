@@ -45,7 +45,12 @@ export interface SourceSteps {
   /** Remembers what a source shows. Later sources have it as `$HAYWIRE_VALUE_NAME`. Default: the primary. */
   read: (
     source: string | StepSource,
-    options?: SourceOptions & { name?: string | undefined; within?: Duration | undefined },
+    options?: SourceOptions & {
+      name?: string | undefined
+      within?: Duration | undefined
+      /** @internal a later step sends it in a header, so this one shows nothing of its output */
+      isToken?: boolean | undefined
+    },
   ) => Promise<Remembered>
   /** Reads a value again, or reads `from`, and asserts that it is the same, or that it has `changed`. */
   compare: (

@@ -1,7 +1,7 @@
 // The node and the primary that a command, a URL or an expected text may refer to.
 import { addressOf, hostOf, type TargetNode } from '../target/target.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
-import { withVariables } from '../text/variables.ts'
+import { withVariables, type Written } from '../text/variables.ts'
 import { eachNode, namesItsNode } from '../endpoints/addresses.ts'
 import { bracketed } from '../text/ip-address.ts'
 
@@ -23,7 +23,7 @@ export function variablesAt({ node, primary, variables }: Place): Record<string,
 }
 
 /** Replaces `$HAYWIRE_PRIMARY` and the like, as a shell does in a command. */
-export function filledIn(text: string, place: Place, written?: (value: string) => string): string {
+export function filledIn(text: string, place: Place, written?: Written): string {
   return withVariables(text, variablesAt(place), written)
 }
 
@@ -37,7 +37,8 @@ export function lineFilter(
   return line => kept.test(line) && !ignored.some(pattern => pattern.test(line))
 }
 
-export function urlAt(url: string, place: Place): string {
+/** `remembered` encodes the remembered values. Without it, the URL is only fit to be shown. */
+export function urlAt(url: string, place: Place, remembered: Written = value => value): string {
   const { node, primary } = place
   const hosts = {
     ...(node && { HAYWIRE_ADDRESS: hostOf(node) }),
@@ -46,7 +47,7 @@ export function urlAt(url: string, place: Place): string {
   const withHost = url
     .replace(eachNode, '$1$${HAYWIRE_ADDRESS}')
     .replace(/^\w+:\/\/[^/?#]*/, origin => withVariables(origin, hosts, bracketed))
-  return filledIn(withHost, place, bracketed)
+  return filledIn(withHost, place, (value, at) => (at.isRemembered ? remembered(value, at) : bracketed(value)))
 }
 
 /** A page at one address is also read for each node if its steps or expected texts name the node. */

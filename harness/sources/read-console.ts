@@ -5,6 +5,7 @@ import { complaintIn, rejectionIn } from '../access/console/errors.ts'
 import { doubtOfSilence } from '../access/console/output.ts'
 import { goesToShell } from '../source.ts'
 import type { TargetNode } from '../target/target.ts'
+import { asWords } from './encoding/console.ts'
 import type { Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, variablesAt, type Place } from './placeholders.ts'
@@ -80,12 +81,6 @@ function sayUnfamiliar({ command, message }: NonNullable<CommandResult['unfamili
     `answered "${withoutSecrets(command)}" with a message that may be an error, so nothing more was typed ` +
     `(if "${withoutSecrets(message)}" is harmless, add a pattern for it to \`ignore\`)`
   )
-}
-
-/** Such a command line has no quoting that Haywire knows, so a value must need none. */
-function asWords(value: string): string {
-  if (/^[\p{L}\p{N} _.,:/@+=-]*$/u.test(value)) return value
-  throw new AccessError('missing', 'a value with line breaks or special characters is not typed into a console')
 }
 
 /** Some Windows programs print UTF-16. */

@@ -4,7 +4,8 @@ import { type PodTarget, type TargetNode, dataNodesOf } from '../target/target.t
 import { loginWords } from '../text/word-lists.ts'
 import type { Source, NamedCheck } from './keys.ts'
 import { failedBy, readLimitS, type Output } from './output.ts'
-import { filledIn, urlAt, type Place } from './placeholders.ts'
+import { requestAt } from './encoding/request.ts'
+import type { Place } from './placeholders.ts'
 import { httpAt } from '../probes/written-request.ts'
 import { jumpHostOf } from '../probes/endpoint-route.ts'
 import { hostAndPortOf } from '../endpoints/addresses.ts'
@@ -16,12 +17,12 @@ export async function readUrl(
   nodes: TargetNode[],
   limitS = readLimitS,
   pods?: PodTarget,
+  isAction = false,
 ): Promise<Output> {
   const { url = '', acceptStatus = [], serverName, expect: _, ...request } = source
   const written = {
     ...request,
-    url: urlAt(url, place),
-    ...(typeof request.body === 'string' && { body: filledIn(request.body, place) }),
+    ...requestAt(source, place, isAction),
     serves: acceptStatus,
     ...(serverName && { serverName: serverName.replace(/\bNODE\b/, place.node?.name ?? 'NODE') }),
   }

@@ -4,6 +4,8 @@ import type { KeptBrowser } from '../access/browser/browser.ts'
 import { clientPodFor, unlessRelayFailed, whyUnroutable } from '../probes/endpoint-route.ts'
 import { unnoted } from '../scenario/steps/notes.ts'
 import { goesToShell, timeoutOf } from '../source.ts'
+import { NotSent } from './encoding/not-sent.ts'
+import { withValuesQuoted } from './encoding/shell.ts'
 import { withComplaintJudged } from './judge.ts'
 import type { Source } from './keys.ts'
 import { withListedLogs } from './listed-logs.ts'
@@ -29,7 +31,7 @@ export async function read(source: Source, place: Place, reading: Reading): Prom
   const output = await untilAbort(
     () => readByKind(withServer(source, reading.access.target), place, { ...reading, limitS }),
     reading.signal,
-  )
+  ).catch(unlessNotSent)
   if (output.text.length > mostCharacters) return { text: '', failure: tooMuch, unanswered: true }
   return withComplaintJudged(output, source, place)
 }
@@ -61,16 +63,21 @@ export async function untilAbort<T>(read: () => Promise<T>, signal: AbortSignal)
   }
 }
 
+function unlessNotSent(error: unknown): Output {
+  if (!(error instanceof NotSent)) throw error
+  return { text: '', failure: `was sent nothing, because ${error.message}`, unanswered: true, isUntouched: true }
+}
+
 function readByKind(source: Source, place: Place, reading: Reading): Promise<Output> {
   const [{ node }, { key, access }] = [place, reading]
   const unroutable = whyUnroutable(source, access.target)
   if (unroutable !== undefined) throw new AccessError('missing', `\`${key}\`: ${unroutable}`)
-  if (source.clientCommand !== undefined)
-    return readOnThisHost(withStrictScript(source, reading), place, access.target, reading)
+  const forShell = (): Source => withStrictScript(withValuesQuoted(source, place, reading.isAction), reading)
+  if (source.clientCommand !== undefined) return readOnThisHost(forShell(), place, access.target, reading)
   if ((source.url ?? source.page) !== undefined) return readOverHttp(source, place, reading)
   if (!node) throw new AccessError('missing', `\`${key}\` is a command, so it needs a node`)
   const isScript = goesToShell(source, access.target, node)
-  const sent = isScript ? withStrictScript(source, reading) : source
+  const sent = isScript ? forShell() : source
   if (isScript && !source.answers) return readOnNode(sent, place, access, reading)
   const type = (typed: Source): Promise<Output> => readVerbatim(typed, { ...place, node }, access, reading)
   return reading.isValue && !isScript ? withListedLogs(sent, place, type, reading.signal) : type(sent)
@@ -82,6 +89,6 @@ function readOverHttp(source: Source, place: Place, reading: Reading): Promise<O
   const request = (): Promise<Output> =>
     source.url === undefined
       ? readPage(source, place, { ...reading, target, pods })
-      : readUrl(source, place, target.nodes, reading.limitS, pods)
+      : readUrl(source, place, target.nodes, reading.limitS, pods, reading.isAction)
   return unlessRelayFailed(pods, request, ({ failure }) => failure !== undefined)
 }

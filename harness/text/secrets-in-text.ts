@@ -1,8 +1,10 @@
 // Redacts secrets from commands and their output, as consoles also print passphrases and option keys.
+import { secretLabel as word } from './secret-labels.ts'
 import { notSecret, qualifier, secretSettings } from './secrets-in-settings.ts'
 
-const word = '(?:passw(?:or)?d|passphrase|passcode|secret|token|community(?:name|-string)?|credentials?|key|phash)'
 const name = String.raw`[\w-]{0,80}${word}`
+/** French has a no-break space before a colon. */
+const blanks = String.raw`[ \t\u00A0\u202F\u3000]*`
 const quoted = String.raw`\\"[^"\\\n]*\\"|"(?:\\.|[^"\\\n])*"?|'[^'\n]*'?`
 const value = String.raw`(?:${quoted}|[^\s"'<>,;&|]+)`
 
@@ -40,8 +42,8 @@ const named: RegExp[] = [
   new RegExp(String.raw`(name="${name}"\s+value=)"[^"\n]*"?`, 'gi'),
   // <Password item="1">…
   new RegExp(String.raw`(<${name}\b[^<>]*>)[^<]+`, 'gi'),
-  // Key: "…", "password":"…", PASSWORD=…
-  new RegExp(String.raw`(${word}(?:\\?["'])?[ \t]*[:=][ \t]*)${value}`, 'gi'),
+  // Key: "…", "password":"…", PASSWORD=…, 密码：…
+  new RegExp(String.raw`(${word}(?:\\?["'])?${blanks}[:：=]${blanks})${value}`, 'gi'),
   // --password …, idtoken …, install -p '…'; not a remark in parentheses
   new RegExp(
     String.raw`((?:${word}(?<=-[\w-]{0,80})|token)[ \t]+)(?!\([a-z]+ |\{\s|${notSecret}|(?:${qualifier}){1,4}…)${value}`,

@@ -2,11 +2,13 @@
 import type { ScenarioContext } from '../../../harness/scenario/context.ts'
 import type { Remembered, Since, SourceOptions, StepSource } from '../../../harness/scenario/source-steps.ts'
 import { longForm } from '../../../harness/source.ts'
+import { tokensIn } from '../../../harness/sources/encoding/request.ts'
+import { variableOf } from '../../../harness/systems/shared/source-steps/index.ts'
 import type { GenericTarget } from '../../../harness/systems/generic/target.ts'
 import { Injections, type Action, type Findings, type Setting } from './injections.ts'
 import { atKey, oneOf, PlanMistake, spelt, unknownName } from './mistake.ts'
 import { confirmPreconditions } from './preconditions.ts'
-import type { Case, Step, TestPlan } from './schema.ts'
+import { sourcesOf, type Case, type Step, type TestPlan } from './schema.ts'
 import { titleOf } from './titles.ts'
 import { TimedSteps } from './timed-steps.ts'
 
@@ -24,7 +26,7 @@ export async function perform(
     steps: chain.flatMap(({ steps: all = [] }) => all),
     beforeAction: (fault, action) => steps.beforeAction(fault, action),
   })
-  const steps: Steps = new Steps(t, injections, timed)
+  const steps: Steps = new Steps(t, injections, { timed, all: chain.flatMap(({ steps: all = [] }) => all) })
   // Clients must be connected before the first fault.
   if (chain.some(({ steps: all }) => all?.some(({ fault }) => fault))) await t.expectServed(t.cluster.nodes)
   for (const testCase of chain) {
@@ -47,13 +49,19 @@ export class Steps {
   readonly #t: ScenarioContext
   readonly #injections: Injections
   readonly #timed: TimedSteps | undefined
+  readonly #tokens: string[]
   readonly #values = new Map<string, Remembered>()
   /** false from a fault until the cluster is seen to have recovered */
   #isSettled = true
   #current: Step = {}
 
-  /** Without `timed`, `since` is ignored. */
-  constructor(t: ScenarioContext, injections: Injections, timed?: TimedSteps) {
+  /** Without `timed`, `since` is ignored. `all` are the steps that share their remembered values. */
+  constructor(
+    t: ScenarioContext,
+    injections: Injections,
+    { timed, all = [] }: { timed?: TimedSteps; all?: Step[] } = {},
+  ) {
+    this.#tokens = all.flatMap(sourcesOf).flatMap(({ source }) => tokensIn(source))
     this.#timed = timed
     this.#t = t
     this.#injections = injections
@@ -96,8 +104,10 @@ export class Steps {
     if (step.do) return t.run(step.do, { ...where, undo: this.#undoOf(step) })
     if (check)
       return t.check(typeof check === 'string' ? this.#checkNamed(check) : check, { ...where, within, for: step.for })
-    if (remember !== undefined && from)
-      return this.#values.set(remember, await t.read(from, { ...where, name: remember, within }))
+    if (remember !== undefined && from) {
+      const isToken = this.#tokens.includes(variableOf('VALUE', remember))
+      return this.#values.set(remember, await t.read(from, { ...where, name: remember, within, isToken }))
+    }
     const name = atKey('compare', () => oneOf('remembered value', compare ?? '', [...this.#values.keys()]))
     return t.compare(this.#values.get(name) as Remembered, { ...where, from, within, changed })
   }

@@ -6,7 +6,7 @@ import type { Mistake } from '../../input/content.ts'
 import { allNeeds } from '../mistakes.ts'
 import { byHandMistakes } from './by-hand.ts'
 import { unknownName } from './mistake.ts'
-import { keysByAction, type Case, type Step, type TestPlan } from './schema.ts'
+import { keysByAction, sourcesOf, type Case, type Step, type TestPlan } from './schema.ts'
 
 export function mistakesIn(plan: TestPlan): Mistake[] {
   const isEmpty = plan.cases.every(({ notApplicable }) => notApplicable !== undefined)
@@ -75,8 +75,8 @@ export function stepMistakes(step: Step): Mistake[] {
     ...mistakeIf(step.as && !step.on && !step.fault, 'as', 'names the nodes of `on`, which is missing'),
     ...mistakeIf(step.since && !step.within, 'within', 'is missing; `since` says from when it counts'),
     ...mistakeIf(step.selfHealing && step.for, 'for', 'a `selfHealing` fault lasts until the cluster has repaired it'),
-    ...(['check', 'do', 'undo', 'from'] as const).flatMap(key =>
-      below([key], mistakeIf(longForm(step[key] ?? {}).absent?.some(looksLikePattern), 'absent', absentIsText)),
+    ...sourcesOf(step).flatMap(({ key, source }) =>
+      below([key], mistakeIf(source.absent?.some(looksLikePattern), 'absent', absentIsText)),
     ),
     ...uncheckedExpectation(step),
   ]

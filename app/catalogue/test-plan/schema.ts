@@ -129,6 +129,14 @@ export type TestPlan = z.output<typeof testPlanSchema>
 export type Case = z.output<typeof testCase>
 export type Step = z.output<typeof step>
 
+/** The sources that a step has written out with their keys. */
+export function sourcesOf(step: Step): { key: string; source: Source }[] {
+  return (['check', 'do', 'undo', 'from'] as const).flatMap(key => {
+    const source = step[key]
+    return typeof source === 'object' ? { key, source } : []
+  })
+}
+
 function timeOr<const Word extends string = never>(...keywords: Word[]): z.ZodType<Duration | Word> {
   const others = keywords.map(keyword => `, or ${keyword}`).join('')
   const checked = text.toLowerCase().superRefine((typed, context) => {

@@ -49,7 +49,7 @@ export async function performTrials(
   for (const chain of chains) {
     const scenario = scenarioOn(target, withoutFaults, async t => {
       const injections = new Injections(t, { faults: {} })
-      const steps = new Steps(t, injections)
+      const steps = new Steps(t, injections, { all: chain.map(({ step }) => step) })
       const unread = new Set<string>()
       for (const planned of chain) {
         const trial = { ...planned, skipped: planned.skipped ?? lackingValue(planned.step, unread) }

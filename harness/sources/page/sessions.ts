@@ -3,7 +3,8 @@ import type { KeptBrowser } from '../../access/browser/browser.ts'
 import type { PodTarget } from '../../target/target.ts'
 import type { Source, SourceTarget } from '../keys.ts'
 import type { Output } from '../output.ts'
-import { filledIn, urlAt, type Place } from '../placeholders.ts'
+import { requestAt } from '../encoding/request.ts'
+import { filledIn, type Place } from '../placeholders.ts'
 import { folderOf, type ReadLimits } from '../read-command.ts'
 import { PageSession } from './read-page.ts'
 import { accountOf, withLogin } from './logins.ts'
@@ -22,7 +23,7 @@ const sessions = new WeakMap<KeptBrowser, Map<string, PageSession>>()
 /** All pages of a server that have the same login share one session. */
 export function readPage(written: Source, place: Place, reading: PageReading): Promise<Output> {
   const { key, target, browser, pods, signal, isAction } = reading
-  const url = urlAt(written.page ?? '', place)
+  const { url } = requestAt(written, place, isAction)
   // Only now is it known whether NODE is a node of the cluster, or a device.
   const source = withLogin({ ...written, page: url }, target, serverOf(target)?.url)
   const account = accountOf(source)

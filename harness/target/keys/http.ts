@@ -2,9 +2,11 @@
 import { isIP } from 'node:net'
 import { z } from 'zod'
 import { jumpPattern } from '../../text/ssh-names.ts'
+import { rememberedIn } from '../../text/variables.ts'
 import { maybeSecret, secretRef, type Mistake } from './fields.ts'
 
 const token = /^[\w!#$%&'*+.^`|~-]+$/
+export const headerValue = /^[\t -~]*$/
 export const hostName = z.string().regex(/^[\w-]+(?:\.[\w-]+)*\.?$/, 'must be a host name: app.example.com')
 
 export const httpFields = {
@@ -46,13 +48,18 @@ export const httpFields = {
     .describe("The name in the server's certificate and the `Host` header. `NODE` in it is the node's name."),
 }
 
-export function headerMistakes(headers: Record<string, unknown> = {}): Mistake[] {
+/** `isVariable` says which further placeholders the request may use. */
+export function headerMistakes(
+  headers: Record<string, unknown> = {},
+  isVariable?: (name: string) => boolean,
+): Mistake[] {
   return Object.entries(headers).flatMap(([name, value]): Mistake[] => {
     const path = ['headers', name]
     if (!token.test(name)) return [[path, 'is not the name of an HTTP header']]
     if (typeof value !== 'string') return []
-    if (/authorization$|^cookie$|token$|api-?key$/i.test(name))
+    const isRemembered = rememberedIn(value).some(variable => isVariable?.(variable))
+    if (/authorization$|^cookie$|token$|api-?key$/i.test(name) && !isRemembered)
       return [[path, 'is a secret: refer to its whole value as env:NAME or file:/path']]
-    return /^[\t -~]*$/.test(value) ? [] : [[path, 'must be one line of ASCII text']]
+    return headerValue.test(value) ? [] : [[path, 'must be one line of ASCII text']]
   })
 }

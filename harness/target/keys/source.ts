@@ -4,6 +4,7 @@ import { longestMs } from '../../time/duration.ts'
 import { parseAmount } from '../../units.ts'
 import { command, maybeSecret, mistakeIf, oneOrMore, pattern, type Mistake, type ValuesOf } from './fields.ts'
 import { headerMistakes, httpFields } from './http.ts'
+import { needsSecretReference } from '../../text/secret-labels.ts'
 import { isNumberRule, numberRules } from '../../text/number-rules.ts'
 
 export const placeholderNames = ['HAYWIRE_NODE', 'HAYWIRE_ADDRESS', 'HAYWIRE_PRIMARY', 'HAYWIRE_PRIMARY_ADDRESS']
@@ -15,14 +16,13 @@ const url = z
   .string()
   .regex(/^(?:https?:\/\/[^\s/@]+(?:[/?#]\S*)?|\/\S*)$/, 'must be an http or https URL without a login, or a path')
 
-const secretWords = /pass ?(?:word|phrase|code)|secret|token/i
 const isSecret = 'is a secret: refer to it as env:NAME or file:/path'
 
 export const answers = z
   .record(text, maybeSecret)
   .superRefine((all, context) => {
     for (const [question, answer] of Object.entries(all))
-      if (typeof answer === 'string' && secretWords.test(question) && !/^(?:y|yes|no?|)$/i.test(answer))
+      if (typeof answer === 'string' && needsSecretReference(question) && !/^(?:y|yes|no?|)$/i.test(answer))
         context.addIssue({ code: 'custom', path: [question], message: isSecret })
   })
   .meta({ textKind: 'pattern' })
@@ -155,7 +155,7 @@ export function sourceMistakes(source: Source, isVariable?: (name: string) => bo
   const { headers, loginSteps } = source
   return [
     ...[...foreign].flatMap(key => mistakeIf(key in source, [key], `does not apply to a \`${kind}\``)),
-    ...headerMistakes(headers),
+    ...headerMistakes(headers, isVariable),
     ...unknownPlaceholders(source, isVariable),
     ...typedPasswords(source),
     ...mistakeIf(
@@ -186,7 +186,7 @@ function typedPasswords({ loginSteps, steps }: Source): Mistake[] {
   return Object.entries({ loginSteps, steps }).flatMap(([key, all = []]) =>
     all.flatMap((step, index) =>
       mistakeIf(
-        'fill' in step && typeof step.with === 'string' && secretWords.test(step.fill),
+        'fill' in step && typeof step.with === 'string' && needsSecretReference(step.fill),
         [key, String(index), 'with'],
         isSecret,
       ),

@@ -38,6 +38,12 @@ test.each([
   ['wsrep_sst_auth = sst:hunter2', 'wsrep_sst_auth = …'],
   ['default_pass = hunter2', 'default_pass = …'],
   ['shared-secret "hunter2";', 'shared-secret …;'],
+  ['LDAP 服务器：ldap.example.com\n密码：violet904', 'LDAP 服务器：ldap.example.com\n密码：…'],
+  ['{"访问令牌":"violet904"}', '{"访问令牌":…}'],
+  ['Mot de passe\u00A0: violet904', 'Mot de passe\u00A0: …'],
+  ['Clé privée du serveur : violet904', 'Clé privée du serveur : …'],
+  ['Chiave condivisa = violet904', 'Chiave condivisa = …'],
+  ['Password di amministrazione: violet904', 'Password di amministrazione: …'],
   ['redis://:hunter2@host', 'redis://:…@host'],
   ['PGPASSWORD=hunter2 psql', 'PGPASSWORD=… psql'],
   ['curl https://admin:hunter2@host/', 'curl https://admin:…@host/'],
@@ -56,6 +62,7 @@ test.each([
   'root has another password there: mkdir -p /tmp/x',
   '0c5a8f1d2e3b4a596877a6b5c4d3e2f1 Running',
   'Enter password:\nWelcome',
+  'Cycle bouclé : oui\nPassword policy: strong\n密码策略：强',
 ])('%j is kept as it is', printed => {
   expect(withoutSecrets(printed)).toBe(printed)
 })

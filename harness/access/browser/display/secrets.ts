@@ -1,15 +1,10 @@
 // Recognizes the displayed values that are secrets: by their label, by the heading of their column, or by their looks.
+import { isSecretLabel } from '../../../text/secret-labels.ts'
 import { isSecret, withoutSecrets } from '../../../text/secrets-in-text.ts'
 import { bareName } from './controls.ts'
 import type { Display } from './display.ts'
 import { isWording } from './labels.ts'
 import { headingOf, type Piece } from './pieces.ts'
-
-const secretWords = [
-  'pass ?(?:word|phrase|code)|passwd|secret|token|community(?: string| name)?|credentials?',
-  String.raw`(?:\b|_|api)key|\bpsk|\bpin|密码|密钥|mot de passe|passwort`,
-].join('|')
-const secretName = new RegExp(String.raw`(?:${secretWords})(?: \d+| again| confirmation| \(.*\))?$`, 'i')
 
 const known = new WeakMap<Display, Set<Piece>>()
 
@@ -30,7 +25,7 @@ export function maskerFor(display: Display): (text: string, from: Piece | undefi
 }
 
 function* findSecrets({ pieces, controls }: Display): Generator<Piece> {
-  const namesSecret = (name: string): boolean => secretName.test(bareName(name))
+  const namesSecret = (name: string): boolean => isSecretLabel(bareName(name))
   for (const { piece, part, names } of controls)
     if (piece && part.role === 'field' && (names.some(namesSecret) || piece.text.includes('PRIVATE KEY'))) yield piece
   const shown = pieces.filter(one => isWording(one) || one.kind === 'field' || one.kind === 'box')

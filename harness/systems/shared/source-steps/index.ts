@@ -19,6 +19,7 @@ import { eventually } from '../../../time/eventually.ts'
 import type { AfterChange } from '../../contract/observer.ts'
 import type { WebUi } from '../../contract/web-ui.ts'
 import { confirmed } from '../../../sources/confirmed.ts'
+import { tokensIn } from '../../../sources/encoding/request.ts'
 import { quotedLines } from '../../../sources/judged-lines.ts'
 import { readLimitS } from '../../../sources/output.ts'
 import { filledIn, isOnEachNode, refersToPrimary, type Place } from '../../../sources/placeholders.ts'
@@ -54,11 +55,16 @@ export interface StepParts {
   acting?(action: Promise<unknown>): void
   /** Journals the change, and makes it. `needsUndo` is asked afterwards. */
   journalled?(change: Fault, needsUndo: () => boolean): Promise<void>
+  /** Has it redacted from the run's folder, where an earlier step may have shown it. */
+  learnSecret?(value: string): void
   timeline?: Timeline
 }
 
 /** A busy node may report its role late. */
 const primaryWithin = '30s'
+
+/** A shorter value in a header is a number or a name, and masking it everywhere would garble the reports. */
+const shortestToken = 6
 
 /** Its public members are own properties that need no `this`, so that they can be spread into `t`. */
 export class Steps implements SourceSteps {
@@ -66,8 +72,8 @@ export class Steps implements SourceSteps {
   readonly #driver: StepCluster
   readonly #parts: StepParts
   readonly #variables: Record<string, string>
-  readonly #secrets: string[] = []
-  readonly #remembered = new Map<Remembered, { reader: StepReader; value: Value | undefined }>()
+  readonly #secrets = new Set<string>()
+  readonly #remembered = new Map<Remembered, { reader: StepReader; value: Value | undefined; isToken: boolean }>()
 
   constructor(driver: StepCluster, parts: StepParts) {
     this.#driver = driver
@@ -117,9 +123,9 @@ export class Steps implements SourceSteps {
   }
 
   readonly read: SourceSteps['read'] = async (written, options = {}) => {
-    requireOptions('read', options, ['name', 'within'])
-    const { name = String(this.#remembered.size + 1), within } = options
-    const reader = this.#reader('read', written, options, 'primary')
+    requireOptions('read', options, ['name', 'within', 'isToken'])
+    const { name = String(this.#remembered.size + 1), within, isToken = false } = options
+    const reader = this.#reader('read', confidentialIf(isToken, written), options, 'primary')
     const what = message('step.remember', 'remember {name}', { name })
     let value: Value | undefined
     await this.#expect(options.title ?? titleOn(what, reader.source.on), reader, {
@@ -137,9 +143,10 @@ export class Steps implements SourceSteps {
     const variable = variableOf('VALUE', name)
     if (!value && !this.#parts.story.dryRun) throw new Error(`${name} could not be read, and later steps need it`)
     const remembered = { name, text: value?.text ?? `$${variable}` }
-    if (value && value.text !== value.lines.join('\n')) this.#secrets.push(value.text)
+    if (value && isToken) this.#learnToken(value.text)
+    else if (value && value.text !== value.lines.join('\n')) this.#secrets.add(value.text)
     this.#variables[variable] = remembered.text
-    this.#remembered.set(remembered, { reader, value })
+    this.#remembered.set(remembered, { reader, value, isToken })
     return remembered
   }
 
@@ -152,7 +159,7 @@ export class Steps implements SourceSteps {
     const reader =
       from === undefined
         ? this.#placed('read', source, earlier.reader.variables, { ...options, usual: on })
-        : this.#reader('read', from, options, on)
+        : this.#reader('read', confidentialIf(earlier.isToken, from), options, on)
     if (Boolean(reader.source.confidential) !== Boolean(source.confidential))
       throw new TypeError('`confidential` must be the same in both sources of a comparison')
     const value = earlier.value ? quotedLines(earlier.value.lines) : remembered.text
@@ -210,7 +217,7 @@ export class Steps implements SourceSteps {
       change.lease = lease
       await Promise.allSettled([(acted = act())])
     }
-    await journalled(undo.changeAt(place, { act: underLease, secrets: this.#secrets }), () => isMade)
+    await journalled(undo.changeAt(place, { act: underLease, secrets: [...this.#secrets] }), () => isMade)
     await acted
     return output
   }
@@ -277,6 +284,7 @@ export class Steps implements SourceSteps {
       use === 'check' && typeof written === 'string'
         ? checkNamed(written, target)
         : parseStepSource(use, written, Object.keys(known))
+    for (const name of this.#parts.story.dryRun ? [] : tokensIn(source)) this.#learnToken(known[name] ?? '')
     // A value may be long or secret, so it goes only to a source that names it.
     const used = Object.entries(known).filter(
       ([name]) => !name.startsWith('HAYWIRE_VALUE_') || JSON.stringify(source).includes(name),
@@ -286,6 +294,13 @@ export class Steps implements SourceSteps {
       source: withServerAndLogin({ ...source, ...(extract && { extract }) }, target, this.#parts.ui()),
       variables: Object.fromEntries(used),
     }
+  }
+
+  #learnToken(text: string): void {
+    const token = text.trim()
+    if (token.length < shortestToken) return
+    this.#secrets.add(text).add(token)
+    this.#parts.learnSecret?.(token)
   }
 
   #placed(
@@ -372,6 +387,10 @@ export class Steps implements SourceSteps {
 /** The time that the stated timeouts give an action and its undo, which run on one node after the other. */
 function allowedMsOf({ source, target: { nodes } }: StepReader, undo: string | StepSource | undefined): number {
   return placesOf(source, nodes, dataNodesOf(nodes)[0]).length * ((timeoutOf(source) ?? 0) + (timeoutOf(undo) ?? 0))
+}
+
+function confidentialIf(isToken: boolean, written: string | StepSource): string | StepSource {
+  return isToken ? { ...(typeof written === 'string' ? { command: written } : written), confidential: true } : written
 }
 
 function sinceIn(options: object): Since | undefined {

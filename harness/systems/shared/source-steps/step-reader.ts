@@ -43,6 +43,7 @@ export class StepReader {
   readonly redacted = (text: string): string =>
     [...secretsOf({ ...this.target, step: this.source } as Target), ...this.#parts.secrets]
       .filter(secret => secret !== '')
+      .flatMap(secret => [secret, encodeURIComponent(secret.toWellFormed())])
       .reduce((rest, secret) => rest.replaceAll(secret, '…'), text)
 
   /** Undefined if it needs the primary, and there is not exactly one. */

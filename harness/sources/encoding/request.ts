@@ -1,0 +1,47 @@
+// Fills in the URL, the body and the headers of a request.
+import { headerValue } from '../../target/keys/http.ts'
+import { rememberedIn, type Slot } from '../../text/variables.ts'
+import type { Source } from '../keys.ts'
+import { filledIn, urlAt, type Place } from '../placeholders.ts'
+import { inBody } from './body.ts'
+import { NotSent } from './not-sent.ts'
+import { inUrl } from './url.ts'
+
+/** Throws `NotSent`. A check may change something too, if its method does. */
+export function requestAt(
+  { url, page, body, headers = {}, method = body === undefined ? 'GET' : 'POST' }: Source,
+  place: Place,
+  acts = false,
+): Pick<Source, 'body' | 'headers'> & { url: string } {
+  const isAction = acts || ['PUT', 'PATCH', 'DELETE'].includes(method)
+  const [, type] = Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-type') ?? []
+  const inThisBody = (value: string, slot: Slot): string =>
+    slot.isRemembered ? inBody(value, { ...slot, isAction }, typeof type === 'string' ? type : '') : value
+  return {
+    url: urlAt(url ?? page ?? '', place, (value, slot) => inUrl(value, { ...slot, isAction })),
+    body: typeof body === 'string' ? filledIn(body, place, inThisBody) : body,
+    headers: Object.fromEntries(
+      Object.entries(headers).map(([name, text]) => [
+        name,
+        typeof text === 'string' ? filledIn(text, place, inHeader) : text,
+      ]),
+    ),
+  }
+}
+
+/** The placeholders of the remembered values that may log this request in. A product can name that header freely. */
+export function tokensIn({ headers = {} }: Source): string[] {
+  return Object.entries(headers).flatMap(([name, text]) =>
+    typeof text === 'string' && !describesRequest.test(name) ? rememberedIn(text) : [],
+  )
+}
+
+/** The standard headers that never carry a login (RFC 9110). */
+const describesRequest = /^(?:host|origin|referer|range|user-agent|accept(?:-.+)?|content-.+|if-.+)$/i
+
+function inHeader(value: string, slot: Slot): string {
+  if (!headerValue.test(value)) throw new NotSent(slot, 'is not one line of ASCII text, as a header must be')
+  if (value.includes(';') && slot.before.endsWith('='))
+    throw new NotSent(slot, 'has a `;`, which would begin another cookie or parameter of the header')
+  return value.trim()
+}
