@@ -1,0 +1,97 @@
+// The lines of an output, with the place of each word on a terminal.
+import stringWidth from 'string-width'
+
+/** Terminal columns from `start` up to, but without, `end`. */
+export interface Span {
+  start: number
+  end: number
+}
+
+export interface Word extends Span {
+  text: string
+}
+
+export interface Line {
+  text: string
+  words: Word[]
+  /** the runs of words that only single spaces separate */
+  phrases: Word[]
+  /** whether it is only drawn: dashes, or the border of a box */
+  isRule: boolean
+}
+
+const tabStop = 8
+
+export function lineOf(text: string): Line {
+  const words: Word[] = []
+  const phrases: Word[] = []
+  let [column, isJoined] = [0, false]
+  for (const [part] of text.matchAll(/\t|[^\S\t]+|\S+/g)) {
+    const start = column
+    column += part === '\t' ? tabStop - (column % tabStop) : widthOf(part)
+    if (part.trim() === '') {
+      isJoined &&= part !== '\t' && column - start === 1
+      continue
+    }
+    const word = { text: part, start, end: column }
+    const phrase = phrases.at(-1)
+    words.push(word)
+    if (phrase && isJoined) Object.assign(phrase, { text: `${phrase.text} ${part}`, end: column })
+    else phrases.push({ ...word })
+    isJoined = true
+  }
+  return { text, words, phrases, isRule: /^[-=_~*+|:\s\u2500-\u257F]*$/.test(text) && /[-=_~*─━═]{3}/.test(text) }
+}
+
+export function widthOf(text: string): number {
+  if (/^[ -~]*$/.test(text)) return text.length
+  // Splitting a long text into characters takes more than linear time.
+  return (text.match(/.{1,200}/gsu) ?? []).reduce((sum, piece) => sum + stringWidth(piece), 0)
+}
+
+export const isBlank = (line: Line | undefined): boolean => line === undefined || line.words.length === 0
+
+export const isText = (line: Line | undefined): line is Line & { isRule: false } =>
+  line !== undefined && !isBlank(line) && !line.isRule
+
+export const indentOf = (line: Line): number => line.words[0]?.start ?? 0
+
+export const tidy = (text: string): string => text.trim().replaceAll(/\s+/g, ' ')
+
+export const joined = (parts: { text: string }[]): string => tidy(parts.map(part => part.text).join(' '))
+
+export const hasLetterOrDigit = (text: string): boolean => /[\p{L}\p{N}]/u.test(text)
+
+export const overlap = (a: Span, b: Span): boolean => a.start < b.end && b.start < a.end
+
+/** Of spans in their order, the first that ends after a column, or their number if none does. */
+export function firstEndingAfter(spans: Span[], column: number): number {
+  let [low, high] = [0, spans.length]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if (spans[middle]!.end > column) high = middle
+    else low = middle + 1
+  }
+  return low
+}
+
+/** The index of the first line from `start` on that does not pass the test. */
+export function endOfRun(lines: Line[], start: number, test: (line: Line, index: number) => boolean): number {
+  let end = start
+  while (end < lines.length && test(lines[end]!, end)) end++
+  return end
+}
+
+/** A heading without what is drawn around it, as in `*** 1. row ***`, `[server]`, `# Replication` or `Nodes:`. */
+export function undecorated(text: string): string {
+  const drawn = /[-=_~*+|#\s●•\u2500-\u257F]/
+  let [start, end] = [0, text.length]
+  while (start < end && drawn.test(text[start]!)) start++
+  while (end > start && drawn.test(text[end - 1]!)) end--
+  return tidy(
+    text
+      .slice(start, end)
+      .replace(/^\[([^\]]*)\]$/, '$1')
+      .replace(/[:：]$/, ''),
+  )
+}
