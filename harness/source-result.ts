@@ -1,6 +1,7 @@
 // What reading a source takes and gives.
 import type { TargetNode } from './target/target.ts'
 import type { Layout } from './values/layout.ts'
+import type { Value } from './values/selection.ts'
 
 export interface SourceOptions extends Purpose {
   /** its name in messages, such as its key in the target file */
@@ -35,9 +36,17 @@ export interface SourceResult {
   problem?: string
   /** there is no answer because the product printed an error message */
   isProductError?: true
+  /** what an exact read has selected, if the read has succeeded. It may have secrets */
+  exact?: {
+    values: Value[]
+    /** completes the sentence `node-1 …` */
+    said: string
+    /** the output is readable, and has no such value */
+    isAbsent: boolean
+  }
   /** all of the output, without secrets */
   shown: string
-  /** what `extract` finds, or else the trimmed text; without secrets */
+  /** what the selector or `extract` finds, or else the trimmed text; without secrets */
   value: string
   output: Output
 }

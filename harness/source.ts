@@ -8,6 +8,8 @@ import { hasConsole, hasRootShell, hasShell, type Target, type TargetNode } from
 import { isSecretLabel } from './text/secret-labels.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
 import { milliseconds } from './time/duration.ts'
+import { isExact } from './values/exact-read.ts'
+import { sayExpected } from './values/expectation.ts'
 
 export type { SourceOptions, SourceResult }
 
@@ -64,9 +66,10 @@ export function goesToConsole(source: Source, target: Target, node: TargetNode):
   return source.command !== undefined && 'onNodes' in target && hasConsole(node) && !goesToShell(source, target, node)
 }
 
-/** Whether its output must have a certain text. `absent` is not enough, because an error message satisfies it too. */
-export function expectsText({ expect, extract, primary, only, number }: Source & { primary?: string }): boolean {
-  return (expect ?? extract ?? primary ?? only ?? number) !== undefined
+/** Whether its output must have a certain text or value. `absent` is not enough, because an error message satisfies it too. */
+export function expectsText(source: Source & { primary?: string }): boolean {
+  const { expect, extract, primary, only, number } = source
+  return (expect ?? extract ?? primary ?? only ?? number) !== undefined || isExact(source)
 }
 
 /** Whether it is nothing but a command for this node's Unix shell, so that its exit code is its answer. */
@@ -102,8 +105,7 @@ export function describeSource(source: SourceLike, node: string | undefined, tar
   const conditions = [
     ...expect.map(words => `shows "${words}"`),
     ...absent.map(words => `not "${words}"`),
-    ...(extract === undefined ? [] : [`extract ${extract}`]),
-    ...number,
+    ...(isExact(long) ? [sayExpected(long)] : [...(extract === undefined ? [] : [`extract ${extract}`]), ...number]),
     ...(timeout === undefined ? [] : [`timeout ${timeout}`]),
   ].join(', ')
   return `${where ? `${where}: ` : ''}${saySource(long)}${conditions && ` (${conditions})`}`

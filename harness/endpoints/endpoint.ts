@@ -3,6 +3,7 @@ import type { NotedEndpoint } from '../history/schema/run.ts'
 import { ownerOf } from '../host/neighbours.ts'
 import type { OpenSshHost, PodTarget } from '../target/target.ts'
 import { affirms } from '../text/words.ts'
+import type { ExactRead } from '../values/exact-read.ts'
 
 /**
  * An address that clients connect to: a VIP, a virtual machine's GUI or API, or a port on a node. It is probed over
@@ -45,6 +46,8 @@ export interface EndpointExchange {
   expectHex?: string
   /** it was written as text, so it is matched by words */
   expectsText?: true
+  /** the values that a good reply has */
+  exact?: ExactRead
   /** a DNS lookup to send instead, and the address that it must return */
   lookup?: { name: string; address?: string }
 }
@@ -82,6 +85,8 @@ export interface EndpointHttp {
   followRedirects?: true
   /** text that a good answer contains */
   expect?: string
+  /** the values that a good answer has. Only the test host can read them */
+  exact?: ExactRead
   everyMs: number
   /** statuses that count as good in addition to 2xx and 3xx, such as 403 for a request without a login */
   serves?: number[]

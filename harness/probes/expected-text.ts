@@ -2,6 +2,7 @@
 import { hasMarkup, htmlText, isHtml } from '../access/http/html-text.ts'
 import type { EndpointExchange } from '../endpoints/endpoint.ts'
 import { affirms, spacedPattern, withoutDenials } from '../text/words.ts'
+import { wrongValueIn } from './expected-values.ts'
 
 /** By request, the letters that followed the expected text in its first good answer; null if it was a whole word. */
 const completions = new Map<string, string | null>()
@@ -47,9 +48,10 @@ export function searchedText(body: string, expected: string, contentType: string
 /** Bytes are compared if `expect` is in hex, or if the protocol is binary and so has no words. */
 export function hasExpectedReply(
   reply: Buffer,
-  { sendHex = '', expectHex = '', expectsText }: Pick<EndpointExchange, 'sendHex' | 'expectHex' | 'expectsText'>,
+  { sendHex = '', expectHex = '', expectsText, exact }: Omit<EndpointExchange, 'over' | 'everyMs'>,
 ): boolean {
   const [text, expected] = [reply.toString(), Buffer.from(expectHex, 'hex')]
+  if (wrongValueIn({ text }, exact) !== undefined) return false
   const isBinary = /[^\P{Cc}\t\r\n]|\uFFFD/u.test(text)
   if (!expectsText || isBinary) return reply.includes(expected)
   // A line end in `expect` says that the whole line must have arrived.

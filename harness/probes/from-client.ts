@@ -40,7 +40,7 @@ export function watchFromClient(access: Access, endpoints: Endpoint[], sampling:
 /** The part of an endpoint that the client machine probes: TCP and HTTP. It goes on a command line, so no secrets. */
 export function forClientMachine({ http, exchange, kept: _, via: _via, ...endpoint }: Endpoint): Endpoint[] {
   if (!takesConnections({ exchange })) return []
-  return [http && !http.confidential ? { ...endpoint, http } : endpoint]
+  return [http && !http.confidential && !http.exact ? { ...endpoint, http } : endpoint]
 }
 
 async function keepWatching(access: Access, script: string, options: object, sampling: Sampling): Promise<void> {

@@ -103,17 +103,18 @@ function begin(
 }
 
 /**
- * With `expect`, a response that has a Content-Length must arrive completely, or its text is undefined. For any other
- * response the text so far counts, and the rest is discarded.
+ * A response must arrive completely, or its text is undefined, if its values are read, or if it has a Content-Length
+ * and `expect`. For any other response the text so far counts, and the rest is discarded.
  */
-function readBody(response: IncomingMessage, { expect, server }: Request['http'], then: (text?: string) => void): void {
-  const wantsServer = server !== undefined && 'pattern' in server
+function readBody(response: IncomingMessage, http: Request['http'], then: (text?: string) => void): void {
+  const { exact, server, expect = exact && '' } = http
+  const wantsAll = exact !== undefined || (server !== undefined && 'pattern' in server)
   const most = expect === undefined ? bodyMax.server : bodyMax.text
   const mustBeComplete = expect !== undefined && Number(response.headers['content-length']) < most
   let text = ''
   const done = (): void => {
     response.off('data', take).off('close', done).resume()
-    then(mustBeComplete && !response.complete ? undefined : text)
+    then((mustBeComplete || exact) && !response.complete ? undefined : text)
   }
   const type = response.headers['content-type']
   const decoder = decoderFor(type)
@@ -123,10 +124,10 @@ function readBody(response: IncomingMessage, { expect, server }: Request['http']
   const take = (part: Buffer): void => {
     text += decoder.decode(part, { stream: true })
     if (mustBeComplete) return
-    if (text.length >= most || (!wantsServer && isEnough(expect ?? ''))) done()
+    if (text.length >= most || (!wantsAll && isEnough(expect ?? ''))) done()
   }
   response.on('error', () => undefined)
-  if (expect === undefined && !wantsServer) return done()
+  if (expect === undefined && !wantsAll) return done()
   response.on('data', take).once('close', done)
 }
 

@@ -10,6 +10,7 @@ import { send, type Request, type Response } from './http-request.ts'
 import { passwordTrial } from '../access/password-trial.ts'
 import { limited } from '../time/deadline.ts'
 import { hasExpectedBody } from './expected-text.ts'
+import { wrongValueIn } from './expected-values.ts'
 
 /** More redirects than this are a loop. */
 const mostRedirects = 5
@@ -94,7 +95,11 @@ function asking({ host, port }: Place, http: EndpointHttp, sendOne: (request: Re
       const { expect = '' } = http
       const hasExpected = (): boolean =>
         hasExpectedBody(body, expect, `${port} ${path}`, response.headers['content-type'])
-      if (!next) return { value: answerIn(http, { status, body, host }, hasExpected) }
+      if (!next) {
+        const value = answerIn(http, { status, body, host }, hasExpected)
+        const wrong = isServed(value) ? wrongValueIn({ text: body }, http.exact) : undefined
+        return { value: wrong === undefined ? value : { ...value, wrong: `${status} ${wrong}` } }
+      }
       if (redirects === mostRedirects) return { value: { status, server: null, wrong: `${status} in a redirect loop` } }
       request = next
     }

@@ -7,6 +7,7 @@ import { connectTo, type Place } from './connect.ts'
 import { giveUpAfter } from './schedule.ts'
 import { connectMs, drop } from './tcp.ts'
 import { hasExpectedReply } from './expected-text.ts'
+import { wrongValueIn } from './expected-values.ts'
 
 /** How much of a reply is searched, in bytes. */
 const replyMax = 64 * 1024
@@ -48,7 +49,7 @@ export function keptTcp(place: Place, exchange: EndpointExchange, timeoutMs: num
 /** Leaves the socket open and reading, so that the rest of this reply is not taken for the next one. */
 export function request(
   socket: Socket,
-  exchange: Pick<EndpointExchange, 'sendHex' | 'expectHex' | 'expectsText'>,
+  exchange: Omit<EndpointExchange, 'over' | 'everyMs'>,
   limitMs: number,
 ): Promise<RequestOutcome> {
   return new Promise(resolve => {
@@ -59,7 +60,9 @@ export function request(
       socket.off('data', take).off('close', closed).resume()
       resolve(outcome)
     }
-    const fail = (error: string): void => end(reply.length > 0 ? wrongReply('without the expected content') : { error })
+    const whyWrong = (): string =>
+      wrongValueIn({ text: reply.toString() }, exchange.exact) ?? 'without the expected content'
+    const fail = (error: string): void => end(reply.length > 0 ? wrongReply(whyWrong()) : { error })
     const closed = (): void => fail(socket.errored ? wireWord(socket.errored) : closedAtOnce)
     const take = (part: Buffer): void => {
       reply = Buffer.concat([reply, part])

@@ -1,6 +1,6 @@
 // Applies the conditions of a source to its output: `expect`, `absent`, `extract`, `number` and `primary`.
 import { listed } from '../checks/analysis/format.ts'
-import { message } from '../message.ts'
+import { message, nested } from '../message.ts'
 import type { Purpose } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
@@ -10,6 +10,9 @@ import type { NamedCheck, Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { nearestLine, primaryIn, quoted, withFullNames } from './text.ts'
+import { isExact } from '../values/exact-read.ts'
+import { sayExpected } from '../values/expectation.ts'
+import { withValuesOf } from '../values/select.ts'
 
 export interface Judging extends Purpose {
   place: Place
@@ -94,7 +97,25 @@ const inWords = {
   HAYWIRE_PRIMARY_ADDRESS: "<the primary's address>",
 }
 
-export function expectationOf({ exitCode, expect, absent, extract, number, primary, only }: NamedCheck): string {
+/** It says whether that is an exact read or a text match. */
+export function expectationOf(check: NamedCheck): string {
+  const { expect, absent, extract, number, primary, only } = check
+  const asMatch = (source: NamedCheck): string =>
+    message('reason.text-match', '{expected} (text match)', { expected: sayConditions(source) })
+  if (!isExact(check))
+    return (expect ?? absent ?? primary ?? (number ? undefined : (extract ?? only)))
+      ? asMatch(check)
+      : sayConditions(check)
+  const expected = nested(sayExpected(withValuesOf(inWords, check)))
+  const exact = message('reason.exact-read', '{expected} (exact read)', { expected })
+  if (!(expect ?? absent)) return exact
+  return message('step.two-names', '{name1} and {name2}', {
+    name1: nested(exact),
+    name2: nested(asMatch({ expect, absent })),
+  })
+}
+
+function sayConditions({ exitCode, expect, absent, extract, number, primary, only }: NamedCheck): string {
   const parts = [
     ...(expect ?? []).map(quoted),
     ...(absent ?? []).map(words => `no ${quoted(words)}`),

@@ -7,6 +7,8 @@ import { quotedAgainst } from './text.ts'
 export interface Copy {
   where: string
   lines: string[]
+  /** what an exact read has selected */
+  called?: string | undefined
 }
 
 /** How many changed lines a message shows. The evidence has all. */
@@ -22,6 +24,7 @@ export function differencesAmong(
     .toSorted((a, b) => b.length - a.length)
     .map(same => ({ where: listed(same.map(({ where }) => where)), lines: same[0]?.lines ?? [] }))
   const [reference, ...others] = before ? [{ where: since, lines: before }, ...distinct] : distinct
+  const called = copies[0]?.called
   return others.flatMap(({ where, lines }) => {
     const changes = changesBetween(reference?.lines ?? [], lines)
     if (changes.length === 0) return []
@@ -36,7 +39,7 @@ export function differencesAmong(
     )
     const rest = more > 0 ? `, and ${more} more in the report` : ''
     return {
-      summary: `${where} differed from ${reference?.where}: ${shown.join(' ')}${rest}`,
+      summary: `${where} differed from ${reference?.where}${called ? ` in ${called}` : ''}: ${shown.join(' ')}${rest}`,
       diff: [`--- ${reference?.where}`, `+++ ${where}`, ...changes, ''].join('\n'),
     }
   })

@@ -11,8 +11,11 @@ import { expectsError, isUndecodable, undecodable, whyNoAnswer, dependsOn } from
 import type { Output } from './output.ts'
 import { type Place, filledIn } from './placeholders.ts'
 import { alternatives, spacedPattern } from '../text/words.ts'
+import { isExact } from '../values/exact-read.ts'
+import { secretsIn } from '../values/secrets.ts'
+import { exactAnswer } from './exact.ts'
 
-export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError'>
+export type Judgement = Pick<SourceResult, 'answer' | 'problem' | 'isProductError' | 'exact'>
 
 /** Judges the output as it is, and masks only what is shown. */
 export function judge(
@@ -27,19 +30,27 @@ export function judge(
   const shown = asEvidence(redacted(displayed(`${masked}\n${errors}`)))
   const judging = { ...purpose, place, shown, nodes: target.nodes }
   const { problem, ...said } = (purpose.isRole ? roleIn : answerIn)(source, output, judging)
-  const value = safe(valueIn(source, selected(source.extract === undefined ? masked : text, source, judging)) ?? '')
+  const isSecret = secretsIn(output)
+  const value = safe(
+    said.exact?.values.map(one => (isSecret(one) ? '…' : one.text)).join('\n') ??
+      valueIn(source, selected(source.extract === undefined ? masked : text, source, judging)) ??
+      '',
+  )
   return { ...said, ...(problem !== undefined && { problem: safe(problem) }), shown, value, output }
 }
 
 /** Every way to read the output must give the same answer. */
 export function answerIn(source: NamedCheck, output: Output, judging: Judging): Judgement {
   const said = answerToReading(source, output, judging)
-  const gistOf = (text: string): string =>
-    JSON.stringify([
-      answerToReading(source, { ...output, text }, judging).answer,
+  const gistOf = (text: string): string => {
+    const { answer, exact } = answerToReading(source, { ...output, text }, judging)
+    return JSON.stringify([
+      answer,
       judging.isRole && absentTextIn(source, { text }, judging) !== undefined,
-      judging.isValue && source.extract && valuesIn(source, { text }, judging),
+      judging.isValue &&
+        (exact?.values.map(one => one.text) ?? (source.extract && valuesIn(source, { text }, judging))),
     ])
+  }
   const other = output.otherReadings?.find(({ text }) => gistOf(text) !== gistOf(output.text))
   return other && said.answer !== null ? { answer: null, problem: dependsOn(other.doubt) } : said
 }
@@ -54,9 +65,9 @@ export function roleIn(source: Source, output: Output, asked: Judging): Judgemen
       answer: null,
       problem: `${said.problem}, but also the text of a primary: select the node's own role with \`only\``,
     }
-  if (said.answer || denial !== undefined || output.connection) return said
+  if (said.answer || said.exact || denial !== undefined || output.connection) return said
   const errors = output.complaint?.split('\n')
-  if (errors && source.expect) {
+  if (errors && (source.expect ?? isExact(source))) {
     const rest = output.text.split('\n').filter(line => !errors.includes(line.trim()))
     if (answerIn(source, { text: rest.join('\n') }, judging).answer) return { answer: true }
   }
@@ -86,6 +97,7 @@ export function withComplaintJudged(output: Output, { expect }: Source, place: P
 
 /** `Peer: Stopped` does not deny `Local: Active`. But `Local: Standby` denies `Active`, and so does `Active (held)`. */
 function hasClaimBeside(denial: string, source: Source, output: Output, judging: Judging): boolean {
+  if (isExact(source)) return exactAnswer(source, output, judging)?.answer === true
   const claims = source.expect?.map(words => filledIn(words, judging.place))
   const hasLabel = (words: string): boolean => /[:=]/.test(words)
   if (!claims || (hasLabel(denial) && !claims.some(hasLabel))) return false
@@ -94,7 +106,17 @@ function hasClaimBeside(denial: string, source: Source, output: Output, judging:
   return missingTextIn(source, { text: displayed(output.text).replaceAll(denied, '_') }, judging) === undefined
 }
 
+/** Beside an exact read, `expect` and `absent` remain text matches on the whole output. */
 function answerToReading(source: NamedCheck, read: Output, judging: Judging): Judgement {
+  if (!isExact(source)) return textAnswer(source, read, judging)
+  const { expect, absent, only, ignore, exitCode, acceptStatus } = source
+  const matched = (): Judgement => textAnswer({ expect, absent, only, ignore, exitCode, acceptStatus }, read, judging)
+  if ((expect ?? absent) === undefined) return exactAnswer(source, read, judging) ?? matched()
+  const said = matched()
+  return (said.answer && exactAnswer(source, { ...read, failure: undefined, complaint: undefined }, judging)) || said
+}
+
+function textAnswer(source: NamedCheck, read: Output, judging: Judging): Judgement {
   const output = withComplaintJudged(read, source, judging.place)
   const problem = problemIn(source, output, judging)
   if (problem === undefined) {

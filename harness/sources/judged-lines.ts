@@ -8,6 +8,7 @@ import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
 import { nearestLine, quoted } from './text.ts'
 import { hasWords, spacedPattern } from '../text/words.ts'
+import type { SourceResult } from '../source-result.ts'
 
 /** How many lines a sentence quotes, and how many are rescued from the middle of a long output. */
 const most = { quoted: 4, rescued: 50 }
@@ -27,15 +28,21 @@ export function judgedOutput(
     place,
     redacted,
     isCompared,
-  }: { place: Place; redacted(text: string): string; isCompared?: LineFilter | undefined },
+    exact,
+  }: Pick<SourceResult, 'exact'> & {
+    place: Place
+    redacted(text: string): string
+    isCompared?: LineFilter | undefined
+  },
 ): JudgedOutput {
   const whole = redacted(displayed(`${masked}\n${errors}`))
   const all = withoutSecrets(whole)
     .split('\n')
     .filter(line => line.trim() !== '')
   const searched = all.filter(lineFilter(check, place))
-  const decisive = new Set(isCompared ? all.filter(isCompared) : decisiveLines(check, searched, place))
-  const lines = all.filter(line => decisive.has(line)).map(line => line.trim())
+  const decisive = new Set(isCompared ? all.filter(isCompared) : decisiveLines(exact ? {} : check, searched, place))
+  const ofValues = new Set(exact?.values.flatMap(({ lines = [] }) => lines.map(line => line.trim())))
+  const lines = all.filter(line => decisive.has(line) || ofValues.has(line.trim())).map(line => line.trim())
   const judged = new Set(lines)
   // That a text is absent rests on every line.
   const marked = judged.size === 0 && check.absent ? new Set(searched.map(line => line.trim())) : judged
@@ -44,7 +51,7 @@ export function judgedOutput(
   // A page starts with its menus, which say nothing about the step.
   const printed = all.length > 0 && (!check.page || check.module) ? `: ${quoted(all.join(' '))}` : ''
   return {
-    said: shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${printed}`,
+    said: exact?.said ?? (shown.length > 0 ? `showed ${listed(shown)}` : `succeeded${printed}`),
     isJudged: line => marked.has(line.trim()),
     text() {
       const kept = asEvidence(whole)

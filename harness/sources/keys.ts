@@ -4,6 +4,7 @@ import { command, oneOrMore, pattern } from '../target/keys/fields.ts'
 import { readingFields, sourceFields, type PageStep, type Source } from '../target/keys/source.ts'
 import type { Target } from '../target/target.ts'
 import type { NodeEnv } from '../own-commands.ts'
+import { selectorFields } from '../target/keys/exact-read.ts'
 
 export interface InspectionKeys {
   /** things that must be equal on all nodes, and equal before and after the faults */
@@ -27,6 +28,7 @@ const nodeNames = z.array(z.string()).min(1, 'needs at least one node')
 
 export const syncedItem = z.strictObject({
   ...readingFields,
+  ...selectorFields,
   only: pattern.optional().describe('A regular expression for the lines to compare. Default: all.'),
   ignore: oneOrMore(pattern).optional().describe('One or more regular expressions for lines that may differ.'),
   confidential: z.boolean().optional().describe('`true` to show and keep only digests of the lines.'),

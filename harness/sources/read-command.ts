@@ -16,6 +16,7 @@ import {
 } from '../text/strict-script.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
+import { hasComparison } from '../values/exact-read.ts'
 
 export interface ReadLimits extends Pick<Purpose, 'isAction' | 'isHeal'> {
   signal: AbortSignal
@@ -53,10 +54,10 @@ ${isAction ? acting : reading}`,
 export function withStrictScript<Read extends Source>(source: Read, { isAction, isValue }: Purpose): Read {
   if (source.exitCode === 'any') return source
   // `cat missing | wc -l` prints the same on every node, and a good number.
-  const needsAll = isValue || source.number
+  const needsAll = isValue || hasComparison(source)
   const isUnnoticed = !expectsText(source) && !endsInTest(source) && (!isAction || endsInFilter(scriptOf(source)))
   return (needsAll || isUnnoticed) && source.exitCode === undefined
-    ? withPipefail(source.number ? withScript(source, countingNone) : source)
+    ? withPipefail(hasComparison(source) ? withScript(source, countingNone) : source)
     : withScript(source, stoppingAtFailure)
 }
 

@@ -9,6 +9,8 @@ import { differencesAmong } from './differences.ts'
 import type { Source, SyncedItem } from './keys.ts'
 import { withoutSecrets } from '../text/secrets-in-text.ts'
 import { valuesIn } from './conditions.ts'
+import { saySelector } from '../values/expectation.ts'
+import { secretsIn } from '../values/secrets.ts'
 
 export interface Value {
   /** fit to be shown: a line with a secret has a digest instead */
@@ -17,22 +19,26 @@ export interface Value {
   text: string
   /** what further matches of `extract` have found */
   further: string[]
+  /** what an exact read has selected: `Link of ha1` */
+  called?: string | undefined
 }
 
 export type ValuedAnswer = Answer & { found?: Value }
 
 /** `ifEmpty` is the answer of a source that succeeds without a line to compare. */
 export function withValue(one: Answer, { source, redacted }: Valuing, ifEmpty: false | null): ValuedAnswer {
-  const { only, ignore, extract, expect = [] } = source
-  const { place, output } = one
+  const { only, ignore, extract, expect = [], equals, oneOf = [] } = source
+  const { place, output, exact } = one
   if (one.answer !== true)
     return source.confidential ? { ...one, problem: 'gave no value (its output is confidential)' } : one
-  const [first = '', ...further] = valuesIn(source, output, { place })
-  const picked = extract === undefined ? output : { text: first }
-  // A secret is recognized by its label, which `extract` leaves behind.
+  const [first = '', ...further] = exact ? [linesOfValues(exact.values)] : valuesIn(source, output, { place })
+  const isPicked = exact !== undefined || extract !== undefined
+  const picked = isPicked ? { text: first } : output
+  // A secret is recognized by its label, which a selector or `extract` leaves behind.
   const isSecret =
-    extract !== undefined && !withoutSecrets(displayed(output.masked ?? output.text)).includes(picked.text)
-  const item = { ...(extract === undefined && { only, ignore }), confidential: source.confidential || isSecret }
+    exact?.values.some(secretsIn(output)) ??
+    (isPicked && !withoutSecrets(displayed(output.masked ?? output.text)).includes(picked.text))
+  const item = { ...(!isPicked && { only, ignore }), confidential: source.confidential || isSecret }
   const [shown, raw] = [
     linesOf(item, picked, { place, redacted }),
     linesOf(item, picked, { place, redacted, unmasked: true }),
@@ -42,15 +48,21 @@ export function withValue(one: Answer, { source, redacted }: Valuing, ifEmpty: f
     return { ...one, answer: incomplete && !serverError ? null : ifEmpty, problem: incomplete ?? shown.problem }
   }
   const lines = 'lines' in raw ? raw.lines : []
-  if (lines.every(line => missingValue.test(line) && !expect.includes(line.trim())))
+  if (lines.every(line => missingValue.test(line) && ![...expect, equals, ...oneOf].includes(line.trim())))
     return { ...one, answer: null, problem: `showed ${quotedLines(shown.lines)}, which stands for a missing value` }
   const compared = new Set(shown.lines)
+  const called = exact && saySelector(source)
   return {
     ...one,
-    found: { lines: shown.lines, text: lines.join('\n'), further },
-    said: `showed ${quotedLines(shown.lines)}`,
-    isCompared: extract === undefined ? line => compared.has(line) : undefined,
+    found: { lines: shown.lines, text: lines.join('\n'), further, called },
+    said: `showed ${called ? `${called}: ` : ''}${quotedLines(shown.lines)}`,
+    isCompared: isPicked ? undefined : line => compared.has(line),
   }
+}
+
+/** An empty value keeps its line, so that the others cannot move into its place. */
+function linesOfValues(values: { text: string }[]): string {
+  return values.some(({ text }) => text.trim() !== '') ? values.map(({ text }) => text || '""').join('\n') : ''
 }
 
 interface Valuing {
@@ -73,6 +85,6 @@ export function comparedWith(
       problem: `${one.said}, but a further match of \`extract\` differs from ${called}: compare lines with \`only\``,
     }
   if (changed === differs) return one
-  const [difference] = differs ? differencesAmong([{ where: '', lines: one.found.lines }], reference.lines, called) : []
+  const [difference] = differs ? differencesAmong([{ where: '', ...one.found }], reference.lines, called) : []
   return { ...one, answer: false, problem: difference?.summary.trim() ?? `still ${one.said}` }
 }

@@ -7,6 +7,7 @@ import { allNeeds } from '../mistakes.ts'
 import { byHandMistakes } from './by-hand.ts'
 import { unknownName } from './mistake.ts'
 import { keysByAction, sourcesOf, type Case, type Step, type TestPlan } from './schema.ts'
+import { hasComparison } from '../../../harness/values/exact-read.ts'
 
 export function mistakesIn(plan: TestPlan): Mistake[] {
   const isEmpty = plan.cases.every(({ notApplicable }) => notApplicable !== undefined)
@@ -94,7 +95,8 @@ function uncheckedExpectation({ check, expected }: Step): Mistake[] {
 }
 
 function verifies({ do: action, wait, remember, task }: Step): boolean {
-  if (action) return (longForm(action).expect ?? longForm(action).absent) !== undefined
+  if (action)
+    return (longForm(action).expect ?? longForm(action).absent) !== undefined || hasComparison(longForm(action))
   return wait ? wait === 'healthy' || wait === 'served' : (remember ?? task) === undefined
 }
 

@@ -3,6 +3,7 @@ import { z } from 'zod'
 import { command, mistakeIf, name, type Mistake } from '../../target/keys/fields.ts'
 import { sourceFields, sourceMistakes } from '../../target/keys/source.ts'
 import type { FaultSource, FaultStep } from './parameters.ts'
+import { uncompared } from '../../target/keys/exact-read.ts'
 
 const fields = {
   ...sourceFields,
@@ -15,7 +16,12 @@ const manual = z
   .optional()
   .meta({ textKind: 'prose', description: 'What a person is asked to do.' })
 
-export const faultProof: z.ZodType<FaultStep> = z.union([command, z.strictObject(fields).superRefine(report)], {
+const proof = z.strictObject(fields).superRefine((written, context) => {
+  report(written, context)
+  for (const [path, message] of uncompared(written)) context.addIssue({ code: 'custom', path, message })
+})
+
+export const faultProof: z.ZodType<FaultStep> = z.union([command, proof], {
   error: 'must be a command, or have `command`, `clientCommand`, `url` or `page`: a proof is always measured',
 })
 

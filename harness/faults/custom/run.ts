@@ -10,6 +10,7 @@ import { answerOfExit } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
 import { isFamiliar } from './familiar.ts'
 import { sayMs } from '../../time/duration.ts'
+import { isExact } from '../../values/exact-read.ts'
 
 export type ProofField = 'prove' | 'proveUndone'
 
@@ -49,16 +50,17 @@ export async function observe(field: ProofField, aimed: Aimed): Promise<PollResu
   if (typeof step === 'string') return observeAsRoot(field, step, aimed)
   const isAbsence = field === 'proveUndone' && step.negated
   const [source, options] = asSource(isAbsence ? 'prove' : field, step, aimed)
-  const { answer, problem, shown, output } = await readSource(source, {
+  const { answer, problem, shown, output, exact } = await readSource(source, {
     ...options,
     isRole: step.negated && !isAbsence,
   })
   // A source that fails does not show the fault's text either, but that is no sign that the fault is gone.
-  const isBlind = isAbsence && output.failure !== undefined && (step.expect ?? step.absent ?? output.connection)
+  const isBlind =
+    isAbsence && output.failure !== undefined && (step.expect ?? step.absent ?? output.connection ?? isExact(step))
   const isStrange = isAbsence && answer === false && !isFamiliar(shown, step, aimed.fault.usualAnswer)
   const value = answer === null || isBlind || isStrange ? null : answer !== (step.negated ?? false)
   const advice = isStrange ? ', which is unlike its answer before the fault (if it is healthy, add `proveUndone`)' : ''
-  const said = (problem ?? `succeeded${shown.trim() && `: ${shown.trim().slice(-500)}`}`) + advice
+  const said = (problem ?? exact?.said ?? `succeeded${shown.trim() && `: ${shown.trim().slice(-500)}`}`) + advice
   const where = step.command === undefined ? '' : ` on ${options.runsOn}`
   return { value, satisfied: value === true, observed: `\`${options.called}\`${where} ${said}` }
 }

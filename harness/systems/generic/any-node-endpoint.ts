@@ -4,8 +4,9 @@ import { answerMs, replied, type RequestOutcome } from '../../probes/client.ts'
 import { hasExpectedText } from '../../probes/expected-text.ts'
 import { answerOfExit, timedOut } from '../../text/no-answer.ts'
 import { ableToFail } from '../../text/strict-script.ts'
-import { nodesWith, type CommandEndpoint } from './endpoint.ts'
+import { exactReadOf, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import { describeEnd, runOnNode, type Ran } from './on-nodes.ts'
+import { wrongValueIn } from '../../probes/expected-values.ts'
 
 /** A node that is silent or hangs does not serve. Undefined if none serves, and the command of one could not tell. */
 export async function askAnyNode(
@@ -16,9 +17,11 @@ export async function askAnyNode(
   const { command, expect = '' } = endpoint
   const { promise: served, resolve } = Promise.withResolvers<RequestOutcome>()
   const answers = new Map<string, Ran>()
-  const asked = nodesWith(endpoint, access.target.nodes).map(async ({ name }) => {
+  const asked = nodesWith(endpoint, access.target.nodes).map(async node => {
+    const { name } = node
     const ran = await runOnNode(access, name, ableToFail(command), { signal, timeoutMs: answerMs, name: 'endpoint' })
-    if (answerOfExit(ran) && hasExpectedText(ran.stdout, expect, command)) resolve(replied)
+    const hasValues = wrongValueIn({ text: ran.stdout }, exactReadOf(endpoint, node)) === undefined
+    if (answerOfExit(ran) && hasValues && hasExpectedText(ran.stdout, expect, command)) resolve(replied)
     else answers.set(name, ran)
   })
   return Promise.race([served, Promise.allSettled(asked).then(() => (signal.aborted ? undefined : failureIn(answers)))])

@@ -15,13 +15,14 @@ import { everyPeriod } from '../../probes/schedule.ts'
 import { addressOf } from '../../target/target.ts'
 import type { SlowProbe } from '../contract/system.ts'
 import { askAnyNode } from './any-node-endpoint.ts'
-import { isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
+import { exactReadOf, isOnEachNode, nodesWith, type CommandEndpoint } from './endpoint.ts'
 import type { RepeatedCommand } from './sampler/commands.ts'
 import type { GenericTarget } from './target.ts'
 import { runAsClient, type ClientSettings } from './client-command.ts'
 import { hasExpectedText } from '../../probes/expected-text.ts'
 import { ableToFail } from '../../text/strict-script.ts'
 import { noAnswerIn } from '../../text/no-answer.ts'
+import { wrongValueIn } from '../../probes/expected-values.ts'
 
 /** Each run starts processes on this host. */
 const everyMs = 1000
@@ -39,6 +40,7 @@ export function commandsOf({ doors: endpoints, nodes }: Pick<GenericTarget, 'doo
     if (!isOnEachNode(endpoint)) return [{ ...endpoint, name, env: {} }]
     return nodesWith(endpoint, nodes).map(node => ({
       ...endpoint,
+      ...exactReadOf(endpoint, node),
       name,
       node: node.name,
       env: {
@@ -57,7 +59,12 @@ export function measuredEndpoints(target: GenericTarget): RepeatedCommand[] {
     const measured: Omit<RepeatedCommand, 'node'> = {
       key: `endpoints.${name}`,
       command,
-      answerIn: ({ code, stdout }) => String(code === 0 && hasExpectedText(stdout, expect, command)),
+      answerIn: ({ code, stdout }) =>
+        String(
+          code === 0 &&
+            hasExpectedText(stdout, expect, command) &&
+            !wrongValueIn({ text: stdout }, exactReadOf(endpoint)),
+        ),
       limitMs: answerMs,
     }
     return onAnyNode
@@ -98,7 +105,10 @@ export function commandSampler(
     })
     if (signal?.aborted || (ended.relayFailed && !(untimed && ended.code === 0))) return undefined
     if (ended.code !== 0) return { error: sayEnded(ended) }
-    if (expect === '' && noAnswerIn(ended.stdout) !== undefined) return { error: sayEnded(ended) }
+    const exact = exactReadOf(endpoint)
+    const wrong = wrongValueIn({ text: ended.stdout }, exact)
+    if (wrong !== undefined) return wrongReply(wrong)
+    if (expect === '' && !exact && noAnswerIn(ended.stdout) !== undefined) return { error: sayEnded(ended) }
     return hasExpectedText(ended.stdout, expect, command) ? replied : wrongReply('without the expected text')
   }
   return samplerFor(() => run().catch(error => ({ error: shortly(error) })), `${name}-command`, node, recording)

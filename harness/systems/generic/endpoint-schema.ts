@@ -3,9 +3,11 @@ import { isIP } from 'node:net'
 import { z } from 'zod'
 import { longestMs, tooLong } from '../../time/duration.ts'
 import type { GenericEndpoint } from './endpoint.ts'
-import { command, maybeSecret, pattern, type Mistake } from '../../target/keys/fields.ts'
+import { command, maybeSecret, mistakeIf, pattern, type Mistake } from '../../target/keys/fields.ts'
 import { headerMistakes, hostName, httpFields } from '../../target/keys/http.ts'
-import { eachNode } from '../../endpoints/addresses.ts'
+import { eachNode, namesItsNode } from '../../endpoints/addresses.ts'
+import { comparisonFields, exactMistakes, selectorFields } from '../../target/keys/exact-read.ts'
+import { exactPartOf, hasComparison } from '../../values/exact-read.ts'
 
 const mustBeUrl = 'must be an http or https URL, tcp://HOST:PORT, udp://HOST:PORT, or ping://HOST'
 
@@ -28,6 +30,9 @@ const payload = z.union(
 )
 
 export { httpFields, maybeSecret, type Mistake }
+
+const { attribute: _onPages, ...selectors } = selectorFields
+const valueKeys = Object.keys({ ...selectors, ...comparisonFields })
 
 const keys = z.strictObject(
   {
@@ -56,6 +61,8 @@ const keys = z.strictObject(
       textKind: 'pattern',
       description: 'Text that every good answer contains. For TCP and UDP also `{ hex: "00 1f" }`.',
     }),
+    ...selectors,
+    ...comparisonFields,
     serves: z.array(z.int().min(100).max(599)).optional().meta({
       writtenAs: 'acceptStatus',
       description: 'HTTP statuses that count as good besides 2xx and 3xx: `[401]`.',
@@ -104,14 +111,14 @@ export const endpointsSchema = z
 
 const httpKeys = ['method', 'body', 'headers', 'login', 'serverName', 'keepAlive', 'clientTimeoutMs']
 /** Older target files may have most of these on any URL. */
-const urlKeys = ['url', 'ports', 'via', 'expect', 'serves', 'answeredBy', 'ca']
+const urlKeys = ['url', 'ports', 'via', 'expect', 'serves', 'answeredBy', 'ca', ...valueKeys]
 const keysByKind: Record<string, string[]> = {
   http: [...urlKeys, ...httpKeys],
   https: [...urlKeys, ...httpKeys, 'clientCertificate'],
   tcp: [...urlKeys, 'send', 'keepAlive', 'clientTimeoutMs'],
-  udp: ['url', 'ports', 'via', 'expect', 'send', 'lookup'],
+  udp: ['url', 'ports', 'via', 'expect', 'send', 'lookup', ...valueKeys],
   ping: ['url', 'via'],
-  command: ['command', 'onAnyNode', 'expect'],
+  command: ['command', 'onAnyNode', 'expect', ...valueKeys],
 }
 
 function mistakesIn(endpoint: EndpointKeys): Mistake[] {
@@ -122,9 +129,24 @@ function mistakesIn(endpoint: EndpointKeys): Mistake[] {
   const given = Object.keys(endpoint).filter(key => key !== 'serves' || endpoint.serves?.length !== 0)
   const foreign = given.filter(key => key !== 'nodes' && !keysByKind[kind]?.includes(key))
   if (foreign.length > 0) return foreign.map(key => [[key], `does not apply to ${kind} endpoints`])
+  const wrongValues = given.some(key => valueKeys.includes(key)) ? valueMistakes(endpoint) : []
+  if (wrongValues.length > 0) return wrongValues
   if (kind === 'tcp' || kind === 'udp')
     return [...requestMistakes(endpoint), ...(kind === 'udp' ? udpMistakes(endpoint) : [])]
   return typeof endpoint.expect === 'object' ? [[['expect'], 'must be text']] : httpMistakes(endpoint)
+}
+
+function valueMistakes(endpoint: EndpointKeys): Mistake[] {
+  const { url = '', command = '', onAnyNode, method, lookup } = endpoint
+  const hasNode = eachNode.test(url) || namesItsNode(command) || onAnyNode
+  const texts = JSON.stringify(exactPartOf(endpoint) ?? {})
+  const unknown = texts.match(/HAYWIRE_\w*/g)?.find(name => !hasNode || !/^HAYWIRE_(?:NODE|ADDRESS)$/.test(name))
+  return [
+    ...exactMistakes(endpoint),
+    ...mistakeIf(!hasComparison(endpoint), [], 'needs `equals`, `oneOf`, `noneOf`, `number` or `count`'),
+    ...mistakeIf(method === 'HEAD' || lookup, [], 'its answer has no text to select values from'),
+    ...mistakeIf(unknown, [], `$${unknown} has no value at this endpoint`),
+  ]
 }
 
 function requestMistakes({ send, keepAlive, clientTimeoutMs }: EndpointKeys): Mistake[] {

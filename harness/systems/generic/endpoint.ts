@@ -3,6 +3,9 @@ import { dataNodesOf, type TargetNode } from '../../target/target.ts'
 import type { EndpointKeys } from './endpoint-schema.ts'
 import type { Endpoint } from '../../endpoints/endpoint.ts'
 import { eachNode, namesItsNode } from '../../endpoints/addresses.ts'
+import { variablesAt } from '../../sources/placeholders.ts'
+import { exactPartOf, type ExactRead } from '../../values/exact-read.ts'
+import { withValuesOf } from '../../values/select.ts'
 
 export type GenericEndpoint = NetworkEndpoint | CommandEndpoint
 
@@ -12,7 +15,7 @@ export interface NetworkEndpoint extends Omit<EndpointKeys, 'command' | 'onAnyNo
 }
 
 /** A client program that runs on this host and exits 0 if it was served. */
-export interface CommandEndpoint {
+export interface CommandEndpoint extends ExactRead {
   command: string
   /** the nodes that have this endpoint; default: all except the witnesses */
   nodes?: string[]
@@ -30,6 +33,12 @@ export type MaybeSecret = NonNullable<EndpointKeys['body']>
 /** Whether each node has its own: the URL has NODE, or the command names HAYWIRE_NODE or HAYWIRE_ADDRESS. */
 export function isOnEachNode(endpoint: GenericEndpoint): boolean {
   return 'url' in endpoint ? eachNode.test(endpoint.url) : !endpoint.onAnyNode && namesItsNode(endpoint.command)
+}
+
+/** The values that a good answer has, if it names any. `node` is the one whose endpoint it is. */
+export function exactReadOf(endpoint: GenericEndpoint, node?: TargetNode): ExactRead | undefined {
+  const read = exactPartOf(endpoint)
+  return read && withValuesOf(variablesAt({ node }), read)
 }
 
 /** Whether its request may be repeated on one connection. */

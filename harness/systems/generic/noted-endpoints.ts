@@ -2,9 +2,10 @@
 import type { Endpoint, EndpointEvidence, NotedEndpoint } from '../../endpoints/endpoint.ts'
 import { commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf, addressAt } from './probed-endpoints.ts'
-import { nodesWith, type GenericEndpoint } from './endpoint.ts'
+import { exactReadOf, nodesWith, type GenericEndpoint } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 import { isClientPod } from '../../probes/connect.ts'
+import { sayExpected } from '../../values/expectation.ts'
 
 export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
   return [
@@ -23,7 +24,9 @@ export function notedEndpoints(target: GenericTarget): NotedEndpoint[] {
 /** For a plan, which reads no secret: `http://192.0.2.10/ (expects "Sign in")`. */
 export function sayEndpoint(endpoint: GenericEndpoint, nodes?: GenericTarget['nodes']): string {
   const { expect } = endpoint
-  const expects = expect === undefined ? '' : ` (expects ${JSON.stringify(expect)})`
+  const exact = exactReadOf(endpoint)
+  const wanted = [exact && sayExpected(exact), JSON.stringify(expect)].filter(Boolean).join(' and ')
+  const expects = wanted && ` (expects ${wanted})`
   if (!('url' in endpoint))
     return `the command \`${endpoint.command}\`${endpoint.onAnyNode ? ' on any node' : ''}${expects}`
   const { url, method = endpoint.body === undefined ? undefined : 'POST', lookup } = endpoint
@@ -43,7 +46,7 @@ function noted(endpoint: Endpoint): NotedEndpoint {
     ...(http ? { http: http.secure ? 'https' : 'http' } : {}),
     ...(exchange ? { request: exchange.over === 'tcp' ? 'reply' : exchange.over } : {}),
     ...(kept ? { kept: true } : {}),
-    ...(exchange || http?.confidential ? { harnessOnly: true } : {}),
+    ...(exchange || http?.confidential || http?.exact ? { harnessOnly: true } : {}),
     ...(via && !isClientPod(via) ? { via: via.host } : {}),
     ...(service && { service: service.name, backends: service.backends }),
     evidence: evidenceAt(endpoint),
@@ -51,8 +54,8 @@ function noted(endpoint: Endpoint): NotedEndpoint {
 }
 
 function evidenceAt({ http, exchange }: Endpoint): EndpointEvidence {
-  if (http) return (http.expect ?? http.server) === undefined ? 'status' : 'content'
+  if (http) return (http.expect ?? http.exact ?? http.server) === undefined ? 'status' : 'content'
   if (exchange?.over === 'ping') return 'ping'
-  if (exchange) return (exchange.expectHex ?? exchange.lookup) === undefined ? 'reply' : 'content'
+  if (exchange) return (exchange.expectHex ?? exchange.exact ?? exchange.lookup) === undefined ? 'reply' : 'content'
   return 'connection'
 }

@@ -3,7 +3,7 @@ import type { Endpoint, EndpointExchange } from '../../endpoints/endpoint.ts'
 import { longestMs } from '../../time/duration.ts'
 import { dataNodesOf, hostOf, type TargetNode } from '../../target/target.ts'
 import { clientPodFor, jumpHostOf } from '../../probes/endpoint-route.ts'
-import { isOnEachNode, nodesWith, isKeptAlive, type NetworkEndpoint, type Payload } from './endpoint.ts'
+import { exactReadOf, isOnEachNode, nodesWith, isKeptAlive, type NetworkEndpoint, type Payload } from './endpoint.ts'
 import type { GenericTarget } from './target.ts'
 import { eachNode, hostAndPortOf } from '../../endpoints/addresses.ts'
 import { bracketed } from '../../text/ip-address.ts'
@@ -35,11 +35,15 @@ export function probedEndpointsOf({
     }
     if (!isOnEachNode(endpoint)) return [{ ...endpointAt(name, endpoint), ...routeTo(dataNodesOf(nodes)) }]
     return nodesWith(endpoint, nodes).map(node => ({
-      ...endpointAt(name, {
-        ...endpoint,
-        url: urlOn(node, endpoint),
-        ...(endpoint.serverName ? { serverName: endpoint.serverName.replace(/\bNODE\b/, node.name) } : {}),
-      }),
+      ...endpointAt(
+        name,
+        {
+          ...endpoint,
+          url: urlOn(node, endpoint),
+          ...(endpoint.serverName ? { serverName: endpoint.serverName.replace(/\bNODE\b/, node.name) } : {}),
+        },
+        node,
+      ),
       ...routeTo([node]),
       node: node.name,
     }))
@@ -57,7 +61,13 @@ function urlOn(node: TargetNode, { url, ports }: NetworkEndpoint): string {
   return withPort.replace(eachNode, `$1${bracketed(hostOf(node))}`)
 }
 
-function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs: number }): Endpoint {
+function endpointAt(
+  name: string,
+  endpoint: NetworkEndpoint & { clientTimeoutMs: number },
+  node?: TargetNode,
+): Endpoint {
+  const exact = exactReadOf(endpoint, node)
+  const values = exact && { exact }
   const url = new URL(endpoint.url)
   const isHttp = url.protocol.startsWith('http')
   const probedEndpoint = {
@@ -67,12 +77,12 @@ function endpointAt(name: string, endpoint: NetworkEndpoint & { clientTimeoutMs:
     ...(endpoint.service && { service: endpoint.service }),
     ...(isKeptAlive(endpoint) ? { kept: { timeoutMs: endpoint.clientTimeoutMs } } : {}),
   }
-  if (isHttp) return { ...probedEndpoint, http: httpAt(name, url, endpoint) }
+  if (isHttp) return { ...probedEndpoint, http: { ...httpAt(name, url, endpoint), ...values } }
   if (url.protocol === 'ping:') return { ...probedEndpoint, exchange: { over: 'ping', everyMs: everyMs.request } }
-  if (url.protocol === 'udp:') return { ...probedEndpoint, exchange: exchangeOver('udp', endpoint) }
-  return (endpoint.send ?? endpoint.expect) === undefined
+  if (url.protocol === 'udp:') return { ...probedEndpoint, exchange: { ...exchangeOver('udp', endpoint), ...values } }
+  return (endpoint.send ?? endpoint.expect ?? exact) === undefined
     ? { ...probedEndpoint, mustStayOpen: true }
-    : { ...probedEndpoint, exchange: exchangeOver('tcp', endpoint) }
+    : { ...probedEndpoint, exchange: { ...exchangeOver('tcp', endpoint), ...values } }
 }
 
 function exchangeOver(over: EndpointExchange['over'], { send, expect, lookup }: NetworkEndpoint): EndpointExchange {

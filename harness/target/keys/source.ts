@@ -5,7 +5,8 @@ import { parseAmount } from '../../units.ts'
 import { command, maybeSecret, mistakeIf, oneOrMore, pattern, type Mistake, type ValuesOf } from './fields.ts'
 import { headerMistakes, httpFields } from './http.ts'
 import { needsSecretReference } from '../../text/secret-labels.ts'
-import { isNumberRule, numberRules } from '../../text/number-rules.ts'
+import { exactKeys } from '../../values/exact-read.ts'
+import { comparisonFields, exactMistakes, selectorFields } from './exact-read.ts'
 
 export const placeholderNames = ['HAYWIRE_NODE', 'HAYWIRE_ADDRESS', 'HAYWIRE_PRIMARY', 'HAYWIRE_PRIMARY_ADDRESS']
 
@@ -102,28 +103,34 @@ export const readingFields = {
 
 export const sourceFields = {
   ...readingFields,
+  ...selectorFields,
+  ...comparisonFields,
   absent: oneOrMore(text).optional().describe('One or more texts that the output must not contain.'),
-  extract: pattern
-    .refine(hasGroup, 'needs a group: Version (\\S+)')
-    .optional()
-    .describe('A regular expression whose first group is the value.'),
   only: pattern.optional().describe('A regular expression for the lines to judge, of which there must be one.'),
   ignore: oneOrMore(pattern).optional().describe('One or more regular expressions for lines that are not judged.'),
-  number: oneOrMore(z.string().refine(isNumberRule, `must be one of: ${numberRules}`))
-    .optional()
-    .describe('What the value must be: `at least 3`, `less than 5 s` or `within 10 % of 500`.'),
 }
 
 /** The keys that say what the answer must be, and by when. Sources that differ only in these send the same. */
-export const conditionKeys = ['expect', 'absent', 'extract', 'only', 'ignore', 'number', 'timeout']
+export const conditionKeys = ['expect', 'absent', 'extract', 'only', 'ignore', 'number', 'timeout', ...exactKeys]
 
 /** It has exactly one of `command`, `clientCommand`, `url` and `page`. */
 export type Source = ValuesOf<typeof sourceFields>
 /** A string is short for `{ command }`. */
 export type SourceLike = string | Source
 /** A source as a scenario writes it, in which one text may stand for a list. */
-export type WrittenSource = string | (Omit<Source, Listed> & { [Key in Listed]?: string | string[] })
-type Listed = 'expect' | 'absent' | 'ignore' | 'number'
+export type WrittenSource =
+  | string
+  | (Omit<Source, Listed | Exact> & { [Key in Listed]?: string | string[] } & WrittenValues)
+type Listed = 'expect' | 'absent' | 'ignore' | 'number' | 'field'
+type Exact = keyof WrittenValues
+type Plain = string | number | boolean
+interface WrittenValues {
+  cell?: { table?: string; row?: string | Record<string, Plain | Plain[]>; column?: string | number } | undefined
+  equals?: Plain | undefined
+  oneOf?: Plain | Plain[] | undefined
+  noneOf?: Plain | Plain[] | undefined
+  count?: string | number | undefined
+}
 export type PageStep = z.output<typeof steps>[number]
 export type Answers = z.output<typeof answers>
 
@@ -135,10 +142,6 @@ export const source: z.ZodType<SourceLike> = z.union([command, sourceKeys], {
   error: ({ input }) =>
     Array.isArray(input) ? 'must be text' : 'must be a command, or have `command`, `clientCommand`, `url` or `page`',
 })
-
-export function hasGroup(expression: string): boolean {
-  return /(?<!\\)\((?!\?[:=!]|\?<[=!])/.test(expression)
-}
 
 const keysByKind = {
   command: ['exitCode', 'in', 'answers'],
@@ -155,6 +158,7 @@ export function sourceMistakes(source: Source, isVariable?: (name: string) => bo
   const { headers, loginSteps } = source
   return [
     ...[...foreign].flatMap(key => mistakeIf(key in source, [key], `does not apply to a \`${kind}\``)),
+    ...exactMistakes(source),
     ...headerMistakes(headers, isVariable),
     ...unknownPlaceholders(source, isVariable),
     ...typedPasswords(source),
@@ -167,12 +171,9 @@ export function sourceMistakes(source: Source, isVariable?: (name: string) => bo
 }
 
 /** A misspelt placeholder in `absent` would never match, and so always pass. */
-function unknownPlaceholders(
-  { url, page, expect, absent, number }: Source,
-  isVariable?: (name: string) => boolean,
-): Mistake[] {
-  return Object.entries({ url, page, expect, absent, number }).flatMap(([key, texts = []]) =>
-    [...String(texts).matchAll(/\$\{?(HAYWIRE_\w*)/g)].flatMap(([, name = '']) =>
+function unknownPlaceholders(source: Source, isVariable?: (name: string) => boolean): Mistake[] {
+  return (['url', 'page', 'expect', 'absent', 'number', ...exactKeys] as const).flatMap(key =>
+    [...JSON.stringify(source[key] ?? '').matchAll(/\$\{?(HAYWIRE_\w*)/g)].flatMap(([, name = '']) =>
       mistakeIf(
         !placeholderNames.includes(name) && !isVariable?.(name),
         [key],

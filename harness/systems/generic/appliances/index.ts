@@ -8,6 +8,8 @@ import type { NamedCheck, SyncedItem } from '../../../sources/keys.ts'
 import { serverOf } from '../../../sources/paths.ts'
 import { isOnEachNode, usesPrimary } from '../../../sources/placeholders.ts'
 import type { GenericTarget } from '../target.ts'
+import { uncompared } from '../../../target/keys/exact-read.ts'
+import { hasSelector, isExact } from '../../../values/exact-read.ts'
 
 interface Use {
   path: string[]
@@ -83,16 +85,19 @@ function mistakeIn({ purpose, source }: Use, target: GenericTarget): string | un
   if (purpose === 'check') return undefined
   if (usesPrimary(source)) return 'cannot refer to the primary'
   const isPageText = page !== undefined && module === undefined
-  if (purpose === 'value') return isPageText && !extract ? needsExtract : undefined
+  if (purpose === 'value') return isPageText && !extract && !hasSelector(source) ? needsExtract : undefined
+  const [lack] = purpose === 'action' ? [] : uncompared(source)
+  if (lack) return lack[1]
   // A program may read the node from its environment.
   const program = source.clientCommand ?? module
   if (purpose !== 'health' && !isOnEachNode(source) && !program)
     return 'is the same for every node: use NODE as the host, or $HAYWIRE_NODE'
-  const passesAnything = purpose !== 'action' && (isPageText || exitCode === 'any') && !expect
+  const passesAnything = purpose !== 'action' && (isPageText || exitCode === 'any') && !expect && !isExact(source)
   return passesAnything ? 'needs `expect`, or an error would pass' : undefined
 }
 
-const needsExtract = 'needs `extract`, a regular expression whose first group is the value'
+const needsExtract =
+  'needs a selector such as `field`, or `extract`, a regular expression whose first group is the value'
 
 function mistakeOn(node: TargetNode, { purpose, source }: Use, target: GenericTarget): string | undefined {
   const { command, answers } = source
@@ -110,9 +115,10 @@ function mistakeOn(node: TargetNode, { purpose, source }: Use, target: GenericTa
 }
 
 function lackWithoutExitCode(source: Use['source'], purpose: Use['purpose']): string | undefined {
+  if (isExact(source)) return undefined
   if (purpose === 'value') return source.extract ? undefined : needsExtract
   if (purpose === 'role' && !(source.expect && source.absent))
-    return 'must be { command, expect: TEXT ON THE PRIMARY, absent: [TEXT ON A STANDBY, TEXT IF STOPPED] }'
+    return 'must be { command, field: LABEL, equals: VALUE }, or { command, expect: TEXT ON THE PRIMARY, absent: [TEXT ON A STANDBY, TEXT IF STOPPED] }'
   return expectsText(source) ? undefined : 'must be { command, expect: TEXT }'
 }
 

@@ -21,6 +21,7 @@ import type { SourceLike } from '../../../target/keys/source.ts'
 import { AccessError, type Access } from '../../../access.ts'
 import type { GenericTarget } from '../target.ts'
 import { messageOf } from '../../../text/error-text.ts'
+import { isExact } from '../../../values/exact-read.ts'
 
 /** A graceful stop includes a switchover, which takes time. */
 const stoppedWithinMs = 60_000
@@ -139,7 +140,7 @@ function wordOf(node: string, { access, signal }: Pick<FaultContext, 'access' | 
 function showsSuccess(action: SourceLike, name: string, { access: { target } }: FaultContext): boolean {
   const [source, node] = [longForm(action), nodeOf(target, name)]
   const isTyped = node && goesToConsole(source, target, node)
-  return source.expect !== undefined || (source.page === undefined && !isTyped)
+  return source.expect !== undefined || isExact(source) || (source.page === undefined && !isTyped)
 }
 
 /** How long the slower of the two commands may take. */

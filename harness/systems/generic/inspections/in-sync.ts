@@ -32,7 +32,7 @@ export async function lookAtItem(
   signal: AbortSignal,
 ): Promise<PollResult<string[] | undefined>> {
   const answers = await readEach(item, places, place => sources.itemAt(name, item, place, signal))
-  const copies = answers.flatMap(({ where, found }) => (found ? { where, lines: found.lines } : []))
+  const copies = answers.flatMap(({ where, found }) => (found ? { where, ...found } : []))
   const differences = differencesAmong(
     copies,
     before,

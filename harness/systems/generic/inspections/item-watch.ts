@@ -14,6 +14,7 @@ import type { Sources } from './sources.ts'
 import { changesBetween } from '../../../sources/synced-lines.ts'
 import { placesOf } from '../../../sources/where.ts'
 import { readEach } from '../../../sources/read.ts'
+import { expectsText } from '../../../source.ts'
 
 export interface WatchParts {
   access: Access
@@ -55,7 +56,7 @@ export class ItemWatch {
     const why = this.#item.change ? 'a scenario had no occasion for the `change`' : 'add `change`'
     return [
       ...(this.#change ? [] : [`only equality was checked, not that a change reaches every node (${why})`]),
-      ...((this.#item.expect ?? this.#item.only ?? this.#item.change) ? [] : [uncheckedContent]),
+      ...(expectsText(this.#item) || this.#item.change ? [] : [uncheckedContent]),
     ]
   }
 

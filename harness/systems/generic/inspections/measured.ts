@@ -12,6 +12,9 @@ import { linesOf } from '../../../sources/synced-lines.ts'
 import { goesToShell } from '../../../source.ts'
 import { placesOf } from '../../../sources/where.ts'
 import { problemIn } from '../../../sources/conditions.ts'
+import { selectionOf } from '../../../sources/exact.ts'
+import { judge } from '../../../sources/judge.ts'
+import { isExact } from '../../../values/exact-read.ts'
 
 /** A command that is meant only for a fault, or for another role, may not be harmless on a healthy node. */
 export function measuredCommands(target: GenericTarget, primary: TargetNode | undefined): RepeatedCommand[] {
@@ -42,13 +45,21 @@ export function measuredCommands(target: GenericTarget, primary: TargetNode | un
   return [
     ...Object.entries(inSync).flatMap(([name, item]) =>
       commandsOf(`inSync.${name}`, item, (output, place) => {
+        if (isExact(item) || item.extract)
+          return selectionOf(item, output, place)
+            .values.map(({ text }) => text)
+            .join('\n')
         const read = linesOf(item, output, { place, redacted })
         return 'lines' in read ? read.lines.join('\n') : ''
       }),
     ),
     ...Object.entries(checks).flatMap(([name, check]) =>
       commandsOf(`checks.${name}`, check, (output, place) =>
-        String(problemIn(check, output, { place, nodes, shown: '' }) === undefined),
+        String(
+          isExact(check)
+            ? judge(check, output, { place, target }).answer
+            : problemIn(check, output, { place, nodes, shown: '' }) === undefined,
+        ),
       ),
     ),
   ]

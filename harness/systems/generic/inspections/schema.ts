@@ -6,6 +6,7 @@ import { isOnEachNode, isOnlyPrecondition, refersToPrimary, usesPrimary } from '
 import { sourceMistakes } from '../../../target/keys/source.ts'
 import { mistakeIf, type Mistake } from '../../../target/keys/fields.ts'
 import { checkMistakes } from '../../../sources/check-mistakes.ts'
+import { hasSelector } from '../../../values/exact-read.ts'
 
 /** All entries except preconditions are read at the same time, on every node. */
 const mostEntries = 20
@@ -78,7 +79,7 @@ function itemMistakes(item: SyncedItem): Mistake[] {
     ),
     ...mistakeIf(item.exitCode === 'any', ['exitCode'], 'cannot be `any`: equal errors would count as in sync'),
     ...mistakeIf(
-      item.page && !(item.expect ?? item.only),
+      item.page && !(item.expect ?? item.only ?? item.extract ?? hasSelector(item)),
       [],
       'needs `expect` or `only`: otherwise equal error pages would count as in sync',
     ),

@@ -1,4 +1,4 @@
-// Samples which node each check with a `primary` pattern names, and compares that with `isPrimary` and the endpoints.
+// Samples which node each check names as the primary, and compares that with `isPrimary` and the endpoints.
 import type { Check, ScenarioView } from '../../../check.ts'
 import {
   dataNodesIn,
@@ -26,14 +26,15 @@ import { restAfterMs } from '../sampler/pace.ts'
 import type { GenericTarget } from '../target.ts'
 import { firstServiceView } from '../topology/each-service.ts'
 import type { NamedCheck } from '../../../sources/keys.ts'
-import { readLimitS } from '../../../sources/output.ts'
-import { momentsOf, usesPrimary } from '../../../sources/placeholders.ts'
+import { readLimitS, type Output } from '../../../sources/output.ts'
+import { momentsOf, usesPrimary, type Place } from '../../../sources/placeholders.ts'
 import { Sources } from './sources.ts'
 import { nodeIn, primaryIn } from '../../../sources/text.ts'
 import { doubtsAbout, type Status } from './status-stays-right.ts'
 import { nodesAt } from '../../../checks/analysis/addresses.ts'
 import { placesOf } from '../../../sources/where.ts'
 import { selected, printedIn } from '../../../sources/conditions.ts'
+import { selectionOf } from '../../../sources/exact.ts'
 
 export const shownPrimaryProbe = 'shown-primary'
 
@@ -53,9 +54,9 @@ const gapMs = 2 * readLimitS * 1000
 export function sampledChecks({ checks = {} }: Pick<GenericTarget, 'checks'>): [string, NamedCheck][] {
   return Object.entries(checks).filter(
     ([, check]) =>
-      check.primary !== undefined &&
+      (check.primary !== undefined || isThePrimary(check.equals)) &&
       momentsOf(check).includes('during') &&
-      !usesPrimary(check) &&
+      !usesPrimary({ ...check, equals: undefined }) &&
       check.on !== 'primary' &&
       check.on !== 'standbys',
   )
@@ -72,15 +73,11 @@ export function shownPrimaryProbes(target: GenericTarget): SlowProbe<GenericTarg
           const sources = new Sources(access, browser)
           const sample = async (signal: AbortSignal): Promise<ShownPrimary> => {
             using limit = limited((readLimitS + 2) * 1000, signal)
-            const { text, errors, failure } = await sources
+            const output = await sources
               .read(`checks.${name}`, check, place, limit.signal)
-              .catch((error: unknown) => ({ text: '', errors: '', failure: shortly(error) }))
-            if (failure !== undefined) return { check: name, failure: sources.redacted(failure) }
-            const named = primaryIn(
-              selected(printedIn({ text, errors }), check, { place }),
-              check.primary ?? '',
-              target.nodes,
-            )
+              .catch((error: unknown): Output => ({ text: '', failure: shortly(error) }))
+            if (output.failure !== undefined) return { check: name, failure: sources.redacted(output.failure) }
+            const named = namedIn(output, check, place, target)
             // A password may be a part of a node's name.
             if (target.nodes.some(node => node.name === named)) return { check: name, primary: named ?? null }
             return { check: name, primary: named === undefined ? null : sources.redacted(named) }
@@ -91,6 +88,16 @@ export function shownPrimaryProbes(target: GenericTarget): SlowProbe<GenericTarg
       }
     }),
   )
+}
+
+function isThePrimary(equals = ''): boolean {
+  return /^\$\{?HAYWIRE_PRIMARY(?:_ADDRESS)?\}?$/.test(equals)
+}
+
+function namedIn(output: Output, check: NamedCheck, place: Place, { nodes }: GenericTarget): string | undefined {
+  if (check.primary !== undefined) return primaryIn(selected(printedIn(output), check, { place }), check.primary, nodes)
+  const values = selectionOf(check, output, place).values.filter(({ doubt }) => doubt === undefined)
+  return primaryIn(values.map(({ text }) => text).join('\n'), '^(.+)$', nodes)
 }
 
 export function presentShownPrimary({ node, value }: SampleEvent): Lane {

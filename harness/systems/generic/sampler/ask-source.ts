@@ -5,15 +5,16 @@ import { nodeOf } from '../../../own-commands.ts'
 import { note } from '../../../scenario/steps/notes.ts'
 import { longForm, readSource, type SourceResult } from '../../../source.ts'
 import { type Source, conditionKeys } from '../../../target/keys/source.ts'
-import { answerIn, roleIn, valueIn, healthIn } from '../../../sources/judge.ts'
+import { answerIn, roleIn, valueIn, healthIn, type Judgement } from '../../../sources/judge.ts'
 import { displayed } from '../../../text/displayed-text.ts'
 import { quoted } from '../../../sources/text.ts'
 import type { Ran } from '../on-nodes.ts'
 import type { GenericTarget } from '../target.ts'
 import { hasWords } from '../../../text/words.ts'
-import { selected } from '../../../sources/conditions.ts'
+import { selected, type Judging } from '../../../sources/conditions.ts'
 import { withStrictScript } from '../../../sources/read-command.ts'
 import { wantsMarkup } from '../../../sources/read-url.ts'
+import { isExact } from '../../../values/exact-read.ts'
 
 /** The reads of one sample of one node. Questions that differ only in what they look for share a read. */
 export type Reads = Map<string, Promise<SourceResult>>
@@ -45,38 +46,57 @@ export async function askSource(access: Access, node: string, source: Source, as
   const judging = { place: { node: nodeOf(target, node) }, shown, nodes: target.nodes }
   const said = judges[about](source, output, judging)
   const { answer, problem } =
-    about === 'upstream' && said.answer && mayBeError(source, output, target as GenericTarget)
+    about === 'upstream' &&
+    said.answer &&
+    mayBeError(source, output, said, { ...judging, target: target as GenericTarget })
       ? { answer: null, problem: `showed ${quoted(shown)} (if that means "no upstream", add \`expect\`)` }
       : said
   const redacted = redactorFor(target)
-  if (answer)
-    return {
-      code: codes.yes,
-      stdout: about === 'upstream' ? redacted(valueIn(source, selected(read.text, source, judging)) ?? '') : '',
-      stderr: '',
-    }
+  if (answer) {
+    const upstream = (): string =>
+      said.exact ? upstreamIn(said.exact.values) : (valueIn(source, selected(read.text, source, judging)) ?? '')
+    return { code: codes.yes, stdout: about === 'upstream' ? redacted(upstream()) : '', stderr: '' }
+  }
   const unanswered = read.isRejected ? codes.rejected : read.timedOut ? codes.timedOut : codes.unknown
   const code = answer === null ? unanswered : about === 'upstream' ? codes.failed : codes.no
   return { code, stdout: '', stderr: '', problem: redacted(problem ?? '') }
 }
 
-/** Conditions also decide whether a pipeline fails with any of its parts, and whether a response keeps its markup. */
+/** Conditions also decide whether a pipeline fails with any of its parts, and what is read of a page or a response. */
 function readingIdOf(source: Source): string {
   const how = Object.entries(source).filter(([key]) => !conditionKeys.includes(key))
-  return JSON.stringify([how, withStrictScript(source, {}).command, source.url && wantsMarkup(source)])
+  const { url, page, cell, field, xpath } = source
+  const parts = (url ?? page) && [url && wantsMarkup(source), !cell, !field, !xpath]
+  return JSON.stringify([how, withStrictScript(source, {}).command, parts])
 }
 
 const judges: Record<Asking['about'], typeof answerIn> = {
   holds: roleIn,
   whole: healthIn,
-  // If `extract` finds nothing in a good answer, the node has no upstream.
-  upstream: ({ extract: _, ...source }, output, judging) => answerIn(source, output, { ...judging, isValue: true }),
+  // If the selector or `extract` finds nothing in a good answer, the node has no upstream.
+  upstream(source, output, judging) {
+    const asked = isExact(source) ? source : { ...source, extract: undefined }
+    const said = answerIn(asked, output, { ...judging, isValue: true })
+    return said.exact?.isAbsent ? { answer: true, exact: said.exact } : said
+  },
+}
+
+/** JSON's null is no upstream. */
+function upstreamIn(values: { text: string }[]): string {
+  return [...new Set(values.map(({ text }) => text))].filter(text => text !== 'null').join(' ')
 }
 
 /** Whether a console shows nothing that the target file knows: neither an upstream nor a role. */
-function mayBeError({ expect, extract }: Source, output: SourceResult['output'], { onNodes }: GenericTarget): boolean {
+function mayBeError(
+  { expect, extract }: Source,
+  output: SourceResult['output'],
+  { exact }: Judgement,
+  { target, ...judging }: Judging & { target: GenericTarget },
+): boolean {
   const text = displayed(output.text)
-  if (!output.lacksExitCode || expect || extract === undefined || text.trim() === '') return false
-  const { expect: primary = [], absent: others = [] } = longForm(onNodes.holds ?? {})
-  return !new RegExp(extract, 'm').test(text) && ![...primary, ...others].some(words => hasWords(text, words))
+  const isFound = exact ? !exact.isAbsent : extract === undefined || new RegExp(extract, 'm').test(text)
+  if (!output.lacksExitCode || expect || isFound || text.trim() === '') return false
+  const role = longForm(target.onNodes.holds ?? {})
+  if (isExact(role) && answerIn(role, output, judging).exact?.values.length) return false
+  return ![...(role.expect ?? []), ...(role.absent ?? [])].some(words => hasWords(text, words))
 }

@@ -11,6 +11,7 @@ import { isProductPage } from '../../../sources/page/logins.ts'
 import { withServer } from '../../../sources/paths.ts'
 import { machineNamed } from './places.ts'
 import { checkMistakes } from '../../../sources/check-mistakes.ts'
+import { isExact } from '../../../values/exact-read.ts'
 
 export type ParsedSource = NamedCheck & Pick<SyncedItem, 'confidential'>
 
@@ -37,9 +38,13 @@ export function parseStepSource(use: Use, written: string | StepSource, variable
   for (const [, name = ''] of JSON.stringify(source).matchAll(/\$\{?(HAYWIRE_\w*)/g))
     if (!known.includes(name))
       throw new TypeError(`$${name} has no value at this step. Use one of $${known.join(', $')}`)
-  if (use === 'read' && source.page && !(source.expect ?? source.only ?? source.extract ?? source.module))
+  if (
+    use === 'read' &&
+    source.page &&
+    !(source.expect ?? source.only ?? source.extract ?? source.module ?? isExact(source))
+  )
     throw new TypeError('a page needs `expect`, `only` or `extract`: otherwise two error pages would be equal')
-  if (use === 'read' && source.exitCode === 'any' && !(source.expect ?? source.extract))
+  if (use === 'read' && source.exitCode === 'any' && !(source.expect ?? source.extract ?? isExact(source)))
     throw new TypeError('`exitCode: any` needs `expect` or `extract`: otherwise two errors would be equal')
   return source
 }

@@ -1,0 +1,165 @@
+// Selects the cells of a table by their row and column.
+import { hasWords, inOneLine } from '../text/words.ts'
+import { valuesOfCell } from './attributes.ts'
+import type { CellSelector, Selector } from './exact-read.ts'
+import type { Cell, Row, Table } from './layout.ts'
+import { doubted, named, sayNames, sayOthers, sayText, shortened, type Selection, type Value } from './selection.ts'
+
+/** A table that has all the columns that the selector names. */
+interface Fitting {
+  table: Table
+  column: number | undefined
+  /** the texts that a selected row may have, by their columns */
+  filters: { column: number; texts: string[] }[]
+}
+
+export function isColumnNumber(name: string): boolean {
+  return /^[1-9]\d?$/.test(name)
+}
+
+/** The headings that it names, which help to find a table in text. */
+export function headingsOf({ row, column }: CellSelector): string[] {
+  return columnsOf({ row, column }).filter(name => !isColumnNumber(name))
+}
+
+/** The first column, apart from one of boxes or marks. */
+export function nameColumnOf({ rows }: Table): number {
+  const firsts = rows.map(({ cells }) => cells.findIndex(({ text }) => /[\p{L}\d]/u.test(text) && text !== '[x]'))
+  const first = firsts.reduce((least, index) => (index < 0 ? least : Math.min(least, index)), Infinity)
+  return first === Infinity ? 0 : first
+}
+
+export function selectCells({ cell = {}, attribute }: Selector, all: Table[], text: string): Selection {
+  const tables = cell.table === undefined ? all : named(cell.table, all, ({ titles }) => titles)
+  if (all.length === 0) return doubted(`has no table, but ${sayText(text)}`)
+  if (tables.length === 0)
+    return doubted(`has no table "${cell.table}", only ${sayNames(all.flatMap(({ titles }) => titles))}`)
+  const fitting = tables.flatMap(table => fit(cell, table) ?? [])
+  const doubt = whyUnclear(cell, fitting, tables, text)
+  if (doubt !== undefined) return doubted(doubt)
+  const chosen = fitting.map(one => ({ ...one, rows: one.table.rows.filter(row => isChosen(row, one)) }))
+  const values = chosen.flatMap(one => valuesIn(one, one.rows, attribute, fitting.length > 1))
+  const isLoose = headingsOf(cell).length === 0 && cell.table === undefined && (!cell.row || values.length === 0)
+  const gap = fitting.flatMap(unreadableRow)[0]
+  if (values.length > 0) return { values, gap, isLoose }
+  const why = gap ?? fitting.flatMap(one => nearMiss(cell, one))[0]
+  if (why !== undefined) return doubted(why)
+  const others = fitting.flatMap(({ table, filters }) => table.rows.map(row => textAt(row, filters[0]?.column)))
+  const lack = cell.row ? `has no row ${sayRow(cell.row)}${sayOthers(others)}` : 'has a table without rows'
+  return { values, lack, isEmptyList: !cell.row, isLoose }
+}
+
+export function sayRow(row: NonNullable<CellSelector['row']>): string {
+  if (typeof row === 'string') return row
+  const parts = Object.entries(row).map(([column, texts]) => `${column}: ${texts.join(' | ')}`)
+  return `{ ${parts.join(', ')} }`
+}
+
+/** `Link of ha1` */
+export function placeOfCell(table: Table, row: string, column: number | undefined): Pick<Value, 'place' | 'label'> {
+  const label = column === undefined ? 'row' : table.columns[column]?.[0] || `column ${column + 1}`
+  return { label, place: column === undefined || row === '' ? `${label} ${row}`.trim() : `${label} of ${row}` }
+}
+
+function columnsOf({ row, column }: CellSelector): string[] {
+  return [...(column === undefined ? [] : [column]), ...(typeof row === 'object' ? Object.keys(row) : [])]
+}
+
+function indexesOf(name: string, { columns, rows }: Table): number[] {
+  const indexes = [...columns.keys()]
+  const whole = named(name, indexes, index => columns[index]?.slice(0, 1) ?? [])
+  const found = whole.length > 0 ? whole : named(name, indexes, index => columns[index] ?? [])
+  if (found.length > 0 || !isColumnNumber(name)) return found
+  return Number(name) <= columns.length || rows.some(({ cells }) => Number(name) <= cells.length)
+    ? [Number(name) - 1]
+    : []
+}
+
+function fit(cell: CellSelector, table: Table): Fitting | undefined {
+  const { row = {}, column } = cell
+  if (columnsOf(cell).some(name => indexesOf(name, table).length === 0)) return undefined
+  const indexOf = (name: string): number => indexesOf(name, table)[0] ?? 0
+  const filters =
+    typeof row === 'string'
+      ? [{ column: nameColumnOf(table), texts: [inOneLine(row)] }]
+      : Object.entries(row).map(([name, texts]) => ({ column: indexOf(name), texts: texts.map(inOneLine) }))
+  return { table, column: column === undefined ? undefined : indexOf(column), filters }
+}
+
+function whyUnclear(cell: CellSelector, fitting: Fitting[], tables: Table[], text: string): string | undefined {
+  const names = columnsOf(cell)
+  if (fitting.length === 0) {
+    const headings = tables.flatMap(({ columns }) => columns.map(([heading = '']) => heading))
+    const instead = headings.some(Boolean) ? `only with ${sayNames(headings)}` : `but ${sayText(text)}`
+    return `has no table with the column${names.length > 1 ? 's' : ''} ${sayNames(names)}, ${instead}`
+  }
+  if (fitting.length > 1 && names.length === 0 && cell.row === undefined)
+    return `has ${fitting.length} tables: name a \`column\` of the right one`
+  for (const { table } of fitting) {
+    const twice = names.find(name => indexesOf(name, table).length > 1)
+    const options = indexesOf(twice ?? '', table).map(index => `${index + 1} "${table.columns[index]?.[0]}"`)
+    if (twice !== undefined) return `has several columns "${twice}": name one of ${options.join(', ')}`
+    if (table.doubt !== undefined) return `has a table that ${table.doubt}`
+  }
+  return undefined
+}
+
+function textAt({ cells }: Row, column = 0): string {
+  return cells[column]?.text ?? ''
+}
+
+function isChosen(row: Row, { filters }: Fitting): boolean {
+  return filters.every(({ column, texts }) => texts.includes(inOneLine(textAt(row, column))))
+}
+
+function valuesIn(
+  { table, column, filters }: Fitting,
+  rows: Row[],
+  attribute: Selector['attribute'],
+  isOneOfMany: boolean,
+): Value[] {
+  const nameColumn = nameColumnOf(table)
+  const title = isOneOfMany && table.titles[0] ? ` in ${shortened(table.titles[0])}` : ''
+  return rows.flatMap(row => {
+    const name = textAt(row, nameColumn === column ? (filters[0]?.column ?? -1) : nameColumn)
+    const { place, label } = placeOfCell(table, shortened(name), column)
+    const whole: Cell = { text: row.cells.map(({ text }) => text).join(' | ') }
+    const cell = column === undefined ? whole : (row.cells[column] ?? { text: '', doubt: 'is missing from its row' })
+    const doubt = cell.doubt ?? filters.map(one => row.cells[one.column]?.doubt).find(Boolean)
+    return valuesOfCell({ ...cell, ...(doubt && { doubt }) }, attribute, {
+      place: place + title,
+      label,
+      lines: row.lines,
+    })
+  })
+}
+
+/** A row that may be one of the selected ones, because a cell that decides it cannot be read. */
+function unreadableRow(fitting: Fitting): string[] {
+  const { table, filters } = fitting
+  const mayBeChosen = (row: Row): boolean =>
+    filters.every(({ column, texts }) =>
+      row.cells[column]?.doubt === undefined
+        ? texts.includes(textAt(row, column))
+        : texts.some(one => row.lines.some(line => line.includes(one))),
+    )
+  const row = table.rows.find(one => !isChosen(one, fitting) && mayBeChosen(one))
+  return row ? [`has a row whose cells cannot be told apart: ${sayText(row.lines.join(' '))}`] : []
+}
+
+/** A row that the user has probably meant: its name is in another column, in other letters, or has an addition. */
+function nearMiss({ row: wanted }: CellSelector, { table, filters }: Fitting): string[] {
+  const isNear = (text: string, texts: string[]): boolean =>
+    texts.some(one => text.toLowerCase().includes(one.toLowerCase()) && hasWords(text.toLowerCase(), one.toLowerCase()))
+  for (const row of filters.length > 0 ? table.rows : []) {
+    const near = filters.map(({ column, texts }) =>
+      isNear(textAt(row, column), texts) || typeof wanted !== 'string'
+        ? column
+        : row.cells.findIndex(({ text }) => text === texts[0]),
+    )
+    if (!filters.every(({ texts }, index) => isNear(textAt(row, near[index]), texts))) continue
+    const found = near.map(column => `${table.columns[column]?.[0] || column + 1}: ${sayText(textAt(row, column))}`)
+    return [`has no row ${sayRow(wanted ?? '')}, but one like it: if you mean that, write row: { ${found.join(', ')} }`]
+  }
+  return []
+}

@@ -1,0 +1,107 @@
+// Compares each selected value as a whole, and answers yes, no or unknown.
+import { normalized } from '../text/ip-address.ts'
+import { meetsRule } from '../text/number-rules.ts'
+import { hasWords, inOneLine } from '../text/words.ts'
+import type { Comparisons } from './exact-read.ts'
+import { shortened, type Selection, type Value } from './selection.ts'
+
+export interface Compared {
+  answer: boolean | null
+  /** completes the sentence `node-1 …` */
+  said: string
+}
+
+export interface Comparing {
+  /** another way to write the value, such as a node's full name */
+  respelt?(text: string): string
+  isSecret?(value: Value): boolean
+}
+
+/** How many values a sentence names. */
+const mostValues = 4
+
+export function compare(selection: Selection, wanted: Comparisons, comparing: Comparing = {}): Compared {
+  const { values, doubt, gap } = selection
+  if (doubt !== undefined) return { answer: null, said: doubt }
+  if (values.length === 0) return compareNothing(selection, wanted)
+  const say = (some: Value[]): string => `showed ${sayValues(some, comparing)}`
+  const results = values.map(value => ({ value, holds: holdsFor(value, wanted, comparing) }))
+  const wrong = results.flatMap(({ value, holds }) => (holds === false ? value : []))
+  if (wrong.length > 0) return { answer: false, said: `${say(wrong)}, expected ${sayWanted(wanted)}` }
+  for (const { value, holds } of results)
+    if (typeof holds === 'object') return { answer: null, said: `${say([value])}, but ${holds.unclear}` }
+  if (wanted.count === undefined)
+    return gap === undefined ? { answer: true, said: say(values) } : { answer: null, said: gap }
+  if (values.length === 1 && values[0]?.compound === 'list')
+    return { answer: null, said: `${say(values)}, which is one list: to count its items, end the path in [*]` }
+  const isRight = meetsRule(String(values.length), wanted.count)
+  if (isRight === false)
+    return { answer: false, said: `${say(values)} (${values.length} in all), expected ${wanted.count} in all` }
+  if (isRight !== true) return { answer: null, said: `${say(values)}, but ${isRight.unclear}` }
+  // Only a number that excludes fewer values accounts for one that is missing.
+  const isAccounted = gap === undefined || meetsRule('0', wanted.count) === false
+  return isAccounted ? { answer: true, said: say(values) } : { answer: null, said: gap }
+}
+
+export function holdsFor(value: Value, wanted: Comparisons, { respelt }: Comparing): boolean | { unclear: string } {
+  const { equals, oneOf, noneOf, number = [] } = wanted
+  if (value.doubt !== undefined) return { unclear: `that value ${value.doubt}` }
+  const spellings = value.classes ?? [value.text, respelt?.(value.text) ?? value.text]
+  const is = (text: string): boolean => spellings.some(one => isSame(one, text, value))
+  if ((equals !== undefined && !is(equals)) || (oneOf && !oneOf.some(is))) return false
+  if (noneOf?.some(text => spellings.some(one => isSame(one.toLowerCase(), text.toLowerCase(), value)))) return false
+  const rules = number.map(rule => meetsRule(value.text, rule))
+  if (rules.includes(false)) return false
+  const isOnlyExcluded = noneOf !== undefined && (equals ?? oneOf) === undefined
+  return rules.find(one => one !== true) ?? (isOnlyExcluded ? whyNotExcluded(value, noneOf) : undefined) ?? true
+}
+
+/** Whether the text has these words among others, in any letter case. */
+export function contains(text: string, words: string): boolean {
+  const [whole, part] = [text.toLowerCase(), words.toLowerCase()]
+  return part !== '' && whole.includes(part) && hasWords(whole, part)
+}
+
+/** `Link of ha1: down; Link of ha2: up` */
+export function sayValues(values: Value[], { isSecret }: Comparing = {}): string {
+  const said = values.slice(0, mostValues).map(value => {
+    const text = isSecret?.(value) ? '…' : shortened(value.text)
+    return value.place === '' ? `"${text}"` : `${shortened(value.place)}: ${text || '(empty)'}`
+  })
+  return said.join('; ') + (values.length > mostValues ? ` and ${values.length - mostValues} more` : '')
+}
+
+/** What each value must be: `up`, `one of up, idle`. */
+export function sayWanted({ equals, oneOf, noneOf, number = [] }: Comparisons): string {
+  const all = (texts: string[]): string => texts.map(text => text || '(empty)').join(', ')
+  return [
+    ...(equals === undefined ? [] : [all([equals])]),
+    ...(oneOf ? [`one of ${all(oneOf)}`] : []),
+    ...(noneOf ? [`${noneOf.length > 1 ? 'none of' : 'not'} ${all(noneOf)}`] : []),
+    ...number,
+  ].join(' and ')
+}
+
+function compareNothing({ lack = '', isEmptyList, isLoose }: Selection, wanted: Comparisons): Compared {
+  const { equals, oneOf, noneOf, number, count } = wanted
+  const onlyExcludes = noneOf !== undefined && (equals ?? oneOf ?? number) === undefined
+  const expectsNone = count === undefined ? onlyExcludes && isEmptyList : meetsRule('0', count) === true
+  if (!expectsNone) return { answer: false, said: lack }
+  return isLoose
+    ? { answer: null, said: `${lack}, and nothing shows that this is an empty list: select it by a heading or a key` }
+    : { answer: true, said: lack }
+}
+
+function isSame(found: string, wanted: string, { isNumber }: Value): boolean {
+  if (found === wanted || (isNumber && wanted.trim() !== '' && Number(found) === Number(wanted))) return true
+  return normalized(inOneLine(found)) === normalized(inOneLine(wanted))
+}
+
+/** A value that differs from the bad ones is not thereby a good one. */
+function whyNotExcluded({ text, compound, classes }: Value, noneOf: string[]): { unclear: string } | undefined {
+  if (compound) return { unclear: 'that is more than one value: select the values in it' }
+  const advice = 'name the good values with `equals` or `oneOf`'
+  if (text === '') return { unclear: `an empty value may stand for anything: ${advice}` }
+  const part = classes ? undefined : noneOf.find(one => contains(text, one))
+  return part === undefined ? undefined : { unclear: `that contains "${part}": ${advice}` }
+}

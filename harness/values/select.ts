@@ -1,0 +1,99 @@
+// Finds the values that an exact read names in an output.
+import { displayed } from '../text/displayed-text.ts'
+import { textOf } from '../text/error-text.ts'
+import { withVariables } from '../text/variables.ts'
+import { headingsOf, selectCells } from './cells.ts'
+import { hasSelector, type ExactRead } from './exact-read.ts'
+import { selectFields } from './fields.ts'
+import { selectJson } from './json.ts'
+import { selectMetric } from './metrics.ts'
+import { doubted, sayText, type Readable, type Selection, type Value } from './selection.ts'
+import { textLayout } from './text/layout.ts'
+import { selectXpath } from './xpath.ts'
+
+/** Without a selector, the values are the matches of `extract`, or else the lines. */
+export function select(read: ExactRead, output: Readable): Selection {
+  const text = displayed(output.text)
+  if (!hasSelector(read)) return read.extract === undefined ? linesIn(text) : matchesIn(text, read.extract)
+  try {
+    const selection = bySelector(read, { ...output, text })
+    const { extract } = read
+    return extract === undefined ? selection : { ...selection, values: selection.values.flatMap(partsBy(extract)) }
+  } catch (error) {
+    // The output is nested too deeply, or a function of the selector cannot take it.
+    return doubted(`showed something that the selector cannot read: ${sayText(textOf(error))}`)
+  }
+}
+
+/** Replaces `$HAYWIRE_PRIMARY` and the like. Within a path, a value stays text whatever characters it has. */
+export function withValuesOf<Read extends ExactRead>(variables: Record<string, string>, read: Read): Read {
+  const plain = (text: string): string => withVariables(text, variables)
+  const inStrings = (path: string, escaped: (value: string, quote: string) => string): string =>
+    path.replaceAll(/"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^"']+/g, part => {
+      const quote = /^["']/.exec(part)?.[0]
+      return withVariables(part, variables, value =>
+        quote ? escaped(value, quote) : /^[\w.-]+$/.test(value) ? value : '?!',
+      )
+    })
+  const withBackslashes = (value: string, quote: string): string =>
+    value.replaceAll(new RegExp(String.raw`[\\${quote}]`, 'g'), String.raw`\$&`).replaceAll('\n', String.raw`\n`)
+  const { json, xpath, metric, cell, field, equals, oneOf, noneOf, number, count } = read
+  const rowOf = (row: NonNullable<typeof cell>['row']): typeof row =>
+    typeof row === 'object'
+      ? Object.fromEntries(Object.entries(row).map(([column, texts]) => [column, texts.map(plain)]))
+      : row && plain(row)
+  return {
+    ...read,
+    json: json && inStrings(json, withBackslashes),
+    xpath: xpath && inStrings(xpath, (value, quote) => value.replaceAll(quote, quote + quote)),
+    metric: metric && inStrings(metric, withBackslashes),
+    cell: cell && {
+      table: cell.table && plain(cell.table),
+      row: rowOf(cell.row),
+      column: cell.column && plain(cell.column),
+    },
+    field: field?.map(plain),
+    equals: equals && plain(equals),
+    oneOf: oneOf?.map(plain),
+    noneOf: noneOf?.map(plain),
+    number: number?.map(plain),
+    count: count && plain(count),
+  }
+}
+
+function bySelector(read: ExactRead, output: Readable): Selection {
+  const { json, xpath, metric, cell } = read
+  const { text } = output
+  if (json !== undefined) return selectJson(json, text)
+  if (xpath !== undefined) return selectXpath(xpath, output)
+  if (metric !== undefined) return selectMetric(metric, text)
+  if (read.attribute !== undefined && !output.layout)
+    return doubted(`showed text, which has no ${read.attribute}: ${sayText(text)}`)
+  const { tables, fields } = output.layout ?? textLayout(text, cell ? headingsOf(cell) : [])
+  return cell ? selectCells(read, tables, text) : selectFields(read, fields, text)
+}
+
+function linesIn(text: string): Selection {
+  const lines = text.split('\n').filter(line => line.trim() !== '')
+  const values = lines.map(line => ({ place: '', label: '', text: line.trim(), lines: [line] }))
+  return { values, lack: 'showed nothing', isLoose: true }
+}
+
+function matchesIn(text: string, extract: string): Selection {
+  const values = partsBy(extract)({ place: '', label: '', text }).filter(({ doubt }) => doubt === undefined)
+  const lack = `showed nothing that \`extract\` matches, but ${sayText(text)}`
+  return { values, lack, isLoose: values.length === 0 }
+}
+
+/** A selected value that the pattern does not match is never skipped. */
+function partsBy(extract: string): (value: Value) => Value[] {
+  const pattern = new RegExp(extract, 'gm')
+  return ({ place, label, text, lines, doubt }) => {
+    const parts = [...text.matchAll(pattern)].flatMap(([whole, group]) =>
+      whole === '' || group === undefined
+        ? []
+        : { place, label, text: group.trim(), whole: text, lines: lines ?? whole.split('\n'), doubt },
+    )
+    return parts.length > 0 ? parts : [{ place, label, text, doubt: doubt ?? 'has nothing that `extract` matches' }]
+  }
+}

@@ -1,0 +1,161 @@
+// Selects values by XPath, and tells an empty list from a path that leads nowhere.
+import type { Attr, Document, Element, Node } from 'slimdom'
+import { textOf } from '../text/error-text.ts'
+import { inOneLine } from '../text/words.ts'
+import { library } from './libraries.ts'
+import {
+  absent,
+  doubted,
+  isNameKey,
+  sayNames,
+  sayText,
+  type Readable,
+  type Selection,
+  type Value,
+} from './selection.ts'
+import { parseHtml, parseXml } from './xml-document.ts'
+
+type Item = Node | string | number | boolean
+type Evaluate = (path: string) => Item[]
+
+export function xpathMistake(path: string): string | undefined {
+  try {
+    onNothing(path)
+    return undefined
+  } catch (error) {
+    const [, why = ''] = /XPST\d+:? *(.*)/.exec(textOf(error)) ?? []
+    return /XPST/.test(textOf(error))
+      ? `must be an XPath such as //node[@name="db-1"]/@state: ${why.replace(/\. Expected.*/, '')}`
+      : undefined
+  }
+}
+
+export function selectXpath(path: string, { text, markup }: Readable): Selection {
+  const document = markup === undefined ? parseXml(text) : parseHtml(markup)
+  if (!document) return doubted(`showed ${sayText(text)}, which is not XML`)
+  const prefixes = new Map(
+    Array.from(text.matchAll(/\sxmlns:([\w.-]+)=["']([^"'<]*)/g), ([, name, uri]) => [name, uri]),
+  )
+  const evaluate: Evaluate = one => evaluated(one, document, prefixes)
+  const items = evaluate(path)
+  const values = items.map(item => valueOf(item, path))
+  const [first] = items
+  const findNothing = (at: string): Selection => misspelt(at, markup ?? text) ?? nothingAt(at, evaluate, document)
+  if (first === undefined) return findNothing(path)
+  if (typeof first === 'object') return { values, gap: gapIn(path, evaluate) }
+  // `count(…)` and `string(…)` give a result in any document.
+  if (first !== onNothing(path)[0]) return { values }
+  const inner = /^\s*[\w-]+\((.*)\)\s*(?:[!<>=]+\s*\d+\s*)?$/s.exec(path)?.[1] ?? path
+  if (inner !== path && xpathMistake(inner) === undefined && evaluate(inner).length > 0) return { values }
+  const nothing = findNothing(inner)
+  return nothing.doubt !== undefined || first === '' ? nothing : { values }
+}
+
+function evaluated(path: string, document: Document, prefixes: Map<unknown, string | undefined>): Item[] {
+  const { evaluateXPath } = library('fontoxpath')
+  return evaluateXPath(path, document, null, null, evaluateXPath.ALL_RESULTS_TYPE, {
+    namespaceResolver: prefix => (prefix ? (prefixes.get(prefix) ?? `unknown:${prefix}`) : null),
+  }) as Item[]
+}
+
+function onNothing(path: string): Item[] {
+  return evaluated(path, new (library('slimdom').Document)(), new Map())
+}
+
+export function valueOf(item: Item, path: string): Value {
+  if (typeof item !== 'object')
+    return { place: path, label: '', text: String(item), isNumber: typeof item === 'number' }
+  const { ownerElement, firstElementChild } = item as Partial<Attr & Element>
+  const element = ownerElement ?? (item.nodeName.startsWith('#') ? item.parentElement : (item as Element))
+  const label = ownerElement ? item.nodeName : (element?.nodeName ?? '')
+  const owner = ownerElement ?? element?.parentElement
+  return {
+    place: owner ? `${label} of ${sayElement(owner)}` : label,
+    label,
+    text: inOneLine(item.textContent ?? ''),
+    compound: firstElementChild?.nextElementSibling ? 'record' : undefined,
+  }
+}
+
+/** The attribute or child by which a person would tell this element from others of its kind. */
+export function nameOf({ attributes, firstElementChild: first }: Element): { step: string; text: string } | undefined {
+  const attribute = attributes.find(({ name }) => /name$/i.test(name)) ?? attributes.find(({ name }) => isNameKey(name))
+  if (attribute) return { step: `@${attribute.name}`, text: attribute.value }
+  const child = [first, first?.nextElementSibling].find(one => one && isNameKey(one.nodeName) && !one.firstElementChild)
+  return child ? { step: child.nodeName, text: child.textContent ?? '' } : undefined
+}
+
+function sayElement(element: Element): string {
+  return `${element.nodeName} ${nameOf(element)?.text.slice(0, 60).trim() ?? ''}`.trim()
+}
+
+/** Each step with the slashes before it. Undefined for a union, a function and the like. */
+function stepsOf(path: string): { written: string; bare: string }[] | undefined {
+  const steps: { written: string; bare: string }[] = []
+  let depth = 0
+  for (const [token] of path.trim().matchAll(/"[^"]*"|'[^']*'|\/\/?|[^]/g)) {
+    if (steps.length === 0 || (depth === 0 && token.startsWith('/'))) steps.push({ written: '', bare: '' })
+    const step = steps.at(-1) ?? { written: '', bare: '' }
+    depth += token === '[' ? 1 : 0
+    step.written += token
+    step.bare += depth === 0 ? token : ''
+    depth -= token === ']' ? 1 : 0
+  }
+  return steps.every(({ bare }) => /^\/*(?:[\p{L}\d_@*:.-]+|text\(\))$/u.test(bare)) ? steps : undefined
+}
+
+function joined(steps: { written: string }[]): string {
+  return steps.map(({ written }) => written).join('')
+}
+
+/** A predicate matches nothing for the wrong reason if only the letter case of its text differs. */
+function misspelt(path: string, code: string): Selection | undefined {
+  for (const [, , wanted = ''] of path.matchAll(/(["'])(.+?)\1/g)) {
+    const found = Array.from(code.matchAll(new RegExp(`["'>](${RegExp.escape(wanted)})["'<]`, 'gi')), ([, one]) => one)
+    if (found.length > 0 && !found.includes(wanted))
+      return doubted(`has "${found[0]}", which the path writes "${wanted}"`)
+  }
+  return undefined
+}
+
+/** The list is there if the first step without a result has a parent, or has results without its predicates. */
+function nothingAt(path: string, evaluate: Evaluate, { documentElement: root }: Document): Selection {
+  const steps = stepsOf(path) ?? []
+  const at = steps.findIndex((_, index) => evaluate(joined(steps.slice(0, index + 1))).length === 0)
+  const step = steps[at]
+  const parents = (at > 0 ? evaluate(joined(steps.slice(0, at))) : []) as Partial<Element>[]
+  const lack = `has nothing at ${path}`
+  if (step && step.bare !== step.written && evaluate(joined(steps.slice(0, at)) + step.bare).length > 0)
+    return { values: [], lack }
+  if (step && parents.length > 0 && !/@|text\(/.test(step.bare)) {
+    const takesAll = steps.slice(at).every(({ bare, written }) => bare === written)
+    return {
+      values: [],
+      lack,
+      isEmptyList: takesAll && parents.every(one => one.textContent?.trim() === '' && !one.firstElementChild),
+    }
+  }
+  const near = parents[0] ?? root
+  const names = [
+    ...(near?.attributes ?? []).map(({ name }) => `@${name}`),
+    ...(near?.children ?? []).map(one => one.nodeName),
+  ]
+  return absent(`${lack}, and <${near?.nodeName}> has ${sayNames(names)}`)
+}
+
+/** An element that lacks the rest of the path, as a stopped resource lacks its node, must not go unnoticed. */
+function gapIn(path: string, evaluate: Evaluate): string | undefined {
+  const steps = stepsOf(path) ?? []
+  const last = steps.findLastIndex(({ bare, written }) => bare !== written || /^\/\/|\*|::/.test(bare))
+  for (let at = Math.max(last, 0) + 1; at < steps.length; at += 1) {
+    const rest = joined(steps.slice(at)).slice(1)
+    const [lacking = [], having = []] = [`not(${rest})`, rest].map(
+      test => evaluate(`${joined(steps.slice(0, at))}[${test}]`) as Element[],
+    )
+    // In another parent, an element of the same name may be something else, with other attributes.
+    const parents = new Set(having.map(({ parentNode }) => parentNode?.nodeName))
+    const odd = lacking.find(({ parentNode }) => !rest.startsWith('@') || parents.has(parentNode?.nodeName))
+    if (odd) return `has no ${rest} in ${sayElement(odd)}: if that is right, add a predicate or \`count\``
+  }
+  return undefined
+}
