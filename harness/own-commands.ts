@@ -16,6 +16,7 @@ import {
 import { readSecret } from './host/read-secret.ts'
 import { withSecretRead } from './host/kubernetes-secrets.ts'
 import { withoutSecrets } from './text/secrets-in-text.ts'
+import { failedLineIn } from './text/failed-line.ts'
 import { stoppingAtFailure } from './text/strict-script.ts'
 import { noAnswerIn } from './text/no-answer.ts'
 
@@ -37,23 +38,25 @@ export async function runFor(
   const known = nodeOf(access.target, node)
   if (typeof command !== 'string') {
     const { here, folder } = command
-    const ended = await runHere(stoppingAtFailure(here), {
+    const ended = await runHere(stoppingAtFailure(here, { namesLine: true }), {
       env: known ? forTestHost(introduction(known), { nodes: [known] }) : {},
       folder,
       limitMs,
       signal,
     })
     if (ended.code === 0) return unlessDeclined(`\`${called}\` for ${node}`, ended.stdout)
-    throw new Error(`\`${called}\` for ${node}: ${withoutSecrets(sayEnded(ended))}`)
+    const { rest, where } = failedLineIn(ended.printed)
+    throw new Error(`\`${called}\` for ${node}${where}: ${withoutSecrets(sayEnded({ ...ended, printed: rest }))}`)
   }
   const { code, stdout } = await userShellOn(access, node).run(
-    `said=$(mktemp -d); sh -c ${quote(stoppingAtFailure(command))} </dev/null >"$said/out" 2>"$said/errors"; code=$?
+    `said=$(mktemp -d); sh -c ${quote(stoppingAtFailure(command, { namesLine: true }))} </dev/null >"$said/out" 2>"$said/errors"; code=$?
 [ $code = 0 ] || cat "$said/errors" >>"$said/out"
 tail -c 500 "$said/out"; rm -r "$said"; exit $code`,
     { signal, evidence: { name: called }, timeoutMs: limitMs },
   )
   if (code === 0) return unlessDeclined(`\`${called}\` on ${node}`, stdout)
-  throw new Error(`\`${called}\` on ${node} exited with ${code}: ${withoutSecrets(stdout.trim() || command)}`)
+  const { rest, where } = failedLineIn(stdout)
+  throw new Error(`\`${called}\` on ${node} exited with ${code}${where}: ${withoutSecrets(rest.trim() || command)}`)
 }
 
 /** Some CLIs exit 0 when they are busy. Only the last line counts, because a script may have tried again. */

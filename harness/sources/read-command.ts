@@ -6,6 +6,7 @@ import { clientVariables, forTestHost, userShellOn } from '../own-commands.ts'
 import type { Source, SourceTarget } from './keys.ts'
 import { mostCharacters, readLimitS, tooMuch, type Output } from './output.ts'
 import { variablesAt, type Place } from './placeholders.ts'
+import { failedLineIn } from '../text/failed-line.ts'
 import { timedOut } from '../text/no-answer.ts'
 import {
   endsInFilter,
@@ -13,6 +14,7 @@ import {
   failingWithPipelines,
   stoppingAtFailure,
   countingNone,
+  type Strictness,
 } from '../text/strict-script.ts'
 import { expectsText } from '../source.ts'
 import type { Purpose } from '../source-result.ts'
@@ -47,7 +49,7 @@ ${isAction ? acting : reading}`,
   )
   const [text = '', code] = stdout.split(new RegExp(`${mark} (\\d+)\\r?\\n`))
   if (code === undefined) return { text: '', failure: tooMuch, unanswered: true }
-  return { text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) }
+  return withFailedLine({ text, errors: stderr, ...failureOf(Number(code), exitCode, limitS) })
 }
 
 /** The source with a shell script that stops at its first failed line, and hides no failure that would go unnoticed. */
@@ -58,11 +60,24 @@ export function withStrictScript<Read extends Source>(source: Read, { isAction, 
   const isUnnoticed = !expectsText(source) && !endsInTest(source) && (!isAction || endsInFilter(scriptOf(source)))
   return (needsAll || isUnnoticed) && source.exitCode === undefined
     ? withPipefail(hasComparison(source) ? withScript(source, countingNone) : source)
-    : withScript(source, stoppingAtFailure)
+    : withScript(source, script => stoppingAtFailure(script, strictnessOf(source)))
 }
 
 export function withPipefail<Read extends Source>(source: Read): Read {
-  return source.exitCode === undefined ? withScript(source, failingWithPipelines) : source
+  return source.exitCode === undefined
+    ? withScript(source, script => failingWithPipelines(script, strictnessOf(source)))
+    : source
+}
+
+/** A command with `answers` has a terminal, and so no standard error of its own. */
+function strictnessOf({ answers, clientCommand }: Source): Strictness {
+  return { namesLine: clientCommand !== undefined || !answers }
+}
+
+function withFailedLine(output: Output): Output {
+  const { errors = '', failure } = output
+  const { rest, where } = failedLineIn(errors)
+  return { ...output, errors: rest, ...(failure !== undefined && { failure: failure + where }) }
 }
 
 export function endsInTest(source: Source): boolean {
@@ -103,7 +118,7 @@ export async function readOnThisHost(
       timedOut: cutShort === 'timeout',
       unanswered: true,
     }
-  return { text: stdout, errors, ...failureOf(code, exitCode, limitS) }
+  return withFailedLine({ text: stdout, errors, ...failureOf(code, exitCode, limitS) })
 }
 
 /** Where commands on this host run. A product's target has no such key. */

@@ -1,17 +1,25 @@
 // Keeps a user's shell script from hiding a failure, in an earlier line or in an earlier part of a pipeline.
 import { quote } from '../access.ts'
+import { mayQuoteNext, notingLines, unquoted } from './failed-line.ts'
+
+export interface Strictness {
+  /** standard error gets a note for `failedLineIn` */
+  namesLine?: boolean
+}
 
 /** A single line keeps its meaning, so `stop; cleanup` still runs both commands. */
-export function stoppingAtFailure(script: string): string {
-  return shouldStop(script) ? `set -e; ${endingAtFailedLists(script.trim())}` : script
+export function stoppingAtFailure(script: string, strictness: Strictness = {}): string {
+  return shouldStop(script) ? `set -e; ${lineByLine(script, countingInSh, strictness)}` : script
 }
 
 /** Also makes a pipeline fail if any part of it does, which needs bash. Exit code 141 is SIGPIPE, as after `head`. */
-export function failingWithPipelines(script: string): string {
-  if (!script.includes('|')) return stoppingAtFailure(script)
+export function failingWithPipelines(script: string, strictness: Strictness = {}): string {
+  if (!script.includes('|')) return stoppingAtFailure(script, strictness)
   const unlessPipeClosed = 'code=$?; [ $code = 141 ] || exit $code'
-  const inBash = shouldStop(script) ? `trap '${unlessPipeClosed}' ERR; ${endingAtFailedLists(script.trim())}` : script
-  return `command -v bash >/dev/null || exec sh -c ${quote(stoppingAtFailure(script))}
+  const inBash = shouldStop(script)
+    ? `trap '${unlessPipeClosed}' ERR; ${lineByLine(script, countingNone, strictness)}`
+    : script
+  return `command -v bash >/dev/null || exec sh -c ${quote(stoppingAtFailure(script, strictness))}
 bash --posix -E -o pipefail -c ${quote(inBash)} || { ${unlessPipeClosed}; }`
 }
 
@@ -45,8 +53,8 @@ export function countingNone(script: string): string {
 
 /** A status that prints nothing has no failures either. The point keeps the line breaks at the end. */
 const requiringInput =
-  'input=$(cat; echo .); case $input in *[![:space:]]*.) ;; ' +
-  '*) echo "grep got no input (if that is right, set exitCode: any)" >&2; return 1 ;; esac; printf %s "${input%.}" | '
+  'input=$(cat; echo .); case $input in (*[![:space:]]*.) ;; ' +
+  '(*) echo "grep got no input (if that is right, set exitCode: any)" >&2; return 1 ;; esac; printf %s "${input%.}" | '
 
 function shouldStop(script: string): boolean {
   return hasLines(script) && !/^\s*set \+e\b/.test(script)
@@ -56,19 +64,42 @@ function hasLines(script: string): boolean {
   return /(?<!\\)\n/.test(script.trim())
 }
 
+function lineByLine(script: string, counting: (command: string) => string, { namesLine }: Strictness): string {
+  const written = script.trim().split('\n')
+  const end = written.findIndex(mayQuoteNext)
+  // From there on, a line may be data, or a script for another machine.
+  const lines = endingAtFailedLists(written).map((line, index) =>
+    end < 0 || index < end ? assigningZero(line, counting) : line,
+  )
+  return (namesLine ? notingLines(lines, written) : lines).join('\n')
+}
+
+/** `errors=$(grep -c ERROR log)` has not failed if it counts 0. */
+function assigningZero(line: string, counting: (command: string) => string): string {
+  const assignment = /^(\s*\w+=)("?)\$\(((?:'[^']*'|"[^"]*"|[^()'"#])*)\)\2\s*(?:\s#.*)?$/.exec(line)
+  const [, variable, , command = ''] = assignment ?? []
+  return variable && countingNone(command) !== command ? `${variable}$( ${counting(command)})` : line
+}
+
+/** Without pipefail, a count of 0 needs proof that the command before `grep` has succeeded, and printed something. */
+function countingInSh(command: string): string {
+  const [, input, count = ''] =
+    /^((?:'[^']*'|"[^"]*"|[^'"])*)\|(\s*[efp]?grep\s(?:'[^']*'|"[^"]*"|[^'"|])*)$/.exec(command) ?? []
+  // The exit code of `wc` is 0 anyway, and a shell variable cannot hold the separators of `grep -z`.
+  if (input === undefined || /\s-(?:[a-zA-Z]*z|-null-data)/.test(count))
+    return unquoted(command).includes('|') ? command : countingNone(command)
+  return (
+    `input=$(if ${input}; then echo +; else echo -; fi); printf %s "\${input%?}" |${count} || ` +
+    '{ [ $? = 1 ] && case $input in (*[![:space:]]*+) ;; (*) false ;; esac; }'
+  )
+}
+
 /** `set -e` goes on after `cd missing && make`. After a test, as in `[ -f old ] && rm old`, that is meant. */
-function endingAtFailedLists(script: string): string {
-  const lines = script.split('\n')
+function endingAtFailedLists(lines: string[]): string[] {
   const isCompound = /<<|['"`(]|(?:^|\s)(?:if|for|while|until|case|\{)(?:\s|$)/
-  if (lines.some(line => isCompound.test(unquoted(line)))) return script
+  if (lines.some(line => isCompound.test(unquoted(line)))) return lines
   const isList = (line: string): boolean => /^[^#;]*&&[^#;]*[^#;&|\\]$/.test(line)
   const isCondition = (line: string): boolean =>
     /(?:^|[|&])[\s!]*(?:[efp]?grep|test|\[+|cmp|pidof|which|command -v|systemctl (?:\S+ )?is-\w+)\s.*&&/.test(line)
-  return lines
-    .map(line => (isList(unquoted(line)) && !isCondition(unquoted(line)) ? `${line} || exit` : line))
-    .join('\n')
-}
-
-function unquoted(script: string): string {
-  return script.trim().replaceAll(/'[^']*'|"[^"]*"|\$\([^()]*\)/g, '_')
+  return lines.map(line => (isList(unquoted(line)) && !isCondition(unquoted(line)) ? `${line} || exit` : line))
 }

@@ -28,9 +28,9 @@ test.for<[string, (script: string) => Promise<unknown>]>([
   ['on the test host', here => runFor(node, 'stop', { here, folder: '/' }, nodeWith())],
   ['for power or network', script => ownCommand(script, { called: 'off', env: {}, folder: undefined, signal })],
   ['for an upgrade', command => install(node, { called: 'command', command, version: '' }, nodeWith())],
-])('a script %s stops at a failed line', async ([, run]) => {
+])('a script %s stops at a failed line, and names it', async ([, run]) => {
   const { folder } = runFiles()
-  await expect(run(`cd ${folder}/missing\ntouch ${folder}/done`)).rejects.toThrow('missing')
+  await expect(run(`cd ${folder}/missing\ntouch ${folder}/done`)).rejects.toThrow(/ at line 1 .*missing/s)
   expect(existsSync(join(folder, 'done'))).toBe(false)
   await run(`cd ${folder}\nfalse || true\ntouch done # a comment`)
   expect(existsSync(join(folder, 'done'))).toBe(true)

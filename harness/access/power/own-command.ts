@@ -1,6 +1,7 @@
 // Runs the user's power and network commands with `sh -c`, and reports their output if they fail.
 import { AccessError } from '../../access.ts'
 import { runProgram } from './program.ts'
+import { failedLineIn } from '../../text/failed-line.ts'
 import { stoppingAtFailure } from '../../text/strict-script.ts'
 
 /** Returns the command's stdout. `called` names it in errors: `the power command for node-1`. */
@@ -13,7 +14,8 @@ export async function ownCommand(
     signal,
   }: { called: string; env: NodeJS.ProcessEnv; folder: string | undefined; signal: AbortSignal },
 ): Promise<string> {
-  const { code, killedBy, stdout, stderr } = await runProgram(['sh', '-c', stoppingAtFailure(command)], {
+  const script = stoppingAtFailure(command, { namesLine: true })
+  const { code, killedBy, stdout, stderr } = await runProgram(['sh', '-c', script], {
     called: `${called} (${command})`,
     // virsh would otherwise translate the names of states.
     env: { ...env, LC_ALL: 'C' },
@@ -21,7 +23,9 @@ export async function ownCommand(
     signal,
   })
   if (code === 0) return stdout
-  throw new AccessError('broken', `${called} exited with ${code ?? killedBy}: ${command}\n${(stderr || stdout).trim()}`)
+  const { rest, where } = failedLineIn(stderr)
+  const ended = `exited with ${code ?? killedBy}${where}`
+  throw new AccessError('broken', `${called} ${ended}: ${command}\n${(rest || stdout).trim()}`)
 }
 
 /** Ignores a command's failure if the wanted state holds anyway: `virsh start` fails for a running domain. */

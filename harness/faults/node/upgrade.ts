@@ -105,7 +105,8 @@ export async function install(
   // The lease's name among the arguments identifies the command in the process list.
   const findable = changed(
     command,
-    text => `sh -c ${quote(`${stoppingAtFailure(text)}\nexit $?`)} haywire-upgrade-${context.lease}`,
+    text =>
+      `sh -c ${quote(`${stoppingAtFailure(text, { namesLine: true })}\nexit $?`)} haywire-upgrade-${context.lease}`,
   )
   try {
     await runFor(node, `upgrade.${called}`, findable, { ...context, limitMs: upgradeLimitMs })
