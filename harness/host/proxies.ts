@@ -11,6 +11,14 @@ export function withoutProxies(env: NodeJS.ProcessEnv = process.env): NodeJS.Pro
   return Object.fromEntries(Object.entries(env).filter(([name]) => !proxyVariable.test(name)))
 }
 
+/** What gives a client the proxies of this shell, as an entry of the target file. Undefined if the shell has none. */
+export function proxySetting(): string | undefined {
+  // A proxy's URL may have a password. `bypassProxyFor` has put the cluster into the last two.
+  const variables = Object.keys(process.env).filter(name => proxyVariable.test(name) && process.env[name])
+  const entries = [...variables.map(name => `${name}: 'env:${name}'`), "no_proxy: ''", "NO_PROXY: ''"]
+  return variables.length > 0 ? `clientCommands: { env: { ${entries.join(', ')} } }` : undefined
+}
+
 /**
  * Other programs keep the proxy, because they may need a cloud's API. From now on they bypass it for these `names`, and
  * for every IP address in `texts` and the host of each text that is a URL.

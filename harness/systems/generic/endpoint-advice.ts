@@ -1,8 +1,12 @@
 // What to write in the target file if an endpoint fails in a way that its description may cause.
 import { notForwarded } from '../../access/ssh/openssh/forwarded-socket.ts'
 import { closedAtOnce, type Endpoint } from '../../endpoints/endpoint.ts'
+import { proxySetting } from '../../host/proxies.ts'
 import { noPingProgram } from '../../probes/ping.ts'
 import { isClientPod } from '../../probes/connect.ts'
+import { needsClientContainer, runsInClientPod } from './client-command.ts'
+import type { CommandEndpoint } from './endpoint.ts'
+import type { GenericTarget } from './target.ts'
 
 /** By the codes of Node and OpenSSL; the first that matches applies. */
 const byError: [code: RegExp, advice: string][] = [
@@ -44,6 +48,20 @@ export function adviceOnError(error: string, { mustStayOpen, via }: Endpoint): s
   return error === notForwarded
     ? `The jump host ${via.host} does not forward to it: see AllowTcpForwarding and PermitOpen in sshd_config`
     : `It is probed from the jump host ${via.host}; to probe it from this host, add \`via: direct\``
+}
+
+/** Haywire does not try the proxy itself: if only the proxy answers, it may be answering for a dead service. */
+export function adviceOnCommand({ command, onAnyNode }: CommandEndpoint, target: GenericTarget): string | undefined {
+  const setting = proxySetting()
+  const runsHere = !onAnyNode && !runsInClientPod(target) && !needsClientContainer(target)
+  if (
+    !setting ||
+    !runsHere ||
+    !/https?:/.test(command) ||
+    JSON.stringify(target.onThisHost.env ?? {}).match(/_proxy"/i)
+  )
+    return undefined
+  return `It did not get this shell's proxy, which could answer for a dead service. If it needs the proxy, add \`${setting}\``
 }
 
 export function adviceOnStatus(status: number, { http }: Endpoint): string | undefined {

@@ -11,7 +11,7 @@ import { messageOf } from '../../text/error-text.ts'
 import { startClock } from '../../time/clock.ts'
 import { commandSampler, commandsOf } from './command-endpoints.ts'
 import { probedEndpointsOf } from './probed-endpoints.ts'
-import { adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
+import { adviceOnCommand, adviceOnError, adviceOnStatus } from './endpoint-advice.ts'
 import type { GenericTarget } from './target.ts'
 import { isClientPod } from '../../probes/connect.ts'
 import { relayFailure, unlessRelayFailed } from '../../probes/endpoint-route.ts'
@@ -36,7 +36,7 @@ export function endpointTrials(target: GenericTarget, access?: Access): Endpoint
       .filter(({ onAnyNode }) => access ?? !onAnyNode)
       .map(command =>
         trial(
-          command,
+          { ...command, advice: adviceOnCommand(command, target) },
           to => commandSampler(command, target, { ...to, untimed: true, access }),
           runsInClientPod(target) && !command.onAnyNode ? target : undefined,
         ),
@@ -45,7 +45,7 @@ export function endpointTrials(target: GenericTarget, access?: Access): Endpoint
 }
 
 function trial(
-  { name, node }: Pick<Endpoint, 'name' | 'node'>,
+  { name, node, advice: ifSilent }: Pick<Endpoint, 'name' | 'node'> & { advice?: string | undefined },
   samplerTo: (to: Recording) => Sampler,
   via: Endpoint['via'],
   endpoint?: Endpoint,
@@ -67,7 +67,8 @@ function trial(
           ),
         )
       const { value, error } = await unlessRelayFailed(pods, ask, sample => sample.error !== undefined)
-      if (error !== undefined) return say(`gives no answer: ${error}`, endpoint && adviceOnError(error, endpoint))
+      if (error !== undefined)
+        return say(`gives no answer: ${error}`, endpoint ? adviceOnError(error, endpoint) : ifSilent)
       const { ok = true, status = 0, wrong } = readReply(value) ?? {}
       return ok ? undefined : say(`answers ${wrong ?? status}`, endpoint && adviceOnStatus(status, endpoint))
     },
