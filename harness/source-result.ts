@@ -60,6 +60,8 @@ export interface Output {
   masked?: string
   /** the text with the capitals that a page's styles add */
   styled?: string
+  /** the versions in the `meta` tags of an HTML response, which `expect` finds too */
+  versions?: string
   /** the pieces of `text` that are an unticked box with its label, such as `[ ] Sync enabled` */
   unchecked?: string[]
   /** a page's fields, boxes, buttons and links, by the names that steps accept, without secrets */

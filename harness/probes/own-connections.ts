@@ -1,5 +1,6 @@
 // Folds the log lines that only say that a probe or a status command has connected, which can be most of a log.
 import { networkInterfaces } from 'node:os'
+import { escapedAddress } from '../text/address-pattern.ts'
 import type { LogLine } from '../logs.ts'
 
 type Line = LogLine & { t: number }
@@ -37,7 +38,7 @@ export function withOwnConnectionsFolded<T extends Line>(
 }
 
 function naming(addresses: string[]): (text: string) => boolean {
-  const patterns = addresses.map(address => new RegExp(`(?<![\\w.])${RegExp.escape(address)}(?!\\w)`))
+  const patterns = addresses.map(address => new RegExp(`(?<![\\w.])${escapedAddress(address)}(?!\\w)`))
   return text => patterns.some(pattern => pattern.test(text))
 }
 

@@ -1,11 +1,14 @@
 // Applies the conditions of a source to its output: `expect`, `absent`, `extract`, `number` and `primary`.
+import { hasVersion } from '../access/http/meta-versions.ts'
 import { listed } from '../checks/analysis/format.ts'
 import { message, nested } from '../message.ts'
 import type { Purpose } from '../source-result.ts'
 import type { TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
+import { withoutMetricComments } from '../text/metric-comments.ts'
 import { meetsRule } from '../text/number-rules.ts'
 import { affirms, hasWords } from '../text/words.ts'
+import { isAboutValue } from './extracted-text.ts'
 import type { NamedCheck, Source } from './keys.ts'
 import type { Output } from './output.ts'
 import { filledIn, lineFilter, type Place } from './placeholders.ts'
@@ -36,8 +39,8 @@ export function problemIn(check: NamedCheck, output: Output, judging: Judging): 
     return `showed nothing that \`extract\` matches, but ${near(extract)}`
   const missing = missingTextIn(check, output, judging)
   if (missing !== undefined)
-    return judgesValue(check, judging)
-      ? `did not show ${quoted(missing)} in what \`extract\` finds: ${near(extract ?? '')}`
+    return judgesValue(missing, check, judging)
+      ? `did not show ${quoted(missing)} in what \`extract\` finds: ${near(extract ?? '')}${ifElsewhere(missing, output)}`
       : `did not show ${quoted(missing)}, but ${near(missing)}`
   // A command that prints nothing lacks every text.
   if (absent && isEmpty) return 'showed nothing'
@@ -70,16 +73,22 @@ export function comparisonsIn(
     .flatMap(rule => valuesIn(source, output, judging).map(value => ({ value, rule, holds: meetsRule(value, rule) })))
 }
 
-/** The texts in which `expect` is looked for, each in all its spellings. */
-function searchedIn(source: Source, output: Output, judging: Judging): string[][] {
-  return judgesValue(source, judging)
-    ? valuesIn(source, output, judging).map(value => [value, withFullNames(value, judging.nodes)])
-    : [spellingsOf(source, output, judging)]
+/** The texts in which a text of `expect` is looked for, each in all its spellings. */
+function searchedIn(words: string, source: Source, output: Output, judging: Judging): string[][] {
+  if (judgesValue(words, source, judging))
+    return valuesIn(source, output, judging).map(value => [value, withFullNames(value, judging.nodes)])
+  const declared = hasVersion(words) ? [selected(output.versions ?? '', source, judging)] : []
+  return [[...spellingsOf(source, output, judging), ...declared]]
+}
+
+function ifElsewhere(words: string, output: Output): string {
+  return affirms(printedIn(output), words) ? ' (if it is meant for another line, remove `extract`)' : ''
 }
 
 /** The lines that `only` and `ignore` select. In a value, they select what is compared instead. */
 export function selected(text: string, source: Source, { place, isValue }: Pick<Judging, 'place' | 'isValue'>): string {
-  return displayed(text)
+  const { expect = [], extract, only } = source
+  return withoutMetricComments(displayed(text), [...expect, extract, only])
     .split('\n')
     .filter(lineFilter(isValue ? {} : source, place))
     .join('\n')
@@ -132,7 +141,6 @@ function sayConditions({ exitCode, expect, absent, extract, number, primary, onl
 
 /** The label of an empty checkbox counts only for a text that has the box too. */
 export function missingTextIn(source: Source, output: Output, judging: Judging): string | undefined {
-  const searched = searchedIn(source, output, judging)
   const shows = (text: string, words: string): boolean => {
     const unchecked = words.includes('[ ]') ? [] : (output.unchecked ?? [])
     const labels = unchecked.map(piece => new RegExp(RegExp.escape(piece), 'gi'))
@@ -143,12 +151,14 @@ export function missingTextIn(source: Source, output: Output, judging: Judging):
   }
   return source.expect
     ?.map(words => filledIn(words, judging.place))
-    .find(words => searched.some(spellings => !spellings.some(one => shows(one, words))))
+    .find(words =>
+      searchedIn(words, source, output, judging).some(spellings => !spellings.some(one => shows(one, words))),
+    )
 }
 
-/** If nobody takes the value, `extract` can only be meant to say where the expected text must stand. */
-function judgesValue({ extract, expect }: Source, { isValue, isAction }: Judging): boolean {
-  return extract !== undefined && expect !== undefined && !isValue && !isAction
+/** If nobody takes the value, `extract` says where the expected text must stand, if it can stand there. */
+function judgesValue(words: string, { extract }: Source, { isValue, isAction }: Judging): boolean {
+  return extract !== undefined && !isValue && !isAction && isAboutValue(words, extract)
 }
 
 /** The first group of each match of `extract`, or else all selected lines. */

@@ -28,6 +28,7 @@ export function contradictionOf(
   if (!mayBeUnhealthy)
     beside.push(
       String.raw`${wanted}(?:${afterLabel}| - | ?[([]| )(?:${badState})(?![\w:=-]| \w)`,
+      String.raw`${wanted} ?\(!+\)`,
       ...shortCounts(wanted),
     )
   const pattern = new RegExp([...beside, ...(mayBeLabel ? [] : deniedLabels(wanted))].join('|'), 'gimu')

@@ -29,7 +29,9 @@ export function whyEmptyProof(source: NamedCheck, output: Output, judging: Judgi
   // The rest concerns what would also hold if a part of the output were missing.
   if (!absent && !isValue) return undefined
   if (isUndecodable(selected(text, source, { place }))) return undecodable(output)
-  const missed = nearMissIn(spellingsOf(source, output, judging).join('\n'), source, place)
+  const missed = spellingsOf(source, output, judging)
+    .map(one => nearMissIn(one, source, place))
+    .find(Boolean)
   if (missed !== undefined) return missed
   // The lines that `only` has found show that their part of the page has loaded, but not that a list has no more.
   if (incomplete !== undefined && (only === undefined || incomplete === unreadRows)) return incomplete

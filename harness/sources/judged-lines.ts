@@ -1,7 +1,9 @@
 // Finds the lines of an output that decide a check, for the evidence and for the words of the report.
+import { hasVersion } from '../access/http/meta-versions.ts'
 import { listed } from '../checks/analysis/format.ts'
 import type { Note } from '../scenario/steps/notes.ts'
 import { displayed } from '../text/displayed-text.ts'
+import { withoutMetricComments } from '../text/metric-comments.ts'
 import { asEvidence, withoutSecrets } from '../text/secrets-in-text.ts'
 import type { NamedCheck } from './keys.ts'
 import type { Output } from './output.ts'
@@ -23,7 +25,7 @@ export type LineFilter = (line: string) => boolean
 
 export function judgedOutput(
   check: NamedCheck,
-  { text, masked = text, errors = '' }: Output,
+  { text, masked = text, errors = '', versions = '' }: Output,
   {
     place,
     redacted,
@@ -35,8 +37,9 @@ export function judgedOutput(
     isCompared?: LineFilter | undefined
   },
 ): JudgedOutput {
-  const whole = redacted(displayed(`${masked}\n${errors}`))
-  const all = withoutSecrets(whole)
+  const { expect = [], extract, only } = check
+  const whole = redacted(displayed(`${masked}\n${errors}${expect.some(hasVersion) ? versions : ''}`))
+  const all = withoutMetricComments(withoutSecrets(whole), [...expect, extract, only])
     .split('\n')
     .filter(line => line.trim() !== '')
   const searched = all.filter(lineFilter(check, place))

@@ -1,6 +1,9 @@
 // Recognizes an `absent` text that is missing from an output only because of how it is written.
 import { ending } from '../text/word-lists.ts'
+import { isIPv6 } from 'node:net'
+import { normalized } from '../text/ip-address.ts'
 import type { Source } from './keys.ts'
+import { patternOfLabel, withoutEmptyFields } from './labels.ts'
 import { filledIn, type Place } from './placeholders.ts'
 import { quoted } from './text.ts'
 import { spacedPattern } from '../text/words.ts'
@@ -12,21 +15,41 @@ export function looksLikePattern(words: string): boolean {
 }
 
 /** Set if a person would say that the output has an `absent` text. It completes the sentence `node-1 …`. */
-export function nearMissIn(output: string, { absent = [], expect = [] }: Source, place: Place): string | undefined {
-  // What the source expects is not what it forbids: `Errors: 0` is no near miss of `Error`.
+export function nearMissIn(
+  output: string,
+  { absent = [], expect = [], ignore = [] }: Source,
+  place: Place,
+): string | undefined {
+  // What the source expects is not what it forbids: `Errors: 0` is no near miss of `Error`. Columns stay aligned.
   const text = expect.reduce(
-    (rest, words) => rest.replaceAll(new RegExp(spacedPattern(filledIn(words, place)), 'g'), ' '),
+    (rest, words) =>
+      rest.replaceAll(new RegExp(spacedPattern(filledIn(words, place)), 'g'), found =>
+        found.replaceAll(/[^\s:=]/g, '~'),
+      ),
     output,
   )
+  const reported = withoutEmptyFields(text)
   for (const words of absent.map(written => filledIn(written, place))) {
-    const spelling = otherSpellingIn(text, words)
-    if (spelling !== undefined)
-      return (
-        `showed ${quoted(spelling)}, which is close to ${quoted(words)}: ` + 'add it to `absent`, or `ignore` its line'
-      )
-    if (isMeantAsSeveral(text, words)) return `showed a match for ${quoted(words)}, but \`absent\` ${absentIsText}`
+    const spelling = isIPv6(words) ? withPortIn(text, words) : otherSpellingIn(reported, words)
+    if (spelling !== undefined) return sayNearMiss(spelling, words, reported, ignore)
+    if (isMeantAsSeveral(reported, words)) return `showed a match for ${quoted(words)}, but \`absent\` ${absentIsText}`
   }
   return undefined
+}
+
+/** A label in `absent` would fail the check on every cluster. */
+function sayNearMiss(spelling: string, words: string, text: string, ignore: string[]): string {
+  const close = `is close to ${quoted(words)}`
+  const label = patternOfLabel(spelling, text.split('\n').find(line => line.includes(spelling)) ?? '')
+  if (label === undefined)
+    return `showed ${quoted(spelling)}, which ${close}: if it is a bad state, add it to \`absent\`, or else \`ignore\` its line`
+  const edit = ignore.length > 0 ? `add '${label}' to \`ignore\`` : `add \`ignore: '${label}'\``
+  return `showed ${quoted(spelling)} in a label, which ${close}: if that line is harmless, ${edit}`
+}
+
+/** `2001:db8::10:443` is another address, or this one with a port. */
+function withPortIn(text: string, address: string): string | undefined {
+  return text.match(/[\w:]+/g)?.find(word => normalized(word.replace(/:\d{2,4}$/, '')) === normalized(address))
 }
 
 /** It finds other capitals, accents, punctuation and endings, and a part of a compound such as `link-down`. */

@@ -3,6 +3,7 @@ import { addressOf, hostOf, type TargetNode } from '../target/target.ts'
 import type { Moment, NamedCheck, Source } from './keys.ts'
 import { withVariables, type Written } from '../text/variables.ts'
 import { eachNode, namesItsNode } from '../endpoints/addresses.ts'
+import { escapedAddress } from '../text/address-pattern.ts'
 import { bracketed } from '../text/ip-address.ts'
 
 /** Where and when a source is read. */
@@ -32,7 +33,7 @@ export function lineFilter(
   { only = '', ignore = [] }: Pick<NamedCheck, 'only' | 'ignore'>,
   place: Place,
 ): (line: string) => boolean {
-  const expression = (pattern: string): RegExp => new RegExp(filledIn(pattern, place, RegExp.escape))
+  const expression = (pattern: string): RegExp => new RegExp(filledIn(pattern, place, escapedAddress))
   const [kept, ignored] = [expression(only), ignore.map(expression)]
   return line => kept.test(line) && !ignored.some(pattern => pattern.test(line))
 }

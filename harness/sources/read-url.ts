@@ -10,6 +10,7 @@ import { httpAt } from '../probes/written-request.ts'
 import { jumpHostOf } from '../probes/endpoint-route.ts'
 import { hostAndPortOf } from '../endpoints/addresses.ts'
 import { hasMarkup, htmlText, isHtml } from '../access/http/html-text.ts'
+import { metaVersionsIn } from '../access/http/meta-versions.ts'
 
 export async function readUrl(
   source: Source,
@@ -42,6 +43,7 @@ export async function readUrl(
   const shown = isHtml(body, headers['content-type']) && !wantsMarkup(source) ? htmlText(body) : { text: body }
   return {
     ...shown,
+    ...(shown.text !== body && { versions: metaVersionsIn(body) }),
     ...(isLogin && { loginPage: shown.text }),
     ...(isGood ? {} : { failure: `answered ${status}`, ...failedBy(`http ${status}`) }),
   }

@@ -2,6 +2,7 @@
 import { namesOf, type TargetNode } from '../target/target.ts'
 import { displayed } from '../text/displayed-text.ts'
 import { hasWords, inOneLine } from '../text/words.ts'
+import { listAround } from './primary-names.ts'
 
 type NamedNode = Pick<TargetNode, 'name' | 'addresses' | 'pod'>
 
@@ -17,15 +18,21 @@ export function withFullNames(text: string, nodes: readonly NamedNode[]): string
 /** The node whose name, short name or address is in the text, such as `rabbit@node-1`, if there is exactly one. */
 export function nodeIn(text: string, nodes: readonly NamedNode[]): string | undefined {
   const full = withFullNames(text, nodes)
-  const [node, other] = nodes.filter(one => namesOf(one).some(words => hasWords(full, words)))
+  const namedIn = (part: string): NamedNode[] => nodes.filter(one => namesOf(one).some(words => hasWords(part, words)))
+  const named = namedIn(full)
+  // Some programs put a port after an IPv6 address without brackets. It has more digits than most last groups.
+  const [node, other] = named.length > 0 ? named : namedIn(full.replaceAll(/:\d{4}\b/g, ' '))
   return other ? undefined : node?.name
 }
 
 /** What the first group of each match names: `node-1`, or `node-1 and node-2`. Undefined if nothing matches. */
 export function primaryIn(text: string, pattern: string, nodes: readonly TargetNode[]): string | undefined {
-  const named = [...displayed(text).matchAll(new RegExp(pattern, 'gm'))].flatMap(([, group]) =>
-    group ? (nodeIn(group, nodes) ?? quoted(group)) : [],
-  )
+  const shown = displayed(text)
+  const named = [...shown.matchAll(new RegExp(pattern, 'dgm'))].flatMap(({ 1: group, indices }) => {
+    if (!group) return []
+    const listed = listAround(shown, indices?.[1]?.[0] ?? 0).map(item => nodeIn(item, nodes))
+    return [nodeIn(group, nodes) ?? quoted(group), ...(listed.every(name => name !== undefined) ? listed : [])]
+  })
   return [...new Set(named)].sort().join(' and ') || undefined
 }
 

@@ -1,4 +1,5 @@
 // Finds words in a text as a person does. Every `expect` and `absent` is matched by these rules.
+import { escapedWithIpv6 } from './address-pattern.ts'
 import { displayed } from './displayed-text.ts'
 import { negation, negativeValue, outOf } from './word-lists.ts'
 
@@ -11,7 +12,7 @@ export function hasWords(text: string, words: string): boolean {
   const wanted = comparable(words)
   const before = startsWord.test(wanted) ? String.raw`(?<!${letter}-?|\d\.(?=\d))` : ''
   const after = endsWord.test(wanted) ? String.raw`(?!-?${letter}|(?<=\d)\.\d)` : ''
-  return new RegExp(before + RegExp.escape(wanted) + after, 'u').test(comparable(text))
+  return new RegExp(before + escapedWithIpv6(wanted) + after, 'u').test(comparable(text))
 }
 
 /** In JSON, the space after a key is optional. */
@@ -60,7 +61,7 @@ export function withoutDenials(text: string, words: string): string {
 export function spacedPattern(words: string): string {
   return inOneLine(words)
     .split(' ')
-    .map(RegExp.escape)
+    .map(escapedWithIpv6)
     .join(String.raw`\s+`)
 }
 

@@ -1,4 +1,5 @@
 // While a node is lost, clients can list their records, and the list is not stale.
+import { normalized } from '../../text/ip-address.ts'
 import { isShared } from '../analysis/endpoint-probes.ts'
 import type { Check, ScenarioView } from '../../check.ts'
 import { sayMs } from '../../time/duration.ts'
@@ -78,8 +79,8 @@ const connectionError = /no route to host|unreachable|conn(?:ection )?refused|ti
 function lostNodeAskedBy(view: ScenarioView, { t, error = '' }: ProbeReading<unknown[]>): string | undefined {
   const { doors: endpoints = [] } = view.run?.target ?? {}
   if (!connectionError.test(error) || endpoints.some(isShared)) return undefined
-  const hosts = new Set(error.match(/(?<=\[)[\da-f:]+(?=\])|\w(?:[\w.-]*\w)?/gi))
-  const named = nodesAt(view, t).filter(node => namesOf(node).some(one => hosts.has(one)))
+  const hosts = new Set(error.match(/(?<=\[)[\da-f:]+(?=\])|\w(?:[\w.-]*\w)?/gi)?.map(normalized))
+  const named = nodesAt(view, t).filter(node => namesOf(node).some(one => hosts.has(normalized(one))))
   return lossesAt(view, t).find(({ node }) => named.length === 1 && node === named[0]?.name)?.node
 }
 

@@ -2,6 +2,7 @@
 import { isIP } from 'node:net'
 import { AccessError, quote, type Access } from '../../../access.ts'
 import { sayEnded } from '../../../host/commands.ts'
+import { normalized } from '../../../text/ip-address.ts'
 import { warningLines } from '../../../text/word-lists.ts'
 import { isOnEachNode } from '../endpoint.ts'
 import { askAbout, oneLine, runOnNode, type Ran } from '../on-nodes.ts'
@@ -73,7 +74,7 @@ function plain(output: string): string {
 /** Drops a port (`db-1:5432`, `db-1|5432`, `[2001:db8::1]:5432`) or a prefix length. */
 function hostIn(printed: string): string {
   const host = isIP(printed) ? printed : printed.replace(/[:|/, ]\d+$/, '')
-  return host.replace(/^\[(.*)\]$|\.$/, '$1').toLowerCase()
+  return normalized(host.replace(/^\[(.*)\]$|\.$/, '$1').toLowerCase())
 }
 
 /** An address that several nodes share identifies none of them. */

@@ -1,0 +1,26 @@
+// Finds the other names in a list of which the pattern of `primary` takes only one.
+
+/** No list of nodes is longer. */
+const mostCharacters = 1000
+
+/**
+ * The items of the list that has the text at `start`, if it is in brackets, or is all that follows a label:
+ * `Promoted: [ a b ]` and `Leader: a, b`. The cells of a row are no list.
+ */
+export function listAround(text: string, start: number): string[] {
+  const [before, after] = [
+    text.slice(Math.max(0, start - mostCharacters), start),
+    text.slice(start, start + mostCharacters),
+  ]
+  const [opening, closing] = [/[[({]([^[\](){}]*)$/.exec(before), /^([^[\](){}]*)[\])}]/.exec(after)]
+  if (opening && closing) return itemsOf(`${opening[1]}${closing[1]}`)
+  const labelled = /(?::[ \t]|=)([^\n:=]*)$/.exec(before)
+  const list = labelled ? `${labelled[1]}${/^[^\n;]*/.exec(after)?.[0]}`.trim() : ''
+  return /\s\s|\t/.test(list) ? [] : itemsOf(list)
+}
+
+function itemsOf(list: string): string[] {
+  const items = list.match(/[^\s,"']+/g) ?? []
+  // A mark, as in `a* b`, may say which of them is the primary.
+  return items.every(item => /^\w[\w.:@-]*$/.test(item) && !item.endsWith(':')) ? items : []
+}
